@@ -10,19 +10,19 @@ export { findFailing } from './commands/scene/find-failing.ts';
 export { makeHarmless } from './commands/scene/make-harmless.ts';
 export { checking } from './commands/scene/wording.ts';
 export { type AppState, frontScreen } from './tui/app-state.ts';
-export { floor } from './tui/components/layout.ts';
-export { notchLines } from './tui/input/gesture.ts';
-export { openCourse } from './tui/launch.tsx';
-export { describeVerdict, findNext, listSpokenLines } from './tui/outside-view.ts';
+export { minTerminalSize } from './tui/components/layout.ts';
+export { linesPerWheelNotch } from './tui/input/gesture.ts';
+export { runTerminalUi } from './tui/launch.tsx';
+export { describeVerdict, findNextStep, getScreenReaderLines } from './tui/outside-view.ts';
 export type {
   ContentPort,
+  EditorPosition,
   GraderPort,
   PicturePort,
-  PlaceInFile,
   Ports,
   ProgressPort,
   ResultRecord,
-  SearchText,
+  SearchDocument,
   ShownCluster,
   SimulatorPort,
   WorkspacePort,
@@ -40,7 +40,7 @@ export {
 } from './tui/screens/lesson/quiz-state.ts';
 export { type Destination, findDestination, listDestinations } from './tui/session/addresses.ts';
 export { Session } from './tui/session/session.ts';
-export type { World } from './tui/session/world.ts';
+export type { ScreenContext } from './tui/session/world.ts';
 export { SpokenWriter } from './tui/terminal/spoken-writer.ts';
 export { rememberLast } from './tui/text/remember-last.ts';
 export { markWords } from './tui/text/search.ts';

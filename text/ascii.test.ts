@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { standingSigns } from '../bin/tui/components/signs.ts';
+import { statusSymbols } from '../bin/tui/components/signs.ts';
 import { asciiSigns, asciiText } from './ascii.ts';
 import { widthOf } from './width.ts';
 
@@ -19,8 +19,8 @@ it('printed text keeps its letters: only our signs change', () => {
 });
 
 it('standings stay different from each other', () => {
-  const shown = standingSigns.map(({ sign }) => asciiText(sign));
-  expect(new Set(shown).size).toBe(new Set(standingSigns.map(({ sign }) => sign)).size);
+  const shown = statusSymbols.map(({ symbol }) => asciiText(symbol));
+  expect(new Set(shown).size).toBe(new Set(statusSymbols.map(({ symbol }) => symbol)).size);
 });
 
 it('every picture of the tests keeps its columns and needs no question mark but for Chinese', () => {

@@ -9,7 +9,7 @@ import {
 } from './app-state.ts';
 import { bodyTop, isTooSmall } from './components/layout.ts';
 import { footerLine } from './input/key-help.ts';
-import { screenOf } from './screens.ts';
+import { getScreen } from './screens.ts';
 
 /** A whole picture. It is what is drawn, and what the pointer points at. */
 export interface Frame {
@@ -23,10 +23,10 @@ export function drawFrame(state: AppState): Frame {
   const { world } = state;
   const { columns, rows } = world.size;
   const active = activeScreen(state);
-  const body = screenOf(active).picture.body(active, world);
+  const body = getScreen(active).view.body(active, world);
   if (isTooSmall(world.size)) return { rows: body.length, parts: [{ top: 0, lines: body }] };
   const front = frontScreen(state);
-  const [left, right] = screenOf(front).picture.header(front, world);
+  const [left, right] = getScreen(front).view.header(front, world);
   const edge = span(' ');
   const status = cutAtWord([edge, ...statusLine(state)], columns);
   const first = world.isTyping ? [span('Esc', 'key'), span(', then:  ', 'warning')] : [];
@@ -53,7 +53,7 @@ function statusLine(state: AppState): Line {
   const says = messageOf(state);
   if (says) return [span(says, 'warning')];
   const front = frontScreen(state);
-  const own = screenOf(front).picture.status?.(front, state.world) ?? [];
+  const own = getScreen(front).view.status?.(front, state.world) ?? [];
   const isTrouble = own.some(({ as }) => as?.includes('warning'));
   return state.world.isTyping && !isTrouble ? [span(typing, 'warning')] : own;
 }

@@ -6,23 +6,23 @@ import { begunProgress } from './fixture/ports.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { Cell } from './input/gesture.ts';
 import type { ExerciseState } from './screens/exercise/exercise-state.ts';
-import { large, type Play, play, small } from './testing/play.tsx';
+import { large, renderApp, small, type TestApp } from './testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let stage: TestApp;
+afterEach(() => stage.unmount());
 
 function openHome(size = small) {
-  stage = play({ progress: begunProgress, cluster: fixtureCluster() }, size);
+  stage = renderApp({ progress: begunProgress, cluster: fixtureCluster() }, size);
 }
 
 function openLesson(size = small) {
   const place = { screen: 'lesson', id: 'etcd/revisions' } as const;
-  stage = play({ progress: { ...begunProgress, place } }, size);
+  stage = renderApp({ progress: { ...begunProgress, place } }, size);
 }
 
 function openExercise(size = small) {
   const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
-  stage = play({ progress: { ...begunProgress, exercises: {}, place } }, size);
+  stage = renderApp({ progress: { ...begunProgress, exercises: {}, place } }, size);
   stage.ports.save();
   stage.ports.verdict(failedRecord);
 }
@@ -170,7 +170,7 @@ it('a term of a brief is explained below it', async () => {
   openExercise();
   const text = { ...(front() as ExerciseState).text!, brief: 'Each [[revision]] counts.' };
   const exercise = 'etcd/mvcc-store';
-  stage.session.tell({ type: 'exercise-read', exercise, text, record: null, canUndo: false });
+  stage.session.dispatch({ type: 'exercise-read', exercise, text, record: null, canUndo: false });
   await click('Brief');
   expect(await click('revision counts')).toMatch(/Each revision[\s\S]*The number of a change/);
 });

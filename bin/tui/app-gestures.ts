@@ -9,10 +9,10 @@ import {
   type Step,
   takeOutcome,
 } from './app-state.ts';
-import { type Cell, type Gesture, howToSelect, notchLines } from './input/gesture.ts';
-import { hasKey, refusalOf, tableOf } from './input/press-key.ts';
+import { type Cell, type Gesture, linesPerWheelNotch, textSelectionHint } from './input/gesture.ts';
+import { getActiveKeymap, getKeyDisabledReason, isKeyBound } from './input/press-key.ts';
 import type { ScreenState } from './screens/screen-state.ts';
-import { screenOf } from './screens.ts';
+import { getScreen } from './screens.ts';
 import type { Outcome } from './session/outcome.ts';
 import { removeControlCharacters } from './text/paint.ts';
 
@@ -32,7 +32,7 @@ export function takeGesture(state: AppState, gesture: Gesture): Step {
     case 'wheel':
       return scroll(state, gesture.at, gesture.by);
     case 'drag':
-      return say(howToSelect)(state);
+      return say(textSelectionHint)(state);
     case 'paste':
       return paste(state, gesture.text);
   }
@@ -47,8 +47,8 @@ function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): S
   const { click: meant = {}, pane } = findSpan(state, gesture.at) ?? {};
   const { key, pick } = meant;
   const isInFooter = gesture.at.row === state.world.size.rows - 2;
-  if (gesture.repeats && !(isInFooter && key && repeatable.has(key))) return stay(state);
-  const act = gesture.focuses ? say('The window is now focused. Click again.') : press(key);
+  if (gesture.isDoubleClick && !(isInFooter && key && repeatable.has(key))) return stay(state);
+  const act = gesture.focusesWindow ? say('The window is now focused. Click again.') : press(key);
   if (isInFooter) return key ? act(state) : stay(state);
   if (!isReachable(state) || !(key || pick || pane)) return stay(state);
   const ready = modeOf(state) === 'search' ? press('enter')(state) : say(null)(state);
@@ -65,22 +65,24 @@ function isReachable(state: AppState): boolean {
 function scroll(state: AppState, at: Cell, by: 1 | -1): Step {
   const key = by > 0 ? 'down' : 'up';
   const move: Move = (now) =>
-    refusalOf(activeScreen(now), now.world, key) ? stay(now) : press(key)(now);
-  const byKeys = Array.from({ length: notchLines }, () => move);
+    getKeyDisabledReason(activeScreen(now), now.world, key) ? stay(now) : press(key)(now);
+  const byKeys = Array.from({ length: linesPerWheelNotch }, () => move);
   if (!isReachable(state)) return chain(state, byKeys);
-  const own = screenOf(frontScreen(state)).mouse?.scroll;
-  const moves = own ? [inFront((front) => own(front, state.world, by * notchLines))] : byKeys;
+  const own = getScreen(frontScreen(state)).mouse?.scroll;
+  const moves = own
+    ? [inFront((front) => own(front, state.world, by * linesPerWheelNotch))]
+    : byKeys;
   return chain(state, [say(null), focus(findSpan(state, at)?.pane), ...moves]);
 }
 
 function paste(state: AppState, text: string): Step {
-  const { type } = tableOf(activeScreen(state));
-  if (!type) return say("Paste ignored: there's no text field here.")(state);
+  const { onTextInput } = getActiveKeymap(activeScreen(state));
+  if (!onTextInput) return say("Paste ignored: there's no text field here.")(state);
   const words = removeControlCharacters(text.replace(/\s+/g, ' ')).trim();
   const kept = [...words].slice(0, longestPaste).join('');
   return chain(state, [
     say(kept === words ? null : `Only the first ${longestPaste} characters were pasted.`),
-    inFront((front) => type(front, state.world, (before) => before + kept)),
+    inFront((front) => onTextInput(front, state.world, (before) => before + kept)),
   ]);
 }
 
@@ -94,18 +96,19 @@ function say(says: string | null): Move {
 
 /** Only a key of the table: any other would be typed into a field. */
 function press(key: string | undefined): Move {
-  return (state) => (key && hasKey(activeScreen(state), key) ? pressKey(state, key) : stay(state));
+  return (state) =>
+    key && isKeyBound(activeScreen(state), key) ? pressKey(state, key) : stay(state);
 }
 
 function focus(pane: string | undefined): Move {
   return inFront((front) => ({
-    state: (pane && screenOf(front).mouse?.focus?.(front, pane)) || front,
+    state: (pane && getScreen(front).mouse?.focus?.(front, pane)) || front,
   }));
 }
 
 function choose(pick: Click['pick']): Move {
   return inFront((front, { world }) => {
-    const take = pick && screenOf(front).mouse?.picks?.[pick.what];
+    const take = pick && getScreen(front).mouse?.onClick?.[pick.what];
     return take ? take(front, world, pick.id) : { state: front };
   });
 }

@@ -1,22 +1,22 @@
 import { isTooSmall } from './components/layout.ts';
 import type { Mode } from './input/key-facts.ts';
-import { pressKeyOn, refusalOf } from './input/press-key.ts';
+import { getKeyDisabledReason, handleKeyPress } from './input/press-key.ts';
 import type { ResultRecord } from './ports.ts';
 import { openedFirstRun } from './screens/first-run/first-run-state.ts';
 import { helpPage } from './screens/help/help-page.ts';
 import type { HelpState } from './screens/help/help-state.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { tooSmall } from './screens/too-small/too-small-screen.ts';
-import { screenOf } from './screens.ts';
+import { getScreen } from './screens.ts';
 import { type Destination, findDestination } from './session/addresses.ts';
 import type { Effect } from './session/effect.ts';
 import { goTo, resumePlace } from './session/navigation.ts';
 import type { Outcome } from './session/outcome.ts';
-import type { World } from './session/world.ts';
+import type { ScreenContext } from './session/world.ts';
 
 /** Everything that decides what the terminal shows. */
 export interface AppState {
-  readonly world: World;
+  readonly world: ScreenContext;
   /** What is open, the outermost first; the last one is seen. */
   readonly screens: readonly ScreenState[];
   /** The first visible line of the help, while it lies over the screens. */
@@ -36,7 +36,7 @@ export interface Step {
 }
 
 /** The first state: where the learner left, or the first start. */
-export function firstState(world: World, hasWorkspace: boolean): Step {
+export function firstState(world: ScreenContext, hasWorkspace: boolean): Step {
   const way = hasWorkspace ? resumePlace(world) : { screens: [openedFirstRun], effects: [] };
   const state = {
     world,
@@ -56,7 +56,7 @@ export function openDestination(state: AppState, destination: Destination): Step
 }
 
 /** The first state where an address asks for a screen. What was open last is not run, unless it is that screen. */
-export function firstStateAt(world: World, destination: Destination): Step {
+export function firstStateAt(world: ScreenContext, destination: Destination): Step {
   const resumed = firstState(world, true);
   const { screens } = resumed.state;
   if (findDestination(screens, world).address === destination.address) return resumed;
@@ -82,13 +82,13 @@ function openHelp(state: AppState): HelpState | null {
 /** The name of the table of keys that is in use. */
 export function modeOf(state: AppState): Mode {
   const screen = activeScreen(state);
-  return screenOf(screen).mode(screen);
+  return getScreen(screen).mode(screen);
 }
 
 /** What decides which of these keys work now. */
 export function factsOf(state: AppState): object {
   const screen = activeScreen(state);
-  return screenOf(screen).facts(screen, state.world);
+  return getScreen(screen).keyContext(screen, state.world);
 }
 
 /** The state after a key. */
@@ -96,42 +96,47 @@ export function pressKey(state: AppState, key: string): Step {
   const { world } = state;
   const quiet = { ...state, says: null, refused: null };
   if (isTooSmall(world.size))
-    return { state: quiet, effects: pressKeyOn(tooSmall, world, key).effects ?? [] };
-  if (refusalOf(activeScreen(state), world, key))
+    return { state: quiet, effects: handleKeyPress(tooSmall, world, key).effects ?? [] };
+  if (getKeyDisabledReason(activeScreen(state), world, key))
     return { state: { ...quiet, refused: key }, effects: [] };
   const help = openHelp(state);
-  if (help) return takeHelp(quiet, pressKeyOn(help, world, key));
-  return takeOutcome(quiet, pressKeyOn(frontScreen(state), world, key));
+  if (help) return takeHelp(quiet, handleKeyPress(help, world, key));
+  return takeOutcome(quiet, handleKeyPress(frontScreen(state), world, key));
 }
 
 /** What was just said to the learner, or why the last key cannot work. */
 export function messageOf(state: AppState): string | null {
   const { says, refused, world } = state;
-  return says ?? (refused === null ? null : refusalOf(activeScreen(state), world, refused));
+  return (
+    says ?? (refused === null ? null : getKeyDisabledReason(activeScreen(state), world, refused))
+  );
 }
 
 /** The state after the clock of a running simulation has ticked. */
 export function tickClock(state: AppState): Step {
   const front = frontScreen(state);
-  const outcome = screenOf(front).tick?.(front);
+  const outcome = getScreen(front).tick?.(front);
   if (!outcome) return { state, effects: [{ effect: 'run-simulation', everyMs: null }] };
   return takeOutcome(state, outcome);
 }
 
 /** The help scrolls or is closed; the screen below stays as it is. */
 function takeHelp(state: AppState, outcome: Outcome<HelpState>): Step {
-  const { state: help, go, says = null, effects = [] } = outcome;
-  return { state: { ...state, says, help: go ? null : { top: help.top } }, effects };
+  const { state: help, navigation, message = null, effects = [] } = outcome;
+  return {
+    state: { ...state, says: message, help: navigation ? null : { top: help.top } },
+    effects,
+  };
 }
 
 /** Takes over what a key led to: the screen's new state, its words, its effects, its way. */
 export function takeOutcome(state: AppState, outcome: Outcome<ScreenState>): Step {
-  const { go, says = state.says, effects = [] } = outcome;
-  const world = outcome.world ? { ...state.world, ...outcome.world } : state.world;
+  const { navigation, message = state.says, effects = [] } = outcome;
+  const world = outcome.context ? { ...state.world, ...outcome.context } : state.world;
   const screens = [...state.screens.slice(0, -1), outcome.state];
-  const after = { ...state, world, screens, says };
-  if (!go) return { state: after, effects };
-  if (go.to === 'help') return { state: { ...after, help: { top: 0 } }, effects };
-  const way = goTo(screens, go, world);
+  const after = { ...state, world, screens, says: message };
+  if (!navigation) return { state: after, effects };
+  if (navigation.to === 'help') return { state: { ...after, help: { top: 0 } }, effects };
+  const way = goTo(screens, navigation, world);
   return { state: { ...after, screens: way.screens }, effects: [...effects, ...way.effects] };
 }

@@ -1,15 +1,15 @@
 import { afterEach, expect, it } from 'vitest';
 import { begunProgress } from './fixture/ports.ts';
 import { expectGolden } from './testing/golden.ts';
-import { large, type Play, play, small } from './testing/play.tsx';
+import { large, renderApp, small, type TestApp } from './testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let stage: TestApp;
+afterEach(() => stage.unmount());
 
 const folder = import.meta.dirname;
 
 it('the first start offers to create the workspace', async () => {
-  stage = play({ hasWorkspace: false }, small);
+  stage = renderApp({ hasWorkspace: false }, small);
   expectGolden(`${folder}/screens/first-run`, 'first-80x24', await stage.picture());
   stage.press('enter');
   expect(stage.ports.done[0]).toBe('create');
@@ -17,12 +17,12 @@ it('the first start offers to create the workspace', async () => {
 });
 
 it('the first start looks good in a large terminal too', async () => {
-  stage = play({ hasWorkspace: false }, large);
+  stage = renderApp({ hasWorkspace: false }, large);
   expectGolden(`${folder}/screens/first-run`, 'first-120x40', await stage.picture());
 });
 
 it('? shows the keys of the screen below, and why one does not work now', async () => {
-  stage = play({ progress: begunProgress }, large);
+  stage = renderApp({ progress: begunProgress }, large);
   stage.press('j', 'enter', 'x', '?');
   expectGolden(`${folder}/screens/help`, 'exercise-120x40', await stage.picture());
   stage.press('?');
@@ -30,22 +30,22 @@ it('? shows the keys of the screen below, and why one does not work now', async 
 });
 
 it('the help scrolls in a small terminal', async () => {
-  stage = play({ progress: begunProgress }, small);
+  stage = renderApp({ progress: begunProgress }, small);
   stage.press('?', 'G');
   expectGolden(`${folder}/screens/help`, 'end-80x24', await stage.picture());
 });
 
 it('a terminal that is too small says so, and only q works', async () => {
-  stage = play({ progress: begunProgress }, { columns: 40, rows: 10 });
+  stage = renderApp({ progress: begunProgress }, { columns: 40, rows: 10 });
   expectGolden(`${folder}/screens/too-small`, '40x10', await stage.picture());
   stage.press('enter');
   expect(await stage.picture()).toContain('Resize it to');
   stage.press('q');
-  expect(stage.quits()).toBe(1);
+  expect(stage.quitCount()).toBe(1);
 });
 
 it('no picture is taller than the terminal without its last row, nor wider', async () => {
-  stage = play({ progress: begunProgress }, large);
+  stage = renderApp({ progress: begunProgress }, large);
   const sizes = [
     small,
     large,
@@ -64,7 +64,7 @@ it('no picture is taller than the terminal without its last row, nor wider', asy
 });
 
 it('keys arrive from the terminal, several at once too', async () => {
-  stage = play({ progress: begunProgress }, small);
+  stage = renderApp({ progress: begunProgress }, small);
   stage.type('g');
   stage.type('jj');
   expect(await stage.picture()).toContain('▸ ● lesson    Revisions');
@@ -75,17 +75,17 @@ it('keys arrive from the terminal, several at once too', async () => {
 });
 
 it('a key that does nothing says so, once', async () => {
-  stage = play({ progress: begunProgress }, small);
+  stage = renderApp({ progress: begunProgress }, small);
   stage.press('Z');
   expect(await stage.picture()).toContain('Z does nothing here. Press ? for help.');
-  const told = stage.pictures();
+  const told = stage.frameCount();
   stage.press('Z');
-  expect(stage.pictures()).toBe(told);
+  expect(stage.frameCount()).toBe(told);
 });
 
 it('time that passes draws nothing', async () => {
-  stage = play({ progress: begunProgress }, small);
-  const before = stage.pictures();
+  stage = renderApp({ progress: begunProgress }, small);
+  const before = stage.frameCount();
   stage.ports.pass();
-  expect(stage.pictures()).toBe(before);
+  expect(stage.frameCount()).toBe(before);
 });

@@ -3,8 +3,8 @@ import { useSyncExternalStore } from 'react';
 import { drawFrame } from './app-frame.ts';
 import { type AppState, modeOf } from './app-state.ts';
 import { Lines, ThemeContext } from './components/lines.tsx';
-import { type Paper, PaperContext } from './components/paper.ts';
-import { Sheet } from './components/sheet.tsx';
+import { type FrameBuffer, FrameBufferContext } from './components/paper.ts';
+import { FrameRoot } from './components/sheet.tsx';
 import type { Gesture } from './input/gesture.ts';
 import { keyNames } from './input/key-names.ts';
 import type { Theme } from './theme.ts';
@@ -20,7 +20,7 @@ export interface AppSource {
 export interface AppProps {
   readonly source: AppSource;
   readonly theme: Theme;
-  readonly paper: Paper;
+  readonly paper: FrameBuffer;
 }
 
 /** Draws the screens and listens to the keys. */
@@ -35,9 +35,9 @@ export function App({ source, theme, paper }: AppProps) {
   });
   return (
     <ThemeContext.Provider value={theme}>
-      <PaperContext.Provider value={paper}>
+      <FrameBufferContext.Provider value={paper}>
         <Picture state={state} />
-      </PaperContext.Provider>
+      </FrameBufferContext.Provider>
     </ThemeContext.Provider>
   );
 }
@@ -45,10 +45,10 @@ export function App({ source, theme, paper }: AppProps) {
 function Picture({ state }: { readonly state: AppState }) {
   const { rows, parts } = drawFrame(state);
   return (
-    <Sheet rows={rows}>
+    <FrameRoot rows={rows}>
       {parts.map(({ top, lines }) => (
         <Lines key={top} top={top} lines={lines} />
       ))}
-    </Sheet>
+    </FrameRoot>
   );
 }

@@ -7,9 +7,9 @@ import type { Mode } from './input/key-facts.ts';
 import { footerBindings } from './input/key-help.ts';
 import { startDrawing } from './testing/drawing.tsx';
 import { letters } from './testing/keeping-paper.ts';
-import { large, narrow, type Play, play, small } from './testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from './testing/play.tsx';
 
-let stage: Play;
+let stage: TestApp;
 let canvas: ReturnType<typeof startDrawing> | undefined;
 afterEach(() => {
   canvas?.end();
@@ -140,7 +140,7 @@ const walks: readonly (readonly [FixtureFacts, ...Press[]])[] = [
 ];
 
 async function statesOf([facts, ...presses]: (typeof walks)[number], size: typeof small) {
-  stage = play(facts, size);
+  stage = renderApp(facts, size);
   const states = [stage.session.current()];
   for (const press of presses) {
     if (typeof press === 'string') stage.press(press);
@@ -148,7 +148,7 @@ async function statesOf([facts, ...presses]: (typeof walks)[number], size: typeo
     await stage.picture();
     states.push(stage.session.current());
   }
-  stage.end();
+  stage.unmount();
   return states;
 }
 
@@ -202,7 +202,7 @@ async function expectKeysToWork(state: AppState, where: string): Promise<void> {
     const keys = [binding.keys[0]!, twins[footer.keys]].filter((key) => key !== undefined);
     const works: boolean[] = [];
     for (const key of keys) works.push(await isSeen(quiet, key, before));
-    expect(works, `${footer.keys} ${footer.word}: ${where}`).toContain(true);
+    expect(works, `${footer.keys} ${footer.label}: ${where}`).toContain(true);
   }
 }
 

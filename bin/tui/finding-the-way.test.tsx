@@ -10,10 +10,10 @@ import { fixtureOutline } from './fixture/outline.ts';
 import { begunProgress } from './fixture/ports.ts';
 import { passedRecord } from './fixture/records.ts';
 import { nextItem } from './session/world.ts';
-import { type Play, play } from './testing/play.tsx';
+import { renderApp, type TestApp } from './testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let stage: TestApp;
+afterEach(() => stage.unmount());
 
 const inLesson = (progress = noProgress) => ({
   progress: setPlace(progress, { screen: 'lesson', id: 'etcd/revisions' }),
@@ -22,13 +22,15 @@ const front = () => frontScreen(stage.session.current()).kind;
 const answers = () => stage.ports.done.filter((deed) => deed.startsWith('keep answer'));
 
 it('the words of f do not hide what is next in a lesson', async () => {
-  stage = play({ progress: begunProgress });
+  stage = renderApp({ progress: begunProgress });
   stage.press('f', ...'tombstone', 'enter', 'G');
   expect(await stage.picture()).toMatch(/Next: MVCC store \(press \]\) +\/tombstone/);
 });
 
 it('a search in the brief does not hide what is next after a pass', async () => {
-  stage = play({ progress: setPlace(noProgress, { screen: 'exercise', id: 'etcd/mvcc-store' }) });
+  stage = renderApp({
+    progress: setPlace(noProgress, { screen: 'exercise', id: 'etcd/mvcc-store' }),
+  });
   stage.press('/', ...'key', 'enter');
   stage.ports.save();
   stage.ports.verdict(passedRecord);
@@ -36,13 +38,13 @@ it('a search in the brief does not hide what is next after a pass', async () => 
 });
 
 it('after a long walk with x and ], one Esc leads to the map', () => {
-  stage = play(inLesson());
+  stage = renderApp(inLesson());
   stage.press('x', ']', 'x', ']', 'x', ']', 'esc');
   expect(front()).toBe('home');
 });
 
 it('after many searches, three times Esc lead to the map', () => {
-  stage = play({ progress: begunProgress });
+  stage = renderApp({ progress: begunProgress });
   for (const words of ['Leases', 'Taints', 'Phases', 'Names', 'tombstone'])
     stage.press('f', ...words, 'enter');
   expect(front()).toBe('lesson');
@@ -51,7 +53,7 @@ it('after many searches, three times Esc lead to the map', () => {
 });
 
 it('a digit answers a question, and one that is no choice does not', async () => {
-  stage = play(inLesson());
+  stage = renderApp(inLesson());
   stage.press('tab', '6');
   expect(await stage.picture()).toMatch(/Choose a number from 1 to \d\./);
   expect(answers()).toEqual([]);
@@ -60,7 +62,7 @@ it('a digit answers a question, and one that is no choice does not', async () =>
 });
 
 it('a digit answers the question in view from the text, and none that is out of view', () => {
-  stage = play(inLesson());
+  stage = renderApp(inLesson());
   stage.press('2');
   expect(answers()).toEqual([]);
   stage.press('tab', 'esc', '2');
@@ -72,14 +74,14 @@ it.each([
   ['just read, whose exercise has passed', { ...begunProgress, lessons: {} }],
   ['just read', markLessonRead(noProgress, 'etcd/watching', 0)],
 ])('the farewell names the same Next as the end of a lesson that was %s', async (_, before) => {
-  stage = play(inLesson(before));
+  stage = renderApp(inLesson(before));
   stage.press('G');
   const next = nextFromPlace(fixtureOutline, stage.ports.progress.read())!;
   expect(await stage.picture()).toContain(`Next: ${titleOf(next)} (press ])`);
 });
 
 it('behind what was just finished, ] skips what is done, as c and the next start do', () => {
-  stage = play(inLesson({ ...begunProgress, lessons: {} }));
+  stage = renderApp(inLesson({ ...begunProgress, lessons: {} }));
   stage.press('G');
   const { kind, id } = nextItem(fixtureOutline, stage.ports.progress.read())!;
   stage.press(']');
@@ -89,7 +91,7 @@ it('behind what was just finished, ] skips what is done, as c and the next start
 it.each(['enter', 'space'])(
   'the choices of a simulation give way to what %s led to',
   async (key) => {
-    stage = play(inLesson());
+    stage = renderApp(inLesson());
     for (const each of ['p', 'enter']) {
       stage.press(each);
       await stage.picture();
@@ -109,7 +111,7 @@ it('p plays a simulation that stands under a folded More', async () => {
     ...readBlocks('## More\n', parseGlossary('a: An a.', ''), ''),
     ...lesson.blocks.filter((block) => !others.includes(block)),
   ];
-  stage = play({
+  stage = renderApp({
     ...inLesson(),
     real: { content: { ...content, lesson: () => ({ ...lesson, blocks }) } },
   });

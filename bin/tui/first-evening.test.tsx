@@ -11,7 +11,7 @@ import { contentPort } from '../commands/launch/content-port.ts';
 import { simulatorPort } from '../commands/launch/simulator-port.ts';
 import { findExercise } from '../find-exercise.ts';
 import { expectGolden } from './testing/golden.ts';
-import { type Play, play, small } from './testing/play.tsx';
+import { renderApp, small, type TestApp } from './testing/play.tsx';
 
 const { catalog, outline } = await courseOutline(courseRoot);
 const warmUp = findExercise(catalog, 'start/warm-up');
@@ -19,7 +19,7 @@ const stub = readFileSync(join(warmUp.dir, 'stub.ts'), 'utf8');
 
 let folder: string;
 let grader: Grader;
-let stage: Play;
+let stage: TestApp;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'course-first-evening-'));
   grader = await openGrader();
@@ -67,8 +67,8 @@ it('the first evening of a new learner: little to read and few keys before the f
   const content = contentPort(desk);
   await content.prepare();
   const real = { content, simulator: simulatorPort(desk) };
-  stage = play({ real, hasWorkspace: false, untouched: true }, small);
-  onTestFinished(() => stage.end());
+  stage = renderApp({ real, hasWorkspace: false, untouched: true }, small);
+  onTestFinished(() => stage.unmount());
   const frames: string[] = [];
   let keys = 0;
   const see = async (says: string, ...pressed: string[]) => {

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lineWidth, plainText } from '../../text/line.ts';
-import type { KeyTable } from './input/key.ts';
-import { blockReason, footerLine, keysAsMarkdown } from './input/key-help.ts';
+import type { Keymap } from './input/key.ts';
+import { footerLine, getDisabledReason, keysAsMarkdown } from './input/key-help.ts';
 import { keyTables } from './keys.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { screens } from './screens.ts';
@@ -17,7 +17,7 @@ const noFacts = factsWith(undefined);
 
 /** What a key does, as the help says it. */
 function doesOf(mode: string, key: string): string | undefined {
-  return keyTables.get(mode)?.keys.find(({ keys }) => keys.includes(key))?.does;
+  return keyTables.get(mode)?.keys.find(({ keys }) => keys.includes(key))?.description;
 }
 
 it('a key means one thing in each mode', () => {
@@ -28,17 +28,17 @@ it('a key means one thing in each mode', () => {
 });
 
 it('screens with a mode of the same name say the same about its keys', () => {
-  const textOf = ({ title, keys }: KeyTable<ScreenState, object>) =>
-    [title, ...keys.map((row) => `${row.keys} ${row.does}`)].join('\n');
+  const textOf = ({ title, keys }: Keymap<ScreenState, object>) =>
+    [title, ...keys.map((row) => `${row.keys} ${row.description}`)].join('\n');
   for (const { kind, modes } of screens)
     for (const [mode, table] of Object.entries(modes))
       expect(textOf(table), `${mode} of ${kind}`).toBe(textOf(keyTables.get(mode)!));
 });
 
 it('Ctrl+C quits everywhere, and q wherever no letters are typed', () => {
-  for (const [mode, { type }] of keyTables) {
+  for (const [mode, { onTextInput }] of keyTables) {
     expect(doesOf(mode, 'ctrl+c'), mode).toMatch(/^Quit/);
-    if (!type) expect(doesOf(mode, 'q'), mode).toMatch(/^Quit/);
+    if (!onTextInput) expect(doesOf(mode, 'q'), mode).toMatch(/^Quit/);
   }
 });
 
@@ -66,7 +66,7 @@ it('a key that cannot work is not in the footer', () => {
 it('every reason is a sentence', () => {
   const reasons = [true, false, 0, null].flatMap((value) =>
     [...keyTables.values()].flatMap(({ keys }) =>
-      keys.map((key) => blockReason(key, factsWith(value))),
+      keys.map((key) => getDisabledReason(key, factsWith(value))),
     ),
   );
   expect(new Set(reasons).size).toBeGreaterThan(20);

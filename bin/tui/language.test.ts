@@ -13,7 +13,7 @@ import { openDesk } from '../commands/launch/launch-ui.ts';
 import { LearnerDesk } from '../commands/launch/learner-desk.ts';
 import { frontScreen } from './app-state.ts';
 import { fixturePorts } from './fixture/ports.ts';
-import type { ItemName } from './ports.ts';
+import type { ItemRef } from './ports.ts';
 import { exercisePages } from './screens/exercise/exercise-pages.ts';
 import { findInTexts } from './screens/find/find-in-texts.ts';
 import { findKeys } from './screens/find/find-keys.ts';
@@ -23,19 +23,19 @@ import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
 
 let home: string;
-let desk: LearnerDesk;
+let workspace: LearnerDesk;
 let session: Session;
 
 beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'course-language-'));
   const cwd = process.cwd();
   process.chdir(home);
-  desk = new LearnerDesk(await courseOutline(courseRoot, 'zh-CN'), undefined);
-  desk.create();
+  workspace = new LearnerDesk(await courseOutline(courseRoot, 'zh-CN'), undefined);
+  workspace.create();
   process.chdir(cwd);
-  const content = contentPort(desk);
+  const content = contentPort(workspace);
   await content.prepare();
-  const ports = { ...fixturePorts({}), content, language: languagePort(desk, content) };
+  const ports = { ...fixturePorts({}), content, language: languagePort(workspace, content) };
   const terminal = { lend: async () => {}, suspend: async () => {}, quit: () => {} };
   const size = { columns: 80, rows: 24 };
   session = new Session(ports, terminal, { size, ticks: false, spoken: false, still: true });
@@ -46,7 +46,7 @@ afterEach(() => {
   rmSync(home, { recursive: true });
 });
 
-function open(item: ItemName): void {
+function open(item: ItemRef): void {
   session.open({
     ...item,
     address: item.id,
@@ -56,58 +56,61 @@ function open(item: ItemName): void {
   if (item.kind === 'lesson') session.press('m');
 }
 
-function pageInFront(): Page {
-  const [front, { world }] = [frontScreen(session.current()), session.current()];
-  if (front.kind === 'exercise') return exercisePages(front as never, world).brief;
-  if (front.kind === 'lesson') return lessonPage(front as never, world);
-  throw new Error(`${front.kind} is in front`);
+function currentPage(): Page {
+  const [screen, { world }] = [frontScreen(session.current()), session.current()];
+  if (screen.kind === 'exercise') return exercisePages(screen as never, world).brief;
+  if (screen.kind === 'lesson') return lessonPage(screen as never, world);
+  throw new Error(`${screen.kind} is in front`);
 }
 
-async function turn(name: string): Promise<void> {
+async function switchLanguage(name: string): Promise<void> {
   session.press('A');
   await expect.poll(() => session.current().says).toContain(`Language: ${name}.`);
 }
 
-it('sets each text of the core path within the screen, with the blocks that a position in the original counts', async () => {
-  const items = itemsOf(desk.course.outline).filter(({ heart }) => heart);
+it('fits every translated core path text on the screen, with as many blocks as the English original', async () => {
+  const items = itemsOf(workspace.course.outline).filter(({ heart }) => heart);
   const listPages = () =>
     items.map((item) => {
       open(item);
-      return pageInFront();
+      return currentPage();
     });
   const translated = listPages();
   for (const { lines } of translated) {
     const text = lines.map(plainText).join('\n');
-    expect(text).toContain(desk.course.wording!.notice);
+    expect(text).toContain(workspace.course.wording!.notice);
     expect(text).not.toMatch(/(^|[│┃]) *[，。、；：？！）]|（ *($|│)|\*\*|\[\[|^More$/m);
     expect(Math.max(...lines.map(lineWidth))).toBeLessThanOrEqual(78);
   }
-  await turn('English');
+  await switchLanguage('English');
   const countBlocks = ({ starts }: Page, index: number) => `${items[index]!.id}: ${starts.length}`;
   expect(translated.map(countBlocks)).toEqual(listPages().map(countBlocks));
 });
 
-it('A changes the language of the open lesson, keeps its answers, and stores the choice', async () => {
+it("pressing A switches the open lesson's language, keeps the quiz answers and saves the choice", async () => {
   open({ kind: 'lesson', id: 'etcd/revisions' });
   session.press('tab');
   session.press('2');
   session.press('esc');
   const listMarks = () =>
-    pageInFront().lines.flatMap((row) => plainText(row).match(/[✓✗] \d/) ?? []);
+    currentPage().lines.flatMap((row) => plainText(row).match(/[✓✗] \d/) ?? []);
   const marks = listMarks();
   expect(marks).toHaveLength(1);
-  await turn('English');
-  expect(pageInFront().lines.map(plainText).join()).not.toMatch(/\p{sc=Han}/u);
+  await switchLanguage('English');
+  expect(currentPage().lines.map(plainText).join()).not.toMatch(/\p{sc=Han}/u);
   expect(listMarks()).toEqual(marks);
-  expect(desk.sessionNow.progress.read().language).toBe('en');
+  expect(workspace.sessionNow.progress.read().language).toBe('en');
 });
 
-it.each(['墓碑', 'tombstone'])('%s finds the term, and a lesson that has it', (query) => {
-  const [first] = findInTexts(session.current().world.texts(), query);
-  expect(first).toMatchObject({ text: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
-});
+it.each(['墓碑', 'tombstone'])(
+  'searching for %s finds the glossary term and a lesson that uses it',
+  (query) => {
+    const [first] = findInTexts(session.current().world.texts(), query);
+    expect(first).toMatchObject({ text: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
+  },
+);
 
-it('a term of several words is sought by the name that the lesson has', () => {
+it('opens a multi-word term at the spelling that the lesson uses', () => {
   const state = { ...openedFind, query: 'Pod 反亲和性' };
   const enter = findKeys.find(({ keys }) => keys.includes('enter'))!;
   expect(enter.press(state, session.current().world, 'enter')).toMatchObject({
@@ -115,12 +118,12 @@ it('a term of several words is sought by the name that the lesson has', () => {
   });
 });
 
-it('the language of a clone comes back with its progress', async () => {
-  desk.sessionNow.progress.update((before) => setLanguage(before, 'zh-CN'));
-  rmSync(join(desk.path, '.course'), { recursive: true });
-  expect((await openDesk(desk.path)).course.wording?.language).toBe('zh-CN');
+it("restores a cloned workspace's language from its progress", async () => {
+  workspace.sessionNow.progress.update((before) => setLanguage(before, 'zh-CN'));
+  rmSync(join(workspace.path, '.course'), { recursive: true });
+  expect((await openDesk(workspace.path)).course.wording?.language).toBe('zh-CN');
 });
 
-it('finds words that are typed without a blank between them', () => {
+it('finds words typed without a space between them', () => {
   expect(findInTexts(session.current().world.texts(), '墓碑压缩')).not.toEqual([]);
 });

@@ -7,42 +7,45 @@ import { Session } from './session/session.ts';
 import { sendConsoleToLog } from './terminal/console-to-log.ts';
 import { LastWill } from './terminal/last-will.ts';
 import { Stage } from './terminal/stage.tsx';
-import { themeFor } from './theme.ts';
+import { detectTheme } from './theme.ts';
 
-/** How the course was left. The terminal is as it was before; the caller prints. */
+/** Describes how the UI exited. The terminal has been restored, so the caller can print to it. */
 export interface ExitSummary {
-  /** `signal` is the number of the signal that ended it. */
+  /** `signal` is the number of the signal that stopped the UI. */
   readonly reason: 'quit' | { readonly signal: number } | { readonly crash: Error };
-  /** The last verdict of this sitting. */
+  /** The last verdict of this session. */
   readonly lastVerdict: ResultRecord | null;
-  /** Where notes about a crash are. */
-  readonly log: string;
+  /** The path of the log file, which has the details of any crash. */
+  readonly logPath: string;
 }
-
-/** What is around the terminal and has addresses, as a page does. It needs a workspace. */
-export interface Surroundings {
-  /** Opens in the place of what the learner left. */
-  readonly start: Destination | undefined;
-  /** Gets the session when it has begun. */
-  attend(session: Session): void;
-}
-
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Opens the course in this process's terminal; resolves when it is left, however that happens. Needs a terminal.
- * Rejects when the course's content cannot be read; the terminal is untouched then.
+ * Hooks for a host that embeds the terminal and has URLs, such as a web page. Requires an existing
+ * workspace.
  */
-export async function openCourse(ports: Ports, around?: Surroundings): Promise<ExitSummary> {
+export interface EmbeddingHost {
+  /** The screen to open instead of the one the learner last had open. */
+  readonly start: Destination | undefined;
+  /** Called once the session has started. */
+  onSessionStart(session: Session): void;
+}
+
+const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/**
+ * Runs the UI in this process's terminal, which must be a TTY, and resolves when it exits for any
+ * reason. Rejects without touching the terminal if the course content can't be read.
+ */
+export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;
   const spoken = isScreenReader(env);
   const still = spoken || (env.REDUCED_MOTION ?? '0') !== '0';
   const mouse = !spoken && env.COURSE_MOUSE !== '0';
-  const theme = themeFor(env);
-  const ending = new Ending();
+  const theme = detectTheme(env);
+  const exit = new ExitLatch();
   const crash = (error: Error) => {
     ports.log.write(error.stack ?? String(error));
-    ending.reach({ crash: error });
+    exit.resolve({ crash: error });
   };
   const lastWill = spoken || isWindows ? null : new LastWill(process.stdout.fd);
   const stage = new Stage({ stdin, stdout, theme, spoken, mouse, lastWill }, crash);
@@ -51,72 +54,79 @@ export async function openCourse(ports: Ports, around?: Surroundings): Promise<E
     {
       lend: (use) => stage.lend(session, use),
       suspend: () => stage.suspend(session),
-      quit: () => ending.reach('quit'),
+      quit: () => exit.resolve('quit'),
     },
     { size: stage.size(), ticks: theme.name === 'plain' || spoken, spoken, still, mouse },
-    around?.start,
+    host?.start,
   );
   const restoreConsole = sendConsoleToLog((text) => ports.log.write(text));
-  const stopListening = listen(stage, session, (reason) => ending.reach(reason), crash);
+  const removeListeners = addProcessListeners(
+    stage,
+    session,
+    (reason) => exit.resolve(reason),
+    crash,
+  );
   stage.openInForeground(session).catch(crash);
-  session.begin();
-  around?.attend(session);
-  const reason = await ending.whenReached;
+  session.start();
+  host?.onSessionStart(session);
+  const reason = await exit.reason;
   session.close();
   stage.close();
-  stopListening();
+  removeListeners();
   restoreConsole();
   stdin.pause();
-  return { reason, lastVerdict: session.current().lastVerdict, log: ports.log.path };
+  return { reason, lastVerdict: session.current().lastVerdict, logPath: ports.log.path };
 }
 
-/** How it ends; the first reason counts. */
-class Ending {
-  reach!: (reason: ExitSummary['reason']) => void;
-  readonly whenReached = new Promise<ExitSummary['reason']>((resolve) => {
-    this.reach = resolve;
+/** Resolves with the first exit reason that is reported. */
+class ExitLatch {
+  resolve!: (reason: ExitSummary['reason']) => void;
+  readonly reason = new Promise<ExitSummary['reason']>((resolve) => {
+    this.resolve = resolve;
   });
 }
 
-/** Size changes, signals and errors that nobody caught. */
-function listen(
+/** Handles resizes, signals and uncaught errors. Returns a function that removes the listeners. */
+function addProcessListeners(
   stage: Stage,
   session: Session,
-  end: (reason: ExitSummary['reason']) => void,
+  onExit: (reason: ExitSummary['reason']) => void,
   crash: (error: Error) => void,
 ): () => void {
   const handleResize = () => {
     stage.redraw();
-    session.tell({ type: 'resized', size: stage.size() });
+    session.dispatch({ type: 'resized', size: stage.size() });
   };
-  const endBySignal = (_: NodeJS.Signals, signal: number) => end({ signal });
-  const wakeUp = () => {
+  const handleSignal = (_: NodeJS.Signals, signal: number) => onExit({ signal });
+  const handleResume = () => {
     stage.retake(session).catch(crash);
     handleResize();
   };
-  // A terminal that was closed takes nothing any more, and says so.
-  const hangUp = () => end({ signal: constants.signals.SIGHUP });
+  // Once the terminal is closed, its streams report an error or end.
+  const handleHangUp = () => onExit({ signal: constants.signals.SIGHUP });
   process.stdout.on('resize', handleResize);
-  // Node says nothing if the size is the old one again when it looks, but the terminal has cut the picture.
+  // Node emits no resize event if the size has changed back by the time it checks, but the terminal
+  // has already cropped the frame.
   process.on('SIGWINCH', handleResize);
-  process.stdout.on('error', hangUp);
-  process.stdin.on('error', hangUp);
-  process.stdin.on('end', hangUp);
-  process.on('SIGCONT', wakeUp);
+  process.stdout.on('error', handleHangUp);
+  process.stdin.on('error', handleHangUp);
+  process.stdin.on('end', handleHangUp);
+  process.on('SIGCONT', handleResume);
   process.on('uncaughtException', crash);
   process.on('unhandledRejection', crash as (reason: unknown) => void);
-  for (const name of signals) process.on(name, endBySignal);
+  for (const name of exitSignals) process.on(name, handleSignal);
   return () => {
     process.stdout.off('resize', handleResize);
     process.off('SIGWINCH', handleResize);
-    process.stdin.off('error', hangUp);
-    process.stdin.off('end', hangUp);
-    process.off('SIGCONT', wakeUp);
+    process.stdin.off('error', handleHangUp);
+    process.stdin.off('end', handleHangUp);
+    process.off('SIGCONT', handleResume);
     process.off('uncaughtException', crash);
     process.off('unhandledRejection', crash as (reason: unknown) => void);
-    // Not at once: a library that finds itself alone with a signal ends the process on the spot.
+    // Deferred, because a library that finds it's a signal's only listener kills the process
+    // immediately.
     setImmediate(() => {
-      for (const name of signals) process.off(name, endBySignal);
+      for (const name of exitSignals) process.off(name, handleSignal);
     });
   };
 }

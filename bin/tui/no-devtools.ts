@@ -1,2 +1,3 @@
-// Ink asks for react-devtools-core only when DEV is set; the bundle ships without it.
+// An empty replacement for react-devtools-core. Ink only imports it when DEV is set, so the bundle
+// leaves it out.
 export default {};

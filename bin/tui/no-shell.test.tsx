@@ -2,26 +2,29 @@ import { afterEach, expect, it } from 'vitest';
 import { typeset } from '../../content/typeset/typeset.ts';
 import { plainText } from '../../text/line.ts';
 import { begunProgress } from './fixture/ports.ts';
-import { type Play, play } from './testing/play.tsx';
+import { renderApp, type TestApp } from './testing/play.tsx';
 
 const noShell = 'There is no shell here.';
-let stage: Play | undefined;
-afterEach(() => stage?.end());
+let app: TestApp | undefined;
+afterEach(() => app?.unmount());
 
-function openExercise(): Play {
+function openExercise(): TestApp {
   const place = { screen: 'exercise', id: 'etcd/watch' } as const;
-  const facts = { progress: { ...begunProgress, place }, real: { noShell } };
-  stage = play(facts, { columns: 200, rows: 70 });
-  return stage;
+  const options = { progress: { ...begunProgress, place }, real: { noShell } };
+  app = renderApp(options, { columns: 200, rows: 70 });
+  return app;
 }
 
-it.each(['K', 'D', 'ctrl+z'])('without a shell, %s only says why it cannot work', async (key) => {
-  const { press, picture } = openExercise();
-  press(key);
-  expect(await picture()).toContain(noShell);
-});
+it.each(['K', 'D', 'ctrl+z'])(
+  "without a shell, %s only explains why it's unavailable",
+  async (key) => {
+    const { press, picture } = openExercise();
+    press(key);
+    expect(await picture()).toContain(noShell);
+  },
+);
 
-it('without a shell, a scene plays, but does not lead to the cluster', async () => {
+it("without a shell, a scene plays but can't open the cluster screen", async () => {
   const { press, picture } = openExercise();
   press('w');
   expect(await picture()).toContain('Your code in action');
@@ -29,23 +32,23 @@ it('without a shell, a scene plays, but does not lead to the cluster', async () 
   expect(await picture()).toContain(noShell);
 });
 
-it('without a shell, the footer leaves out such keys, and the help lists them apart', async () => {
+it('without a shell, keys that need one are hidden from the footer and listed separately in the help', async () => {
   const { press, picture } = openExercise();
   expect(await picture()).not.toContain('K cluster');
   press('?');
-  const [here, elsewhere] = (await picture()).split('Only in the installed course');
-  expect(here).not.toContain('Ctrl+Z');
-  expect(elsewhere).toContain('Ctrl+Z');
+  const [available, unavailable] = (await picture()).split('Only in the installed course');
+  expect(available).not.toContain('Ctrl+Z');
+  expect(unavailable).toContain('Ctrl+Z');
 });
 
-it('without a shell, a text says where its commands work', () => {
-  const read = (block: Parameters<typeof typeset>[0]) =>
+it('without a shell, text that mentions commands says where to run them', () => {
+  const render = (block: Parameters<typeof typeset>[0]) =>
     typeset(block, { width: 100, noShell }).map(plainText);
-  expect(read({ kind: 'paragraph', text: [{ text: 'Type npx course list.' }] })).toEqual([
+  expect(render({ kind: 'paragraph', text: [{ text: 'Type npx course list.' }] })).toEqual([
     'Type npx course list. (Commands require the installed course.)',
   ]);
-  expect(read({ kind: 'paragraph', text: [{ text: 'Read on.' }] })).toEqual(['Read on.']);
-  expect(read({ kind: 'try', steps: [{ command: 'kubectl get pods', shows: [] }] })).toEqual([
+  expect(render({ kind: 'paragraph', text: [{ text: 'Read on.' }] })).toEqual(['Read on.']);
+  expect(render({ kind: 'try', steps: [{ command: 'kubectl get pods', shows: [] }] })).toEqual([
     "Here's what you would run and see in the installed course.",
     '$ kubectl get pods',
   ]);

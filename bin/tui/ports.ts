@@ -33,7 +33,7 @@ import type {
 import type { Figures } from '../built/built.ts';
 import type { KitTypes } from '../kit-types/kit-type.ts';
 
-/** The words that the screens share with the rest of the course. */
+/** Types that the screens share with the rest of the course. */
 export type {
   ClusterHappening,
   ClusterView,
@@ -63,261 +63,310 @@ export type {
   TestResult,
 };
 
-/** What a learner may read of an exercise. */
+/** The text of an exercise that learners may read. */
 export interface ExerciseText {
   /** Markdown. */
   readonly brief: string;
-  /** Rungs by group, in the suite's order. */
+  /** The hint levels (`rungs`) of each test group, in suite order. */
   readonly hints: readonly { readonly group: string; readonly rungs: readonly string[] }[];
   readonly guide?: Guide | undefined;
-  /** Each of the three that is a translation has its wording here. */
+  /** Translation metadata for each of the three texts, if it's translated. */
   readonly wordings?: Readonly<Record<'brief' | 'hints' | 'guide', Wording | undefined>>;
-  /** The English brief, where another language is asked for. */
+  /** The English brief, when another language is selected. */
   readonly originalBrief?: string;
 }
 
-/** Which lesson or exercise. */
-export type ItemName = Pick<OutlineItem, 'kind' | 'id'>;
+/** Identifies a lesson or an exercise. */
+export type ItemRef = Pick<OutlineItem, 'kind' | 'id'>;
 
-/** A text that the search over everything looks through: a lesson, an exercise's brief, a term's definition. */
-export interface SearchText {
+/** A document for the global search: a lesson, an exercise's brief or a glossary definition. */
+export interface SearchDocument {
   readonly kind: 'lesson' | 'exercise' | 'term';
   readonly id: string;
   readonly title: string;
-  /** The words under which lessons mark a term; by default its title. */
+  /** The names that lessons use to link to a term. Defaults to the title. */
   readonly names?: readonly string[];
   /** Markdown. */
   readonly text: string;
 }
 
-/** Lessons and exercises, already checked. A missing one throws. */
+/** Provides validated lessons and exercises. Throws if one doesn't exist. */
 export interface ContentPort {
   outline(): Outline;
   goals(): readonly Goal[];
-  /** A promise only as long as what reads lessons is being loaded. */
+  /** Returns a promise only while the lesson parser is still loading. */
   lesson(id: string): Lesson | Promise<Lesson>;
   exercise(id: string): ExerciseText;
-  /** What the glossary says about a term. */
+  /** Returns a term's glossary definition. */
   definition(term: string): string | undefined;
-  /** All that can be searched, in the course's order, the glossary first. */
-  texts(): readonly SearchText[];
+  /** Returns all searchable documents in course order, with the glossary first. */
+  texts(): readonly SearchDocument[];
   kitTypes(): KitTypes;
-  /** The names of the kit that an exercise's stub imports. */
+  /** Returns the kit names that an exercise's stub imports. */
   kitImports(exercise: string): readonly string[];
 }
 
-/** Changes the language in which the content port reads. */
+/** Switches the language of the content port. */
 export interface LanguagePort {
-  /** To the next language. Gives what is to be said to the learner. */
-  turn(): Promise<string>;
+  /** Switches to the next language and returns a message for the learner. */
+  switchToNext(): Promise<string>;
 }
 
-/** Keeps progress. Each call is on disk when it returns, or throws. */
+/**
+ * Stores the learner's progress. Each `keep…` method writes to disk before it returns, or throws.
+ */
 export interface ProgressPort {
   read(): Progress;
-  /** Tells of changes that come from outside the screens, until the function that it gives is called. */
-  watch?(changed: () => void): () => void;
+  /** Subscribes to changes made outside the UI. Returns a function that unsubscribes. */
+  watch?(onChange: () => void): () => void;
   keepPlace(place: Place): void;
   keepShowsAll(all: boolean): void;
   keepSeenEnd(end: string): void;
   keepPosition(lesson: string, position: Position): void;
   keepRead(lesson: string): void;
   keepAnswer(lesson: string, question: string, choice: number): void;
-  /** How far an exercise's brief is read. */
+  /** Saves the reading position in an exercise's brief. */
   keepBrief(exercise: string, position: Position): void;
   keepHint(exercise: string, group: string, rungs: number): void;
   keepSolutionSeen(exercise: string): void;
-  /** How many hints of a goal were shown. */
+  /** Saves how many of a goal's hints have been revealed. */
   keepGoalHint(goal: string, hints: number): void;
   keepGoalReached(goal: string): void;
-  /** `asked`: did the learner ask for the grading? An exercise that is only opened is graded, too. */
-  keepVerdict(record: ResultRecord, asked: boolean): void;
-  /** The exercise's last verdict, when it was kept. */
+  /**
+   * `requested` is whether the learner triggered the grading. Just opening an exercise also grades
+   * it.
+   */
+  keepVerdict(record: ResultRecord, requested: boolean): void;
+  /** Returns the exercise's last saved verdict, if any. */
   lastVerdict(exercise: string): ResultRecord | null;
 }
 
-/** Told when a test has failed or run out of time, while the grading goes on. The record is for showing only. */
-export type OnEarly = (early: ResultRecord) => void;
+/**
+ * Called when a test fails or times out while grading is still running. The partial record is for
+ * display only.
+ */
+export type EarlyFailureCallback = (partialRecord: ResultRecord) => void;
 
-/** What happens while an exercise is watched. */
+/** Receives grading events while an exercise's file is being watched. */
 export interface WatchListener {
   started(): void;
-  early: OnEarly;
-  /** The verdict; a second time when type errors complete it. A quiet one does not come to the front. */
+  earlyFailure: EarlyFailureCallback;
+  /**
+   * Called with the verdict, and again if type errors are added to it. A quiet verdict doesn't take
+   * the focus.
+   */
   graded(record: ResultRecord, isQuiet?: boolean): void;
   failed(error: Error): void;
 }
 
 /** Grades the learner's file. */
 export interface GraderPort {
-  /** Rejects with an error named GradingCancelled when the signal says so. */
-  gradeNow(exercise: string, signal: AbortSignal, onEarly?: OnEarly): Promise<ResultRecord>;
-  /** Grades at once and after each save, until the answer is called. */
+  /** Rejects with an error named GradingCancelled if the signal is aborted. */
+  gradeNow(
+    exercise: string,
+    signal: AbortSignal,
+    onEarlyFailure?: EarlyFailureCallback,
+  ): Promise<ResultRecord>;
+  /** Grades immediately and after every save. Returns a function that stops watching. */
   watch(exercise: string, listener: WatchListener): () => void;
-  /** Replays a failing test, by its id; null when it does not fail any more. */
+  /** Replays the failing test with the given id. Resolves to null if it no longer fails. */
   trace(exercise: string, test: string): Promise<TestTrace | null>;
 }
 
-/** A failing test replayed. */
+/** The replay of a failing test. */
 export interface TestTrace {
   readonly test: TestResult;
-  /** What happened, a sentence or call each. */
+  /** What happened, with one sentence or call per step. */
   readonly steps: readonly string[];
 }
 
-/** A simulation that is ready to be played; one run at a time. */
+/** A loaded simulation. It supports one run at a time. */
 export interface SimulationPlayer {
   readonly title: string;
   readonly about: string;
-  /** Begins a run and gives it the inputs; gives every moment, the beginning first. */
+  /** Starts a run and applies the inputs. Returns every frame, starting with the initial one. */
   begin(seed: number, inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
+  /** Applies more inputs to the current run and returns the new frames. */
   give(inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
   close(): Promise<void>;
 }
 
-/** Plays simulations. */
+/** Loads simulations. */
 export interface SimulatorPort {
-  /** Ids of the exercises whose parts a simulation is played with, its own first. */
+  /**
+   * Returns the ids of the exercises whose code a simulation runs, starting with its own exercise.
+   */
   parts(simulation: string): readonly string[];
-  /** `own`: the exercises that are played with the learner's file. Rejects with what is to be said to the learner. */
-  open(simulation: string, own: readonly string[]): Promise<SimulationPlayer>;
+  /**
+   * `learnerParts` lists the exercises that run the learner's file instead of the reference
+   * solution. Rejects with a message for the learner.
+   */
+  open(simulation: string, learnerParts: readonly string[]): Promise<SimulationPlayer>;
 }
 
-/** The learner's running cluster. */
+/** Access to the learner's live cluster. */
 export interface ClusterPort {
-  /** Undefined when none runs. With a goal, it is the cluster on which the goal is played. */
+  /**
+   * Resolves to undefined if no cluster is running. Given a goal, connects to that goal's cluster.
+   */
   connect(goal?: Goal): Promise<LiveCluster | undefined>;
-  /** Starts one in the background. Rejects with what is to be said to the learner. */
+  /** Starts a cluster in the background. Rejects with a message for the learner. */
   start(): Promise<void>;
-  /** Plays a scene, and starts the cluster if it must. The last event is its end, unless the signal stops it. */
+  /**
+   * Plays a scene, starting the cluster if necessary. The last event marks the end of the scene,
+   * unless the signal aborts it.
+   */
   playScene(scene: string, signal: AbortSignal): AsyncIterable<SceneEvent>;
-  /** How many official tests it did right last; undefined when nobody has checked. */
+  /** Returns the latest conformance test score, or undefined if the tests have never been run. */
   score(): ConformanceScore | undefined;
 }
 
-/** Gives what is still missing of a goal; undefined when it is reached. Rejects when its cluster has stopped. */
-export type GoalLook = () => Promise<string | undefined>;
+/**
+ * Resolves to a description of what the goal still needs, or to undefined once it's reached.
+ * Rejects if the goal's cluster has stopped.
+ */
+export type GoalChecker = () => Promise<string | undefined>;
 
-/** Plays goals. Each promise rejects with what is to be said to the learner. */
+/** Sets up and checks goals. Every promise rejects with a message for the learner. */
 export interface GoalPort {
-  /** Sets the goal up from the start, and starts its cluster if it must. */
+  /** Sets up the goal from scratch, starting its cluster if necessary. */
   setUp(goal: Goal): Promise<void>;
-  /** Undefined when the goal is not set up. */
-  open(goal: Goal): Promise<GoalLook | undefined>;
-  /** Removes all that the goal has made. */
+  /** Resolves to undefined if the goal isn't set up. */
+  open(goal: Goal): Promise<GoalChecker | undefined>;
+  /** Deletes everything that the goal created. */
   leave(goal: Goal): Promise<void>;
-  /** What opens a shell for the goal that is set up, in a second terminal. */
+  /** Returns the command that opens a shell for the active goal in a second terminal. */
   shellCommand(): string;
-  /** Shows the task and runs this shell. It needs the terminal for itself; resolves when it is left. */
+  /**
+   * Prints the task and runs the goal's shell, which takes over the terminal. Resolves when the
+   * shell exits.
+   */
   runShell(goal: Goal): Promise<void>;
-  /** Does the course run inside tmux? */
+  /** Whether the course is running inside tmux. */
   readonly hasPanes: boolean;
-  /** Opens the shell in a new pane. */
+  /** Opens the goal's shell in a new tmux pane. */
   openPane(): Promise<void>;
 }
 
-/** What somebody does to the cluster's machines. */
-export type Interference = Parameters<LiveCluster['interfere']>[0];
+/** An action on one of the cluster's machines, such as stopping a node. */
+export type MachineAction = Parameters<LiveCluster['interfere']>[0];
 
-/** One line of a comparison. */
+/** One line of a diff. The kind `place` is a hunk header. */
 export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed' | 'place';
   readonly text: string;
 }
 
-/** The learner's folder. */
+/** Access to the learner's workspace directory. */
 export interface WorkspacePort {
-  /** Absolute path: of the workspace, or of where it would be made. */
+  /** The absolute path of the workspace, or of where it would be created. */
   readonly path: string;
-  /** What keeps it, where it is no folder that the learner can see or choose: `this browser`. */
-  readonly keptIn?: string;
-  /** The command that takes a second terminal there. */
+  /**
+   * Where the workspace is stored if it isn't a directory the learner can see or choose, such as
+   * `this browser`.
+   */
+  readonly storageName?: string;
+  /** Returns the command that changes to the workspace in a second terminal. */
   cd(): string;
   exists(): boolean;
   create(): void;
-  /** The exercise's file, absolute. */
+  /** Returns the absolute path of the exercise's file. */
   fileOf(exercise: string): string;
-  /** A file of the workspace, absolute; `file` is relative, with `/`. */
+  /** Resolves a workspace-relative path, with `/` separators, to an absolute one. */
   pathOf(file: string): string;
-  /** The line of the step's TODO in the exercise's file, else of the definition of `name`; null when it has neither. */
-  lineToEdit(exercise: string, name: string | null, step: StepName | null): number | null;
-  /** Is the exercise's file still the stub, letter for letter? */
+  /**
+   * Returns the line of the step's TODO in the exercise's file, falling back to the definition of
+   * `name`. Returns null if the file has neither.
+   */
+  lineToEdit(exercise: string, name: string | null, step: StepRef | null): number | null;
+  /** Returns whether the exercise's file is still identical to the stub. */
   isUntouched(exercise: string): boolean;
-  /** The learner's file against the stub, or against the reference. */
+  /** Compares the learner's file with the stub or the reference solution. */
   diff(exercise: string, against: 'stub' | 'reference'): readonly DiffLine[];
-  /** The reference's text. Asked for only after a pass. */
+  /** Returns the source of the reference solution. Only called after the exercise has passed. */
   solution(exercise: string): string;
-  /** Puts the stub back, after saving the learner's file. */
+  /** Backs up the learner's file and restores the stub. */
   reset(exercise: string): void;
-  /** Brings back what the last reset of this exercise saved; false when there is nothing. */
+  /** Restores the backup from this exercise's last reset. Returns false if there is none. */
   undo(exercise: string): boolean;
   canUndo(exercise: string): boolean;
-  /** Lines and tests of each file that has passed. */
+  /** Counts the lines and tests of every exercise that has passed. */
   measureBuilt(): Figures;
-  /** Saves the page of what was built as Markdown, and gives the name of the file. */
+  /** Saves the summary of what the learner built as Markdown and returns the file name. */
   saveBuilt(): string;
-  /** Files of exercises that are new in the course since the learner's last sitting. */
+  /**
+   * Returns the files of exercises that were added to the course since the learner's last session.
+   */
   added(): readonly string[];
-  /** Trouble with what the workspace keeps, and what was done about it. */
+  /** Describes any problem with the workspace's saved data and how it was handled. */
   notice(): string | null;
-  /** Exercises whose stub has changed in the course since it was given. */
+  /** Returns the exercises whose stub has changed since it was copied to the workspace. */
   outdated(): readonly string[];
 }
 
-/** A step as the TODOs of a stub name it. */
-export interface StepName {
+/** Identifies a step as it appears in a stub's TODO comments. */
+export interface StepRef {
   readonly number: number;
   readonly title: string;
 }
 
-/** A place in a file; both count from 1. */
-export interface PlaceInFile {
+/** A position in a file. Both numbers are 1-based. */
+export interface EditorPosition {
   readonly line: number;
   readonly column?: number;
 }
 
-/** How the editor is opened. */
+/** Opens files in the learner's editor. */
 export interface EditorPort {
-  /** Name as a person knows it: `vim`, `VS Code`; null when none was found. Asked for only once an exercise is open. */
+  /**
+   * The display name, such as `vim` or `VS Code`, or null if no editor was found. Only read once an
+   * exercise is open.
+   */
   readonly name: string | null;
-  /** Does it need the terminal for itself while it runs? */
+  /** Whether the editor takes over the terminal while it runs. */
   readonly inTerminal: boolean;
-  /** It is always beside the screens, and there is no other. */
-  readonly isBeside?: boolean;
-  /** Opens the file; resolves when a terminal editor was left, or a window was told to open it. */
-  open(path: string, place: PlaceInFile | null): Promise<void>;
+  /** Whether the editor is always visible next to the UI and is the only one available. */
+  readonly isEmbedded?: boolean;
+  /**
+   * Opens the file. Resolves when a terminal editor exits, or as soon as a GUI editor has been
+   * asked to open it.
+   */
+  open(path: string, place: EditorPosition | null): Promise<void>;
 }
 
-/** The cluster that the screen in front shows. `coming`: it is still being computed. */
+/** The cluster that the current screen shows. `coming` means that it's still being computed. */
 export type ShownCluster = ClusterPicture | 'coming' | undefined;
 
-/** Draws a cluster beside the screens. */
+/** Draws a picture of a cluster next to the UI. */
 export interface PicturePort {
-  /** Can it be seen together with the screens, as the window is now? */
+  /** Returns whether the picture fits next to the UI at the current window size. */
   isBeside(): boolean;
-  /** Called after each change of the screens, also with the same picture. */
+  /** Called after every state change, even if the picture is the same. */
   show(cluster: ShownCluster): void;
 }
 
-/** How a failing test is run for a debugger. */
+/** Runs a failing test under a debugger. */
 export interface DebuggerPort {
-  /** It needs the terminal for itself; resolves when somebody has read the verdict. */
+  /** Takes over the terminal, and resolves once the user has read the verdict. */
   run(exercise: string, test: string): Promise<void>;
 }
 
-/** Time, for the few things that wait. */
+/** Provides timers. */
 export interface ClockPort {
-  /** Runs `act` once after `ms`; the answer cancels it. */
-  after(ms: number, act: () => void): () => void;
+  /** Calls `callback` once after `ms` milliseconds. Returns a function that cancels the timer. */
+  after(ms: number, callback: () => void): () => void;
 }
 
-/** Where notes for us go, never the screen. */
+/** Writes diagnostics to a log file, never to the screen. */
 export interface LogPort {
   readonly path: string;
   write(text: string): void;
 }
 
-/** All that the screens need from the rest of the course. `bin/commands/launch/` has the adapter, a file for each port. */
+/**
+ * Everything the UI needs from the rest of the course. The adapters are in `bin/commands/launch/`,
+ * one file per port.
+ */
 export interface Ports {
   readonly content: ContentPort;
   readonly language?: LanguagePort;
@@ -332,6 +381,9 @@ export interface Ports {
   readonly debugger: DebuggerPort;
   readonly clock: ClockPort;
   readonly log: LogPort;
-  /** Where there is no shell, and so no command, cluster or debugger: what a key that needs one answers. */
+  /**
+   * Set when there is no shell, and therefore no commands, cluster or debugger. Keys that need a
+   * shell show this message.
+   */
   readonly noShell?: string;
 }

@@ -15,7 +15,7 @@ import { simulationScreen } from './screens/simulation/simulation-screen.ts';
 import { tooSmallScreen } from './screens/too-small/too-small-screen.ts';
 import { typesScreen } from './screens/types/types-screen.ts';
 
-/** Every screen, in the order of the help. */
+/** All screens, in the order the help lists them. */
 export const screens = [
   homeScreen,
   lessonScreen,
@@ -33,11 +33,14 @@ export const screens = [
   tooSmallScreen,
 ] as readonly Screen[];
 
-const byKind = new Map(screens.map((screen) => [screen.kind, screen]));
+const screensByKind = new Map(screens.map((screen) => [screen.kind, screen]));
 
-/** The record of an open screen. A record only ever gets states of its own kind, which the compiler cannot see here. */
-export function screenOf<State extends ScreenState>({ kind }: State): Screen<State> {
-  const screen = byKind.get(kind);
+/**
+ * Returns the definition of an open screen. The cast is safe because a definition only ever
+ * receives states of its own kind.
+ */
+export function getScreen<State extends ScreenState>({ kind }: State): Screen<State> {
+  const screen = screensByKind.get(kind);
   if (!screen) throw new Error(`Expected a screen listed in screens.ts, got ${kind}`);
   return screen as unknown as Screen<State>;
 }

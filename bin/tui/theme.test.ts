@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { line, span } from '../../text/line.ts';
 import { paintLine } from './text/paint.ts';
-import { themeFor, themeNames } from './theme.ts';
+import { detectTheme, themeNames } from './theme.ts';
 
 const xterm = { TERM: 'xterm-256color' };
 
@@ -17,8 +17,8 @@ it.each([
   [{ ...xterm, COURSE_THEME: 'mauve' }, 'dark', 256],
   [{ TERM: 'linux' }, 'dark', 16],
   [{ TERM: 'dumb' }, 'plain', 16],
-] as const)('%o asks for %s with %i colors', (env, name, depth) => {
-  expect(themeFor(env)).toMatchObject({ name, depth });
+] as const)('%o selects the %s theme with %i colors', (env, name, depth) => {
+  expect(detectTheme(env)).toMatchObject({ name, depth });
 });
 
 it.each([
@@ -30,12 +30,12 @@ it.each([
   [{ LANG: 'C.UTF-8', COURSE_ASCII: '1' }, true],
   [{ LANG: 'C', COURSE_ASCII: '0' }, false],
   [{ TERM: 'dumb', LANG: 'C.UTF-8' }, true],
-] as const)('%o draws with ASCII alone: %s', (env, ascii) => {
-  expect(themeFor({ ...xterm, ...env }).ascii).toBe(ascii);
+] as const)('%o selects ASCII-only output: %s', (env, ascii) => {
+  expect(detectTheme({ ...xterm, ...env }).ascii).toBe(ascii);
 });
 
-it('without colors no color code is written', () => {
-  const theme = themeFor({ NO_COLOR: '1' });
+it('writes no color codes when NO_COLOR is set', () => {
+  const theme = detectTheme({ NO_COLOR: '1' });
   const texts = (['fail', 'selected', 'link', 'heading', 'pass'] as const).map((meaning) =>
     paintLine(line('x', meaning), theme),
   );
@@ -44,27 +44,27 @@ it('without colors no color code is written', () => {
   );
 });
 
-it('good and bad differ in the blue of the color-blind-safe themes', () => {
+it('color-blind-safe themes use blue for pass and orange for fail', () => {
   for (const name of themeNames.filter((each) => each.endsWith('safe'))) {
-    const theme = themeFor({ ...xterm, COURSE_THEME: name });
-    expect(theme.look.pass.color?.[0]).toBe(32);
-    expect(theme.look.fail.color?.[0]).toBe(166);
+    const theme = detectTheme({ ...xterm, COURSE_THEME: name });
+    expect(theme.styles.pass.color?.[0]).toBe(32);
+    expect(theme.styles.fail.color?.[0]).toBe(166);
   }
 });
 
-it('terminals with 16 colors get codes that they know', () => {
-  expect(paintLine(line('x', 'fail'), themeFor({ TERM: 'linux' }))).toBe('\u001b[91mx\u001b[0m');
+it('uses basic color codes on 16-color terminals', () => {
+  expect(paintLine(line('x', 'fail'), detectTheme({ TERM: 'linux' }))).toBe('\u001b[91mx\u001b[0m');
 });
 
-it('a link carries its address', () => {
+it('renders a link as a terminal hyperlink', () => {
   const text = paintLine(
     [{ ...span('docs'), href: 'https://etcd.io' }],
-    themeFor({ NO_COLOR: '1' }),
+    detectTheme({ NO_COLOR: '1' }),
   );
   expect(text).toBe('\u001b]8;;https://etcd.io\u0007docs\u001b]8;;\u0007');
 });
 
-it('what a learner prints cannot steer the terminal', () => {
-  const text = paintLine(line('a\u001b[2Jb\u0007c\u009bd'), themeFor({ NO_COLOR: '1' }));
+it("strips control characters, so learner output can't control the terminal", () => {
+  const text = paintLine(line('a\u001b[2Jb\u0007c\u009bd'), detectTheme({ NO_COLOR: '1' }));
   expect(text).toBe('a[2Jbcd');
 });

@@ -1,10 +1,10 @@
 import type { Meaning } from '../../text/index.ts';
 import { knowsOnlyAscii } from '../terminal.ts';
 
-/** A color: its place in the 256-color palette, and the one of the 16 basic colors that comes closest. */
+/** An index into the 256-color palette, and the closest of the 16 basic colors. */
 type Color = readonly [palette: number, basic: number];
 
-/** How one meaning looks. */
+/** The appearance of one semantic style, such as `heading` or `fail`. */
 export interface Style {
   readonly color?: Color;
   readonly background?: Color;
@@ -14,10 +14,13 @@ export interface Style {
   readonly inverse?: boolean;
 }
 
-type Look = Readonly<Record<Meaning, Style>>;
+type StyleMap = Readonly<Record<Meaning, Style>>;
 
-/** For dark backgrounds. A symbol, a word or a place tells each meaning as well. */
-const dark: Look = {
+/**
+ * For dark backgrounds. Color is never the only cue: a symbol, word or position conveys the same
+ * thing.
+ */
+const dark: StyleMap = {
   title: { bold: true },
   heading: { color: [75, 12], bold: true },
   strong: { bold: true },
@@ -49,7 +52,7 @@ const dark: Look = {
   name: { color: [111, 12] },
 };
 
-const light: Look = {
+const light: StyleMap = {
   ...dark,
   heading: { color: [25, 4], bold: true },
   muted: { color: [242, 8] },
@@ -78,8 +81,11 @@ const light: Look = {
   name: { color: [25, 4] },
 };
 
-/** Good and bad are blue and orange, which every kind of color vision tells apart, on dark and on light. */
-const bluePass = {
+/**
+ * Shows success in blue and failure in orange, which are distinguishable with any type of color
+ * blindness, on dark and light backgrounds.
+ */
+const colorBlindOverrides = {
   pass: { color: [32, 12] },
   added: { color: [32, 12] },
   string: { color: [32, 12] },
@@ -87,11 +93,11 @@ const bluePass = {
   fail: { color: [166, 9], bold: true },
   removed: { color: [166, 9] },
   warning: { color: [166, 9] },
-} satisfies Partial<Look>;
+} satisfies Partial<StyleMap>;
 
-/** No color at all: weight, slant, underline and reversal only. */
-const plain: Look = {
-  ...(Object.fromEntries(Object.keys(dark).map((meaning) => [meaning, {}])) as Look),
+/** Uses no color, only bold, italic, underline and inverse. */
+const plain: StyleMap = {
+  ...(Object.fromEntries(Object.keys(dark).map((meaning) => [meaning, {}])) as StyleMap),
   title: { bold: true },
   heading: { bold: true },
   strong: { bold: true },
@@ -109,36 +115,42 @@ const plain: Look = {
 export const themeNames = ['dark', 'light', 'dark-safe', 'light-safe', 'plain'] as const;
 export type ThemeName = (typeof themeNames)[number];
 
-/** All looks; the safe ones do not ask the eye to tell red from green. */
-const looks: Readonly<Record<ThemeName, Look>> = {
+/** The `-safe` themes don't rely on telling red from green. */
+const stylesByTheme: Readonly<Record<ThemeName, StyleMap>> = {
   dark,
   light,
-  'dark-safe': { ...dark, ...bluePass },
-  'light-safe': { ...light, ...bluePass },
+  'dark-safe': { ...dark, ...colorBlindOverrides },
+  'light-safe': { ...light, ...colorBlindOverrides },
   plain,
 };
 
-/** How meanings look here: the look, and how many colors the terminal knows. */
+/** The active styles and the terminal's capabilities. */
 export interface Theme {
   readonly name: ThemeName;
   readonly depth: 16 | 256;
-  readonly look: Look;
-  /** Does the terminal know only ASCII? Frames and signs are then drawn with it. */
+  readonly styles: StyleMap;
+  /**
+   * Whether the terminal only supports ASCII, in which case borders and symbols use ASCII
+   * fallbacks.
+   */
   readonly ascii: boolean;
 }
 
-/** The theme that the environment asks for: NO_COLOR, FORCE_COLOR, COURSE_THEME, COLORFGBG, TERM, COURSE_ASCII and the locale. */
-export function themeFor(env: Readonly<Record<string, string | undefined>>): Theme {
-  const name = themeName(env);
+/**
+ * Picks a theme based on NO_COLOR, FORCE_COLOR, COURSE_THEME, COLORFGBG, TERM, COURSE_ASCII and the
+ * locale.
+ */
+export function detectTheme(env: Readonly<Record<string, string | undefined>>): Theme {
+  const name = detectThemeName(env);
   return {
     name,
-    depth: colorDepth(env),
-    look: looks[name],
+    depth: detectColorDepth(env),
+    styles: stylesByTheme[name],
     ascii: env.COURSE_ASCII !== '0' && (env.TERM === 'dumb' || knowsOnlyAscii(env)),
   };
 }
 
-function themeName(env: Readonly<Record<string, string | undefined>>): ThemeName {
+function detectThemeName(env: Readonly<Record<string, string | undefined>>): ThemeName {
   if (env.FORCE_COLOR === '0' || env.TERM === 'dumb') return 'plain';
   if (env.NO_COLOR && !env.FORCE_COLOR) return 'plain';
   const background = isLightBackground(env.COLORFGBG) ? 'light' : 'dark';
@@ -146,13 +158,16 @@ function themeName(env: Readonly<Record<string, string | undefined>>): ThemeName
   return themeNames.find((name) => name === env.COURSE_THEME) ?? background;
 }
 
-/** COLORFGBG is `text;background` in the basic colors; 7 and 15 are the light ones. */
+/**
+ * COLORFGBG has the form `foreground;background`, using the basic colors. 7 and 15 are the light
+ * ones.
+ */
 function isLightBackground(colors: string | undefined): boolean {
   const background = colors?.split(';').at(-1);
   return background === '7' || background === '15';
 }
 
-function colorDepth(env: Readonly<Record<string, string | undefined>>): 16 | 256 {
+function detectColorDepth(env: Readonly<Record<string, string | undefined>>): 16 | 256 {
   if (env.FORCE_COLOR === '1') return 16;
   if (env.FORCE_COLOR === '2' || env.FORCE_COLOR === '3') return 256;
   return env.COLORTERM || env.TERM?.includes('256') || env.TERM_PROGRAM ? 256 : 16;

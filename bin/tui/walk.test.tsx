@@ -4,33 +4,33 @@ import { shortOutline } from './fixture/outline.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { ResultRecord } from './ports.ts';
 import { expectGolden } from './testing/golden.ts';
-import { large, narrow, type Play, play, small } from './testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from './testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
-/** What happens: keys are pressed, or the learner saves a file and it is graded. */
+/** One step of the walkthrough: key presses, an outside event such as a save, or both. */
 interface Step {
-  readonly says: string;
+  readonly label: string;
   readonly keys?: readonly string[];
-  readonly happens?: () => void;
+  readonly trigger?: () => void;
 }
 
-/** The file is graded as it stands there. */
-function endGrading(exercise: string, record: ResultRecord): void {
-  stage.ports.start();
-  stage.ports.verdict({ ...record, exercise });
+/** Simulates grading the file without a save, as happens when an exercise opens. */
+function gradeWithoutSaving(exercise: string, record: ResultRecord): void {
+  app.ports.start();
+  app.ports.verdict({ ...record, exercise });
 }
 
 function saveAndGrade(exercise: string, record = passedRecord): void {
-  stage.ports.save();
-  stage.ports.verdict({ ...record, exercise });
+  app.ports.save();
+  app.ports.verdict({ ...record, exercise });
 }
 
 let cluster: FixtureCluster;
 
 function rollOut(): void {
-  for (let moments = 0; moments < 4; moments++) cluster.pass();
+  for (let tick = 0; tick < 4; tick++) cluster.pass();
 }
 
 const warmUp = 'start/warm-up';
@@ -38,81 +38,84 @@ const store = 'etcd/mvcc-store';
 const affinity = 'scheduler/node-affinity';
 
 const steps: readonly Step[] = [
-  { says: 'The first launch' },
+  { label: 'The first launch' },
   {
-    says: 'Enter makes the workspace, and the warm-up opens',
+    label: 'Enter makes the workspace, and the warm-up opens',
     keys: ['enter'],
-    happens: () => endGrading(warmUp, failedRecord),
+    trigger: () => gradeWithoutSaving(warmUp, failedRecord),
   },
-  { says: '? shows the keys', keys: ['?'] },
+  { label: '? shows the keys', keys: ['?'] },
   {
-    says: 'Esc closes them, and the learner saves a correct file',
+    label: 'Esc closes them, and the learner saves a correct file',
     keys: ['esc'],
-    happens: () => saveAndGrade(warmUp),
+    trigger: () => saveAndGrade(warmUp),
   },
-  { says: '] shows the map, and then opens the first lesson', keys: [']', ']'] },
-  { says: 'G goes to its end: now it counts as read', keys: ['G'] },
-  { says: '] goes on to the next lesson', keys: [']'] },
-  { says: 't explains the words that are marked', keys: [...'jjjjjj', 't'] },
-  { says: 'Esc closes that, Tab goes to the first question', keys: ['esc', 'tab'] },
-  { says: 'Enter answers, wrongly', keys: ['enter'] },
-  { says: 'r tries again, 2 and Enter answer rightly', keys: ['r', '2', 'enter'] },
-  { says: 'Esc leaves the quiz, / searches the text', keys: ['esc', '/', ...'tombstone', 'enter'] },
+  { label: '] shows the map, and then opens the first lesson', keys: [']', ']'] },
+  { label: 'G goes to its end: now it counts as read', keys: ['G'] },
+  { label: '] goes on to the next lesson', keys: [']'] },
+  { label: 't explains the words that are marked', keys: [...'jjjjjj', 't'] },
+  { label: 'Esc closes that, Tab goes to the first question', keys: ['esc', 'tab'] },
+  { label: 'Enter answers, wrongly', keys: ['enter'] },
+  { label: 'r tries again, 2 and Enter answer rightly', keys: ['r', '2', 'enter'] },
   {
-    says: 'x opens the exercise of this lesson; its file is still the stub',
+    label: 'Esc leaves the quiz, / searches the text',
+    keys: ['esc', '/', ...'tombstone', 'enter'],
+  },
+  {
+    label: 'x opens the exercise of this lesson; its file is still the stub',
     keys: ['x'],
-    happens: () => endGrading(store, failedRecord),
+    trigger: () => gradeWithoutSaving(store, failedRecord),
   },
   {
-    says: 'The learner saves a first attempt',
+    label: 'The learner saves a first attempt',
     keys: ['e'],
-    happens: () => saveAndGrade(store, failedRecord),
+    trigger: () => saveAndGrade(store, failedRecord),
   },
-  { says: 'j goes to the next failure, Enter unfolds it', keys: ['j', 'enter', 'j', 'enter'] },
-  { says: 'h gives a hint', keys: ['h'] },
-  { says: 'Esc closes it, d shows what was changed', keys: ['esc', 'd'] },
+  { label: 'j goes to the next failure, Enter unfolds it', keys: ['j', 'enter', 'j', 'enter'] },
+  { label: 'h gives a hint', keys: ['h'] },
+  { label: 'Esc closes it, d shows what was changed', keys: ['esc', 'd'] },
   {
-    says: 'Esc, and the learner saves a correct file',
+    label: 'Esc, and the learner saves a correct file',
     keys: ['esc'],
-    happens: () => saveAndGrade(store),
+    trigger: () => saveAndGrade(store),
   },
-  { says: 'w plays the scene of the exercise', keys: ['w'] },
-  { says: 'Enter goes on to the last scene of the core path', keys: ['enter'] },
-  { says: 'Enter skips it: the core path is complete', keys: ['enter'] },
-  { says: 'Enter goes on with what is next', keys: ['enter'] },
-  { says: 'Esc goes home, where the map has changed', keys: ['esc'] },
-  { says: 'K shows the running cluster', keys: ['K'] },
-  { says: 'kubectl creates a Deployment, and a Pod comes of it', happens: rollOut },
-  { says: 'Esc leaves it, f finds something in everything', keys: ['esc', 'f', ...'revision'] },
+  { label: 'w plays the scene of the exercise', keys: ['w'] },
+  { label: 'Enter goes on to the last scene of the core path', keys: ['enter'] },
+  { label: 'Enter skips it: the core path is complete', keys: ['enter'] },
+  { label: 'Enter goes on with what is next', keys: ['enter'] },
+  { label: 'Esc goes home, where the map has changed', keys: ['esc'] },
+  { label: 'K shows the running cluster', keys: ['K'] },
+  { label: 'kubectl creates a Deployment, and a Pod comes of it', trigger: rollOut },
+  { label: 'Esc leaves it, f finds something in everything', keys: ['esc', 'f', ...'revision'] },
   {
-    says: 'Esc, and the search opens the last exercise',
+    label: 'Esc, and the search opens the last exercise',
     keys: ['esc', '/', ...'affinity', 'enter', 'enter'],
-    happens: () => endGrading(affinity, failedRecord),
+    trigger: () => gradeWithoutSaving(affinity, failedRecord),
   },
-  { says: 'The learner saves, and it passes', happens: () => saveAndGrade(affinity) },
-  { says: '] and Enter lead through the scene to the last screen', keys: [']', 'enter'] },
+  { label: 'The learner saves, and it passes', trigger: () => saveAndGrade(affinity) },
+  { label: '] and Enter lead through the scene to the last screen', keys: [']', 'enter'] },
 ];
 
 it.each([
   ['60x20', narrow],
   ['80x24', small],
   ['120x40', large],
-])('a learner walks from the first launch to the last screen, at %s', async (name, size) => {
+])('a learner can get from the first launch to the final screen at %s', async (name, size) => {
   cluster = fixtureCluster();
-  stage = play({ outline: shortOutline, hasWorkspace: false, untouched: true, cluster }, size);
+  app = renderApp({ outline: shortOutline, hasWorkspace: false, untouched: true, cluster }, size);
   const frames: string[] = [];
-  for (const { says, keys = [], happens } of steps) {
-    stage.press(...keys);
-    happens?.();
-    frames.push(`##### ${frames.length + 1}. ${says}\n${markEnd(await stage.picture())}`);
+  for (const { label, keys = [], trigger } of steps) {
+    app.press(...keys);
+    trigger?.();
+    frames.push(`##### ${frames.length + 1}. ${label}\n${withEndMarker(await app.picture())}`);
   }
   expectGolden(import.meta.dirname, `walk-${name}`, frames.join('\n\n'));
-  expect(await stage.picture()).toContain('Your cluster is complete');
-  stage.press('q');
-  expect(stage.quits()).toBe(1);
+  expect(await app.picture()).toContain('Your cluster is complete');
+  app.press('q');
+  expect(app.quitCount()).toBe(1);
 });
 
-/** The picture with a mark at its end, so that its empty last lines are seen. */
-function markEnd(picture: string): string {
-  return `${picture}\n~`;
+/** Appends an end marker so that trailing blank lines show up in the golden file. */
+function withEndMarker(frame: string): string {
+  return `${frame}\n~`;
 }

@@ -1,4 +1,4 @@
-import type { Session, World } from '../../bin/index.ts';
+import type { ScreenContext, Session } from '../../bin/index.ts';
 import { type Destination, findDestination, listDestinations } from '../../bin/index.ts';
 import { closestId } from '../../text/index.ts';
 import { element } from './frame.ts';
@@ -7,7 +7,7 @@ import { words } from './wording.ts';
 const siteName = document.title.split(' · ').at(-1);
 
 /** What the address asks for. If there is no such screen, the page says so and offers the closest. */
-export function readAddress(course: Pick<World, 'outline'>): Destination | undefined {
+export function readAddress(course: Pick<ScreenContext, 'outline'>): Destination | undefined {
   const asked = decode(location.hash.slice(1));
   const all = listDestinations(course);
   const found = all.find(({ address }) => address === asked);

@@ -4,9 +4,9 @@ import type { Session } from '../../bin/index.ts';
 import {
   type AppState,
   describeVerdict,
-  findNext,
+  findNextStep,
   frontScreen,
-  listSpokenLines,
+  getScreenReaderLines,
   SpokenWriter,
 } from '../../bin/index.ts';
 import { lessonAddress } from '../frame/addresses.ts';
@@ -30,7 +30,7 @@ export function surroundScreens(session: Session, focus: () => void, signal: Abo
     showVerdict(state, told !== state.lastVerdict);
     told = state.lastVerdict;
     clearTimeout(timer);
-    timer = setTimeout(() => speak(listSpokenLines(state), news), stillMs);
+    timer = setTimeout(() => speak(getScreenReaderLines(state), news), stillMs);
   };
   show();
   signal.addEventListener('abort', session.subscribe(show));
@@ -44,7 +44,7 @@ function showWays(session: Session, focus: () => void): void {
   const page = element<HTMLAnchorElement>('lesson-page');
   page.hidden = front.kind !== 'lesson';
   if (!page.hidden) page.href = pageUrl(lessonAddress(front.id!));
-  const next = findNext(session.current());
+  const next = findNextStep(session.current());
   const button = element('next');
   button.hidden = !next;
   if (!next) return;
@@ -71,7 +71,7 @@ function setText(shown: HTMLElement, text: string): void {
 function speak(lines: readonly string[], news: SpokenWriter): void {
   for (const writer of [news, new SpokenWriter(showText)]) {
     writer.put(0, lines);
-    writer.show(lines.length);
+    writer.flush(lines.length);
   }
 }
 
@@ -93,7 +93,7 @@ function followFocus(session: Session, signal: AbortSignal): void {
   const tell = () => {
     const isTyping = element('editor').contains(document.activeElement);
     if (!isPressed && isTyping !== !!session.current().world.isTyping)
-      session.tell({ type: 'focus-moved', isTyping });
+      session.dispatch({ type: 'focus-moved', isTyping });
   };
   const press = (isDown: boolean) => () => {
     isPressed = isDown;

@@ -5,7 +5,7 @@ import { lintGutter } from '@codemirror/lint';
 import { EditorState, type Extension, type Line } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
-import type { PlaceInFile } from '../../bin/index.ts';
+import type { EditorPosition } from '../../bin/index.ts';
 import type { Draft } from '../storage/crash-note.ts';
 import { workspacePath } from '../storage/index.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
@@ -82,7 +82,7 @@ export class Editor {
   }
 
   /** Shows a file, and takes the keyboard. */
-  open(path: string, place: PlaceInFile | null): void {
+  open(path: string, place: EditorPosition | null): void {
     this.show(path);
     if (place) {
       const { from, to } = this.lineAt(place.line);

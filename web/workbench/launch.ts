@@ -1,4 +1,4 @@
-import { LearnerDesk, openCourse } from '../../bin/index.ts';
+import { LearnerDesk, runTerminalUi } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/index.ts';
 import { CrashNote } from '../storage/crash-note.ts';
@@ -31,9 +31,9 @@ export async function launch(): Promise<never> {
   for (;;) {
     process.env.COURSE_THEME = darkScheme.matches ? 'dark' : 'light';
     const sitting = new AbortController();
-    const { reason } = await openCourse(ports, {
+    const { reason } = await runTerminalUi(ports, {
       start: readAddress(desk.course),
-      attend(session) {
+      onSessionStart(session) {
         followAddress(session, sitting.signal);
         surroundScreens(session, () => terminal.focus(), sitting.signal);
       },

@@ -38,7 +38,7 @@ export async function pagePorts(
   const updated = updateStubs(desk);
   const workspace = {
     ...installed,
-    keptIn: words.keptIn,
+    storageName: words.keptIn,
     cd: () => `cd ${basename(desk.path)}`,
     // The page has updated what it could, and its notice names the rest.
     outdated: () => [],
@@ -64,7 +64,7 @@ export async function pagePorts(
     editor: {
       name: words.editor,
       inTerminal: false,
-      isBeside: true,
+      isEmbedded: true,
       open: async (...at) => editor.open(...at),
     },
     clock: {

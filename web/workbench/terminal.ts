@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
-import { floor, notchLines } from '../../bin/index.ts';
+import { linesPerWheelNotch, minTerminalSize } from '../../bin/index.ts';
 import { element } from './frame.ts';
 import { words } from './wording.ts';
 
@@ -65,7 +65,7 @@ function fillPane(terminal: Terminal, pane: HTMLElement): void {
   terminal.open(pane);
   const hasRoom = () => {
     const { cols = 0, rows = 0 } = fit.proposeDimensions() ?? {};
-    return cols >= floor.columns && rows >= floor.rows;
+    return cols >= minTerminalSize.columns && rows >= minTerminalSize.rows;
   };
   // A pane cannot be enlarged as a window can, so the letters give way.
   const fill = () => {
@@ -87,7 +87,7 @@ function connectTouch(terminal: Terminal): void {
   pane.addEventListener('touchstart', ({ touches }) => (from = touches[0]!.clientY), true);
   const scroll = ({ touches }: TouchEvent) => {
     const moved = from - touches[0]!.clientY;
-    if (Math.abs(moved) < (notchLines * pane.clientHeight) / terminal.rows) return;
+    if (Math.abs(moved) < (linesPerWheelNotch * pane.clientHeight) / terminal.rows) return;
     from -= moved;
     terminal.input(`\u001b[<${moved > 0 ? 65 : 64};5;5M`);
   };

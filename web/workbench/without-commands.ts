@@ -1,4 +1,4 @@
-import type { ContentPort, SearchText, SimulatorPort } from '../../bin/index.ts';
+import type { ContentPort, SearchDocument, SimulatorPort } from '../../bin/index.ts';
 import { rememberLast } from '../../bin/index.ts';
 import { say } from '../frame/say.ts';
 
@@ -15,7 +15,7 @@ function reword(text: string, isTranslated = false): string {
 
 /** Briefs and hints name keys in the place of commands. */
 export function rewordExercises(content: ContentPort): ContentPort {
-  const rewordAll = rememberLast((texts: readonly SearchText[]) =>
+  const rewordAll = rememberLast((texts: readonly SearchDocument[]) =>
     texts.map((each) => ({
       ...each,
       text: each.kind === 'exercise' ? reword(each.text) : each.text,

@@ -22,7 +22,10 @@ import type { ExitSummary } from '../../tui/launch.tsx';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** What stands on the normal screen once the UI is left: how far the learner is, and after a crash where the log is. */
-export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: LearnerDesk): ExitCode {
+export function farewell(
+  { reason, lastVerdict, logPath }: ExitSummary,
+  desk: LearnerDesk,
+): ExitCode {
   if (desk.session) {
     const { outline } = desk.course;
     const progress = desk.session.progress.read();
@@ -41,7 +44,7 @@ export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: Learne
     process.exit(128 + reason.signal);
   }
   printText(
-    `The UI crashed: ${reason.crash.message}\nYour work is safe. Please report this bug and include the last lines of\n  ${log}\n`,
+    `The UI crashed: ${reason.crash.message}\nYour work is safe. Please report this bug and include the last lines of\n  ${logPath}\n`,
     process.stderr,
   );
   return exitCode.ourBug;

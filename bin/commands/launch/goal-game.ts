@@ -8,7 +8,7 @@ import {
   setUpGoal,
   throwawayOf,
 } from '../../../cluster/index.ts';
-import type { GoalLook } from '../../tui/ports.ts';
+import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
 import { lookOnce } from '../cluster/goal/follow-goal.ts';
 import { tellTrouble } from '../cluster/goal/goal.ts';
@@ -50,7 +50,7 @@ export class GoalGame {
   }
 
   /** Undefined when the goal is not set up. While a throwaway cluster runs, shells reach only that one. */
-  async open({ name, throwaway: isApart }: Goal): Promise<GoalLook | undefined> {
+  async open({ name, throwaway: isApart }: Goal): Promise<GoalChecker | undefined> {
     const throwaway = await throwawayOf(this.workspace);
     const isThere = (await throwaway.runs())
       ? throwaway.goal === name

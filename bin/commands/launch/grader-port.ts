@@ -1,6 +1,6 @@
 import { type Grader, openGrader, type ResultRecord } from '../../../grader/index.ts';
 import { importWatcher, learnerFile, traceTest } from '../../../learner/index.ts';
-import type { GraderPort, OnEarly } from '../../tui/ports.ts';
+import type { EarlyFailureCallback, GraderPort } from '../../tui/ports.ts';
 import { typeCheck, withTypeErrors } from '../grade-exercise.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
@@ -16,7 +16,7 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
     opened ??= openGrader();
     return opened;
   };
-  const grade = async (id: string, signal: AbortSignal, onEarly?: OnEarly) =>
+  const grade = async (id: string, signal: AbortSignal, onEarly?: EarlyFailureCallback) =>
     (await grader()).grade({ exercise: desk.exercise(id), root: desk.path, signal, onEarly });
 
   return {
@@ -24,7 +24,7 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
     watch: (id, listener) => {
       const path = learnerFile(desk.sessionNow.workspace, desk.exercise(id));
       const work = {
-        grade: (signal: AbortSignal, onEarly: OnEarly) => grade(id, signal, onEarly),
+        grade: (signal: AbortSignal, onEarly: EarlyFailureCallback) => grade(id, signal, onEarly),
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
       };
       return startOnceLoaded(

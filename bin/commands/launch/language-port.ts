@@ -10,7 +10,7 @@ import type { LearnerDesk } from './learner-desk.ts';
 /** Goes through the course's languages, and stores the one that is reached in the workspace. */
 export function languagePort(desk: LearnerDesk, content: PreparedContentPort): LanguagePort {
   return {
-    async turn() {
+    async switchToNext() {
       const trouble = findScriptTrouble(process.env);
       if (trouble) return `The course stays in English, because ${trouble}.`;
       const all = listLanguages(courseRoot);

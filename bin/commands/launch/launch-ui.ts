@@ -3,7 +3,7 @@ import { courseOutline, nextItem, noProgress, restoreEditor } from '../../../lea
 import { languageHere } from '../../choose-language.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { openCourse } from '../../tui/launch.tsx';
+import { runTerminalUi } from '../../tui/launch.tsx';
 import type { ClockPort, ContentPort } from '../../tui/ports.ts';
 import { clusterPort } from './cluster-port.ts';
 import { contentPort } from './content-port.ts';
@@ -47,7 +47,7 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
   };
   // A lesson that was open is part of the first picture; else it waits until that stands.
   if (ports.progress.read().place.screen === 'lesson') await content.prepare();
-  const left = openCourse({ ...ports, grader, clock, log });
+  const left = runTerminalUi({ ...ports, grader, clock, log });
   await content.prepare();
   readAhead(content, desk);
   const summary = await left;

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import type { Glossary } from '../../../content/index.ts';
 import { readTextFile } from '../../../exercises/index.ts';
 import { itemsOf, type Outline, type OutlineItem } from '../../../learner/index.ts';
-import type { SearchText } from '../../tui/ports.ts';
+import type { SearchDocument } from '../../tui/ports.ts';
 
 /** All that can be searched: the glossary, then lessons and briefs in the course's order. */
 export function searchTexts(
   outline: Outline,
   glossary: Glossary | undefined,
   language?: string,
-): SearchText[] {
+): SearchDocument[] {
   const terms = (glossary?.entries ?? []).map(
-    ({ term, definition, original = term, also = [] }): SearchText => ({
+    ({ term, definition, original = term, also = [] }): SearchDocument => ({
       kind: 'term',
       id: term,
       title: original.toLowerCase() === term.toLowerCase() ? term : `${term} (${original})`,
@@ -22,7 +22,7 @@ export function searchTexts(
   return [...terms, ...itemsOf(outline).map((item) => textOf(item, language))];
 }
 
-function textOf(item: OutlineItem, language?: string): SearchText {
+function textOf(item: OutlineItem, language?: string): SearchDocument {
   if (item.kind === 'lesson') {
     const { id, title, summary, file } = item.lesson;
     const body = readFileSync(file, 'utf8').replace(/^---\n[\s\S]*?\n---\n/, '');

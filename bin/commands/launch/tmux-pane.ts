@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { floor } from '../../tui/components/layout.ts';
+import { minTerminalSize } from '../../tui/components/layout.ts';
 import type { Size } from '../../tui/session/world.ts';
 
 /** A shell with fewer rows shows too little of what kubectl says. */
@@ -22,8 +22,8 @@ export async function openTmuxPane(
 
 /** Beside the screen or below it, but never so that the screen gets too small. */
 export function splitArguments({ columns, rows }: Size): string[] {
-  if (columns > 2 * floor.columns) return ['split-window', '-h'];
-  const room = Math.min(rows - floor.rows - 1, Math.floor(rows / 2));
+  if (columns > 2 * minTerminalSize.columns) return ['split-window', '-h'];
+  const room = Math.min(rows - minTerminalSize.rows - 1, Math.floor(rows / 2));
   if (room < fewestRows)
     throw new Error('This pane is too small to split. Press s to open a shell here.');
   return ['split-window', '-v', '-l', String(room)];

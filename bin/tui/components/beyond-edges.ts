@@ -2,15 +2,21 @@ import { type Line, span } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { clampTop, type Page } from '../text/page.ts';
 
-/** What of a text lies outside its panel: how much above and how much below; nothing where all is seen. */
-export function beyondEdges(
+/**
+ * Returns the "N lines above" and "N lines below" labels for a scrolled panel. A label is empty if
+ * nothing is hidden on that side.
+ */
+export function scrollIndicators(
   page: Pick<Page, 'lines' | 'height'>,
   top: number,
   spoken: boolean,
 ): { readonly note: Line; readonly below: Line } {
-  const at = clampTop(top, page);
-  const under = page.lines.length - at - page.height;
-  const describeHidden = (sign: string, count: number, text: string) =>
-    count > 0 ? [span(`${spoken ? '' : sign}${countNoun(count, 'line')}${text}`, 'muted')] : [];
-  return { note: describeHidden('▲ ', at, ' above'), below: describeHidden('▼ ', under, ' below') };
+  const linesAbove = clampTop(top, page);
+  const linesBelow = page.lines.length - linesAbove - page.height;
+  const describeHidden = (arrow: string, count: number, suffix: string) =>
+    count > 0 ? [span(`${spoken ? '' : arrow}${countNoun(count, 'line')}${suffix}`, 'muted')] : [];
+  return {
+    note: describeHidden('▲ ', linesAbove, ' above'),
+    below: describeHidden('▼ ', linesBelow, ' below'),
+  };
 }

@@ -1,24 +1,27 @@
 import type { Size } from '../session/world.ts';
 
-/** The smallest terminal in which the screens make sense. */
-export const floor: Size = { columns: 60, rows: 16 };
+/** The smallest usable terminal size. */
+export const minTerminalSize: Size = { columns: 60, rows: 16 };
 
-/** Rows that every screen takes for itself: the header above, status and footer below. */
-const frameRows = 3;
+/** Rows that every screen reserves for the header, the status line and the footer. */
+const reservedRows = 3;
 
-/** The row in which the body of a screen begins. */
+/** The first row of a screen's body. */
 export const bodyTop = 1;
 
-/** Rows for the body of a screen. One row of the terminal stays empty: a full one would scroll. */
+/**
+ * Returns the height of a screen's body. One terminal row stays empty, because filling it would
+ * make the terminal scroll.
+ */
 export function bodyRows(size: Size): number {
-  return Math.max(1, size.rows - 1 - frameRows);
+  return Math.max(1, size.rows - 1 - reservedRows);
 }
 
-/** Is there room for two columns? */
+/** Returns whether the terminal is wide enough for two columns. */
 export function isWide(size: Size): boolean {
   return size.columns >= 112;
 }
 
 export function isTooSmall(size: Size): boolean {
-  return size.columns < floor.columns || size.rows < floor.rows;
+  return size.columns < minTerminalSize.columns || size.rows < minTerminalSize.rows;
 }

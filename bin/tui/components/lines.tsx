@@ -1,26 +1,26 @@
 import { createContext, useContext, useLayoutEffect } from 'react';
 import type { Line } from '../../../text/index.ts';
 import { paintLine } from '../text/paint.ts';
-import { type Theme, themeFor } from '../theme.ts';
-import { PaperContext } from './paper.ts';
+import { detectTheme, type Theme } from '../theme.ts';
+import { FrameBufferContext } from './paper.ts';
 
-/** How meanings look for everything that is drawn. */
-export const ThemeContext = createContext<Theme>(themeFor({ NO_COLOR: '1' }));
+/** Provides the theme to everything that is rendered. */
+export const ThemeContext = createContext<Theme>(detectTheme({ NO_COLOR: '1' }));
 
 interface LinesProps {
-  /** The row of the first line, from 0. */
+  /** The 0-based row of the first line. */
   readonly top: number;
-  /** Lines that have their width already. */
+  /** Lines that are already fitted to their final width. */
   readonly lines: readonly Line[];
 }
 
-/** Draws lines on the paper. */
+/** Writes styled lines to the frame buffer. */
 export function Lines({ top, lines }: LinesProps) {
   const theme = useContext(ThemeContext);
-  const paper = useContext(PaperContext);
+  const frameBuffer = useContext(FrameBufferContext);
   const painted = lines.map((spans) => paintLine(spans, theme));
   useLayoutEffect(() => {
-    paper.put(top, painted);
+    frameBuffer.put(top, painted);
   });
   return null;
 }

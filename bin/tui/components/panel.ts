@@ -1,56 +1,59 @@
 import { cutLine, fillLine, type Line, lineWidth, span } from '../../../text/index.ts';
 
-export interface PanelFacts {
+export interface PanelProps {
   readonly title: Line;
-  /** Stands at the right end of the upper border. */
+  /** Shown at the right end of the top border. */
   readonly note?: Line;
   readonly lines: readonly Line[];
-  /** Stands at the right end of the lower border. */
+  /** Shown at the right end of the bottom border. */
   readonly below?: Line;
   readonly width: number;
   readonly height: number;
-  /** Does it have the keys? */
+  /** Whether the panel has keyboard focus. */
   readonly focused?: boolean;
-  /** For people who listen: the title and the lines, without a border. */
+  /** In screen reader mode, the title and lines are rendered without a border. */
   readonly spoken: boolean;
 }
 
-/** Columns and rows that the border takes. */
+/** The columns and rows that the border takes up. */
 export const panelBorder = { columns: 4, rows: 2 } as const;
 
-/** Lines in a rounded border with a title. A screen's panels are drawn as lines, so that their widths are exact. */
-export function panel(facts: PanelFacts): Line[] {
-  const { title, note = [], lines, below = [], width, height, focused } = facts;
-  if (facts.spoken)
+/**
+ * Wraps lines in a rounded border with a title. Panels are built as plain lines so that their
+ * widths are exact.
+ */
+export function panel(props: PanelProps): Line[] {
+  const { title, note = [], lines, below = [], width, height, focused } = props;
+  if (props.spoken)
     return [[...title, span('  '), ...note], ...lines, ...(below.length > 0 ? [below] : [])];
-  const look = focused ? 'focus' : 'border';
-  const inner = width - panelBorder.columns;
+  const style = focused ? 'focus' : 'border';
+  const innerWidth = width - panelBorder.columns;
   const body = Array.from({ length: Math.max(0, height - panelBorder.rows) }, (_, row) => [
-    span('│ ', look),
-    ...fillLine(lines[row] ?? [], inner),
-    span(' │', look),
+    span('│ ', style),
+    ...fillLine(lines[row] ?? [], innerWidth),
+    span(' │', style),
   ]);
-  return [topBorder(title, note, width, look), ...body, lowerBorder(below, width, look)];
+  return [topBorder(title, note, width, style), ...body, bottomBorder(below, width, style)];
 }
 
-function lowerBorder(below: Line, width: number, look: 'focus' | 'border'): Line {
-  if (below.length === 0) return [span(`╰${'─'.repeat(width - 2)}╯`, look)];
-  const kept = cutLine(below, width - 6);
-  const line = '─'.repeat(width - 5 - lineWidth(kept));
-  return [span(`╰${line} `, look), ...kept, span(' ─╯', look)];
+function bottomBorder(below: Line, width: number, style: 'focus' | 'border'): Line {
+  if (below.length === 0) return [span(`╰${'─'.repeat(width - 2)}╯`, style)];
+  const label = cutLine(below, width - 6);
+  const line = '─'.repeat(width - 5 - lineWidth(label));
+  return [span(`╰${line} `, style), ...label, span(' ─╯', style)];
 }
 
-function topBorder(title: Line, note: Line, width: number, look: 'focus' | 'border'): Line {
+function topBorder(title: Line, note: Line, width: number, style: 'focus' | 'border'): Line {
   const left = cutLine(title, Math.max(0, width - 6));
-  const room = width - 6 - lineWidth(left);
-  const kept = room >= 12 ? cutLine(note, room - 3) : [];
-  const right = lineWidth(kept) > 0 ? [span(' '), ...kept, span(' ')] : [];
-  const line = '─'.repeat(Math.max(0, room - lineWidth(right)));
-  return [span('╭─ ', look), ...left, span(` ${line}`, look), ...right, span('─╮', look)];
+  const available = width - 6 - lineWidth(left);
+  const label = available >= 12 ? cutLine(note, available - 3) : [];
+  const right = lineWidth(label) > 0 ? [span(' '), ...label, span(' ')] : [];
+  const line = '─'.repeat(Math.max(0, available - lineWidth(right)));
+  return [span('╭─ ', style), ...left, span(` ${line}`, style), ...right, span('─╮', style)];
 }
 
-/** Blocks of lines side by side; each block's lines have one width. */
-export function setSideBySide(...blocks: readonly (readonly Line[])[]): Line[] {
+/** Joins blocks of lines horizontally. All lines in a block must have the same width. */
+export function joinHorizontally(...blocks: readonly (readonly Line[])[]): Line[] {
   const height = Math.max(...blocks.map((lines) => lines.length));
   return Array.from({ length: height }, (_, row) => blocks.flatMap((lines) => lines[row] ?? []));
 }

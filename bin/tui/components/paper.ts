@@ -1,19 +1,20 @@
 import { createContext } from 'react';
 
-/** Where a picture comes to be, row by row, and is shown when it is whole. */
-export interface Paper {
-  /** Lines with their escape codes, from the row `top` on. */
+/** Collects the rows of a frame and displays them once the frame is complete. */
+export interface FrameBuffer {
+  /** Writes lines, including their escape codes, starting at row `top`. */
   put(top: number, lines: readonly string[]): void;
-  /** The picture has this many rows, and all of them are put. */
-  show(rows: number): void;
-  /** What is shown is no longer there: the next picture is shown whole. */
-  forget(): void;
+  /** Displays the frame. Call this once all of its `rows` rows have been written. */
+  flush(rows: number): void;
+  /** Marks the displayed frame as lost, so that the next one is drawn in full. */
+  invalidate(): void;
 }
 
-const nowhere: Paper = { put: () => {}, show: () => {}, forget: () => {} };
+const noopFrameBuffer: FrameBuffer = { put: () => {}, flush: () => {}, invalidate: () => {} };
 
 /**
- * The paper that is drawn on. Ink lays text out anew, character by character, for each picture: 12 to 18 ms at 120x40.
- * Our lines have their place and width already, so they go to the terminal directly, in one.
+ * Provides the frame buffer. Ink lays out text character by character on every frame, which takes
+ * 12 to 18 ms at 120x40. Our lines are already positioned and sized, so they skip that step and go
+ * straight to the terminal.
  */
-export const PaperContext = createContext<Paper>(nowhere);
+export const FrameBufferContext = createContext<FrameBuffer>(noopFrameBuffer);

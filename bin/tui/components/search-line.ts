@@ -1,13 +1,16 @@
 import { type Line, span } from '../../../text/index.ts';
 import type { Search } from '../text/search.ts';
 
-/** The search as it is typed, and which of how many matches is shown: lines of a text, or items. */
+/**
+ * Renders the search prompt and the current match number. `count` is the number of matching lines
+ * or items.
+ */
 export function searchLine(search: Search, count: number): Line {
-  const found = count === 0 ? 'no matches' : `match ${search.match + 1} of ${count}`;
+  const matchLabel = count === 0 ? 'no matches' : `match ${search.match + 1} of ${count}`;
   return [
     span('/', 'accent'),
     span(search.query),
     ...(search.typing ? [span('▏', 'accent')] : []),
-    span(search.query ? `  ${found}` : '', 'muted'),
+    span(search.query ? `  ${matchLabel}` : '', 'muted'),
   ];
 }

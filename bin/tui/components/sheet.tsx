@@ -1,11 +1,17 @@
 import { type ReactNode, useContext, useLayoutEffect } from 'react';
-import { PaperContext } from './paper.ts';
+import { FrameBufferContext } from './paper.ts';
 
-/** A picture of so many rows; it is shown once everything in it is drawn. */
-export function Sheet({ rows, children }: { readonly rows: number; readonly children: ReactNode }) {
-  const paper = useContext(PaperContext);
+/** Displays a frame that is `rows` tall, once all of its children have been drawn. */
+export function FrameRoot({
+  rows,
+  children,
+}: {
+  readonly rows: number;
+  readonly children: ReactNode;
+}) {
+  const frameBuffer = useContext(FrameBufferContext);
   useLayoutEffect(() => {
-    paper.show(rows);
+    frameBuffer.flush(rows);
   });
   return <>{children}</>;
 }

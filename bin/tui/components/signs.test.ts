@@ -1,21 +1,24 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { signs } from './signs.ts';
+import { allSymbols } from './signs.ts';
 
-/** Letters, figures, punctuation, frames and bars, arrows, carets: everybody reads these, or they belong to a drawing. */
-const plain = /[\p{L}\p{N}\p{P}\s\u2500-\u2502\u2504-\u257f←→↑↓$+×<=>^`|~▏▲■◌█░]/gu;
+/**
+ * Characters that need no explanation: letters, digits, punctuation, borders, bars, arrows, carets
+ * and parts of diagrams.
+ */
+const selfExplanatory = /[\p{L}\p{N}\p{P}\s\u2500-\u2502\u2504-\u257f←→↑↓$+×<=>^`|~▏▲■◌█░]/gu;
 
-it('every sign on the screens stands in the help, in words', () => {
+it('the help explains every symbol that appears on a screen', () => {
   const tui = join(import.meta.dirname, '..');
-  const pictures = readdirSync(tui, { recursive: true, encoding: 'utf8' }).filter(
+  const goldenFiles = readdirSync(tui, { recursive: true, encoding: 'utf8' }).filter(
     (path) => /golden.*\.txt$/.test(path) && !/markdown|ascii/.test(path),
   );
-  expect(pictures.length).toBeGreaterThan(50);
-  const told = new Set(signs.map(({ sign }) => sign));
-  for (const path of pictures) {
-    const drawn = readFileSync(join(tui, path), 'utf8').replace(plain, '');
-    const untold = [...new Set(drawn)].filter((sign) => !told.has(sign));
-    expect(untold, path).toEqual([]);
+  expect(goldenFiles.length).toBeGreaterThan(50);
+  const explained = new Set(allSymbols.map(({ symbol }) => symbol));
+  for (const path of goldenFiles) {
+    const drawn = readFileSync(join(tui, path), 'utf8').replace(selfExplanatory, '');
+    const unexplained = [...new Set(drawn)].filter((symbol) => !explained.has(symbol));
+    expect(unexplained, path).toEqual([]);
   }
 });

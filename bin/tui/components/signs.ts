@@ -1,74 +1,89 @@
 import type { Meaning } from '../../../text/index.ts';
 import { type Line, type Span, span } from '../../../text/index.ts';
-import type { Standing } from '../session/world.ts';
+import type { ItemStatus } from '../session/world.ts';
 
-interface Sign {
-  readonly sign: string;
-  readonly look: Meaning;
-  readonly says: string;
+interface SymbolInfo {
+  readonly symbol: string;
+  readonly style: Meaning;
+  readonly description: string;
 }
 
-const standingLabels: Readonly<Record<Standing, string>> = {
+const statusLabels: Readonly<Record<ItemStatus, string>> = {
   open: 'to do',
   begun: 'started',
   done: 'done',
 };
 
-/** A standing in words, for the legend and for screen readers. */
-export function standingLabel(standing: Standing): string {
-  return standingLabels[standing];
+/** Returns a status as text, for the legend and for screen readers. */
+export function statusLabel(status: ItemStatus): string {
+  return statusLabels[status];
 }
 
-/** How far a lesson, an exercise or a goal is: a sign that can be told from the others without its color. */
-const standings: Readonly<Record<Standing, Sign>> = {
-  open: { sign: '○', look: 'muted', says: 'not started; test group not implemented yet' },
-  begun: { sign: '◐', look: 'partial', says: 'in progress; exercise with partial credit' },
-  done: { sign: '●', look: 'pass', says: 'lesson read, exercise passed, goal reached' },
+/**
+ * The symbol for each status of a lesson, exercise or goal. They're distinguishable without color.
+ */
+const symbolsByStatus: Readonly<Record<ItemStatus, SymbolInfo>> = {
+  open: { symbol: '○', style: 'muted', description: 'not started; test group not implemented yet' },
+  begun: {
+    symbol: '◐',
+    style: 'partial',
+    description: 'in progress; exercise with partial credit',
+  },
+  done: { symbol: '●', style: 'pass', description: 'lesson read, exercise passed, goal reached' },
 };
 
-/** The sign of a standing. */
-export function signOf(standing: Standing): Span {
-  const { sign, look } = standings[standing];
-  return span(sign, look);
+export function statusSymbol(status: ItemStatus): Span {
+  const { symbol, style } = symbolsByStatus[status];
+  return span(symbol, style);
 }
 
-/** Explains these signs in one line. */
-export const legend: Line = Object.entries(standings).flatMap(([word, { sign, look }], index) => [
-  span(index > 0 ? '  ' : ''),
-  span(sign, look),
-  span(` ${standingLabel(word as Standing)}`, 'muted'),
-]);
+/** A one-line legend for the item status symbols. */
+export const legend: Line = Object.entries(symbolsByStatus).flatMap(
+  ([status, { symbol, style }], index) => [
+    span(index > 0 ? '  ' : ''),
+    span(symbol, style),
+    span(` ${statusLabel(status as ItemStatus)}`, 'muted'),
+  ],
+);
 
-/** Marks what is on the core path. */
-export const heartSign: Sign = {
-  sign: '★',
-  look: 'accent',
-  says: "on the core path, which builds a cluster's main components",
+/** Marks items on the core path. */
+export const corePathSymbol: SymbolInfo = {
+  symbol: '★',
+  style: 'accent',
+  description: "on the core path, which builds a cluster's main components",
 };
 
-/** Signs that tell how something stands: no two of them look alike anywhere. */
-export const standingSigns: readonly Sign[] = [
-  ...Object.values(standings),
-  { sign: '✓', look: 'pass', says: 'test, group or component passed; lesson read; correct answer' },
-  { sign: '✗', look: 'fail', says: 'test or group failed; wrong answer; failed request' },
-  { sign: '◷', look: 'fail', says: 'test timed out' },
+/** All symbols that indicate a status. No two of them may look alike. */
+export const statusSymbols: readonly SymbolInfo[] = [
+  ...Object.values(symbolsByStatus),
+  {
+    symbol: '✓',
+    style: 'pass',
+    description: 'test, group or component passed; lesson read; correct answer',
+  },
+  { symbol: '✗', style: 'fail', description: 'test or group failed; wrong answer; failed request' },
+  { symbol: '◷', style: 'fail', description: 'test timed out' },
 ];
 
-/** All signs and what they mean, for the help. */
-export const signs: readonly Sign[] = [
-  ...standingSigns,
-  heartSign,
+/** Every symbol and its meaning, for the help screen. */
+export const allSymbols: readonly SymbolInfo[] = [
+  ...statusSymbols,
+  corePathSymbol,
   {
-    sign: '▸',
-    look: 'accent',
-    says: 'selected item; current step; collapsed (Enter to expand)',
+    symbol: '▸',
+    style: 'accent',
+    description: 'selected item; current step; collapsed (Enter to expand)',
   },
-  { sign: '▾', look: 'muted', says: 'expanded (Enter to collapse)' },
-  { sign: '┃', look: 'focus', says: 'marks the selection in a verdict, and quiz questions' },
-  { sign: '▶', look: 'accent', says: 'simulation (press p to play)' },
-  { sign: '≡', look: 'term', says: 'glossary term' },
-  { sign: '↪', look: 'muted', says: 'continued from the previous line' },
-  { sign: '▲', look: 'muted', says: 'more lines above' },
-  { sign: '▼', look: 'muted', says: 'more lines below' },
-  { sign: '…', look: 'muted', says: 'text truncated to fit' },
+  { symbol: '▾', style: 'muted', description: 'expanded (Enter to collapse)' },
+  {
+    symbol: '┃',
+    style: 'focus',
+    description: 'marks the selection in a verdict, and quiz questions',
+  },
+  { symbol: '▶', style: 'accent', description: 'simulation (press p to play)' },
+  { symbol: '≡', style: 'term', description: 'glossary term' },
+  { symbol: '↪', style: 'muted', description: 'continued from the previous line' },
+  { symbol: '▲', style: 'muted', description: 'more lines above' },
+  { symbol: '▼', style: 'muted', description: 'more lines below' },
+  { symbol: '…', style: 'muted', description: 'text truncated to fit' },
 ];

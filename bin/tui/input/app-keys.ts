@@ -1,45 +1,45 @@
-import type { SharedKey } from './key.ts';
+import type { SharedKeyBinding } from './key.ts';
 
-export const backKey: SharedKey = {
+export const backKey: SharedKeyBinding = {
   keys: ['esc'],
-  does: 'Back',
-  footer: { rank: 1, word: 'back' },
-  press: (state) => ({ state, go: { to: 'back' } }),
+  description: 'Back',
+  footer: { rank: 1, label: 'back' },
+  press: (state) => ({ state, navigation: { to: 'back' } }),
 };
 
-export const helpKey: SharedKey = {
+export const helpKey: SharedKeyBinding = {
   keys: ['?'],
-  does: 'Show all keys',
-  footer: { rank: 0, word: 'keys' },
-  press: (state) => ({ state, go: { to: 'help' } }),
+  description: 'Show all keys',
+  footer: { rank: 0, label: 'keys' },
+  press: (state) => ({ state, navigation: { to: 'help' } }),
 };
 
-export const languageKey: SharedKey = {
+export const languageKey: SharedKeyBinding = {
   keys: ['A'],
-  does: 'Switch the content language',
+  description: 'Switch the content language',
   press: (state) => ({ state, effects: [{ effect: 'turn-language' }] }),
 };
 
-export const suspendKey: SharedKey = {
+export const suspendKey: SharedKeyBinding = {
   keys: ['ctrl+z'],
-  does: 'Suspend to the shell (fg to resume)',
+  description: 'Suspend to the shell (fg to resume)',
   needsShell: true,
   press: (state) => ({ state, effects: [{ effect: 'suspend' }] }),
 };
 
-export const quitKey: SharedKey = {
+export const quitKey: SharedKeyBinding = {
   keys: ['q', 'ctrl+c'],
-  does: 'Quit (your progress is saved)',
-  footer: { rank: 0, word: 'quit' },
+  description: 'Quit (your progress is saved)',
+  footer: { rank: 0, label: 'quit' },
   press: (state) => ({ state, effects: [{ effect: 'quit' }] }),
 };
 
-/** Quits where `q` is a letter that is typed. */
-export const typedQuitKey: SharedKey = {
+/** The quit key for text input, where `q` is an ordinary character. */
+export const textInputQuitKey: SharedKeyBinding = {
   keys: ['ctrl+c'],
-  does: quitKey.does,
+  description: quitKey.description,
   press: quitKey.press,
 };
 
-/** The keys at the end of nearly every table. */
-export const appKeys: readonly SharedKey[] = [helpKey, suspendKey, quitKey];
+/** The bindings at the end of almost every keymap. */
+export const appKeys: readonly SharedKeyBinding[] = [helpKey, suspendKey, quitKey];

@@ -1,37 +1,44 @@
-import type { Reason } from './key.ts';
-import type { GoOnFacts, MoveFacts, PlayFacts, SearchFacts, StepFacts } from './key-facts.ts';
+import type { DisabledReason } from './key.ts';
+import type {
+  ContinueKeyContext,
+  MoveKeyContext,
+  PlayKeyContext,
+  SearchKeyContext,
+  StepKeyContext,
+} from './key-facts.ts';
 
-// Why a key that several screens have cannot work now.
+// Checks for key bindings that several screens share. Each returns the reason why the key is
+// disabled, or false.
 
-function allInView({ atTop, atEnd }: MoveFacts): Reason {
+function ifNothingToScroll({ atTop, atEnd }: MoveKeyContext): DisabledReason {
   return atTop && atEnd && "There's nothing to scroll.";
 }
 
-export function isEnd(facts: MoveFacts): Reason {
-  return allInView(facts) || (facts.atEnd && "You're already at the end.");
+export function ifAtEnd(keyContext: MoveKeyContext): DisabledReason {
+  return ifNothingToScroll(keyContext) || (keyContext.atEnd && "You're already at the end.");
 }
 
-export function isTop(facts: MoveFacts): Reason {
-  return allInView(facts) || (facts.atTop && "You're already at the top.");
+export function ifAtTop(keyContext: MoveKeyContext): DisabledReason {
+  return ifNothingToScroll(keyContext) || (keyContext.atTop && "You're already at the top.");
 }
 
-export function nothingFound({ matches }: SearchFacts): Reason {
+export function ifNoMatches({ matches }: SearchKeyContext): DisabledReason {
   if (matches === 0) return 'No matches.';
   return matches === null && 'No search yet. Press / to start one.';
 }
 
-export function isLast({ after }: StepFacts): Reason {
-  return !after && 'This is the last step of the course.';
+export function ifLastStep({ hasNext }: StepKeyContext): DisabledReason {
+  return !hasNext && 'This is the last step of the course.';
 }
 
-export function isFirst({ before }: StepFacts): Reason {
+export function ifFirstStep({ before }: StepKeyContext): DisabledReason {
   return !before && 'This is the first step of the course.';
 }
 
-export function noSimulation({ simulation }: PlayFacts): Reason {
-  return !simulation && "There's no simulation here.";
+export function ifNoSimulation({ hasSimulation }: PlayKeyContext): DisabledReason {
+  return !hasSimulation && "There's no simulation here.";
 }
 
-export function nothingNext({ next }: GoOnFacts): Reason {
-  return !next && "You've finished everything.";
+export function ifAllFinished({ hasUnfinished }: ContinueKeyContext): DisabledReason {
+  return !hasUnfinished && "You've finished everything.";
 }

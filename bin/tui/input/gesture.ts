@@ -1,25 +1,28 @@
-/** A cell of the terminal, from 0. */
+/** A 0-based position in the terminal. */
 export interface Cell {
   readonly column: number;
   readonly row: number;
 }
 
-/** What a person does besides pressing a key. */
+/** User input other than a key press. */
 export type Gesture =
   | {
       readonly type: 'click';
       readonly at: Cell;
-      /** Did it give the window its focus? */
-      readonly focuses?: boolean;
-      /** Is it the second half of a double click? */
-      readonly repeats?: boolean;
+      /** Whether this click gave the window focus. */
+      readonly focusesWindow?: boolean;
+      /** Whether this is the second click of a double click. */
+      readonly isDoubleClick?: boolean;
     }
   | { readonly type: 'wheel'; readonly at: Cell; readonly by: 1 | -1 }
   | { readonly type: 'drag' }
   | { readonly type: 'paste'; readonly text: string };
 
-/** Lines that one notch of the wheel scrolls. */
-export const notchLines = 3;
+/** The number of lines that one notch of the mouse wheel scrolls. */
+export const linesPerWheelNotch = 3;
 
-/** The terminal gives a drag to us, unless one of these keys is held. */
-export const howToSelect = 'To select text, hold Shift while dragging (Option or Fn on a Mac).';
+/**
+ * The terminal sends drags to the app instead of selecting text, unless one of these keys is held.
+ */
+export const textSelectionHint =
+  'To select text, hold Shift while dragging (Option or Fn on a Mac).';

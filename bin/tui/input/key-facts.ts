@@ -1,35 +1,37 @@
-/** The name of a table of keys: a screen, or a state of it that takes the keys for itself. */
+// A key context holds the values that decide whether a screen's keys are enabled and how the footer
+// labels them.
+/** The name of a keymap. It stands for a screen, or for a state of one that captures all keys. */
 export type Mode = string;
 
-/** What the keys of movement look at. */
-export interface MoveFacts {
-  /** Is there nothing above, or below, to move to? */
+/** Context for the movement keys. */
+export interface MoveKeyContext {
+  /** Whether there is nothing further up (or down) to move to. */
   readonly atTop: boolean;
   readonly atEnd: boolean;
 }
 
-/** What the keys of a search look at. */
-export interface SearchFacts {
-  /** How many places the search found; null when there was no search. */
+/** Context for the search keys. */
+export interface SearchKeyContext {
+  /** The number of matches, or null if there is no search. */
   readonly matches: number | null;
 }
 
-/** What the keys look at that lead from one lesson or exercise to the next. */
-export interface StepFacts {
-  /** Is there one before, and one after? */
+/** Context for the keys that go to the previous or next lesson or exercise. */
+export interface StepKeyContext {
+  /** Whether there is a previous (or next) item. */
   readonly before: boolean;
-  readonly after: boolean;
-  /** Is the text read to its end, does the file pass as it stands? */
+  readonly hasNext: boolean;
+  /** Whether the lesson has been read to the end, or the exercise currently passes. */
   readonly done: boolean;
 }
 
-/** What the key that plays a simulation looks at. */
-export interface PlayFacts {
-  readonly simulation: boolean;
+/** Context for the key that plays a simulation. */
+export interface PlayKeyContext {
+  readonly hasSimulation: boolean;
 }
 
-/** What the key that goes on with the course looks at. */
-export interface GoOnFacts {
-  /** Is anything left to do? */
-  readonly next: boolean;
+/** Context for the key that continues the course. */
+export interface ContinueKeyContext {
+  /** Whether anything is left to do. */
+  readonly hasUnfinished: boolean;
 }

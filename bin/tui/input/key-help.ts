@@ -1,13 +1,13 @@
 import { clickable, type Line, lineWidth, span } from '../../../text/index.ts';
 import { keyTables } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
-import type { Footer, Key, KeyTable } from './key.ts';
+import type { FooterHint, KeyBinding, Keymap } from './key.ts';
 import type { Mode } from './key-facts.ts';
 
-type AnyKey = Key<ScreenState, object>;
-type AnyKeyTable = KeyTable<ScreenState, object>;
+type AnyBinding = KeyBinding<ScreenState, object>;
+type AnyKeymap = Keymap<ScreenState, object>;
 
-const symbols: Readonly<Record<string, string>> = {
+const displayNames: Readonly<Record<string, string>> = {
   up: '↑',
   down: '↓',
   left: '←',
@@ -23,89 +23,107 @@ const symbols: Readonly<Record<string, string>> = {
   space: 'Space',
 };
 
-/** A key as people write it: `Enter`, `Ctrl+C`, `j`. */
+/** Formats a key name for display, such as `Enter`, `Ctrl+C` or `j`. */
 export function keyLabel(key: string): string {
   if (key.startsWith('ctrl+')) return `Ctrl+${key.slice(5).toUpperCase()}`;
-  return symbols[key] ?? key;
+  return displayNames[key] ?? key;
 }
 
-/** All that do the same, digits as a range. */
-export function keysLabel({ keys }: AnyKey): string {
-  return labelsOf(keys).join(' ');
+/** Formats all keys of a binding. Digits are shown as a range. */
+export function keysLabel({ keys }: AnyBinding): string {
+  return formatKeys(keys).join(' ');
 }
 
-function labelsOf(keys: readonly string[]): string[] {
+function formatKeys(keys: readonly string[]): string[] {
   if (keys.every((key) => /\d/.test(key))) return [`${keys[0]}-${keys.at(-1)}`];
   return keys.map(keyLabel);
 }
 
-/** Why the key cannot work now; null when it can. */
-export function blockReason<State, Facts>(
-  key: Key<State, Facts>,
-  facts: Facts,
-  noShell?: string,
+/** Returns the reason why a binding is disabled, or null if it's enabled. */
+export function getDisabledReason<State, KeyContext>(
+  key: KeyBinding<State, KeyContext>,
+  keyContext: KeyContext,
+  noShellMessage?: string,
 ): string | null {
-  return (key.needsShell && noShell) || key.blocked?.(facts) || null;
+  return (key.needsShell && noShellMessage) || key.disabledReason?.(keyContext) || null;
 }
 
-/** The keys that work now, as one line. */
-export function footerLine(mode: Mode, facts: object, columns: number, noShell?: string): Line {
-  return footerOf(footerBindings(mode, facts, columns, noShell));
+/** Renders the footer, which lists the currently enabled keys. */
+export function footerLine(
+  mode: Mode,
+  keyContext: object,
+  columns: number,
+  noShellMessage?: string,
+): Line {
+  return renderFooter(footerBindings(mode, keyContext, columns, noShellMessage));
 }
 
-/** A key in the footer, and what the footer says about it. */
-interface Shown {
-  readonly binding: AnyKey;
-  readonly footer: Footer & { readonly keys: string };
+/** A binding in the footer, with its label. */
+interface FooterEntry {
+  readonly binding: AnyBinding;
+  readonly footer: FooterHint & { readonly keys: string };
 }
 
-/** The keys in the footer: those that work now, the least important left out where the line is too short. */
+/**
+ * Returns the enabled bindings for the footer, dropping the least important ones until they fit.
+ */
 export function footerBindings(
   mode: Mode,
-  facts: object,
+  keyContext: object,
   columns: number,
-  noShell?: string,
-): Shown[] {
-  let shown = keyTables.get(mode)!.keys.flatMap((key) => showKey(key, facts, noShell));
-  while (shown.length > 1 && lineWidth(footerOf(shown)) > columns) {
-    const least = Math.max(...shown.map(({ footer }) => footer.rank));
-    shown = shown.filter((row) => row !== shown.findLast(({ footer }) => footer.rank === least));
+  noShellMessage?: string,
+): FooterEntry[] {
+  let entries = keyTables
+    .get(mode)!
+    .keys.flatMap((key) => toFooterEntries(key, keyContext, noShellMessage));
+  while (entries.length > 1 && lineWidth(renderFooter(entries)) > columns) {
+    const lowestPriorityRank = Math.max(...entries.map(({ footer }) => footer.rank));
+    entries = entries.filter(
+      (entry) => entry !== entries.findLast(({ footer }) => footer.rank === lowestPriorityRank),
+    );
   }
-  return shown;
+  return entries;
 }
 
-/** Two keys that are shown together stay as long as one of them works. */
-function showKey(binding: AnyKey, facts: object, noShell?: string): Shown[] {
-  const { footer, twin } = binding;
-  const named = twin ? [twin, binding] : [binding];
-  if (named.every((key) => blockReason(key, facts, noShell))) return [];
-  const said = typeof footer === 'function' ? footer(facts) : footer;
-  const keys = namesOf(binding).map(keyLabel).join('');
-  return said ? [{ binding, footer: { ...said, keys } }] : [];
+/**
+ * Returns the binding's footer entry, if any. A pair of keys is shown as long as either one is
+ * enabled.
+ */
+function toFooterEntries(
+  binding: AnyBinding,
+  keyContext: object,
+  noShellMessage?: string,
+): FooterEntry[] {
+  const { footer, pairedWith } = binding;
+  const bindings = pairedWith ? [pairedWith, binding] : [binding];
+  if (bindings.every((key) => getDisabledReason(key, keyContext, noShellMessage))) return [];
+  const hint = typeof footer === 'function' ? footer(keyContext) : footer;
+  const keys = footerKeys(binding).map(keyLabel).join('');
+  return hint ? [{ binding, footer: { ...hint, keys } }] : [];
 }
 
-/** The keys that the footer names for a binding. */
-function namesOf({ twin, keys }: AnyKey): string[] {
-  return twin ? [twin.keys[0]!, keys[0]!] : [keys[0]!];
+/** Returns the keys that the footer shows for a binding. */
+function footerKeys({ pairedWith, keys }: AnyBinding): string[] {
+  return pairedWith ? [pairedWith.keys[0]!, keys[0]!] : [keys[0]!];
 }
 
-function footerOf(shown: readonly Shown[]): Line {
-  return shown.flatMap(({ binding, footer }, index) => [
+function renderFooter(entries: readonly FooterEntry[]): Line {
+  return entries.flatMap(({ binding, footer }, index) => [
     span(index > 0 ? '  ' : ''),
-    ...namesOf(binding).flatMap((key) => clickable([span(keyLabel(key), 'key')], { key })),
-    ...clickable([span(` ${footer.word}`, 'muted')], { key: binding.keys[0] }),
+    ...footerKeys(binding).flatMap((key) => clickable([span(keyLabel(key), 'key')], { key })),
+    ...clickable([span(` ${footer.label}`, 'muted')], { key: binding.keys[0] }),
   ]);
 }
 
-/** All tables as Markdown, for the docs. */
+/** Formats all keymaps as Markdown, for the docs. */
 export function keysAsMarkdown(): string {
-  return [...keyTables.values()].map(tableAsMarkdown).join('\n');
+  return [...keyTables.values()].map(keymapAsMarkdown).join('\n');
 }
 
-function tableAsMarkdown({ title, keys }: AnyKeyTable): string {
+function keymapAsMarkdown({ title, keys }: AnyKeymap): string {
   const rows = keys.map((key) => {
-    const labels = labelsOf(key.keys).map((label) => `\`${label}\``);
-    return `| ${labels.join(' ')} | ${key.does} |`;
+    const labels = formatKeys(key.keys).map((label) => `\`${label}\``);
+    return `| ${labels.join(' ')} | ${key.description} |`;
   });
   return [`## ${title}`, '', '| Key | Action |', '|---|---|', ...rows, ''].join('\n');
 }

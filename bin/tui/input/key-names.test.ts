@@ -2,20 +2,20 @@ import type { Key } from 'ink';
 import { expect, it } from 'vitest';
 import { keyNames } from './key-names.ts';
 
-const none = {} as Key;
+const noFlags = {} as Key;
 
-it('names keys as the key table spells them', () => {
-  expect(keyNames('', { ...none, upArrow: true })).toEqual(['up']);
-  expect(keyNames('', { ...none, tab: true, shift: true })).toEqual(['shift+tab']);
-  expect(keyNames(' ', none)).toEqual(['space']);
-  expect(keyNames('c', { ...none, ctrl: true })).toEqual(['ctrl+c']);
+it("converts Ink's key flags to the names that keymaps use", () => {
+  expect(keyNames('', { ...noFlags, upArrow: true })).toEqual(['up']);
+  expect(keyNames('', { ...noFlags, tab: true, shift: true })).toEqual(['shift+tab']);
+  expect(keyNames(' ', noFlags)).toEqual(['space']);
+  expect(keyNames('c', { ...noFlags, ctrl: true })).toEqual(['ctrl+c']);
 });
 
-it('keys typed faster than they are read come one by one', () => {
-  expect(keyNames('jj集', none)).toEqual(['j', 'j', '集']);
+it('splits a chunk of quickly typed characters into separate keys', () => {
+  expect(keyNames('jj集', noFlags)).toEqual(['j', 'j', '集']);
 });
 
-it('two Escapes in one piece leave two states', () => {
-  expect(keyNames('', { ...none, escape: true })).toEqual(['esc']);
-  expect(keyNames('\u001B', { ...none, escape: true, meta: true })).toEqual(['esc', 'esc']);
+it('reports two Escapes in one chunk as two keys', () => {
+  expect(keyNames('', { ...noFlags, escape: true })).toEqual(['esc']);
+  expect(keyNames('\u001B', { ...noFlags, escape: true, meta: true })).toEqual(['esc', 'esc']);
 });

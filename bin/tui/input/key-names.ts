@@ -1,7 +1,7 @@
 import type { Key } from 'ink';
 import { charactersOf } from '../../../text/index.ts';
 
-const named: readonly [keyof Key, string][] = [
+const specialKeys: readonly [keyof Key, string][] = [
   ['upArrow', 'up'],
   ['downArrow', 'down'],
   ['leftArrow', 'left'],
@@ -16,11 +16,14 @@ const named: readonly [keyof Key, string][] = [
   ['delete', 'backspace'],
 ];
 
-/** Names of the keys in one piece of input, as the tables of keys spell them. Fast typing and pasting bring several at once. */
+/**
+ * Converts one chunk of Ink input to the key names that keymaps use. Fast typing and pasting
+ * deliver several keys in one chunk.
+ */
 export function keyNames(input: string, key: Key): string[] {
   if (key.tab) return [key.shift ? 'shift+tab' : 'tab'];
-  const name = named.find(([flag]) => key[flag])?.[1];
-  // Ink reads two Escapes in one piece as one key whose text is the second.
+  const name = specialKeys.find(([flag]) => key[flag])?.[1];
+  // Ink reports two Escapes in one chunk as a single Escape key whose text is the second one.
   if (name === 'esc' && input === '\u001B') return ['esc', 'esc'];
   if (name) return [name];
   if (key.ctrl) return [`ctrl+${input}`];

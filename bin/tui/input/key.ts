@@ -1,50 +1,65 @@
 import type { Outcome } from '../session/outcome.ts';
-import type { World } from '../session/world.ts';
+import type { ScreenContext } from '../session/world.ts';
 
-/** The footer's word for a key. Where room is short, the highest rank gives way first. */
-export interface Footer {
+/**
+ * A key's label in the footer. When space is short, the hint with the highest rank is dropped
+ * first.
+ */
+export interface FooterHint {
   readonly rank: number;
-  readonly word: string;
+  readonly label: string;
 }
 
-/** Why a key cannot work now, as one sentence to the learner; false when it can. */
-export type Reason = string | false;
+/** A sentence that tells the learner why a key is disabled, or false if it's enabled. */
+export type DisabledReason = string | false;
 
-/** One key of a screen. `Facts` is what the keys of that screen look at. */
-export interface Key<State, Facts> {
-  /** The keys that do the same; the footer names the first one. */
+/**
+ * A key binding on a screen. `KeyContext` holds the values that decide whether it's enabled and how
+ * it's labeled.
+ */
+export interface KeyBinding<State, KeyContext> {
+  /** The keys that trigger the binding. The footer shows the first one. */
   readonly keys: readonly string[];
-  /** The sentence of the help. */
-  readonly does: string;
-  /** Without it the key is only in the help. The footer shows no key that cannot work. */
-  readonly footer?: Footer | ((facts: Facts) => Footer | null);
-  /** The key that the footer names together with this one, as in `↑↓`. */
-  readonly twin?: Key<State, Facts>;
-  readonly blocked?: (facts: Facts) => Reason;
-  /** It cannot work where there is no shell. */
+  /** Shown in the help. */
+  readonly description: string;
+  /**
+   * If omitted, the binding only appears in the help. Disabled bindings never appear in the footer.
+   */
+  readonly footer?: FooterHint | ((keyContext: KeyContext) => FooterHint | null);
+  /** A binding that the footer shows together with this one, as in `↑↓`. */
+  readonly pairedWith?: KeyBinding<State, KeyContext>;
+  readonly disabledReason?: (keyContext: KeyContext) => DisabledReason;
+  /** Disables the binding where there is no shell. */
   readonly needsShell?: boolean;
-  /** It moves, as everybody expects: the help names it last, and does not say that the end is the end. */
-  readonly isObvious?: boolean;
-  readonly press: (state: State, world: World, key: string) => Outcome<State>;
+  /**
+   * Marks a standard movement key. The help lists these last and doesn't explain why one is
+   * disabled.
+   */
+  readonly isMovement?: boolean;
+  readonly press: (state: State, context: ScreenContext, key: string) => Outcome<State>;
 }
 
-/** A key that does the same on every screen. */
-export interface SharedKey {
+/** A binding that works the same way on every screen. */
+export interface SharedKeyBinding {
   readonly keys: readonly string[];
-  readonly does: string;
-  readonly footer?: Footer;
+  readonly description: string;
+  readonly footer?: FooterHint;
   readonly needsShell?: boolean;
-  readonly press: <State>(state: State, world: World) => Outcome<State>;
+  readonly press: <State>(state: State, context: ScreenContext) => Outcome<State>;
 }
 
-/** The keys of a screen, or of a state of it that takes the keys for itself. */
-export interface KeyTable<State, Facts> {
-  /** Its name in the help and in the docs. */
+/** The bindings of a screen, or of a screen state that captures all keys. */
+export interface Keymap<State, KeyContext> {
+  /** The heading in the help and the docs. */
   readonly title: string;
-  /** In the order of the footer and of the help. */
-  readonly keys: readonly Key<State, Facts>[];
-  /** Takes letters as text; `change` adds one to the words so far, or removes one. */
-  readonly type?: (state: State, world: World, change: (words: string) => string) => Outcome<State>;
-  /** A key that is not in the table does nothing, and nothing is said about it. */
-  readonly isSilent?: boolean;
+  /** In the order they appear in the footer and the help. */
+  readonly keys: readonly KeyBinding<State, KeyContext>[];
+  /** Handles text input. `edit` appends a character to the current text, or deletes one. */
+  readonly onTextInput?: (
+    state: State,
+    context: ScreenContext,
+    edit: (text: string) => string,
+  ) => Outcome<State>;
+  /** Ignores unbound keys instead of showing a message. */
+  readonly ignoresUnboundKeys?: boolean;
 }

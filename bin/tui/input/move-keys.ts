@@ -1,19 +1,22 @@
 import type { Outcome } from '../session/outcome.ts';
-import type { World } from '../session/world.ts';
+import type { ScreenContext } from '../session/world.ts';
 import type { Movement } from '../text/page.ts';
-import { isEnd, isTop } from './block-reasons.ts';
-import type { Key } from './key.ts';
-import type { MoveFacts } from './key-facts.ts';
+import { ifAtEnd, ifAtTop } from './block-reasons.ts';
+import type { KeyBinding } from './key.ts';
+import type { MoveKeyContext } from './key-facts.ts';
 
-/** What a screen does when the learner moves. */
-type Move<State> = (state: State, world: World, to: Movement) => Outcome<State>;
+/** A screen's handler for the movement keys. */
+type MoveHandler<State> = (state: State, context: ScreenContext, to: Movement) => Outcome<State>;
 
-/** The keys that move through a list; `rank` is the footer's. */
-export function listKeys<State>(move: Move<State>, rank = 3): Key<State, MoveFacts>[] {
+/** Creates the bindings for moving through a list. `rank` is their footer rank. */
+export function listKeys<State>(
+  move: MoveHandler<State>,
+  rank = 3,
+): KeyBinding<State, MoveKeyContext>[] {
   const up = moveKey(move, 'up', ['up', 'k'], 'Move up');
   const down = moveKey(move, 'down', ['down', 'j'], 'Move down');
   return [
-    { ...down, footer: { rank, word: 'move' }, twin: up },
+    { ...down, footer: { rank, label: 'move' }, pairedWith: up },
     up,
     moveKey(move, 'page-down', ['space', 'pagedown', 'ctrl+f'], 'Page down'),
     moveKey(move, 'page-up', ['b', 'pageup', 'ctrl+b'], 'Page up'),
@@ -24,30 +27,33 @@ export function listKeys<State>(move: Move<State>, rank = 3): Key<State, MoveFac
   ];
 }
 
-/** The same keys for a text, which is read page by page. */
-export function textKeys<State>(move: Move<State>): Key<State, MoveFacts>[] {
+/**
+ * Creates the same bindings as `listKeys`, but with a footer that favors paging, as suits a long
+ * text.
+ */
+export function pagerKeys<State>(move: MoveHandler<State>): KeyBinding<State, MoveKeyContext>[] {
   const [down, up, pageDown, ...others] = listKeys(move);
   return [
-    { ...down!, footer: { rank: 7, word: 'move' } },
+    { ...down!, footer: { rank: 7, label: 'move' } },
     up!,
-    { ...pageDown!, footer: { rank: 4, word: 'page' } },
+    { ...pageDown!, footer: { rank: 4, label: 'page' } },
     ...others,
   ];
 }
 
-/** One key that moves; at the end of its way it cannot work. */
+/** Creates a movement binding that is disabled when it can't move any further. */
 export function moveKey<State>(
-  move: Move<State>,
+  move: MoveHandler<State>,
   to: Movement,
   keys: readonly string[],
-  does: string,
-): Key<State, MoveFacts> {
+  description: string,
+): KeyBinding<State, MoveKeyContext> {
   const isForward = to === 'bottom' || to.endsWith('down');
   return {
     keys,
-    does,
-    blocked: isForward ? isEnd : isTop,
-    isObvious: true,
-    press: (state, world) => move(state, world, to),
+    description,
+    disabledReason: isForward ? ifAtEnd : ifAtTop,
+    isMovement: true,
+    press: (state, context) => move(state, context, to),
   };
 }

@@ -1,56 +1,59 @@
 import type { ScreenState } from '../screens/screen-state.ts';
-import { screenOf } from '../screens.ts';
+import { getScreen } from '../screens.ts';
 import type { Outcome } from '../session/outcome.ts';
-import type { World } from '../session/world.ts';
-import type { KeyTable } from './key.ts';
-import { blockReason, keyLabel } from './key-help.ts';
+import type { ScreenContext } from '../session/world.ts';
+import type { Keymap } from './key.ts';
+import { getDisabledReason, keyLabel } from './key-help.ts';
 
-/** What a key does on a screen, where `refusalOf` has nothing against it. */
-export function pressKeyOn<State extends ScreenState>(
+/** Handles a key press on a screen. Check `getKeyDisabledReason` first. */
+export function handleKeyPress<State extends ScreenState>(
   state: State,
-  world: World,
+  context: ScreenContext,
   name: string,
 ): Outcome<State> {
-  const table = tableOf(state);
-  const key = findKey(table, name);
-  if (key) return key.press(state, world, name);
-  const change = table.type && changeBy(name);
-  return change ? table.type!(state, world, change) : { state };
+  const keymap = getActiveKeymap(state);
+  const binding = findBinding(keymap, name);
+  if (binding) return binding.press(state, context, name);
+  const edit = keymap.onTextInput && textEditFor(name);
+  return edit ? keymap.onTextInput!(state, context, edit) : { state };
 }
 
-/** Why a key cannot work on a screen, as one sentence to the learner; null when it can. */
-export function refusalOf<State extends ScreenState>(
+/**
+ * Returns a sentence that tells the learner why a key doesn't work on this screen, or null if it
+ * does.
+ */
+export function getKeyDisabledReason<State extends ScreenState>(
   state: State,
-  world: World,
+  context: ScreenContext,
   name: string,
 ): string | null {
-  const table = tableOf(state);
-  const key = findKey(table, name);
-  if (key) return blockReason(key, screenOf(state).facts(state, world), world.noShell);
-  return table.type || table.isSilent
+  const keymap = getActiveKeymap(state);
+  const binding = findBinding(keymap, name);
+  if (binding)
+    return getDisabledReason(binding, getScreen(state).keyContext(state, context), context.noShell);
+  return keymap.onTextInput || keymap.ignoresUnboundKeys
     ? null
     : `${keyLabel(name)} does nothing here. Press ? for help.`;
 }
 
-/** Is the key in the table that is in use? */
-export function hasKey(state: ScreenState, name: string): boolean {
-  return findKey(tableOf(state), name) !== undefined;
+/** Returns whether the key is bound in the active keymap. */
+export function isKeyBound(state: ScreenState, name: string): boolean {
+  return findBinding(getActiveKeymap(state), name) !== undefined;
 }
 
-/** The table of keys that is in use. */
-export function tableOf<State extends ScreenState>(state: State): KeyTable<State, object> {
-  const screen = screenOf(state);
+export function getActiveKeymap<State extends ScreenState>(state: State): Keymap<State, object> {
+  const screen = getScreen(state);
   return screen.modes[screen.mode(state)]!;
 }
 
-function findKey<State>({ keys }: KeyTable<State, object>, name: string) {
-  return keys.find((key) => key.keys.includes(name));
+function findBinding<State>({ keys }: Keymap<State, object>, name: string) {
+  return keys.find((binding) => binding.keys.includes(name));
 }
 
-const wordKeys = /^(up|down|left|right|home|end|tab|shift\+tab|page(up|down)|ctrl\+.*)$/;
+const nonTextKeys = /^(up|down|left|right|home|end|tab|shift\+tab|page(up|down)|ctrl\+.*)$/;
 
-function changeBy(name: string): ((words: string) => string) | undefined {
-  if (name === 'backspace') return (words) => [...words].slice(0, -1).join('');
-  if (name === 'space') return (words) => `${words} `;
-  return wordKeys.test(name) ? undefined : (words) => words + name;
+function textEditFor(name: string): ((text: string) => string) | undefined {
+  if (name === 'backspace') return (text) => [...text].slice(0, -1).join('');
+  if (name === 'space') return (text) => `${text} `;
+  return nonTextKeys.test(name) ? undefined : (text) => text + name;
 }

@@ -1,117 +1,137 @@
 import { storyId } from '../../../cluster/index.ts';
 import { warmUp } from '../../../content/index.ts';
-import type { ItemName } from '../ports.ts';
+import type { ItemRef } from '../ports.ts';
 import { openedCluster } from '../screens/cluster/cluster-state.ts';
 import { openedFind } from '../screens/find/find-state.ts';
 import { showCompleted } from '../screens/part/completed.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
-import type { Go, Outcome } from '../session/outcome.ts';
-import { hasPassed, lookUpExercise, neighborOf, type World } from '../session/world.ts';
-import { isFirst, isLast, noSimulation } from './block-reasons.ts';
-import type { Key, SharedKey } from './key.ts';
-import type { PlayFacts, StepFacts } from './key-facts.ts';
+import type { Navigation, Outcome } from '../session/outcome.ts';
+import { hasPassed, lookUpExercise, neighborOf, type ScreenContext } from '../session/world.ts';
+import { ifFirstStep, ifLastStep, ifNoSimulation } from './block-reasons.ts';
+import type { KeyBinding, SharedKeyBinding } from './key.ts';
+import type { PlayKeyContext, StepKeyContext } from './key-facts.ts';
 
-// Keys that lead from one screen to another.
+// Key bindings that navigate between screens.
 
-/** How a screen is left; a lesson keeps its place first. */
-type Leave<State> = (state: State, go: Go, world: World) => Outcome<State>;
+/** Navigates away from a screen. A lesson uses this to save its reading position first. */
+type LeaveHandler<State> = (
+  state: State,
+  navigation: Navigation,
+  context: ScreenContext,
+) => Outcome<State>;
 
-function leaveAtOnce<State>(state: State, go: Go): Outcome<State> {
-  return { state, go };
+function leaveImmediately<State>(state: State, navigation: Navigation): Outcome<State> {
+  return { state, navigation };
 }
 
-/** `f` searches everything that the course has. */
+/** Binds `f` to search the whole course. */
 export function findKey<State>(
   rank: number,
-  leave: Leave<State> = leaveAtOnce,
-): Key<State, object> {
+  leave: LeaveHandler<State> = leaveImmediately,
+): KeyBinding<State, object> {
   return {
     keys: ['f'],
-    does: 'Search all lessons, exercises and the glossary',
-    footer: { rank, word: 'find' },
-    press: (state, world) => leave(state, { to: 'screen', screen: openedFind }, world),
+    description: 'Search all lessons, exercises and the glossary',
+    footer: { rank, label: 'find' },
+    press: (state, context) => leave(state, { to: 'screen', screen: openedFind }, context),
   };
 }
 
-/** `K` shows the running cluster; `k` moves up. */
+/** Binds `K` to show the live cluster. Lowercase `k` already means "move up". */
 export function clusterKey<State>(
   rank: number,
-  leave: Leave<State> = leaveAtOnce,
-): Key<State, object> {
+  leave: LeaveHandler<State> = leaveImmediately,
+): KeyBinding<State, object> {
   return {
     keys: ['K'],
-    does: 'Watch your live cluster',
+    description: 'Watch your live cluster',
     needsShell: true,
-    footer: { rank, word: 'cluster' },
-    press: (state, world) => leave(state, { to: 'screen', screen: openedCluster }, world),
+    footer: { rank, label: 'cluster' },
+    press: (state, context) => leave(state, { to: 'screen', screen: openedCluster }, context),
   };
 }
 
-/** `p` plays the story of the whole cluster. */
-export const storyKey: SharedKey = {
+/** Binds `p` to play the story, a simulation of the whole cluster. */
+export const storyKey: SharedKeyBinding = {
   keys: ['p'],
-  does: 'Play the story: see all the components work together',
-  footer: { rank: 9, word: 'story' },
-  press: (state, world) => ({ state, ...openSimulation(storyId, world) }),
+  description: 'Play the story: see all the components work together',
+  footer: { rank: 9, label: 'story' },
+  press: (state, context) => ({ state, ...openSimulation(storyId, context) }),
 };
 
-/** `p` plays the simulation of a lesson or an exercise. */
+/** Binds `p` to play the simulation of a lesson or exercise. */
 export function playKey<State>(
-  play: (state: State, world: World) => Outcome<State>,
-): Key<State, PlayFacts> {
+  play: (state: State, context: ScreenContext) => Outcome<State>,
+): KeyBinding<State, PlayKeyContext> {
   return {
     keys: ['p'],
-    does: 'Play the simulation (with your code, once it passes)',
-    footer: { rank: 5, word: 'play' },
-    blocked: noSimulation,
+    description: 'Play the simulation (with your code, once it passes)',
+    footer: { rank: 5, label: 'play' },
+    disabledReason: ifNoSimulation,
     press: play,
   };
 }
 
-/** `]` leads to the next lesson or exercise, on the core path first. Before that, it shows what a pass completed, and after the warm-up the map. */
-export function nextStepKey<State extends ItemName>(
-  leave: Leave<State> = leaveAtOnce,
-): Key<State, StepFacts> {
+/**
+ * Binds `]` to go to the next lesson or exercise, core path first. It first stops at the completion
+ * screen if a pass just completed something, and at the map after the warm-up.
+ */
+export function nextStepKey<State extends ItemRef>(
+  leave: LeaveHandler<State> = leaveImmediately,
+): KeyBinding<State, StepKeyContext> {
   return {
     keys: [']'],
-    does: 'Next lesson or exercise',
-    footer: ({ done }) => ({ rank: done ? 1 : 8, word: 'next' }),
-    blocked: isLast,
-    press: (state, world) =>
-      showCompleted(state, world) ??
-      showMap(state, world) ??
-      leave(state, goBeside(state, world, 1), world),
+    description: 'Next lesson or exercise',
+    footer: ({ done }) => ({ rank: done ? 1 : 8, label: 'next' }),
+    disabledReason: ifLastStep,
+    press: (state, context) =>
+      showCompleted(state, context) ??
+      showMapAfterWarmUp(state, context) ??
+      leave(state, navigateToAdjacent(state, context, 1), context),
   };
 }
 
-/** The first launch opens the warm-up at once, so who only ever presses `]` would never see the map. */
-function showMap<State extends ItemName>(state: State, world: World): Outcome<State> | null {
-  const isWarmUp = lookUpExercise(world.outline, state.id)?.component === warmUp;
-  if (!isWarmUp || !hasPassed(world.progress, state.id)) return null;
-  const says = 'This is the map of your cluster. Press ] to continue, or Esc to return here.';
-  return { state, go: { to: 'map', item: neighborOf(world, state, 1)! }, says };
+/**
+ * Shows the map after the warm-up. The first launch opens the warm-up directly, so a learner who
+ * only presses `]` would otherwise never see it.
+ */
+function showMapAfterWarmUp<State extends ItemRef>(
+  state: State,
+  context: ScreenContext,
+): Outcome<State> | null {
+  const isWarmUp = lookUpExercise(context.outline, state.id)?.component === warmUp;
+  if (!isWarmUp || !hasPassed(context.progress, state.id)) return null;
+  const message = 'This is the map of your cluster. Press ] to continue, or Esc to return here.';
+  return { state, navigation: { to: 'map', item: neighborOf(context, state, 1)! }, message };
 }
 
-/** `[` leads to the lesson or exercise before. */
-export function previousStepKey<State extends ItemName>(
-  leave: Leave<State> = leaveAtOnce,
-): Key<State, StepFacts> {
+/** Binds `[` to go to the previous lesson or exercise. */
+export function previousStepKey<State extends ItemRef>(
+  leave: LeaveHandler<State> = leaveImmediately,
+): KeyBinding<State, StepKeyContext> {
   return {
     keys: ['['],
-    does: 'Previous lesson or exercise',
-    blocked: isFirst,
-    press: (state, world) => leave(state, goBeside(state, world, -1), world),
+    description: 'Previous lesson or exercise',
+    disabledReason: ifFirstStep,
+    press: (state, context) => leave(state, navigateToAdjacent(state, context, -1), context),
   };
 }
 
-function goBeside(here: ItemName, world: World, by: 1 | -1): Go {
-  return { to: 'item', item: neighborOf(world, here, by)!, closes: 'all' };
+function navigateToAdjacent(
+  current: ItemRef,
+  context: ScreenContext,
+  direction: 1 | -1,
+): Navigation {
+  return { to: 'item', item: neighborOf(context, current, direction)!, closes: 'all' };
 }
 
-/** Tells whether `[` and `]` lead somewhere. */
-export function stepsBeside(here: ItemName, world: World): Pick<StepFacts, 'before' | 'after'> {
+/** Returns whether `[` and `]` have anywhere to go. */
+export function getAdjacentSteps(
+  current: ItemRef,
+  context: ScreenContext,
+): Pick<StepKeyContext, 'before' | 'hasNext'> {
   return {
-    before: neighborOf(world, here, -1) !== undefined,
-    after: world.completed !== null || neighborOf(world, here, 1) !== undefined,
+    before: neighborOf(context, current, -1) !== undefined,
+    hasNext: context.completed !== null || neighborOf(context, current, 1) !== undefined,
   };
 }

@@ -1,6 +1,6 @@
-/** An open screen, as data. Its kind leads to its record. */
+/** The state of an open screen. `kind` selects its `Screen` definition. */
 export interface ScreenState {
   readonly kind: string;
-  /** The lesson, exercise or simulation that it shows. */
+  /** The id of the lesson, exercise or simulation that the screen shows. */
   readonly id?: string;
 }

@@ -1,93 +1,98 @@
 import type { Line } from '../../../text/index.ts';
-import type { KeyTable } from '../input/key.ts';
-import type { Goal, ItemName, Place, ShownCluster } from '../ports.ts';
+import type { Keymap } from '../input/key.ts';
+import type { Goal, ItemRef, Place, ShownCluster } from '../ports.ts';
 import type { Action } from '../session/action.ts';
 import type { Effect } from '../session/effect.ts';
 import type { Outcome } from '../session/outcome.ts';
-import type { World } from '../session/world.ts';
+import type { ScreenContext } from '../session/world.ts';
 import type { ScreenState } from './screen-state.ts';
 
 /**
- * The record of a screen: all that the rest of the terminal UI knows about it.
- * `Facts` is what its keys look at, and `Mode` names the tables of keys that it has.
+ * The definition of a screen, which is all that the rest of the UI knows about it. `KeyContext`
+ * holds the values that its key bindings depend on, and `Mode` names its keymaps.
  */
 export interface Screen<
   State extends ScreenState = ScreenState,
-  Facts = object,
+  KeyContext = object,
   Mode extends string = string,
 > {
   readonly kind: State['kind'];
-  /** Its tables of keys. */
-  readonly modes: Readonly<Record<Mode, KeyTable<State, Facts>>>;
-  /** The table that is in use now. */
+  /** The screen's keymaps, by mode. */
+  readonly modes: Readonly<Record<Mode, Keymap<State, KeyContext>>>;
+  /** Returns the active mode. */
   readonly mode: (state: State) => Mode;
-  /** What its keys look at. */
-  readonly facts: (state: State, world: World) => Facts;
-  readonly picture: Picture<State>;
-  /** Without it, the footer takes clicks, and the wheel presses ↑ and ↓. */
-  readonly mouse?: Mouse<State>;
-  /** What it does with news from outside. */
-  readonly hear?: News<State>;
-  /** Tells whether news is about this one; without it, all news is. */
-  readonly isAbout?: (state: State, action: Action) => boolean;
-  /** What it does when the clock ticks. */
+  /** Derives the values that decide which keys are enabled and how they're labeled. */
+  readonly keyContext: (state: State, context: ScreenContext) => KeyContext;
+  readonly view: ScreenView<State>;
+  /** By default, only the footer is clickable and the wheel acts like ↑ and ↓. */
+  readonly mouse?: MouseHandlers<State>;
+  /** Update the state in response to dispatched actions. */
+  readonly reducers?: Reducers<State>;
+  /** Returns whether an action is meant for this screen. By default, all actions are. */
+  readonly acceptsAction?: (state: State, action: Action) => boolean;
+  /** Handles a clock tick. */
   readonly tick?: (state: State) => Outcome<State>;
-  /** Opens the lesson or exercise with this id; `place` is given when the course opens where it was left. */
-  readonly open?: (id: string, world: World, place?: Place) => State;
-  /** Shows these words in its text. */
-  readonly seek?: (state: State, words: string, world: World) => State;
-  /** What it asks for once it is opened. */
-  readonly begin?: (state: State, world: World) => readonly Effect[];
-  /** What is drawn beside it, where there is room for that. */
+  /**
+   * Creates the state for the lesson or exercise with this id. `place` is set when resuming the
+   * previous session.
+   */
+  readonly open?: (id: string, context: ScreenContext, place?: Place) => State;
+  /** Scrolls to the given text. */
+  readonly scrollToText?: (state: State, text: string, context: ScreenContext) => State;
+  /** Returns the effects to run when the screen opens. */
+  readonly initialEffects?: (state: State, context: ScreenContext) => readonly Effect[];
+  /** Returns the cluster to draw next to the screen, if there is space for it. */
   readonly cluster?: (state: State) => ShownCluster;
-  readonly inFront?: (state: State) => InFront;
+  readonly foreground?: (state: State) => ForegroundOptions;
 }
 
-/** How a screen looks. Every line has its width already. */
-export interface Picture<State> {
-  readonly header: (state: State, world: World) => readonly [left: Line, right: Line];
-  /** The line above the footer, when there is nothing else to say. */
-  readonly status?: (state: State, world: World) => Line;
-  readonly body: (state: State, world: World) => readonly Line[];
+/** Renders a screen. Every line must already be fitted to its width. */
+export interface ScreenView<State> {
+  readonly header: (state: State, context: ScreenContext) => readonly [left: Line, right: Line];
+  /** The line above the footer, shown when there is no message. */
+  readonly status?: (state: State, context: ScreenContext) => Line;
+  readonly body: (state: State, context: ScreenContext) => readonly Line[];
 }
 
-/** What a screen does with the marks that its lines carry (`pickable` and `inPane` in `text/line.ts`). */
-export interface Mouse<State> {
-  /** What a click picks, by the `what` of its mark. */
-  readonly picks?: Readonly<
-    Record<string, (state: State, world: World, id: string) => Outcome<State>>
+/**
+ * Handles mouse input on spans that were tagged with `pickable` or `inPane` from `text/line.ts`.
+ */
+export interface MouseHandlers<State> {
+  /** Click handlers, keyed by the kind of item that the span was tagged with. */
+  readonly onClick?: Readonly<
+    Record<string, (state: State, context: ScreenContext, id: string) => Outcome<State>>
   >;
-  /** Gives the keys to the pane under the pointer. */
+  /** Focuses the pane under the pointer. */
   readonly focus?: (state: State, pane: string) => State;
-  /** Scrolls where ↑ and ↓ would do something else; `lines` is negative upwards. */
-  readonly scroll?: (state: State, world: World, lines: number) => Outcome<State>;
+  /** Handles the wheel on screens where ↑ and ↓ don't scroll. A negative `lines` scrolls up. */
+  readonly scroll?: (state: State, context: ScreenContext, lines: number) => Outcome<State>;
 }
 
-/** The screen after an event from outside, by the name of the action. */
-export type News<State> = {
+/** A screen's reducers, keyed by action type. */
+export type Reducers<State> = {
   readonly [Type in Action['type']]?: (
     state: State,
     action: Extract<Action, { readonly type: Type }>,
-    world: World,
+    context: ScreenContext,
   ) => State;
 };
 
-/** What goes along with a screen while it is in front. */
-export interface InFront {
-  /** The lesson or exercise that home selects. */
-  readonly item?: ItemName | null;
-  /** Where the course opens the next time. */
+/** What the session should remember and keep running while a screen is in the foreground. */
+export interface ForegroundOptions {
+  /** The lesson or exercise to select on the home screen. */
+  readonly item?: ItemRef | null;
+  /** Where to resume on the next launch. */
   readonly place?: Place;
-  /** The exercise whose file is watched. */
-  readonly watched?: string;
-  /** Does a simulation go on? */
-  readonly playing?: boolean;
-  /** Does a scene go on? */
-  readonly scene?: boolean;
-  /** Does it show the running cluster? */
-  readonly live?: boolean;
-  /** The goal whose cluster that is. */
+  /** The exercise whose file should be watched. */
+  readonly watchedExercise?: string;
+  /** Whether the current simulation keeps running. */
+  readonly runsSimulation?: boolean;
+  /** Whether the current scene keeps playing. */
+  readonly playsScene?: boolean;
+  /** Whether the screen shows the live cluster. */
+  readonly showsLiveCluster?: boolean;
+  /** The goal whose cluster is shown. */
   readonly goal?: Goal | undefined;
-  /** Does it wait for this goal to be reached? */
-  readonly checks?: boolean;
+  /** Whether to keep checking `goal` until it's reached. */
+  readonly checksGoal?: boolean;
 }

@@ -4,14 +4,14 @@ import { createSceneState } from '../screens/scene/scene-state.ts';
 import { words as sceneWords } from '../screens/scene/wording.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
-import type { Go } from './outcome.ts';
-import type { World } from './world.ts';
+import type { Navigation } from './outcome.ts';
+import type { ScreenContext } from './world.ts';
 
 /** A screen that has an address. People keep addresses, so they do not change. */
 export interface Destination extends ScreenState {
   readonly address: string;
   readonly title: string;
-  readonly open: (world: World) => { readonly go: Go; readonly says?: string };
+  readonly open: (context: ScreenContext) => { readonly go: Navigation; readonly says?: string };
 }
 
 const map: Destination = {
@@ -22,7 +22,7 @@ const map: Destination = {
 };
 
 /** All screens that have an address. */
-export function listDestinations({ outline }: Pick<World, 'outline'>): Destination[] {
+export function listDestinations({ outline }: Pick<ScreenContext, 'outline'>): Destination[] {
   const fromItems = itemsOf(outline).flatMap((item): Destination[] => {
     const { kind, id } = item;
     const title = titleOf(item);
@@ -39,8 +39,11 @@ export function listDestinations({ outline }: Pick<World, 'outline'>): Destinati
 }
 
 /** The one in front. A screen without an address, such as the search, has that of the screen below. */
-export function findDestination(screens: readonly ScreenState[], world: World): Destination {
-  const all = listDestinations(world);
+export function findDestination(
+  screens: readonly ScreenState[],
+  context: ScreenContext,
+): Destination {
+  const all = listDestinations(context);
   const found = screens.map(({ kind, id }) => all.find((it) => it.kind === kind && it.id === id));
   return found.findLast(Boolean) ?? map;
 }
@@ -51,7 +54,7 @@ function toSimulation(id: string, title: string): Destination {
     id,
     address: `simulation/${id}`,
     title: `Simulation: ${title}`,
-    open: (world) => openSimulation(id, world),
+    open: (context) => openSimulation(id, context),
   };
 }
 
@@ -61,6 +64,6 @@ function toScene(id: string, title: string): Destination {
     id,
     address: `scene/${id}`,
     title,
-    open: (world) => ({ go: { to: 'screen', screen: createSceneState(id, world) } }),
+    open: (context) => ({ go: { to: 'screen', screen: createSceneState(id, context) } }),
   };
 }

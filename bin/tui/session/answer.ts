@@ -121,7 +121,7 @@ const answers: Answers = {
     begin();
     tell({
       type: 'said',
-      says: `Your code is in ${ports.workspace.keptIn ?? ports.workspace.path}.`,
+      says: `Your code is in ${ports.workspace.storageName ?? ports.workspace.path}.`,
     });
   },
   suspend: (_, { terminal, keeping }) => {
@@ -136,7 +136,7 @@ async function turnLanguage(helpers: Helpers): Promise<void> {
   const { ports, tell, screens } = helpers;
   if (!ports.language)
     return tell({ type: 'said', says: "Use the page's language setting instead." });
-  const says = await ports.language.turn();
+  const says = await ports.language.switchToNext();
   tell({ type: 'outline-read', outline: ports.content.outline() });
   for (const { kind, id } of screens()) {
     if (id && kind === 'lesson') answer({ effect: 'read-lesson', id }, helpers);

@@ -1,44 +1,45 @@
 import type { AppState } from '../app-state.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
-import { screenOf } from '../screens.ts';
+import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
 import { findCompleted } from './find-completed.ts';
-import type { World } from './world.ts';
+import type { ScreenContext } from './world.ts';
 
 /** The state after something came from outside. */
 export function applyAction(state: AppState, action: Action): AppState {
-  const world = changeWorld(state.world, action);
+  const context = changeWorld(state.world, action);
   return {
     ...state,
-    world,
-    screens: state.screens.map((screen) => tellScreen(screen, action, world)),
+    world: context,
+    screens: state.screens.map((screen) => tellScreen(screen, action, context)),
     says: isPass(action) ? null : (sayingOf(action) ?? state.says),
     refused: action.type === 'graded' ? null : state.refused,
     lastVerdict: action.type === 'graded' ? action.record : state.lastVerdict,
   };
 }
 
-function changeWorld(world: World, action: Action): World {
+function changeWorld(context: ScreenContext, action: Action): ScreenContext {
   switch (action.type) {
     case 'goals-read':
-      return { ...world, goals: action.goals };
+      return { ...context, goals: action.goals };
     case 'outline-read':
-      return { ...world, outline: action.outline };
+      return { ...context, outline: action.outline };
     case 'focus-moved':
-      return { ...world, isTyping: action.isTyping };
+      return { ...context, isTyping: action.isTyping };
     case 'resized':
-      return { ...world, size: action.size };
+      return { ...context, size: action.size };
     case 'progress-changed': {
       const { progress } = action;
-      const completed = findCompleted(world.outline, world.progress, progress) ?? world.completed;
-      return { ...world, progress, completed };
+      const completed =
+        findCompleted(context.outline, context.progress, progress) ?? context.completed;
+      return { ...context, progress, completed };
     }
     case 'highlighter-loaded':
-      return { ...world, highlight: action.highlight };
+      return { ...context, highlight: action.highlight };
     case 'news':
-      return { ...world, news: action.news };
+      return { ...context, news: action.news };
     default:
-      return world;
+      return context;
   }
 }
 
@@ -57,9 +58,9 @@ function sayingOf(action: Action): string | null {
 export function tellScreen<State extends ScreenState>(
   state: State,
   action: Action,
-  world: World,
+  context: ScreenContext,
 ): State {
-  const { hear, isAbout } = screenOf(state);
-  if (isAbout && !isAbout(state, action)) return state;
-  return hear?.[action.type]?.(state, action as never, world) ?? state;
+  const { reducers, acceptsAction } = getScreen(state);
+  if (acceptsAction && !acceptsAction(state, action)) return state;
+  return reducers?.[action.type]?.(state, action as never, context) ?? state;
 }

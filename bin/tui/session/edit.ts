@@ -1,4 +1,4 @@
-import type { PlaceInFile, WorkspacePort } from '../ports.ts';
+import type { EditorPosition, WorkspacePort } from '../ports.ts';
 import type { Effect } from './effect.ts';
 import type { Helpers } from './helpers.ts';
 import { troubleText } from './trouble.ts';
@@ -13,7 +13,7 @@ export async function edit(
     const { path, at } = findPlace(exercise, place, workspace);
     const open = () => editor.open(path, at);
     await (editor.inTerminal ? terminal.lend(open) : open());
-    if (!editor.inTerminal && !editor.isBeside)
+    if (!editor.inTerminal && !editor.isEmbedded)
       tell({ type: 'said', says: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
     const why = troubleText(error as Error, log);
@@ -26,7 +26,7 @@ function findPlace(
   exercise: string,
   { at, name, step }: Extract<Effect, { effect: 'edit' }>['place'],
   workspace: WorkspacePort,
-): { readonly path: string; readonly at: PlaceInFile | null } {
+): { readonly path: string; readonly at: EditorPosition | null } {
   if (at) return { path: workspace.pathOf(at.file), at };
   const line = workspace.lineToEdit(exercise, name, step ?? null);
   return { path: workspace.fileOf(exercise), at: line === null ? null : { line } };

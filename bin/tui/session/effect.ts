@@ -1,4 +1,4 @@
-import type { Goal, Interference, Place, Position, SimulationInput } from '../ports.ts';
+import type { Goal, MachineAction, Place, Position, SimulationInput } from '../ports.ts';
 import type { PlaceToEdit } from '../screens/exercise/place-to-edit.ts';
 
 /** What the pure state wants done outside: on disk, in a process, by the terminal. */
@@ -61,7 +61,7 @@ export type Effect =
   | { readonly effect: 'leave-cluster' }
   | { readonly effect: 'start-cluster' }
   /** Once it is done, `note` says what to watch for. */
-  | { readonly effect: 'interfere'; readonly deed: Interference; readonly note: string }
+  | { readonly effect: 'interfere'; readonly deed: MachineAction; readonly note: string }
   /** Checks the goal until it is reached, and no other. */
   | { readonly effect: 'follow-goal'; readonly goal: Goal | null }
   | { readonly effect: 'set-up-goal'; readonly goal: Goal }

@@ -1,4 +1,4 @@
-import type { Goal, GoalLook, Ports, ProgressPort } from '../ports.ts';
+import type { Goal, GoalChecker, Ports, ProgressPort } from '../ports.ts';
 import type { GoalStanding } from '../screens/goal/goal-state.ts';
 import { words } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
@@ -63,14 +63,14 @@ export class Goals {
     }
   }
 
-  private async open(goal: Goal): Promise<GoalLook | undefined> {
+  private async open(goal: Goal): Promise<GoalChecker | undefined> {
     await this.changes;
     return this.ports.goals.open(goal);
   }
 
   private async watch(
     goal: Goal,
-    open: () => Promise<GoalLook | undefined>,
+    open: () => Promise<GoalChecker | undefined>,
     told?: string,
   ): Promise<void> {
     const { visit } = this;

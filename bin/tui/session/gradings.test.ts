@@ -40,7 +40,7 @@ it('a test that runs out of time is shown at once, and only the whole verdict is
   verdict();
   const early = { ...record, status: 'timed-out' } as const;
   events.started();
-  events.early(early);
+  events.earlyFailure(early);
   expect(told.findLast(({ type }) => type === 'graded')).toMatchObject({
     record: early,
     turn: true,

@@ -37,7 +37,7 @@ export class Gradings {
         count += 1;
         this.tellStarted(exercise);
       },
-      early: (early) => this.tellEarly(early, turns()),
+      earlyFailure: (early) => this.tellEarly(early, turns()),
       graded: (record, isQuiet) =>
         this.tellVerdict(record, { turn: turns() && !isQuiet, asked: false }),
       failed: (error) => this.tellFailure(exercise, error),

@@ -1,4 +1,4 @@
-import type { Goal, Interference, LiveCluster, Ports } from '../ports.ts';
+import type { Goal, LiveCluster, MachineAction, Ports } from '../ports.ts';
 import type { Action } from './action.ts';
 import { troubleText } from './trouble.ts';
 
@@ -50,7 +50,7 @@ export class LiveView {
     if (this.follows && !this.cluster) await this.look(true);
   }
 
-  async interfere(deed: Interference, note: string): Promise<void> {
+  async interfere(deed: MachineAction, note: string): Promise<void> {
     await this.cluster?.interfere(deed);
     this.tell({ type: 'interfered', note });
   }

@@ -1,19 +1,19 @@
-import type { ItemName } from '../ports.ts';
+import type { ItemRef } from '../ports.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Effect } from './effect.ts';
-import type { World } from './world.ts';
+import type { ScreenContext } from './world.ts';
 
 /** Where to go. */
-export type Go =
+export type Navigation =
   | { readonly to: 'back' }
   /** The map, with this item selected, or as it was left. */
-  | { readonly to: 'map'; readonly item?: ItemName }
+  | { readonly to: 'map'; readonly item?: ItemRef }
   /** The help lies over the screen in front. */
   | { readonly to: 'help' }
   /** A lesson or an exercise; one that is open already comes to the front. */
   | {
       readonly to: 'item';
-      readonly item: ItemName;
+      readonly item: ItemRef;
       /** Words that it is opened at. */
       readonly seek?: string;
       readonly closes?: Closes;
@@ -28,9 +28,9 @@ export type Closes = 'front' | 'all';
 export interface Outcome<State> {
   readonly state: State;
   readonly effects?: readonly Effect[];
-  readonly go?: Go;
+  readonly navigation?: Navigation;
   /** One line to the learner. */
-  readonly says?: string;
+  readonly message?: string;
   /** What changes for all screens. */
-  readonly world?: Partial<Pick<World, 'completed' | 'runs'>>;
+  readonly context?: Partial<Pick<ScreenContext, 'completed' | 'runs'>>;
 }

@@ -20,7 +20,7 @@ function open(facts: FixtureFacts = {}) {
   };
   const settings = { size: { columns: 80, rows: 24 }, ticks: false, spoken: false, still: false };
   const session = new Session(ports, terminal, settings);
-  session.begin();
+  session.start();
   const press = (...keys: string[]) => {
     for (const key of keys) session.press(key);
   };
@@ -227,6 +227,6 @@ it('after the end nothing is heard any more', () => {
   session.close();
   const state = session.current();
   press('enter');
-  session.tell({ type: 'said', says: 'late' });
+  session.dispatch({ type: 'said', says: 'late' });
   expect(session.current()).toBe(state);
 });

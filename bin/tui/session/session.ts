@@ -11,7 +11,7 @@ import {
 } from '../app-state.ts';
 import type { Gesture } from '../input/gesture.ts';
 import type { Ports } from '../ports.ts';
-import { screenOf } from '../screens.ts';
+import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
 import type { Destination } from './addresses.ts';
 import { answer } from './answer.ts';
@@ -44,7 +44,7 @@ export class Session {
     settings: SessionSettings,
     start?: Destination,
   ) {
-    const tell = (action: Action) => this.tell(action);
+    const tell = (action: Action) => this.dispatch(action);
     const pictures = new Pictures(ports, tell);
     const tellWithPicture = (action: Action) => {
       tell(action);
@@ -67,12 +67,14 @@ export class Session {
       giveUp: () => this.leaveScreen(),
       screens: () => this.current().screens,
     };
-    const world = worldOf(ports, settings);
-    const first = start ? firstStateAt(world, start) : firstState(world, ports.workspace.exists());
+    const context = worldOf(ports, settings);
+    const first = start
+      ? firstStateAt(context, start)
+      : firstState(context, ports.workspace.exists());
     this.store = new Store(first.state);
     this.store.subscribe(() => {
       const front = frontScreen(this.current());
-      ports.picture?.show(screenOf(front).cluster?.(front));
+      ports.picture?.show(getScreen(front).cluster?.(front));
     });
     this.take({ state: first.state, effects: first.effects.filter(isReading) });
     this.later = [
@@ -82,11 +84,11 @@ export class Session {
   }
 
   /** Starts what the first picture does not wait for: the watch on the learner's file, what is to be kept. */
-  begin(): void {
+  start(): void {
     this.take({ state: this.current(), effects: this.later.splice(0) });
     this.helpers.keeping.watch();
     const news = newsOf(this.helpers.ports.workspace);
-    if (news.length > 0) this.tell({ type: 'news', news });
+    if (news.length > 0) this.dispatch({ type: 'news', news });
   }
 
   readonly current = (): AppState => this.store.current();
@@ -106,7 +108,7 @@ export class Session {
   }
 
   /** Something came from outside. */
-  tell(action: Action): void {
+  dispatch(action: Action): void {
     if (!this.stopped) this.store.set(applyAction(this.current(), action));
   }
 

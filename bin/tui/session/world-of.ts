@@ -1,6 +1,6 @@
 import { isEndDue } from '../../built/built.ts';
 import type { Ports } from '../ports.ts';
-import type { Size, World } from './world.ts';
+import type { ScreenContext, Size } from './world.ts';
 
 /** How the screens are shown. */
 export interface SessionSettings {
@@ -16,7 +16,7 @@ export interface SessionSettings {
 }
 
 /** The world as it is at the start. */
-export function worldOf(ports: Ports, settings: SessionSettings): World {
+export function worldOf(ports: Ports, settings: SessionSettings): ScreenContext {
   const { cluster, content, progress, simulator, workspace, editor } = ports;
   const outline = content.outline();
   const now = progress.read();
@@ -32,13 +32,13 @@ export function worldOf(ports: Ports, settings: SessionSettings): World {
     conformanceScore: cluster.score(),
     workspace: workspace.path,
     cd: workspace.cd,
-    keptIn: workspace.keptIn,
+    storageName: workspace.storageName,
     noShell: ports.noShell,
     goalShell: () => ports.goals.shellCommand(),
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,
-    isEditorBeside: editor.isBeside,
-    isPictureBeside: () => ports.picture?.isBeside() === true,
+    isEditorEmbedded: editor.isEmbedded,
+    isPictureVisible: () => ports.picture?.isBeside() === true,
     highlight: null,
     definition: (term) => content.definition(term),
     partsOf: (simulation) => simulator.parts(simulation),

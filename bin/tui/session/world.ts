@@ -25,11 +25,11 @@ import type {
   ConformanceScore,
   ExerciseItem,
   Goal,
-  ItemName,
+  ItemRef,
   Outline,
   OutlineItem,
   Progress,
-  SearchText,
+  SearchDocument,
 } from '../ports.ts';
 import type { KeptRun } from '../screens/simulation/simulation-state.ts';
 import type { Completed } from './find-completed.ts';
@@ -41,7 +41,7 @@ export interface Size {
 }
 
 /** What every screen may look at: the course, the learner, the terminal. */
-export interface World {
+export interface ScreenContext {
   readonly size: Size;
   readonly outline: Outline;
   /** None until the first picture stands. */
@@ -59,7 +59,7 @@ export interface World {
   /** The learner's folder, absolute. */
   readonly workspace: string;
   /** What keeps it, where it is no folder that the learner can see or choose. */
-  readonly keptIn?: string;
+  readonly storageName?: string;
   /** Where there is no shell: what a key that needs one answers. */
   readonly noShell?: string;
   /** The command that takes a second terminal there. */
@@ -71,15 +71,15 @@ export interface World {
   /** Name of the editor, looked for when it is first asked; null when none was found. */
   readonly editor: () => string | null;
   /** It is always beside the screens, and there is no other. */
-  readonly isEditorBeside?: boolean;
+  readonly isEditorEmbedded?: boolean;
   /** Is the picture of a scene drawn beside the screens? */
-  readonly isPictureBeside?: () => boolean;
+  readonly isPictureVisible?: () => boolean;
   /** That editor has the keyboard, so a key would land in the file. */
   readonly isTyping?: boolean;
   /** Colors code, once it is loaded. */
   readonly highlight: Setting['highlight'];
   /** No color tells anything: inline code keeps its backticks. */
-  readonly ticks: boolean;
+  readonly keepBackticks: boolean;
   /** A screen reader reads: words instead of drawings, one column. */
   readonly spoken: boolean;
   /** Nothing moves by itself: a simulation is stepped, never run. */
@@ -90,7 +90,7 @@ export interface World {
   /** Exercises whose parts a simulation is played with, its own first. */
   readonly partsOf: (simulation: string) => readonly string[];
   /** All that can be searched; read when it is first asked for. */
-  readonly texts: () => readonly SearchText[];
+  readonly texts: () => readonly SearchDocument[];
   /** What `course/kit` exports; read when it is first asked for. */
   readonly kitTypes: () => KitTypes;
   readonly kitImports: (exercise: string) => readonly string[];
@@ -99,10 +99,10 @@ export interface World {
 }
 
 /** How far an item is. */
-export type Standing = 'done' | 'begun' | 'open';
+export type ItemStatus = 'done' | 'begun' | 'open';
 
 /** The item with this kind and id. */
-export function findItem(outline: Outline, { kind, id }: ItemName): OutlineItem | undefined {
+export function findItem(outline: Outline, { kind, id }: ItemRef): OutlineItem | undefined {
   return itemsOf(outline).find((item) => item.kind === kind && item.id === id);
 }
 
@@ -113,7 +113,7 @@ export function lookUpExercise(outline: Outline, id: string): ExerciseItem['exer
 }
 
 /** The item before this one on the way through the course, or the one that is called "Next" behind it. */
-export function neighborOf({ outline, progress }: World, here: ItemName, by: 1 | -1) {
+export function neighborOf({ outline, progress }: ScreenContext, here: ItemRef, by: 1 | -1) {
   if (by === 1) return itemAfter(outline, progress, here);
   const items = wayThrough(outline);
   return items[items.findIndex(({ kind, id }) => kind === here.kind && id === here.id) - 1];
@@ -131,12 +131,15 @@ export function exercisesOf(outline: Outline, lesson: string): ExerciseItem['exe
 }
 
 /** Does the cluster run the code of this exercise? Nearly all are parts of it. */
-export function isClusterPart(exercise: string, { partsOf }: Pick<World, 'partsOf'>): boolean {
+export function isClusterPart(
+  exercise: string,
+  { partsOf }: Pick<ScreenContext, 'partsOf'>,
+): boolean {
   return partsOf(storyId).includes(exercise);
 }
 
 /** How far the learner is with an item. */
-export function standingOf(item: OutlineItem, progress: Progress): Standing {
+export function standingOf(item: OutlineItem, progress: Progress): ItemStatus {
   if (isDone(item, progress)) return 'done';
   const begun =
     item.kind === 'lesson'
@@ -146,7 +149,7 @@ export function standingOf(item: OutlineItem, progress: Progress): Standing {
 }
 
 /** The component that an item belongs to. */
-export function componentOf(outline: Outline, { kind, id }: ItemName) {
+export function componentOf(outline: Outline, { kind, id }: ItemRef) {
   return outline.components.find(({ items }) =>
     items.some((item) => item.kind === kind && item.id === id),
   );

@@ -10,7 +10,7 @@ beforeEach(() => {
 
 function draw(...lines: string[]) {
   writer.put(0, lines);
-  writer.show(lines.length);
+  writer.flush(lines.length);
 }
 
 const only = (text: string) => `\u001b[?2026h${text}\u001b[?2026l`;
@@ -41,13 +41,13 @@ it('lines that are gone are erased', () => {
 it('parts may come in any order', () => {
   writer.put(1, ['b']);
   writer.put(0, ['a']);
-  writer.show(2);
+  writer.flush(2);
   expect(written[0]).toContain('\u001b[1;1H\u001b[Ka\u001b[2;1H\u001b[Kb');
 });
 
 it('after somebody else used the terminal everything is written again', () => {
   draw('a');
-  writer.forget();
+  writer.invalidate();
   draw('a');
   expect(written[1]).toBe(written[0]);
 });

@@ -1,11 +1,11 @@
-import type { Paper } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/paper.ts';
 
 /** Marks the begin and the end of one picture, for terminals that can show it at once. */
 const begin = '\u001b[?2026h';
 const end = '\u001b[?2026l';
 
 /** Paper that is the terminal: only lines that changed are written, each at its own row, so it cannot lose its place. */
-export class FrameWriter implements Paper {
+export class FrameWriter implements FrameBuffer {
   private readonly drawn: string[] = [];
   private shown: readonly string[] | null = null;
 
@@ -18,7 +18,7 @@ export class FrameWriter implements Paper {
   }
 
   /** Shows the picture; writes nothing when it is shown already. */
-  show(rows: number): void {
+  flush(rows: number): void {
     const lines = Array.from({ length: rows }, (_, row) => this.drawn[row] ?? '');
     const changes = changesOf(this.shown, lines);
     this.shown = lines;
@@ -26,7 +26,7 @@ export class FrameWriter implements Paper {
   }
 
   /** The terminal was resized or used by somebody else: the next picture is written whole. */
-  forget(): void {
+  invalidate(): void {
     this.shown = null;
     this.drawn.length = 0;
   }

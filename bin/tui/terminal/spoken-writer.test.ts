@@ -11,7 +11,7 @@ function listenTo(...pictures: readonly string[][]): string[] {
   for (const lines of pictures) {
     now = '';
     writer.put(0, [...lines, ...Array.from({ length: 6 - lines.length }, () => '')]);
-    writer.show(6);
+    writer.flush(6);
     heard.push(now);
   }
   return heard;

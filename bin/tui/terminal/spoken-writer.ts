@@ -1,10 +1,10 @@
-import type { Paper } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/paper.ts';
 
 /**
  * Paper for people who listen: of each picture only what is new is said, line by line below what was said before, so
  * that a key is answered with a sentence and not with the whole view. Nothing is ever said twice, and nothing moves.
  */
-export class SpokenWriter implements Paper {
+export class SpokenWriter implements FrameBuffer {
   private readonly drawn: string[] = [];
   private said: readonly string[] = [];
 
@@ -16,7 +16,7 @@ export class SpokenWriter implements Paper {
     });
   }
 
-  show(rows: number): void {
+  flush(rows: number): void {
     const lines = Array.from({ length: rows }, (_, row) => speakLine(this.drawn[row] ?? ''));
     const news = newLines(this.said, lines);
     this.said = lines;
@@ -26,7 +26,7 @@ export class SpokenWriter implements Paper {
   }
 
   /** The next picture is said whole. */
-  forget(): void {
+  invalidate(): void {
     this.said = [];
     this.drawn.length = 0;
   }

@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import type { AppSource } from '../app.tsx';
 import { begunProgress, fixturePorts } from '../fixture/ports.ts';
 import { Session } from '../session/session.ts';
-import { themeFor } from '../theme.ts';
+import { detectTheme } from '../theme.ts';
 import { Stage } from './stage.tsx';
 
 const enter = '\u001b[?1049h';
@@ -23,7 +23,7 @@ beforeEach(() => {
     {
       stdin: keyboard(),
       stdout: screen(),
-      theme: themeFor({ NO_COLOR: '1' }),
+      theme: detectTheme({ NO_COLOR: '1' }),
       spoken: false,
       mouse: true,
       lastWill: null,

@@ -3,7 +3,7 @@ import { type Instance, render } from 'ink';
 import { isWindows } from '../../../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
 import { App, type AppSource } from '../app.tsx';
-import type { Paper } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/paper.ts';
 import type { Size } from '../session/world.ts';
 import type { Theme } from '../theme.ts';
 import { AlternateScreen } from './alternate-screen.ts';
@@ -30,7 +30,7 @@ const stopSignals = isWindows ? [] : (['SIGTSTP', 'SIGTTOU'] as const);
 /** Where the app is played: the terminal is taken, lent, and given back as it was. */
 export class Stage {
   private readonly screen: AlternateScreen;
-  private readonly paper: Paper;
+  private readonly paper: FrameBuffer;
   private instance: Instance | null = null;
   /** Is the terminal somebody else's for a while? */
   private lent = false;
@@ -59,7 +59,7 @@ export class Stage {
     this.onStop = () => void this.suspend(source);
     for (const signal of stopSignals) process.on(signal, this.onStop);
     if (!spoken) this.screen.enter();
-    this.paper.forget();
+    this.paper.invalidate();
     this.instance = render(<App source={source} theme={theme} paper={this.paper} />, {
       stdin: joinKeys(stdin, source),
       stdout: blankPaper(stdout),
@@ -74,7 +74,7 @@ export class Stage {
 
   /** The terminal has another size, or somebody wrote on it. */
   redraw(): void {
-    this.paper.forget();
+    this.paper.invalidate();
   }
 
   /** Gives the terminal back as it was. */

@@ -2,7 +2,7 @@ import { render } from 'ink';
 import { App } from '../app.tsx';
 import type { AppState } from '../app-state.ts';
 import { Store } from '../session/store.ts';
-import { themeFor } from '../theme.ts';
+import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
 import { makeKeepingPaper, waitForDrawing } from './keeping-paper.ts';
 
@@ -16,7 +16,7 @@ export function startDrawing(first: AppState) {
     press: () => {},
     gesture: () => {},
   };
-  const { unmount } = render(<App source={source} theme={themeFor({})} paper={paper} />, {
+  const { unmount } = render(<App source={source} theme={detectTheme({})} paper={paper} />, {
     stdin: fakeKeyboard().stdin,
     stdout: paper.stdout,
     debug: true,

@@ -1,22 +1,22 @@
 import { EventEmitter } from 'node:events';
-import type { Paper } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/paper.ts';
 import type { Size } from '../session/world.ts';
 
 /** Keeps every picture, drawn on it or printed by Ink. */
 export function makeKeepingPaper(size: Size) {
   const pictures: string[] = [];
   const rows: string[] = [];
-  const paper: Paper = {
+  const paper: FrameBuffer = {
     put: (top, lines) => {
       lines.forEach((text, index) => {
         rows[top + index] = text;
       });
     },
-    show: (count) => {
+    flush: (count) => {
       pictures.push(Array.from({ length: count }, (_, row) => rows[row] ?? '').join('\n'));
       rows.length = 0;
     },
-    forget: () => {},
+    invalidate: () => {},
   };
   const stdout = Object.assign(new EventEmitter(), {
     columns: size.columns,

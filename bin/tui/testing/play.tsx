@@ -3,12 +3,12 @@ import { App } from '../app.tsx';
 import { type FixtureFacts, type FixturePorts, fixturePorts } from '../fixture/ports.ts';
 import { Session } from '../session/session.ts';
 import type { Size } from '../session/world.ts';
-import { themeFor } from '../theme.ts';
+import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
 import { letters, makeKeepingPaper, waitForDrawing } from './keeping-paper.ts';
 
 /** The course on a stage without a terminal: what a person would see, and what happens outside. */
-export interface Play {
+export interface TestApp {
   readonly ports: FixturePorts;
   readonly session: Session;
   /** The picture once everything that is known is drawn, letters only. */
@@ -19,9 +19,9 @@ export interface Play {
   type(bytes: string): void;
   resize(size: Size): void;
   /** How many pictures were drawn so far. */
-  pictures(): number;
-  quits(): number;
-  end(): void;
+  frameCount(): number;
+  quitCount(): number;
+  unmount(): void;
 }
 
 export const narrow: Size = { columns: 60, rows: 20 };
@@ -29,12 +29,12 @@ export const small: Size = { columns: 80, rows: 24 };
 export const large: Size = { columns: 120, rows: 40 };
 
 /** Opens the fixture course in a terminal of this size. */
-export function play(
+export function renderApp(
   facts: FixtureFacts = {},
   size: Size = small,
   spoken = false,
   env: Readonly<Record<string, string>> = {},
-): Play {
+): TestApp {
   const ports = fixturePorts(facts);
   const quits: string[] = [];
   const terminal = {
@@ -51,7 +51,7 @@ export function play(
   const paper = makeKeepingPaper(size);
   const keyboard = fakeKeyboard();
   const instance = render(
-    <App source={session} theme={themeFor({ NO_COLOR: '1', ...env })} paper={paper} />,
+    <App source={session} theme={detectTheme({ NO_COLOR: '1', ...env })} paper={paper} />,
     {
       stdin: keyboard.stdin,
       stdout: paper.stdout,
@@ -60,7 +60,7 @@ export function play(
       patchConsole: false,
     },
   );
-  session.begin();
+  session.start();
   return {
     ports,
     session,
@@ -74,10 +74,10 @@ export function play(
     type: keyboard.type,
     resize: (changed) => {
       paper.stdout.columns = changed.columns;
-      session.tell({ type: 'resized', size: changed });
+      session.dispatch({ type: 'resized', size: changed });
     },
-    pictures: () => paper.pictures.length,
-    quits: () => quits.length,
-    end: () => instance.unmount(),
+    frameCount: () => paper.pictures.length,
+    quitCount: () => quits.length,
+    unmount: () => instance.unmount(),
   };
 }

@@ -31,7 +31,7 @@ export function removeControlCharacters(text: string): string {
 }
 
 function codesOf(meanings: readonly Meaning[], theme: Theme): string {
-  const style: Style = Object.assign({}, ...meanings.map((meaning) => theme.look[meaning]));
+  const style: Style = Object.assign({}, ...meanings.map((meaning) => theme.styles[meaning]));
   return [
     style.bold ? '1' : '',
     style.italic ? '3' : '',

@@ -2,12 +2,12 @@
 import { farewell } from '../../../bin/commands/launch/farewell.ts';
 import type { LearnerDesk } from '../../../bin/commands/launch/learner-desk.ts';
 import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
-import { openCourse } from '../../../bin/tui/launch.tsx';
+import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
 const ports = fixturePorts({ progress: begunProgress });
 const lesson = (id: string) => ({ ...ports.content.lesson(id), blocks: null }) as never;
 const broken = { ...ports.content, lesson };
 const log = { path: '/home/ada/my-cluster/.course/log.txt', write: () => {} };
-const summary = await openCourse({ ...ports, content: broken, log });
+const summary = await runTerminalUi({ ...ports, content: broken, log });
 // Nobody has a workspace here.
 process.exitCode = farewell(summary, { session: null } as unknown as LearnerDesk);

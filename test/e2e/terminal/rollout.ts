@@ -1,7 +1,7 @@
 // The fixture course with a made-up cluster that lives: K shows it. `node test/e2e/terminal/play-rollout.mjs` runs it.
 import { fixtureCluster } from '../../../bin/tui/fixture/cluster.ts';
 import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
-import { openCourse } from '../../../bin/tui/launch.tsx';
+import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
 const cluster = fixtureCluster();
 const clock = {
@@ -13,5 +13,5 @@ const clock = {
 const living = setInterval(() => {
   if (!cluster.pass()) clearInterval(living);
 }, 700);
-await openCourse({ ...fixturePorts({ progress: begunProgress, cluster }), clock });
+await runTerminalUi({ ...fixturePorts({ progress: begunProgress, cluster }), clock });
 clearInterval(living);

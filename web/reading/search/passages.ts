@@ -1,4 +1,4 @@
-import type { SearchText } from '../../../bin/index.ts';
+import type { SearchDocument } from '../../../bin/index.ts';
 import type { Lesson } from '../../../content/index.ts';
 import { readTextFile } from '../../../exercises/index.ts';
 import { itemsOf } from '../../../learner/index.ts';
@@ -9,7 +9,7 @@ import { cutLesson, type Part, termAnchor } from '../sections.ts';
 import { termTitle } from '../typeset-line.ts';
 
 /** A text that the search can find, and where it is on the site. */
-export interface Passage extends SearchText {
+export interface Passage extends SearchDocument {
   readonly address: string;
   readonly language: string;
   /** The title of the lesson, if this is one of its sections. */

@@ -1,6 +1,9 @@
-/** `14:03:07`, in local time. A time stays true while nothing is drawn; an age does not. */
-export function clockTime(at: number): string {
-  const date = new Date(at);
+/**
+ * Formats a timestamp as local time, such as `14:03:07`. Unlike an age, it doesn't go stale between
+ * renders.
+ */
+export function formatClockTime(timestamp: number): string {
+  const date = new Date(timestamp);
   return [date.getHours(), date.getMinutes(), date.getSeconds()]
     .map((part) => String(part).padStart(2, '0'))
     .join(':');
@@ -8,8 +11,8 @@ export function clockTime(at: number): string {
 
 const dayMs = 24 * 60 * 60 * 1000;
 
-/** Since when something is there: the time, or the day of what is older. */
-export function sinceText(at: number, now: number): string {
-  if (now - at < dayMs) return clockTime(at);
-  return new Date(at).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });
+/** Formats a creation timestamp as a time, or as a date if it's at least a day old. */
+export function formatSince(timestamp: number, now: number): string {
+  if (now - timestamp < dayMs) return formatClockTime(timestamp);
+  return new Date(timestamp).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });
 }

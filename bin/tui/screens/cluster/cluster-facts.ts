@@ -1,55 +1,60 @@
-import type { Interference } from '../../ports.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
+import type { MachineAction } from '../../ports.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { isStill } from './cluster-picture.ts';
 import { type ClusterState, type Pane, paneBeside, selectedAt } from './cluster-state.ts';
 import { keysOf, rowsOf } from './pane-rows.ts';
 import { namespacesOf, resourcesOf } from './panes/object-rows.ts';
 
-/** What the keys of the running cluster look at. */
-export interface ClusterFacts {
+/** The values that the cluster screen's key bindings depend on. */
+export interface ClusterKeyContext {
   readonly atTop: boolean;
   readonly atEnd: boolean;
   readonly pane: Pane;
   readonly nextPane: Pane;
   readonly paused: boolean;
   readonly onlyMine: boolean;
-  /** Does nothing move by itself? */
-  readonly still: boolean;
-  /** Does the selected line belong to an exercise, does it name a place in the learner's file? */
-  readonly exercise: boolean;
-  readonly place: boolean;
-  readonly editor: boolean;
-  /** What `s` does to the selected machine. */
-  readonly turn: Interference['do'] | null;
-  /** Has etcd a leader? */
-  readonly leader: boolean;
-  readonly resources: number;
-  readonly namespaces: number;
+  /** Whether the screen only updates on request. */
+  readonly manualRefresh: boolean;
+  /**
+   * Whether the selected row belongs to an exercise, and whether it points to a location in the
+   * learner's file.
+   */
+  readonly hasExercise: boolean;
+  readonly hasLocation: boolean;
+  readonly hasEditor: boolean;
+  /** What `s` would do to the selected machine. */
+  readonly machineAction: MachineAction['do'] | null;
+  /** Whether etcd has a leader. */
+  readonly hasLeader: boolean;
+  readonly resourceCount: number;
+  readonly namespaceCount: number;
   readonly starting: boolean;
 }
 
-/** The facts about the cluster as it is shown. */
-export function clusterFacts(state: ClusterState, world: World): ClusterFacts {
+export function getClusterKeyContext(
+  state: ClusterState,
+  context: ScreenContext,
+): ClusterKeyContext {
   const { view, pane, paused } = state;
   const rows = rowsOf(state, pane);
-  const at = selectedAt(state, keysOf(rows));
-  const row = rows[at];
+  const index = selectedAt(state, keysOf(rows));
+  const row = rows[index];
   return {
-    atTop: at <= 0,
-    // The log goes on when its end is reached.
-    atEnd: at >= rows.length - 1 && !(pane === 'log' && paused),
+    atTop: index <= 0,
+    // Moving down at the end of a paused log resumes it.
+    atEnd: index >= rows.length - 1 && !(pane === 'log' && paused),
     pane,
     nextPane: paneBeside(pane, 1),
     paused,
     onlyMine: state.onlyMine,
-    still: isStill(world),
-    exercise: Boolean(row?.exercise && lookUpExercise(world.outline, row.exercise)),
-    place: row?.place !== undefined,
-    editor: row?.place !== undefined && world.editor() !== null,
-    turn: row?.turn?.deed.do ?? null,
-    leader: view?.members.some(({ leads }) => leads) ?? false,
-    resources: view ? resourcesOf(view).length : 0,
-    namespaces: view ? namespacesOf(view).length : 0,
+    manualRefresh: isStill(context),
+    hasExercise: Boolean(row?.exercise && lookUpExercise(context.outline, row.exercise)),
+    hasLocation: row?.place !== undefined,
+    hasEditor: row?.place !== undefined && context.editor() !== null,
+    machineAction: row?.turn?.deed.do ?? null,
+    hasLeader: view?.members.some(({ leads }) => leads) ?? false,
+    resourceCount: view ? resourcesOf(view).length : 0,
+    namespaceCount: view ? namespacesOf(view).length : 0,
     starting: state.standing === 'starting',
   };
 }

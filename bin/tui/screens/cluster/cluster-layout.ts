@@ -1,53 +1,56 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import type { Pane } from './cluster-state.ts';
 
-/** Rows and columns for the lines of each pane that is seen, and for the words below them. */
+/** The heights of the visible panes and of the description below them. */
 export interface ClusterLayout {
-  /** Are all panes seen, side by side? */
-  readonly beside: boolean;
+  /** Whether all panes are visible side by side. */
+  readonly sideBySide: boolean;
   readonly rows: Readonly<Partial<Record<Pane, number>>>;
-  /** Rows of the picture of the cluster. Unless all panes are seen, it takes the place of the objects. */
+  /** The height of the cluster picture. In the compact layout, it replaces the objects pane. */
   readonly picture: number;
-  readonly about: number;
+  readonly description: number;
 }
 
-/** The words about what is selected, with an empty line above them. */
-const aboutRows = 3;
+/** The description of the selected row, plus a blank line above it. */
+const descriptionRows = 3;
 
-/** Four programs, three nodes, what waits, and the legend. */
+/** Four components, three nodes, the pending Pods and the legend. */
 const pictureRows = 9;
 
-/** Columns of the panes on the right, where all are seen. */
+/** The width of the right-hand panes in the side-by-side layout. */
 export const rightColumns = 38;
 
 /**
- * Where there is room, all panes are seen. Else the log is always seen, because it shows what follows from what; above it
- * stands the picture of the cluster, or the pane that has the keys.
+ * Shows all panes if there is space. Otherwise the log is always visible, because it shows cause
+ * and effect, with either the cluster picture or the focused pane above it.
  */
-export function clusterLayout({ size }: Pick<World, 'size'>, pane: Pane): ClusterLayout {
+export function clusterLayout({ size }: Pick<ScreenContext, 'size'>, pane: Pane): ClusterLayout {
   const rows = bodyRows(size);
-  if (isWide(size) && rows >= 30) return { beside: true, ...besideRows(rows - aboutRows) };
-  const about = aboutRows + (pane === 'parts' || size.columns < 72 ? 1 : 0);
-  const room = rows - about - 2;
-  const above =
-    pane === 'log' ? Math.min(pictureRows, Math.ceil(room / 2)) : Math.floor((2 * room) / 3);
-  const upper = pane === 'log' ? 'objects' : pane;
+  if (isWide(size) && rows >= 30)
+    return { sideBySide: true, ...sideBySideLayout(rows - descriptionRows) };
+  const description = descriptionRows + (pane === 'parts' || size.columns < 72 ? 1 : 0);
+  const available = rows - description - 2;
+  const upperRows =
+    pane === 'log'
+      ? Math.min(pictureRows, Math.ceil(available / 2))
+      : Math.floor((2 * available) / 3);
+  const upperPane = pane === 'log' ? 'objects' : pane;
   return {
-    beside: false,
-    rows: { log: room - above, [upper]: above },
-    picture: pane === 'log' ? above : 0,
-    about,
+    sideBySide: false,
+    rows: { log: available - upperRows, [upperPane]: upperRows },
+    picture: pane === 'log' ? upperRows : 0,
+    description,
   };
 }
 
-function besideRows(rows: number): Omit<ClusterLayout, 'beside'> {
-  const left = rows - pictureRows - 6;
-  const objects = Math.floor(left / 3);
+function sideBySideLayout(rows: number): Omit<ClusterLayout, 'sideBySide'> {
+  const leftRows = rows - pictureRows - 6;
+  const objects = Math.floor(leftRows / 3);
   const machines = 7;
   return {
-    rows: { objects, log: left - objects, machines, parts: rows - machines - 4 },
+    rows: { objects, log: leftRows - objects, machines, parts: rows - machines - 4 },
     picture: pictureRows,
-    about: aboutRows,
+    description: descriptionRows,
   };
 }

@@ -14,10 +14,10 @@ import {
 } from '../../../../text/index.ts';
 import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
+import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { ClusterView } from '../../ports.ts';
-import type { World } from '../../session/world.ts';
-import type { Picture } from '../screen.ts';
+import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenView } from '../screen.ts';
 import { clusterLayout, rightColumns } from './cluster-layout.ts';
 import { type ClusterState, type Pane, selectedAt } from './cluster-state.ts';
 import { livePicture, programs } from './live-picture.ts';
@@ -26,7 +26,7 @@ import { commandLines, emptyPane, paneNote, paneTitle } from './pane-texts.ts';
 import { words } from './wording.ts';
 
 /** How the running cluster looks. */
-export const clusterPicture: Picture<ClusterState> = {
+export const clusterPicture: ScreenView<ClusterState> = {
   header: ({ view, standing, goal }) => [
     [
       span(`${goal?.throwaway ? 'temporary cluster' : 'my-cluster'} › `, 'muted'),
@@ -34,16 +34,16 @@ export const clusterPicture: Picture<ClusterState> = {
     ],
     view && standing === 'live' ? summary(view) : [],
   ],
-  status: ({ paused, standing }, world) => {
+  status: ({ paused, standing }, context) => {
     if (standing !== 'live') return [];
-    if (isStill(world)) return [span(words.still, 'muted')];
+    if (isStill(context)) return [span(words.still, 'muted')];
     return paused ? [span(words.paused, 'warning')] : [];
   },
   body: drawBody,
 };
 
 /** Does nothing move by itself, because a screen reader reads or the learner wants it so? */
-export function isStill({ spoken, still }: Pick<World, 'spoken' | 'still'>): boolean {
+export function isStill({ spoken, still }: Pick<ScreenContext, 'spoken' | 'still'>): boolean {
   return spoken || still;
 }
 
@@ -58,21 +58,21 @@ function summary({ nodes, members }: ClusterView): Line {
   ];
 }
 
-function drawBody(state: ClusterState, world: World): Line[] {
-  const { columns } = world.size;
-  if (state.standing !== 'live') return drawWaiting(state, world);
-  const layout = clusterLayout(world, state.pane);
-  if (world.spoken) return speakPane(state, layout.rows[state.pane]!, world);
+function drawBody(state: ClusterState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
+  if (state.standing !== 'live') return drawWaiting(state, context);
+  const layout = clusterLayout(context, state.pane);
+  if (context.spoken) return speakPane(state, layout.rows[state.pane]!, context);
   const about = fillBlock(
-    fitAbout(aboutLines(state, columns), layout.about),
+    fitAbout(aboutLines(state, columns), layout.description),
     columns,
-    layout.about,
+    layout.description,
   );
   const draw = (pane: Pane, width: number) => {
     const rows = layout.rows[pane];
-    return rows ? inPane(drawPane(state, pane, width, rows, layout.beside, world), pane) : [];
+    return rows ? inPane(drawPane(state, pane, width, rows, layout.sideBySide, context), pane) : [];
   };
-  if (!layout.beside && layout.picture > 0 && hasPods(state))
+  if (!layout.sideBySide && layout.picture > 0 && hasPods(state))
     return [
       ruleLine(words.titles.picture, paneNote(state, 'objects'), columns, false),
       ...fillBlock(
@@ -83,7 +83,7 @@ function drawBody(state: ClusterState, world: World): Line[] {
       ...draw('log', columns),
       ...about,
     ];
-  if (!layout.beside)
+  if (!layout.sideBySide)
     return [
       ...(['objects', 'machines', 'parts', 'log'] as const).flatMap((pane) => draw(pane, columns)),
       ...about,
@@ -100,7 +100,7 @@ function drawBody(state: ClusterState, world: World): Line[] {
     [...picture, ...draw('objects', left), ...draw('log', left)],
     [...draw('machines', rightColumns), ...draw('parts', rightColumns)],
   ];
-  return [...setSideBySide(first, fillBlock([], 1, first.length), second), ...about];
+  return [...joinHorizontally(first, fillBlock([], 1, first.length), second), ...about];
 }
 
 /** Without Pods, their pane says how to get some. Other resources are only listed. */
@@ -128,7 +128,7 @@ function tellLive(state: ClusterState, columns: number): Line[] {
 }
 
 /** There is none yet. */
-function drawWaiting({ standing, trouble }: ClusterState, { size, cd }: World): Line[] {
+function drawWaiting({ standing, trouble }: ClusterState, { size, cd }: ScreenContext): Line[] {
   const width = Math.min(72, size.columns - 4);
   const says = standing === 'live' ? '' : words[standing];
   const lines = [
@@ -160,13 +160,13 @@ function drawPane(
   width: number,
   height: number,
   isBordered: boolean,
-  world: World,
+  context: ScreenContext,
 ): Line[] {
   const focused = state.pane === pane;
   const title = paneTitle(state, pane);
   const note = paneNote(state, pane);
   const inner = width - (isBordered ? panelBorder.columns : 2);
-  const lines = paneLines(state, pane, inner, height, world);
+  const lines = paneLines(state, pane, inner, height, context);
   if (isBordered)
     return panel({
       spoken: false,
@@ -198,7 +198,7 @@ function paneLines(
   pane: Pane,
   columns: number,
   height: number,
-  { cd }: World,
+  { cd }: ScreenContext,
 ): Line[] {
   const rows = rowsOf(state, pane);
   if (rows.length === 0) return emptyPane(state, pane, columns, cd);
@@ -216,12 +216,12 @@ function paneLines(
 }
 
 /** For people who listen: the pane that has the keys, and the words about what is selected. */
-function speakPane(state: ClusterState, height: number, world: World): Line[] {
+function speakPane(state: ClusterState, height: number, context: ScreenContext): Line[] {
   const { pane } = state;
-  const { columns } = world.size;
+  const { columns } = context.size;
   return [
     [span(paneTitle(state, pane)), span(`  ${paneNote(state, pane)}`)],
-    ...paneLines(state, pane, columns - 2, height, world),
+    ...paneLines(state, pane, columns - 2, height, context),
     ...aboutLines(state, columns),
     ...tellLive(state, columns),
   ];

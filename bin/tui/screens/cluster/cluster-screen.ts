@@ -1,22 +1,22 @@
 import type { Screen } from '../screen.ts';
-import { type ClusterFacts, clusterFacts } from './cluster-facts.ts';
+import { type ClusterKeyContext, getClusterKeyContext } from './cluster-facts.ts';
 import { clusterKeys, noClusterKeys } from './cluster-keys.ts';
 import { clusterPicture, isStill } from './cluster-picture.ts';
 import { type ClusterState, type Pane, selectRow, showView } from './cluster-state.ts';
 
 /** The learner's running cluster: what is in it, who asks for what, and whose code that was. */
-export const clusterScreen: Screen<ClusterState, ClusterFacts, 'cluster' | 'no-cluster'> = {
+export const clusterScreen: Screen<ClusterState, ClusterKeyContext, 'cluster' | 'no-cluster'> = {
   kind: 'cluster',
   modes: {
     cluster: { title: 'Live cluster', keys: clusterKeys },
     'no-cluster': { title: 'Cluster not running', keys: noClusterKeys },
   },
   mode: ({ standing }) => (standing === 'live' ? 'cluster' : 'no-cluster'),
-  facts: clusterFacts,
-  hear: {
-    'cluster-seen': (state, { view }, world) => {
+  keyContext: getClusterKeyContext,
+  reducers: {
+    'cluster-seen': (state, { view }, context) => {
       const shown = showView(state, view);
-      return isStill(world) ? { ...shown, paused: true } : shown;
+      return isStill(context) ? { ...shown, paused: true } : shown;
     },
     // One that is being started is not there yet, which is no news.
     'cluster-absent': (state, { trouble }) =>
@@ -25,10 +25,10 @@ export const clusterScreen: Screen<ClusterState, ClusterFacts, 'cluster' | 'no-c
         : { ...state, standing: 'absent', trouble: trouble ?? state.trouble },
     interfered: (state, { note }) => ({ ...state, note }),
   },
-  inFront: ({ goal }) => ({ live: true, goal }),
-  picture: clusterPicture,
+  foreground: ({ goal }) => ({ showsLiveCluster: true, goal }),
+  view: clusterPicture,
   mouse: {
     focus: (state, pane) => ({ ...state, pane: pane as Pane }),
-    picks: { row: (state, _, key) => ({ state: selectRow(state, key) }) },
+    onClick: { row: (state, _, key) => ({ state: selectRow(state, key) }) },
   },
 };

@@ -3,10 +3,10 @@ import { type FixtureCluster, fixtureCluster } from '../../fixture/cluster.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import type { Size } from '../../session/world.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
 const sizes = [
@@ -17,10 +17,10 @@ const sizes = [
 
 /** Home, with K pressed. */
 async function openCluster(facts: FixtureFacts, size: Size = small, spoken = false, env = {}) {
-  stage = play({ progress: begunProgress, ...facts }, size, spoken, env);
-  stage.press('K');
-  await stage.picture();
-  return stage.picture();
+  app = renderApp({ progress: begunProgress, ...facts }, size, spoken, env);
+  app.press('K');
+  await app.picture();
+  return app.picture();
 }
 
 /** Lives through so many moments of the rollout. */
@@ -32,7 +32,7 @@ it.each(sizes)('a rollout is seen request by request, at %s', async (name, size)
   const cluster = fixtureCluster();
   await openCluster({ cluster }, size);
   pass(cluster);
-  expectGolden(folder, `rollout-${name}`, await stage.picture());
+  expectGolden(folder, `rollout-${name}`, await app.picture());
 });
 
 it('before anything happens, it says what to type', async () => {
@@ -45,7 +45,7 @@ it.each(sizes)(
     const cluster = fixtureCluster();
     await openCluster({ cluster }, size);
     cluster.pass();
-    const picture = await stage.picture();
+    const picture = await app.picture();
     expect(picture).toContain('create Deployment web');
     expect(picture).toContain('npx course cluster shell');
     expect(picture).toContain('kubectl create deployment web --image=web --replicas=2');
@@ -58,23 +58,23 @@ it.each(sizes)('Tab leads to objects, machines and code, at %s', async (name, si
   pass(cluster);
   cluster.fail();
   for (const pane of ['objects', 'machines', 'code']) {
-    stage.press('tab');
-    expectGolden(folder, `${pane}-${name}`, await stage.picture());
+    app.press('tab');
+    expectGolden(folder, `${pane}-${name}`, await app.picture());
   }
 });
 
 it('without a cluster it says how to start one, and Enter does it', async () => {
   const cluster = fixtureCluster();
   expectGolden(folder, 'absent-80x24', await openCluster({ cluster, clusterWaits: true }));
-  stage.press('enter');
-  expect(await stage.picture()).toContain('2 of 2 nodes ready');
-  expect(stage.ports.done).toContain('start cluster');
+  app.press('enter');
+  expect(await app.picture()).toContain('2 of 2 nodes ready');
+  expect(app.ports.done).toContain('start cluster');
 });
 
 it('a cluster that cannot be started says why', async () => {
   await openCluster({});
-  stage.press('enter');
-  const picture = await stage.picture();
+  app.press('enter');
+  const picture = await app.picture();
   expect(picture).toContain('Port 6443 is in use.');
   expect(picture).toContain('npx course cluster up');
 });
@@ -82,135 +82,133 @@ it('a cluster that cannot be started says why', async () => {
 it('a cluster that starts or stops in another window is noticed', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster, clusterWaits: true });
-  await stage.ports.cluster.start();
-  stage.ports.pass();
-  await stage.picture();
-  expect(await stage.picture()).toContain('2 of 2 nodes ready');
-  stage.ports.stopCluster();
+  await app.ports.cluster.start();
+  app.ports.pass();
+  await app.picture();
+  expect(await app.picture()).toContain('2 of 2 nodes ready');
+  app.ports.stopCluster();
   cluster.end();
-  await stage.picture();
-  expect(await stage.picture()).toContain("Your cluster isn't running.");
+  await app.picture();
+  expect(await app.picture()).toContain("Your cluster isn't running.");
 });
 
 it('nothing is drawn while nothing happens', async () => {
   await openCluster({});
-  const before = stage.pictures();
+  const before = app.frameCount();
   for (let looks = 0; looks < 5; looks++) {
-    stage.ports.pass();
-    await stage.picture();
+    app.ports.pass();
+    await app.picture();
   }
-  expect(stage.pictures()).toBe(before);
+  expect(app.frameCount()).toBe(before);
 });
 
 it('a node is cut off and comes back, and each time it says what to watch for', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
-  stage.press('tab', 'tab', 's');
-  await stage.picture();
-  const cut = await stage.picture();
+  app.press('tab', 'tab', 's');
+  await app.picture();
+  const cut = await app.picture();
   expect(cut).toContain('Ready, cut off');
   expect(cut).toContain('Watch node-1: after 50 seconds without heartbeats it becomes NotReady');
   expect(cut).toContain('s connect');
-  stage.press('s');
-  await stage.picture();
-  expect(await stage.picture()).toContain('its kubelet is sending heartbeats again');
+  app.press('s');
+  await app.picture();
+  expect(await app.picture()).toContain('its kubelet is sending heartbeats again');
 });
 
 it('L stops the leader of etcd, the next one is seen, and without a majority it warns', async () => {
   await openCluster({ cluster: fixtureCluster() });
-  stage.press('L');
-  await stage.picture();
-  expectGolden(folder, 'new-leader-80x24', await stage.picture());
-  stage.press('L');
-  await stage.picture();
-  expect(await stage.picture()).toContain('etcd needs a majority');
-  stage.press('s');
-  await stage.picture();
-  expect(await stage.picture()).toContain('catch up with the leader');
+  app.press('L');
+  await app.picture();
+  expectGolden(folder, 'new-leader-80x24', await app.picture());
+  app.press('L');
+  await app.picture();
+  expect(await app.picture()).toContain('etcd needs a majority');
+  app.press('s');
+  await app.picture();
+  expect(await app.picture()).toContain('catch up with the leader');
 });
 
 it('whoever looks back sees the log stand still, until its end is reached', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   pass(cluster, 4);
-  stage.press('k');
-  const back = await stage.picture();
+  app.press('k');
+  const back = await app.picture();
   expect(back).toContain('Paused. Press p to resume.');
   pass(cluster);
-  expect(await stage.picture()).toBe(back);
-  stage.press('G');
-  expect(await stage.picture()).toContain('reports on Deployment web');
+  expect(await app.picture()).toBe(back);
+  app.press('G');
+  expect(await app.picture()).toContain('reports on Deployment web');
 });
 
 it('the arrow of the picture is the request that is selected', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   pass(cluster);
-  expect(await stage.picture()).toContain('╰── controllers  “report on Deployment web”');
-  stage.press('k', 'k', 'k', 'k');
-  expect(await stage.picture()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt”]');
+  expect(await app.picture()).toContain('╰── controllers  “report on Deployment web”');
+  app.press('k', 'k', 'k', 'k');
+  expect(await app.picture()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt”]');
 });
 
 it('m shows only the learner and their code, a shows reads, heartbeats and events', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, large);
   pass(cluster);
-  stage.press('m');
-  const mine = await stage.picture();
+  app.press('m');
+  const mine = await app.picture();
   expect(mine).toContain('you                        create Deployment web');
   expect(mine).toContain('your scheduler');
   expect(mine).not.toContain('creates ReplicaSet');
-  stage.press('m', 'a');
-  expect(await stage.picture()).toContain('lists Nodes');
-  expect(await stage.picture()).toContain('changes Lease node-1');
-  expect(await stage.picture()).toContain('event for Pod x7k2p        Started container web');
+  app.press('m', 'a');
+  expect(await app.picture()).toContain('lists Nodes');
+  expect(await app.picture()).toContain('changes Lease node-1');
+  expect(await app.picture()).toContain('event for Pod x7k2p        Started container web');
 });
 
 it('r goes through the resources', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   pass(cluster);
-  stage.press('tab', 'r');
-  expect(await stage.picture()).toContain('─ Deployments ─');
-  stage.press('r');
-  expect(await stage.picture()).toContain('─ ReplicaSets ─');
+  app.press('tab', 'r');
+  expect(await app.picture()).toContain('─ Deployments ─');
+  app.press('r');
+  expect(await app.picture()).toContain('─ ReplicaSets ─');
 });
 
 it('a fault leads to the line of the learner’s file', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   cluster.fail();
-  stage.press('e');
-  expect(stage.ports.done).toContain(
-    'edit /home/ada/my-cluster/scheduler/scheduling-cycle.ts:41:7',
-  );
+  app.press('e');
+  expect(app.ports.done).toContain('edit /home/ada/my-cluster/scheduler/scheduling-cycle.ts:41:7');
 });
 
 it('the cluster is let go when its screen is left, and found again on the way back', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
-  stage.press('esc');
-  const before = stage.pictures();
+  app.press('esc');
+  const before = app.frameCount();
   pass(cluster);
-  await stage.picture();
-  expect(stage.pictures()).toBe(before + 1);
-  stage.press('K');
-  await stage.picture();
-  expect(await stage.picture()).toContain('reports on Deployment web');
+  await app.picture();
+  expect(app.frameCount()).toBe(before + 1);
+  app.press('K');
+  await app.picture();
+  expect(await app.picture()).toContain('reports on Deployment web');
 });
 
 it('a reader hears one part of the picture, and news only when asked', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, small, true);
   pass(cluster);
-  expect(await stage.picture()).toContain('Nothing has happened yet.');
-  stage.press('p');
-  expectGolden(folder, 'spoken-80x24', await stage.picture());
+  expect(await app.picture()).toContain('Nothing has happened yet.');
+  app.press('p');
+  expectGolden(folder, 'spoken-80x24', await app.picture());
 });
 
 it('a terminal that knows only ASCII shows the same', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, small, false, { COURSE_ASCII: '1' });
   pass(cluster);
-  expectGolden(folder, 'ascii-80x24', await stage.picture());
+  expectGolden(folder, 'ascii-80x24', await app.picture());
 });

@@ -1,5 +1,5 @@
 import type { Line } from '../../../../text/index.ts';
-import type { FilePlace, Interference } from '../../ports.ts';
+import type { FilePlace, MachineAction } from '../../ports.ts';
 import type { AnsweredRequest } from './log/read-request.ts';
 
 /** A line of a pane, and what can be done with it. */
@@ -16,5 +16,5 @@ export interface Row {
   /** Where the learner's code went wrong. */
   readonly place?: FilePlace | undefined;
   /** What `s` does to the machine, and what to watch for then. */
-  readonly turn?: { readonly deed: Interference; readonly note: string };
+  readonly turn?: { readonly deed: MachineAction; readonly note: string };
 }

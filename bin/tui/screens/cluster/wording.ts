@@ -1,4 +1,4 @@
-import type { Interference } from '../../ports.ts';
+import type { MachineAction } from '../../ports.ts';
 import type { Pane } from './cluster-state.ts';
 import { kindsOf } from './log/read-request.ts';
 
@@ -41,7 +41,7 @@ export const paneWords: Readonly<Record<Pane, string>> = {
 };
 
 /** The footer's word for what `s` does. */
-export const interferenceWords: Readonly<Record<Interference['do'], string>> = {
+export const interferenceWords: Readonly<Record<MachineAction['do'], string>> = {
   'cut-node': 'cut off',
   'reconnect-node': 'connect',
   'stop-member': 'stop',

@@ -8,7 +8,7 @@ import { turnToStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
-const world = worldOf(fixturePorts(), {
+const context = worldOf(fixturePorts(), {
   size: { columns: 80, rows: 24 },
   ticks: false,
   spoken: false,
@@ -32,14 +32,14 @@ const opened: ExerciseState = {
 
 /** The first line of the brief that is seen. */
 function topLine(state: ExerciseState): string {
-  const page = exercisePages(state, world).brief;
+  const page = exercisePages(state, context).brief;
   return plainText(page.lines[topOf(state.reading.position, page)]!);
 }
 
 it('once a step works, the brief shows what the next one asks for', () => {
-  expect(topLine(turnToStep(opened, first, world))).toMatch(/^Get \(step 2/);
+  expect(topLine(turnToStep(opened, first, context))).toMatch(/^Get \(step 2/);
 });
 
 it('a reader who scrolls is left alone while the step stays the same', () => {
-  expect(turnToStep(opened, opened.steps[1], world)).toBe(opened);
+  expect(turnToStep(opened, opened.steps[1], context)).toBe(opened);
 });

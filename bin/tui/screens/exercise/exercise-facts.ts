@@ -1,7 +1,12 @@
 import { isFailure } from '../../../../grader/index.ts';
-import type { MoveFacts, PlayFacts, SearchFacts, StepFacts } from '../../input/key-facts.ts';
-import { stepsBeside } from '../../input/way-keys.ts';
-import { findItem, hasPassed, lookUpExercise, type World } from '../../session/world.ts';
+import type {
+  MoveKeyContext,
+  PlayKeyContext,
+  SearchKeyContext,
+  StepKeyContext,
+} from '../../input/key-facts.ts';
+import { getAdjacentSteps } from '../../input/way-keys.ts';
+import { findItem, hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { showingOf, type WatchFacts } from '../scene/watch-key.ts';
@@ -13,7 +18,12 @@ import type { Folds } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
 
 /** What the keys of an exercise look at. */
-export interface ExerciseFacts extends MoveFacts, SearchFacts, StepFacts, PlayFacts, WatchFacts {
+export interface ExerciseFacts
+  extends MoveKeyContext,
+    SearchKeyContext,
+    StepKeyContext,
+    PlayKeyContext,
+    WatchFacts {
   /** Is there no verdict yet, does a test fail? */
   readonly untouched: boolean;
   readonly failing: boolean;
@@ -39,24 +49,24 @@ export interface ExerciseFacts extends MoveFacts, SearchFacts, StepFacts, PlayFa
 }
 
 /** The facts about an exercise as it is now. */
-export function exerciseFacts(state: ExerciseState, world: World): ExerciseFacts {
+export function exerciseFacts(state: ExerciseState, context: ScreenContext): ExerciseFacts {
   const { id, text, record, reading, folds, pane, sheet } = state;
-  const exercise = lookUpExercise(world.outline, id);
-  const pages = exercisePages(state, world);
-  const lesson = exercise && findItem(world.outline, { kind: 'lesson', id: exercise.lesson });
+  const exercise = lookUpExercise(context.outline, id);
+  const pages = exercisePages(state, context);
+  const lesson = exercise && findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
   return {
     ...edgesOf(state, pages),
-    ...stepsBeside(state, world),
+    ...getAdjacentSteps(state, context),
     done: record?.status === 'passed',
     matches: reading.search ? matchesIn(pages.brief.lines, reading.search.query).length : null,
-    simulation: exercise?.simulation != null,
-    passed: hasPassed(world.progress, id),
-    noShell: world.noShell,
-    showing: showingOf(id, world),
+    hasSimulation: exercise?.simulation != null,
+    passed: hasPassed(context.progress, id),
+    noShell: context.noShell,
+    showing: showingOf(id, context),
     untouched: record === null,
     failing: testToReplay(state) !== undefined,
     undo: state.canUndo,
-    editor: world.editor() !== null,
+    editor: context.editor() !== null,
     lesson: lesson !== undefined,
     pane,
     foldable: pane === 'verdict' && folds.selected !== null,
@@ -67,7 +77,7 @@ export function exerciseFacts(state: ExerciseState, world: World): ExerciseFacts
     guide: text?.guide !== undefined,
     answered: sheet?.kind === 'guide' && sheet.isAnswered,
     sheet: sheet?.kind ?? null,
-    compares: nextDiff(state, world) === 'reference',
+    compares: nextDiff(state, context) === 'reference',
   };
 }
 
@@ -75,7 +85,7 @@ export function exerciseFacts(state: ExerciseState, world: World): ExerciseFacts
 function edgesOf(
   { sheet, sheetTop, pane, reading, folds }: ExerciseState,
   pages: ExercisePages,
-): MoveFacts {
+): MoveKeyContext {
   if (sheet) return edges(pages.sheet, sheetTop);
   if (pane === 'brief') return edges(pages.brief, topOf(reading.position, pages.brief));
   const canMove = (to: 'up' | 'down') =>
@@ -88,7 +98,10 @@ function areSameFolds(one: Folds, other: Folds): boolean {
 }
 
 /** d compares with the stub; after a pass with the solution, and d again with the stub. */
-export function nextDiff({ id, sheet }: ExerciseState, { progress }: World): 'stub' | 'reference' {
+export function nextDiff(
+  { id, sheet }: ExerciseState,
+  { progress }: ScreenContext,
+): 'stub' | 'reference' {
   const compared = sheet?.kind === 'diff' && sheet.against === 'reference';
   return hasPassed(progress, id) && !compared ? 'reference' : 'stub';
 }

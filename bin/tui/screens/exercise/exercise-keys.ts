@@ -1,6 +1,6 @@
 import { backKey, helpKey, languageKey, quitKey, suspendKey } from '../../input/app-keys.ts';
-import type { Key, Reason } from '../../input/key.ts';
-import { listKeys, textKeys } from '../../input/move-keys.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key.ts';
+import { listKeys, pagerKeys } from '../../input/move-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import {
   clusterKey,
@@ -10,7 +10,7 @@ import {
   previousStepKey,
 } from '../../input/way-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
 import { leaveCompleted } from '../part/completed.ts';
 import { watchKey } from '../scene/watch-key.ts';
@@ -25,22 +25,22 @@ import { takeHint } from './hint-ladder.ts';
 import { placeToEdit } from './place-to-edit.ts';
 import { words } from './wording.ts';
 
-type ExerciseKey = Key<ExerciseState, ExerciseFacts>;
+type ExerciseKey = KeyBinding<ExerciseState, ExerciseFacts>;
 
 const hintKey: ExerciseKey = {
   keys: ['h'],
-  does: 'Show the next hint',
+  description: 'Show the next hint',
   footer: ({ done, sheet }) =>
-    done ? null : { rank: 3, word: sheet === 'hints' ? 'next hint' : 'hint' },
-  blocked: noMoreHints,
+    done ? null : { rank: 3, label: sheet === 'hints' ? 'next hint' : 'hint' },
+  disabledReason: noMoreHints,
   press: takeHint,
 };
 
 const solutionKey: ExerciseKey = {
   keys: ['s'],
-  does: 'Show the solution (once you pass)',
-  footer: ({ done }) => ({ rank: done ? 3 : 7, word: 'solution' }),
-  blocked: ({ sheet, passed }) => {
+  description: 'Show the solution (once you pass)',
+  footer: ({ done }) => ({ rank: done ? 3 : 7, label: 'solution' }),
+  disabledReason: ({ sheet, passed }) => {
     if (sheet === 'solution') return "You're already viewing the solution.";
     return !passed && 'The solution unlocks once your code passes.';
   },
@@ -49,16 +49,16 @@ const solutionKey: ExerciseKey = {
 
 const diffKey: ExerciseKey = {
   keys: ['d'],
-  does: 'Diff against the stub, or against the solution once you pass',
+  description: 'Diff against the stub, or against the solution once you pass',
   footer: ({ untouched, compares, done }) => {
     if (untouched) return null;
-    return compares ? { rank: 4, word: 'compare' } : { rank: done ? 4 : 5, word: 'my changes' };
+    return compares ? { rank: 4, label: 'compare' } : { rank: done ? 4 : 5, label: 'my changes' };
   },
-  blocked: ({ sheet, passed }) =>
+  disabledReason: ({ sheet, passed }) =>
     sheet === 'diff' && !passed && 'Once you pass, d also compares your file with the solution.',
-  press: (state, world) => ({
+  press: (state, context) => ({
     state,
-    effects: [{ effect: 'diff', exercise: state.id, against: nextDiff(state, world) }],
+    effects: [{ effect: 'diff', exercise: state.id, against: nextDiff(state, context) }],
   }),
 };
 
@@ -69,7 +69,7 @@ const lastKeys: readonly ExerciseKey[] = [
   suspendKey,
   {
     ...quitKey,
-    footer: ({ pane }) => ({ rank: pane === 'verdict' ? 6 : 0, word: 'quit' }),
+    footer: ({ pane }) => ({ rank: pane === 'verdict' ? 6 : 0, label: 'quit' }),
   },
 ];
 
@@ -78,52 +78,54 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   ...listKeys(move, 7),
   {
     ...searchKey(searchBrief),
-    does: 'Search the brief',
-    footer: { rank: 9, word: 'search' },
-    blocked: ({ pane }) =>
+    description: 'Search the brief',
+    footer: { rank: 9, label: 'search' },
+    disabledReason: ({ pane }) =>
       pane === 'verdict' && 'Search only works in the brief. Press Tab to switch to it.',
   },
   ...matchKeys(searchBrief),
   {
     keys: ['tab', 'left', 'right', 'l'],
-    does: 'Switch between the brief and the verdict',
-    footer: ({ pane }) => ({ rank: 3, word: pane === 'verdict' ? 'brief' : 'verdict' }),
+    description: 'Switch between the brief and the verdict',
+    footer: ({ pane }) => ({ rank: 3, label: pane === 'verdict' ? 'brief' : 'verdict' }),
     press: (state) => ({
       state: { ...state, pane: state.pane === 'verdict' ? 'brief' : 'verdict' },
     }),
   },
   {
     keys: ['enter'],
-    does: 'Expand or collapse details',
-    footer: ({ unfolded }) => ({ rank: 1, word: unfolded ? 'hide' : 'expand' }),
-    blocked: ({ foldable }) => !foldable && 'Nothing to expand here.',
+    description: 'Expand or collapse details',
+    footer: ({ unfolded }) => ({ rank: 1, label: unfolded ? 'hide' : 'expand' }),
+    disabledReason: ({ foldable }) => !foldable && 'Nothing to expand here.',
     press: unfoldOrFold,
   },
   watchKey(),
   nextStepKey(),
   {
     keys: ['e'],
-    does: 'Open your file in your editor',
-    footer: ({ done }) => ({ rank: done ? 6 : 2, word: 'edit' }),
-    blocked: ({ editor }) =>
+    description: 'Open your file in your editor',
+    footer: ({ done }) => ({ rank: done ? 6 : 2, label: 'edit' }),
+    disabledReason: ({ editor }) =>
       !editor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.',
-    press: (state, world) => ({
+    press: (state, context) => ({
       state,
-      effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state, world) }],
+      effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state, context) }],
     }),
   },
   hintKey,
   {
     keys: ['T'],
-    does: "Look up the kit's types and functions",
-    footer: ({ done, pane }) => (done ? null : { rank: pane === 'verdict' ? 8 : 5, word: 'types' }),
-    press: (state) => ({ state, go: { to: 'screen', screen: openedTypes(state.id) } }),
+    description: "Look up the kit's types and functions",
+    footer: ({ done, pane }) =>
+      done ? null : { rank: pane === 'verdict' ? 8 : 5, label: 'types' },
+    press: (state) => ({ state, navigation: { to: 'screen', screen: openedTypes(state.id) } }),
   },
   {
     keys: ['t'],
-    does: 'Replay the failing test step by step',
-    footer: { rank: 4, word: 'trace' },
-    blocked: ({ failing }) => !failing && "No tests are failing, so there's nothing to replay.",
+    description: 'Replay the failing test step by step',
+    footer: { rank: 4, label: 'trace' },
+    disabledReason: ({ failing }) =>
+      !failing && "No tests are failing, so there's nothing to replay.",
     press: (state) => ({
       state,
       effects: [{ effect: 'trace', exercise: state.id, test: testToReplay(state)! }],
@@ -131,10 +133,11 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   },
   {
     keys: ['D'],
-    does: 'Run the failing test in your debugger, with your breakpoints',
+    description: 'Run the failing test in your debugger, with your breakpoints',
     needsShell: true,
-    footer: { rank: 8, word: 'debug' },
-    blocked: ({ failing }) => !failing && "No tests are failing, so there's nothing to debug.",
+    footer: { rank: 8, label: 'debug' },
+    disabledReason: ({ failing }) =>
+      !failing && "No tests are failing, so there's nothing to debug.",
     press: (state) => ({
       state,
       effects: [{ effect: 'debug', exercise: state.id, test: testToReplay(state)! }],
@@ -144,7 +147,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     ...playKey(playSimulation),
     footer: ({ pane, done }) => ({
       rank: done ? 5 : pane === 'verdict' ? 8 : 5,
-      word: 'play',
+      label: 'play',
     }),
   },
   guideKey,
@@ -152,28 +155,28 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   diffKey,
   {
     keys: ['r'],
-    does: 'Run the tests now (they also run on every save)',
-    footer: ({ done }) => ({ rank: done ? 9 : 7, word: 'grade' }),
+    description: 'Run the tests now (they also run on every save)',
+    footer: ({ done }) => ({ rank: done ? 9 : 7, label: 'grade' }),
     press: gradeNow,
   },
   {
     keys: ['R'],
-    does: 'Reset to the stub (your file is backed up first)',
-    press: (state) => ({ state: { ...state, confirming: true }, says: words.confirmReset }),
+    description: 'Reset to the stub (your file is backed up first)',
+    press: (state) => ({ state: { ...state, confirming: true }, message: words.confirmReset }),
   },
   {
     keys: ['u'],
-    does: 'Undo the last reset',
-    blocked: ({ undo }) => !undo && "Nothing to undo: this exercise hasn't been reset.",
+    description: 'Undo the last reset',
+    disabledReason: ({ undo }) => !undo && "Nothing to undo: this exercise hasn't been reset.",
     press: (state) => ({ state, effects: [{ effect: 'undo', exercise: state.id }] }),
   },
   {
     keys: ['L'],
-    does: "Open the exercise's lesson",
-    blocked: ({ lesson }) => !lesson && "This exercise's lesson isn't in the course.",
+    description: "Open the exercise's lesson",
+    disabledReason: ({ lesson }) => !lesson && "This exercise's lesson isn't in the course.",
     press: (state, { outline }) => {
       const { lesson } = lookUpExercise(outline, state.id)!;
-      return { state, go: { to: 'item', item: { kind: 'lesson', id: lesson } } };
+      return { state, navigation: { to: 'item', item: { kind: 'lesson', id: lesson } } };
     },
   },
   clusterKey(3),
@@ -181,17 +184,17 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   previousStepKey(),
   {
     ...backKey,
-    press: (state, world) =>
+    press: (state, context) =>
       state.reading.search && !state.reading.search.isBrought
-        ? searchBrief(state, world, { type: 'forget-search' })
-        : leaveCompleted(state, world),
+        ? searchBrief(state, context, { type: 'forget-search' })
+        : leaveCompleted(state, context),
   },
   ...lastKeys,
 ];
 
 /** The keys of a sheet that lies over brief and verdict. */
 export const sheetKeys: readonly ExerciseKey[] = [
-  ...textKeys(move),
+  ...pagerKeys(move),
   hintKey,
   guideKey,
   answerKey,
@@ -205,8 +208,8 @@ export const sheetKeys: readonly ExerciseKey[] = [
 export const confirmKeys: readonly ExerciseKey[] = [
   {
     keys: ['y', 'enter'],
-    does: 'Yes',
-    footer: { rank: 1, word: 'yes' },
+    description: 'Yes',
+    footer: { rank: 1, label: 'yes' },
     press: (state) => ({
       state: { ...state, confirming: false },
       effects: [{ effect: 'reset', exercise: state.id }],
@@ -214,29 +217,29 @@ export const confirmKeys: readonly ExerciseKey[] = [
   },
   {
     keys: ['esc', 'n'],
-    does: 'No',
-    footer: { rank: 1, word: 'no' },
+    description: 'No',
+    footer: { rank: 1, label: 'no' },
     press: (state) => ({
       state: { ...state, confirming: false },
-      says: 'Nothing was changed.',
+      message: 'Nothing was changed.',
     }),
   },
   ...lastKeys,
 ];
 
-function noMoreHints({ hints, hintless, sheet, rungs }: ExerciseFacts): Reason {
+function noMoreHints({ hints, hintless, sheet, rungs }: ExerciseFacts): DisabledReason {
   if (!hints) return 'This exercise has no hints.';
   if (hintless) return `There are no hints for “${hintless}”.`;
   return sheet === 'hints' && !rungs && 'That was the last hint for this group.';
 }
 
-function move(state: ExerciseState, world: World, to: Movement): Outcome<ExerciseState> {
-  return actInBrief(state, world, { type: 'move', to });
+function move(state: ExerciseState, context: ScreenContext, to: Movement): Outcome<ExerciseState> {
+  return actInBrief(state, context, { type: 'move', to });
 }
 
-function unfoldOrFold(state: ExerciseState, world: World): Outcome<ExerciseState> {
-  const turned = updateExercise(state, { type: 'unfold-or-fold' }, exercisePages(state, world));
-  const pages = exercisePages(turned, world);
+function unfoldOrFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
+  const turned = updateExercise(state, { type: 'unfold-or-fold' }, exercisePages(state, context));
+  const pages = exercisePages(turned, context);
   return { state: updateExercise(turned, { type: 'show-selected' }, pages) };
 }
 
@@ -247,7 +250,7 @@ function gradeNow(state: ExerciseState): Outcome<ExerciseState> {
 }
 
 /** Plays the exercise's simulation. */
-function playSimulation(state: ExerciseState, world: World): Outcome<ExerciseState> {
-  const { simulation } = lookUpExercise(world.outline, state.id)!;
-  return { state, ...openSimulation(simulation!, world) };
+function playSimulation(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
+  const { simulation } = lookUpExercise(context.outline, state.id)!;
+  return { state, ...openSimulation(simulation!, context) };
 }

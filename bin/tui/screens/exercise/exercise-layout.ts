@@ -1,6 +1,6 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 
 export interface ExerciseLayout {
   /** Are brief and verdict side by side? */
@@ -13,7 +13,10 @@ export interface ExerciseLayout {
 }
 
 /** Where the panels of an exercise stand. */
-export function exerciseLayout({ size, spoken }: Pick<World, 'size' | 'spoken'>): ExerciseLayout {
+export function exerciseLayout({
+  size,
+  spoken,
+}: Pick<ScreenContext, 'size' | 'spoken'>): ExerciseLayout {
   const { columns } = size;
   const height = bodyRows(size);
   if (!isWide(size) || spoken)

@@ -1,14 +1,14 @@
 import type { Outcome } from '../../session/outcome.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { clampTop, positionAt, topOf } from '../../text/page.ts';
-import type { Mouse } from '../screen.ts';
+import type { MouseHandlers } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 
 /** What the mouse does in an exercise. A click on a tab or a remark closes a sheet. */
-export const exerciseMouse: Mouse<ExerciseState> = {
+export const exerciseMouse: MouseHandlers<ExerciseState> = {
   focus: (state, pane) => (state.sheet ? state : showPane(state, pane)),
-  picks: {
+  onClick: {
     tab: (state, _, pane) => ({ state: showPane(state, pane) }),
     term: (state, _, term) => ({ state: { ...state, sheet: { kind: 'term', term }, sheetTop: 0 } }),
     remark: (state, _, selected) => ({
@@ -23,8 +23,12 @@ function showPane(state: ExerciseState, pane: string): ExerciseState {
 }
 
 /** The verdict scrolls by lines, where its keys go from remark to remark. */
-function scroll(state: ExerciseState, world: World, lines: number): Outcome<ExerciseState> {
-  const { brief, verdict, sheet } = exercisePages(state, world);
+function scroll(
+  state: ExerciseState,
+  context: ScreenContext,
+  lines: number,
+): Outcome<ExerciseState> {
+  const { brief, verdict, sheet } = exercisePages(state, context);
   const { folds, reading, sheetTop } = state;
   if (state.sheet) return { state: { ...state, sheetTop: clampTop(sheetTop + lines, sheet) } };
   if (state.pane === 'verdict') {

@@ -1,6 +1,6 @@
 import type { ResultRecord } from '../../ports.ts';
-import type { World } from '../../session/world.ts';
-import type { News } from '../screen.ts';
+import type { ScreenContext } from '../../session/world.ts';
+import type { Reducers } from '../screen.ts';
 import { showSoughtWords, turnToStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import {
@@ -18,21 +18,21 @@ import type { Folds } from './verdict/fold-page.ts';
 import { failsIn, showFailure } from './verdict/fold-page.ts';
 
 /** What an open exercise does with news from the disk and from the grader. */
-export const exerciseNews: News<ExerciseState> = {
-  'exercise-read': ({ id, reading, seek, pane, picture }, { text, record, canUndo }, world) => {
-    const stepped = readBySteps(record, world);
+export const exerciseNews: Reducers<ExerciseState> = {
+  'exercise-read': ({ id, reading, seek, pane, picture }, { text, record, canUndo }, context) => {
+    const stepped = readBySteps(record, context);
     const opened = { ...createExerciseState(id, stepped.record), steps: stepped.steps, picture };
     const first = startsWithPicture(id) ? 'verdict' : opened.pane;
     const read = { ...opened, text, canUndo, reading, seek, pane: record ? pane : first };
     const isAtTop = reading.position.block === 0 && reading.position.line === 0;
-    return showSoughtWords(isAtTop ? turnToStep(read, undefined, world) : read, world);
+    return showSoughtWords(isAtTop ? turnToStep(read, undefined, context) : read, context);
   },
   'text-read': (state, { text }) => ({ ...state, text }),
   pictured: (state, { moment }) => ({ ...state, picture: moment }),
   'undo-changed': (state, { canUndo }) => ({ ...state, canUndo }),
   'grading-started': (state) => ({ ...state, grading: 'started' }),
   'grading-took-long': showGrading,
-  graded: (state, { record, turn }, world) => showVerdict(state, record, turn, world),
+  graded: (state, { record, turn }, context) => showVerdict(state, record, turn, context),
   'not-begun': (state) => ({
     ...state,
     record: null,
@@ -57,9 +57,9 @@ function showVerdict(
   state: ExerciseState,
   graded: ResultRecord,
   turn: boolean,
-  world: World,
+  context: ScreenContext,
 ): ExerciseState {
-  const { record, steps } = readBySteps(graded, world);
+  const { record, steps } = readBySteps(graded, context);
   if (addsTypeErrors(state, graded)) return { ...state, record, steps };
   const judged: ExerciseState = {
     ...state,
@@ -72,10 +72,10 @@ function showVerdict(
     pane: turn ? 'verdict' : state.pane,
     unseen: state.unseen || (turn && state.sheet !== null),
   };
-  const shown = turnToStep(judged, stepAtHand(state), world);
+  const shown = turnToStep(judged, stepAtHand(state), context);
   // Where there is a picture, it changes before the words do, so it stays in sight.
   if (startsWithPicture(state.id)) return shown;
-  return { ...shown, folds: showFailure(shown.folds, exercisePages(shown, world).verdict) };
+  return { ...shown, folds: showFailure(shown.folds, exercisePages(shown, context).verdict) };
 }
 
 /** Type errors that come after a verdict are no other grading, so nothing moves. */

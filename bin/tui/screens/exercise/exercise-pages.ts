@@ -4,7 +4,7 @@ import { parseRules, stepsOf, translateRules } from '../../../../grader/index.ts
 import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
 import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
-import { findItem, lookUpExercise, type World } from '../../session/world.ts';
+import { findItem, lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { type Showing, showingOf } from '../scene/watch-key.ts';
@@ -17,16 +17,16 @@ import { typeNote } from './verdict/type-note.ts';
 import { verdictParts } from './verdict/verdict-parts.ts';
 
 /** Lays brief, verdict and sheet out for the terminal's size, each when it is asked for. */
-export function exercisePages(state: ExerciseState, world: World): ExercisePages {
+export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {
   return {
     get brief() {
-      return briefPage(state, world);
+      return briefPage(state, context);
     },
     get verdict() {
-      return verdictPage(state, world);
+      return verdictPage(state, context);
     },
     get sheet() {
-      return sheetPage(state, world);
+      return sheetPage(state, context);
     },
   };
 }
@@ -34,18 +34,18 @@ export function exercisePages(state: ExerciseState, world: World): ExercisePages
 const briefs = new WeakMap<ExerciseText, readonly Block[]>();
 const typesetBriefs = new WeakMap<ExerciseText, { key: string; blocks: readonly Line[][] }>();
 
-function briefPage({ text, id }: ExerciseState, world: World): Page {
-  const layout = exerciseLayout(world);
+function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
+  const layout = exerciseLayout(context);
   const height = layout.height - 2;
   if (!text) return pageOf([], height);
   const width = inner(layout.brief);
-  const key = `${width} ${world.highlight ? 'colored' : ''}`;
+  const key = `${width} ${context.highlight ? 'colored' : ''}`;
   const known = typesetBriefs.get(text);
   if (known?.key === key) return pageOf(known.blocks, height);
-  const setting = { ...world, width, wording: text.wordings?.brief };
+  const setting = { ...context, width, wording: text.wordings?.brief };
   const [head, [first = [], ...rest]] = splitBrief(
     text,
-    lookUpExercise(world.outline, id)?.title,
+    lookUpExercise(context.outline, id)?.title,
   ).map((part) => part.map((block) => typeset(block, setting))) as [Line[][], Line[][]];
   const blocks = [withNotice(separatePieces([...head, first]), setting), ...rest];
   typesetBriefs.set(text, { key, blocks });
@@ -65,13 +65,13 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
   return text.wordings?.brief ? [[first], rest] : [[], blocks];
 }
 
-function verdictPage(state: ExerciseState, world: World): FoldPage {
+function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   const { id, text, record, steps, folds, picture } = state;
-  const { size, spoken, outline, pathOf, noShell, isTyping } = world;
+  const { size, spoken, outline, pathOf, noShell, isTyping } = context;
   return layOutVerdict(
     ...([id, text, record, steps, folds, picture] as const),
-    ...([size, spoken, outline, pathOf, showingOf(id, world), noShell, isTyping] as const),
-    announceMilestone(outline, world.progress, id),
+    ...([size, spoken, outline, pathOf, showingOf(id, context), noShell, isTyping] as const),
+    announceMilestone(outline, context.progress, id),
   );
 }
 
@@ -90,13 +90,13 @@ const layOutVerdict = rememberLast(
     steps: ExerciseState['steps'],
     folds: Folds,
     picture: ExerciseState['picture'],
-    size: World['size'],
+    size: ScreenContext['size'],
     spoken: boolean,
-    outline: World['outline'],
-    pathOf: World['pathOf'],
+    outline: ScreenContext['outline'],
+    pathOf: ScreenContext['pathOf'],
     showing: Showing,
-    noShell: World['noShell'],
-    isTyping: World['isTyping'],
+    noShell: ScreenContext['noShell'],
+    isTyping: ScreenContext['isTyping'],
     milestone: string | undefined,
   ): FoldPage => {
     const layout = exerciseLayout({ size, spoken });
@@ -126,16 +126,18 @@ const layOutVerdict = rememberLast(
   },
 );
 
-function sheetPage({ sheet, text }: ExerciseState, world: World): Page {
-  return layOutSheet(sheet, text, world);
+function sheetPage({ sheet, text }: ExerciseState, context: ScreenContext): Page {
+  return layOutSheet(sheet, text, context);
 }
 
-const layOutSheet = rememberLast((sheet: Sheet | null, text: ExerciseText | null, world: World) => {
-  const layout = exerciseLayout(world);
-  const blocks = sheet ? sheetBlocks(sheet, text, inner(layout.sheet), world) : [];
-  const page = pageOf(blocks, layout.height - 2);
-  if ((sheet?.kind !== 'hints' && sheet?.kind !== 'term') || world.spoken) return page;
-  // What a hint or a term is about stays in sight above it.
-  const most = Math.floor(layout.height * 0.6) - 2;
-  return { ...page, height: Math.min(page.lines.length, most) };
-});
+const layOutSheet = rememberLast(
+  (sheet: Sheet | null, text: ExerciseText | null, context: ScreenContext) => {
+    const layout = exerciseLayout(context);
+    const blocks = sheet ? sheetBlocks(sheet, text, inner(layout.sheet), context) : [];
+    const page = pageOf(blocks, layout.height - 2);
+    if ((sheet?.kind !== 'hints' && sheet?.kind !== 'term') || context.spoken) return page;
+    // What a hint or a term is about stays in sight above it.
+    const most = Math.floor(layout.height * 0.6) - 2;
+    return { ...page, height: Math.min(page.lines.length, most) };
+  },
+);

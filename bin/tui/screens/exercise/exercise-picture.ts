@@ -20,8 +20,8 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { beyondEdges } from '../../components/beyond-edges.ts';
-import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
+import { scrollIndicators } from '../../components/beyond-edges.ts';
+import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import type { ResultRecord } from '../../ports.ts';
 import {
@@ -29,12 +29,12 @@ import {
   exerciseProgress,
   lookUpExercise,
   neighborOf,
-  type World,
+  type ScreenContext,
 } from '../../session/world.ts';
 import { clampTop, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import { completedLine } from '../part/completed.ts';
-import type { Picture } from '../screen.ts';
+import type { ScreenView } from '../screen.ts';
 import { exerciseLayout, inner } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Sheet } from './exercise-state.ts';
@@ -46,62 +46,62 @@ import { warmUpLines } from './warm-up-lines.ts';
 import { words } from './wording.ts';
 
 /** How an exercise looks: brief and verdict, side by side where there is room; a sheet lies over both. */
-export const exercisePicture: Picture<ExerciseState> = {
+export const exercisePicture: ScreenView<ExerciseState> = {
   header: drawHeader,
-  status: (state, world) => completedLine(world) ?? drawStatus(state, world),
+  status: (state, context) => completedLine(context) ?? drawStatus(state, context),
   body: drawBody,
 };
 
 /** Which exercise, and where its file is. */
-function drawHeader(state: ExerciseState, world: World): readonly [Line, Line] {
-  const component = componentOf(world.outline, { kind: 'exercise', id: state.id });
-  const exercise = lookUpExercise(world.outline, state.id);
+function drawHeader(state: ExerciseState, context: ScreenContext): readonly [Line, Line] {
+  const component = componentOf(context.outline, { kind: 'exercise', id: state.id });
+  const exercise = lookUpExercise(context.outline, state.id);
   const title = [
     span(`${component?.title ?? ''} › `, 'muted'),
     span(exercise?.title ?? state.id, 'title'),
     span(exercise ? `  ${exercise.difficulty}, ${exercise.minutes} minutes` : '', 'muted'),
   ];
-  return [title, exercise ? [fileSpan(exercise.file, world)] : []];
+  return [title, exercise ? [fileSpan(exercise.file, context)] : []];
 }
 
-function fileSpan(file: string, world: World): Span {
-  return { text: file, as: ['link'], href: fileAddress(world.pathOf(file)) };
+function fileSpan(file: string, context: ScreenContext): Span {
+  return { text: file, as: ['link'], href: fileAddress(context.pathOf(file)) };
 }
 
 /** Trouble of ours, and what comes after a pass. */
-function drawStatus(state: ExerciseState, world: World): Line {
+function drawStatus(state: ExerciseState, context: ScreenContext): Line {
   if (state.confirming) return [span(words.confirmReset, 'warning')];
   if (state.trouble) return [span(state.trouble, 'warning')];
-  if (state.unseen && state.record) return unseenLine(state.record, world);
+  if (state.unseen && state.record) return unseenLine(state.record, context);
   const { search } = state.reading;
   if (search && (search.typing || state.record?.status !== 'passed'))
     return searchLine(
       search,
-      matchesIn(exercisePages(state, world).brief.lines, search.query).length,
+      matchesIn(exercisePages(state, context).brief.lines, search.query).length,
     );
-  const next = neighborOf(world, { kind: 'exercise', id: state.id }, 1);
+  const next = neighborOf(context, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
-    const isAssigned = assignedWay(world.outline).some(({ id }) => id === state.id);
-    if (isAssigned && isReadyToHandIn(world.outline, world.progress))
+    const isAssigned = assignedWay(context.outline).some(({ id }) => id === state.id);
+    if (isAssigned && isReadyToHandIn(context.outline, context.progress))
       return [span(assignmentWords.handIn, 'pass')];
     return next ? clickable([span(words.next(titleOf(next)), 'muted')], { key: ']' }) : [];
   }
-  return state.sheet ? [] : howToEdit(state, world);
+  return state.sheet ? [] : howToEdit(state, context);
 }
 
 /** Where the file is and that saving it is enough, as fully as has room. */
-function howToEdit({ id }: ExerciseState, world: World): Line {
-  const exercise = lookUpExercise(world.outline, id);
+function howToEdit({ id }: ExerciseState, context: ScreenContext): Line {
+  const exercise = lookUpExercise(context.outline, id);
   if (!exercise) return [];
-  const texts = world.isEditorBeside
+  const texts = context.isEditorEmbedded
     ? words.howToEditBeside
-    : words.howToEdit(exercise.file, world.editor());
-  const fitting = texts.find((text) => text.length <= world.size.columns - 2);
+    : words.howToEdit(exercise.file, context.editor());
+  const fitting = texts.find((text) => text.length <= context.size.columns - 2);
   return [span(fitting ?? texts.at(-1)!, 'muted')];
 }
 
 /** A verdict that came while a sheet lies over it. */
-function unseenLine(record: ResultRecord, { outline }: World): Line {
+function unseenLine(record: ResultRecord, { outline }: ScreenContext): Line {
   const [sign, look] = signOfRecord(record);
   return [
     span(`${sign} `, look),
@@ -109,29 +109,33 @@ function unseenLine(record: ResultRecord, { outline }: World): Line {
   ];
 }
 
-function drawBody(state: ExerciseState, world: World): Line[] {
-  const layout = exerciseLayout(world);
-  const pages = exercisePages(state, world);
-  const sheet = state.sheet ? sheetPanel(state, state.sheet, pages, world) : [];
-  if (sheet.length >= layout.height || (state.sheet && world.spoken)) return sheet;
-  const brief = () => inPane(briefPanel(state, pages, world), 'brief');
-  const verdict = () => inPane(verdictPanel(state, pages, world), 'verdict');
+function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
+  const layout = exerciseLayout(context);
+  const pages = exercisePages(state, context);
+  const sheet = state.sheet ? sheetPanel(state, state.sheet, pages, context) : [];
+  if (sheet.length >= layout.height || (state.sheet && context.spoken)) return sheet;
+  const brief = () => inPane(briefPanel(state, pages, context), 'brief');
+  const verdict = () => inPane(verdictPanel(state, pages, context), 'verdict');
   const under = layout.both
-    ? setSideBySide(brief(), fillBlock([], 1, layout.height), verdict())
+    ? joinHorizontally(brief(), fillBlock([], 1, layout.height), verdict())
     : state.pane === 'brief'
       ? brief()
       : verdict();
   return [...under.slice(0, layout.height - sheet.length), ...sheet];
 }
 
-function briefPanel(state: ExerciseState, { brief }: ExercisePages, world: World): Line[] {
-  const layout = exerciseLayout(world);
+function briefPanel(
+  state: ExerciseState,
+  { brief }: ExercisePages,
+  context: ScreenContext,
+): Line[] {
+  const layout = exerciseLayout(context);
   const top = topOf(state.reading.position, brief);
   const query = state.reading.search?.query ?? '';
   return panel({
-    spoken: world.spoken,
-    title: tabs(state, 'Brief', world),
-    ...beyondEdges(brief, top, world.spoken),
+    spoken: context.spoken,
+    title: tabs(state, 'Brief', context),
+    ...scrollIndicators(brief, top, context.spoken),
     lines: markLines(visibleLines(brief, top), query),
     width: layout.brief,
     height: layout.height,
@@ -139,15 +143,22 @@ function briefPanel(state: ExerciseState, { brief }: ExercisePages, world: World
   });
 }
 
-function verdictPanel(state: ExerciseState, { verdict }: ExercisePages, world: World): Line[] {
-  const layout = exerciseLayout(world);
+function verdictPanel(
+  state: ExerciseState,
+  { verdict }: ExercisePages,
+  context: ScreenContext,
+): Line[] {
+  const layout = exerciseLayout(context);
   return panel({
-    spoken: world.spoken,
-    title: tabs(state, 'Verdict', world),
-    ...verdictEdges(state, verdict, world),
+    spoken: context.spoken,
+    title: tabs(state, 'Verdict', context),
+    ...verdictEdges(state, verdict, context),
     lines: state.record
-      ? [...foldLines(state, verdict, inner(layout.verdict), world), ...footLines(verdict, world)]
-      : notGraded(state, world, inner(layout.verdict)),
+      ? [
+          ...foldLines(state, verdict, inner(layout.verdict), context),
+          ...footLines(verdict, context),
+        ]
+      : notGraded(state, context, inner(layout.verdict)),
     width: layout.verdict,
     height: layout.height,
     focused: state.pane === 'verdict',
@@ -155,9 +166,9 @@ function verdictPanel(state: ExerciseState, { verdict }: ExercisePages, world: W
 }
 
 /** Where only one panel has room, its title names both. */
-function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', world: World): Line {
-  if (exerciseLayout(world).both)
-    return [span(title, 'strong'), ...(title === 'Verdict' ? badge(state, title, world) : [])];
+function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', context: ScreenContext): Line {
+  if (exerciseLayout(context).both)
+    return [span(title, 'strong'), ...(title === 'Verdict' ? badge(state, title, context) : [])];
   const tab = (name: 'Brief' | 'Verdict') =>
     pickable(
       [name === title ? span(`[${name}]`, 'strong') : span(` ${name} `, 'muted')],
@@ -169,7 +180,7 @@ function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', world: World): L
     ...tab('Brief'),
     span(' '),
     ...tab('Verdict'),
-    ...(grading ? [span(` ${words.grading}`, 'accent')] : badge(state, title, world)),
+    ...(grading ? [span(` ${words.grading}`, 'accent')] : badge(state, title, context)),
   ];
 }
 
@@ -177,7 +188,7 @@ function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', world: World): L
 function badge(
   { record, steps }: ExerciseState,
   above: 'Brief' | 'Verdict',
-  { outline }: World,
+  { outline }: ScreenContext,
 ): Line {
   if (!record) return [];
   const [sign, look] = signOfRecord(record, steps);
@@ -190,11 +201,11 @@ function badge(
   return [points, span(`, ${words.stepsWork(work, steps.length)}`, 'pass')];
 }
 
-function notGraded(state: ExerciseState, world: World, width: number): Line[] {
-  const exercise = lookUpExercise(world.outline, state.id);
-  const start = words.howToStart(exercise?.file ?? 'your file', world.editor());
-  const how = words.withKey(start, world.isTyping);
-  const assignment = findAssignmentOf(world.outline, state.id);
+function notGraded(state: ExerciseState, context: ScreenContext, width: number): Line[] {
+  const exercise = lookUpExercise(context.outline, state.id);
+  const start = words.howToStart(exercise?.file ?? 'your file', context.editor());
+  const how = words.withKey(start, context.isTyping);
+  const assignment = findAssignmentOf(context.outline, state.id);
   const picture = state.picture ? warmUpLines(state.picture, width) : [];
   return [
     ...picture,
@@ -224,7 +235,7 @@ function foldLines(
   { folds, pane }: ExerciseState,
   page: FoldPage,
   width: number,
-  { spoken }: World,
+  { spoken }: ScreenContext,
 ): Line[] {
   const top = clampTop(folds.top, page);
   const selected = pane === 'verdict' ? page.folds.find(({ id }) => id === folds.selected) : null;
@@ -241,7 +252,7 @@ function foldLines(
 }
 
 /** The foot stays at the lower edge, also below a short verdict. */
-function footLines({ lines, height, foot }: FoldPage, { spoken }: World): Line[] {
+function footLines({ lines, height, foot }: FoldPage, { spoken }: ScreenContext): Line[] {
   if (spoken) return [...foot];
   const gap = Array.from({ length: Math.max(0, height - lines.length) }, (): Line => []);
   return [...gap, ...indentLines(foot, [span('─ ', 'border')])];
@@ -260,9 +271,13 @@ function foldSpoken(part: Span): Span {
 }
 
 /** How much of the verdict is not seen, and how many failures begin down there. The attempt tells that this save was graded, too. */
-function verdictEdges({ id, grading, folds, record }: ExerciseState, page: FoldPage, world: World) {
-  const { note: above, below } = beyondEdges(page, folds.top, world.spoken);
-  const { attempts } = exerciseProgress(world.progress, id);
+function verdictEdges(
+  { id, grading, folds, record }: ExerciseState,
+  page: FoldPage,
+  context: ScreenContext,
+) {
+  const { note: above, below } = scrollIndicators(page, folds.top, context.spoken);
+  const { attempts } = exerciseProgress(context.progress, id);
   const isCounted = record !== null && attempts > 0 && above.length === 0;
   const note = isCounted ? [span(words.attempt(attempts), 'muted')] : above;
   const failures = record ? failuresBelow(record, folds, page) : 0;
@@ -276,14 +291,14 @@ function sheetPanel(
   state: ExerciseState,
   sheet: Sheet,
   { sheet: page }: ExercisePages,
-  world: World,
+  context: ScreenContext,
 ): Line[] {
-  const layout = exerciseLayout(world);
+  const layout = exerciseLayout(context);
   const top = clampTop(state.sheetTop, page);
   return panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span(sheetTitle(sheet, state), 'strong')],
-    ...beyondEdges(page, top, world.spoken),
+    ...scrollIndicators(page, top, context.spoken),
     lines: visibleLines(page, top),
     width: layout.sheet,
     height: page.height + panelBorder.rows,

@@ -1,4 +1,4 @@
-import { searchTable } from '../../input/search-keys.ts';
+import { searchKeymap } from '../../input/search-keys.ts';
 import { exerciseProgress } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import { searchBrief, showSoughtWords } from './brief-reading.ts';
@@ -17,28 +17,28 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseFacts, ExerciseMode> 
   modes: {
     exercise: { title: 'Exercise', keys: exerciseKeys },
     sheet: { title: 'Hints, changes, solution, guide', keys: sheetKeys },
-    confirm: { title: 'Confirmation', keys: confirmKeys, isSilent: true },
-    search: searchTable(searchBrief, ({ reading }) => reading.search?.query),
+    confirm: { title: 'Confirmation', keys: confirmKeys, ignoresUnboundKeys: true },
+    search: searchKeymap(searchBrief, ({ reading }) => reading.search?.query),
   },
   mode: ({ confirming, reading, sheet }) => {
     if (confirming) return 'confirm';
     if (reading.search?.typing) return 'search';
     return sheet ? 'sheet' : 'exercise';
   },
-  facts: exerciseFacts,
+  keyContext: exerciseFacts,
   open: (id, { progress }, place) => {
     const state = createExerciseState(id, null, exerciseProgress(progress, id).brief);
     return { ...state, pane: place?.pane ?? state.pane };
   },
-  begin: ({ id }) => [{ effect: 'read-exercise', id }],
-  seek: (state, seek, world) => showSoughtWords({ ...state, seek }, world),
-  isAbout: ({ id }, event) => 'exercise' in event && event.exercise === id,
-  hear: exerciseNews,
-  inFront: ({ kind, id, pane }) => ({
+  initialEffects: ({ id }) => [{ effect: 'read-exercise', id }],
+  scrollToText: (state, seek, context) => showSoughtWords({ ...state, seek }, context),
+  acceptsAction: ({ id }, event) => 'exercise' in event && event.exercise === id,
+  reducers: exerciseNews,
+  foreground: ({ kind, id, pane }) => ({
     item: { kind, id },
     place: { screen: kind, id, pane },
-    watched: id,
+    watchedExercise: id,
   }),
-  picture: exercisePicture,
+  view: exercisePicture,
   mouse: exerciseMouse,
 };

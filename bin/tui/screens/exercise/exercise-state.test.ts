@@ -11,7 +11,7 @@ import { foldPageOf } from './verdict/fold-page.ts';
 
 const pages = { brief: pageOf([], 10), verdict: foldPageOf([], 10), sheet: pageOf([], 10) };
 const exercise = 'etcd/mvcc-store';
-const world = worldOf(fixturePorts(), {
+const context = worldOf(fixturePorts(), {
   size: { columns: 120, rows: 40 },
   ticks: false,
   spoken: false,
@@ -27,7 +27,7 @@ function after(...changes: Change[]): ExerciseState {
 const hear =
   (action: Action): Change =>
   (state) =>
-    tellScreen(state, action, world);
+    tellScreen(state, action, context);
 const verdict = (record = failedRecord, turn = false) =>
   hear({ type: 'graded', exercise, record, turn });
 
@@ -81,9 +81,9 @@ it('after each save the first failure is open, and others that were unfolded sta
 it('tests of later steps wait, and what broke comes first', () => {
   const steps = { Revisions: ['Revisions'], Ranges: ['Ranges'], Rest: ['Deleting', 'Compaction'] };
   const stepped = {
-    ...world,
+    ...context,
     outline: {
-      components: world.outline.components.map((component) => ({
+      components: context.outline.components.map((component) => ({
         ...component,
         items: component.items.map((item) =>
           item.kind === 'exercise' ? { ...item, exercise: { ...item.exercise, steps } } : item,

@@ -1,15 +1,15 @@
-import type { Key } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key.ts';
 import { clampTop } from '../../text/page.ts';
 import type { ExerciseFacts } from './exercise-facts.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 
 /** Opens the guide, without the answer to its question. */
-export const guideKey: Key<ExerciseState, ExerciseFacts> = {
+export const guideKey: KeyBinding<ExerciseState, ExerciseFacts> = {
   keys: ['o'],
-  does: 'Show the guide to the real code (once you pass)',
-  footer: ({ done }) => ({ rank: done ? 5 : 7, word: 'guide' }),
-  blocked: ({ guide, sheet, passed }) => {
+  description: 'Show the guide to the real code (once you pass)',
+  footer: ({ done }) => ({ rank: done ? 5 : 7, label: 'guide' }),
+  disabledReason: ({ guide, sheet, passed }) => {
     if (!guide) return 'This exercise has no guide.';
     if (sheet === 'guide') return "You're already viewing the guide.";
     return !passed && 'The guide unlocks once your code passes.';
@@ -20,20 +20,20 @@ export const guideKey: Key<ExerciseState, ExerciseFacts> = {
 };
 
 /** Adds the answer to the open guide, and scrolls to it. */
-export const answerKey: Key<ExerciseState, ExerciseFacts> = {
+export const answerKey: KeyBinding<ExerciseState, ExerciseFacts> = {
   keys: ['a'],
-  does: "Show the answer to the guide's question",
-  footer: { rank: 1, word: 'answer' },
-  blocked: ({ sheet, answered }) => {
+  description: "Show the answer to the guide's question",
+  footer: { rank: 1, label: 'answer' },
+  disabledReason: ({ sheet, answered }) => {
     if (sheet !== 'guide') return 'Only guides have a question.';
     return answered && 'The answer is at the end of the guide.';
   },
-  press: (state, world) => {
-    const offerAt = exercisePages(state, world).sheet.lines.length - 1;
+  press: (state, context) => {
+    const offerAt = exercisePages(state, context).sheet.lines.length - 1;
     const next: ExerciseState = {
       ...state,
       sheet: { kind: 'guide', id: state.id, isAnswered: true },
     };
-    return { state: { ...next, sheetTop: clampTop(offerAt, exercisePages(next, world).sheet) } };
+    return { state: { ...next, sheetTop: clampTop(offerAt, exercisePages(next, context).sheet) } };
   },
 };

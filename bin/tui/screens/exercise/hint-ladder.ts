@@ -1,16 +1,16 @@
 import { isFailure, stepWaitedFor } from '../../../../grader/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { exerciseProgress } from '../../session/world.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { rungsOf } from './sheet-blocks.ts';
 import { groupFold, isSelected } from './verdict/fold-page.ts';
 
 /** h opens the ladder of the group in need where the learner left it; h again shows one rung more. */
-export function takeHint(state: ExerciseState, world: World): Outcome<ExerciseState> {
+export function takeHint(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
   const group = state.sheet?.kind === 'hints' ? state.sheet.group : findGroupInNeed(state);
   if (group === undefined) return { state };
-  const taken = exerciseProgress(world.progress, state.id).hints[group] ?? 0;
+  const taken = exerciseProgress(context.progress, state.id).hints[group] ?? 0;
   const wanted = state.sheet?.kind === 'hints' ? state.sheet.rungs + 1 : Math.max(1, taken);
   const rungs = Math.min(wanted, rungsOf(state.text, group).length);
   const sheet = { kind: 'hints', group, rungs } as const;

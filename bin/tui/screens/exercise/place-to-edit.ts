@@ -1,7 +1,7 @@
 import { stepsOf, stepWaitedFor } from '../../../../grader/index.ts';
 import { findOpenStep } from '../../../../learner/index.ts';
-import type { FilePlace, StepName, TestResult } from '../../ports.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
+import type { FilePlace, StepRef, TestResult } from '../../ports.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { stepAtHand } from './step-at-hand.ts';
 import { groupFold, isSelected } from './verdict/fold-page.ts';
@@ -10,11 +10,14 @@ import { groupFold, isSelected } from './verdict/fold-page.ts';
 export interface PlaceToEdit {
   readonly at: FilePlace | null;
   readonly name: string | null;
-  readonly step?: StepName | undefined;
+  readonly step?: StepRef | undefined;
 }
 
 /** At what is selected, if it knows a place; else at what stopped the grading, else at the work of its step. */
-export function placeToEdit(state: ExerciseState, { outline, progress }: World): PlaceToEdit {
+export function placeToEdit(
+  state: ExerciseState,
+  { outline, progress }: ScreenContext,
+): PlaceToEdit {
   const { record, folds, steps } = state;
   const selected = (record?.tests ?? []).filter(
     (test) =>

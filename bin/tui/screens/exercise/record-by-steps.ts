@@ -6,7 +6,7 @@ import {
 } from '../../../../grader/index.ts';
 import { workedSteps } from '../../../../learner/index.ts';
 import type { ResultRecord } from '../../ports.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 
 /** A verdict for who writes the exercise step by step. */
 export interface SteppedRecord {
@@ -18,7 +18,7 @@ export interface SteppedRecord {
 /** Says how each step stands, and lets the tests of later ones wait. */
 export function readBySteps(
   record: ResultRecord | null,
-  { outline, progress }: World,
+  { outline, progress }: ScreenContext,
 ): SteppedRecord {
   const exercise = record && lookUpExercise(outline, record.exercise);
   if (!exercise || record.tests.length === 0) return { record, steps: [] };

@@ -11,7 +11,7 @@ import {
   wrapLine,
 } from '../../../../text/index.ts';
 import type { DiffLine, ExerciseText } from '../../ports.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import type { Sheet } from './exercise-state.ts';
 import { words } from './wording.ts';
 
@@ -20,25 +20,27 @@ export function sheetBlocks(
   sheet: Sheet,
   text: ExerciseText | null,
   width: number,
-  world: World,
+  context: ScreenContext,
 ): Line[][] {
   switch (sheet.kind) {
     case 'hints':
-      return hintBlocks(sheet, text, width, world);
+      return hintBlocks(sheet, text, width, context);
     case 'term':
-      return [wrapLine([span(explainTerm(sheet.term, world))], width)];
+      return [wrapLine([span(explainTerm(sheet.term, context))], width)];
     case 'diff':
       return [diffLines(sheet)];
     case 'solution':
-      return [solutionLines(sheet.text, world)];
+      return [solutionLines(sheet.text, context)];
     case 'guide':
-      return text?.guide ? guideBlocks(sheet, text.guide, text.wordings?.guide, width, world) : [];
+      return text?.guide
+        ? guideBlocks(sheet, text.guide, text.wordings?.guide, width, context)
+        : [];
     case 'trace':
       return traceBlocks(sheet, width);
   }
 }
 
-function explainTerm(term: string, { definition }: World): string {
+function explainTerm(term: string, { definition }: ScreenContext): string {
   return definition(term) ?? "This term isn't in the glossary.";
 }
 
@@ -51,10 +53,10 @@ function hintBlocks(
   sheet: Extract<Sheet, { kind: 'hints' }>,
   text: ExerciseText | null,
   width: number,
-  world: World,
+  context: ScreenContext,
 ): Line[][] {
   const rungs = rungsOf(text, sheet.group);
-  const setting = { ...world, width: Math.min(width, 84) - 4, wording: text?.wordings?.hints };
+  const setting = { ...context, width: Math.min(width, 84) - 4, wording: text?.wordings?.hints };
   const shown = rungs
     .slice(0, sheet.rungs)
     .map((rung, index) =>
@@ -71,16 +73,16 @@ function guideBlocks(
   { text, answer }: NonNullable<ExerciseText['guide']>,
   wording: Wording | undefined,
   width: number,
-  world: World,
+  context: ScreenContext,
 ): Line[][] {
-  const setting = { ...world, width: Math.min(width, 84), wording };
+  const setting = { ...context, width: Math.min(width, 84), wording };
   const typeset = (markdown: string) => typesetAll(parseMarkdown(markdown), setting);
   return [
     withNotice(typeset(text), setting),
-    ...(world.noShell ? [] : [wrapLine(line(words.toAddresses(id), 'muted'), setting.width)]),
+    ...(context.noShell ? [] : [wrapLine(line(words.toAddresses(id), 'muted'), setting.width)]),
     isAnswered
       ? typeset(answer)
-      : [clickable(line(words.withKey(words.toAnswer, world.isTyping), 'accent'), { key: 'a' })],
+      : [clickable(line(words.withKey(words.toAnswer, context.isTyping), 'accent'), { key: 'a' })],
   ];
 }
 
@@ -112,9 +114,9 @@ function traceBlocks({ steps, test }: Extract<Sheet, { kind: 'trace' }>, width: 
   return [numberLines(steps, width), [line(words.cameOfIt, 'heading'), ...outcome]];
 }
 
-function solutionLines(text: string, world: World): Line[] {
+function solutionLines(text: string, context: ScreenContext): Line[] {
   const code = text.trimEnd().replaceAll('\t', '  ');
-  const rows = world.highlight?.(code, 'typescript') ?? code.split('\n').map((row) => line(row));
+  const rows = context.highlight?.(code, 'typescript') ?? code.split('\n').map((row) => line(row));
   const digits = String(rows.length).length;
   return rows.map((row, index) => [
     span(`${String(index + 1).padStart(digits)}  `, 'muted'),

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { SearchText } from '../../ports.ts';
+import type { SearchDocument } from '../../ports.ts';
 import { findInTexts } from './find-in-texts.ts';
 
-const text = (kind: SearchText['kind'], title: string, words: string): SearchText => ({
+const text = (kind: SearchDocument['kind'], title: string, words: string): SearchDocument => ({
   kind,
   id: `etcd/${title.toLowerCase()}`,
   title,

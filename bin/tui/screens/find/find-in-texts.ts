@@ -1,10 +1,10 @@
 import { foldForSearch, hasWide } from '../../../../text/index.ts';
-import type { ItemName, SearchText } from '../../ports.ts';
+import type { ItemRef, SearchDocument } from '../../ports.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 
 /** A lesson, an exercise or a term in which all words of a query stand together. */
 export interface Found {
-  readonly text: SearchText;
+  readonly text: SearchDocument;
   /** The words of the query, as they were looked for. */
   readonly words: readonly string[];
   /** The paragraph that is shown: the first one found. */
@@ -12,20 +12,20 @@ export interface Found {
   /** How many paragraphs hold the words. */
   readonly places: number;
   /** What Enter opens; for a term the first lesson that marks it, else the first that holds it. */
-  readonly opens: ItemName | null;
+  readonly opens: ItemRef | null;
   /** Of a term: the one of its names that this lesson has. */
   readonly name?: string;
 }
 
 /** What holds all words of a query in one paragraph: first where the title or the id does, then in the course's order. */
 export const findInTexts = rememberLast(
-  (texts: readonly SearchText[], query: string): readonly Found[] => {
+  (texts: readonly SearchDocument[], query: string): readonly Found[] => {
     const found = findWords(texts, wordsOf(query));
     return found.length > 0 || !hasWide(query) ? found : findWords(texts, segment(query));
   },
 );
 
-function findWords(texts: readonly SearchText[], words: readonly string[]): Found[] {
+function findWords(texts: readonly SearchDocument[], words: readonly string[]): Found[] {
   if (words.length === 0) return [];
   const found = texts.flatMap((text) => findInText(text, words, texts) ?? []);
   const isInTitle = ({ text }: Found) => isNamed(text, words);
@@ -43,7 +43,11 @@ export function wordsOf(query: string): string[] {
   return foldForSearch(query).split(/\s+/).filter(Boolean);
 }
 
-function findInText(text: SearchText, words: readonly string[], all: readonly SearchText[]) {
+function findInText(
+  text: SearchDocument,
+  words: readonly string[],
+  all: readonly SearchDocument[],
+) {
   const paragraphs = paragraphsOf(text);
   const hits = paragraphs.filter((paragraph) => holdsAll(foldForSearch(paragraph), words));
   const titled = isNamed(text, words);
@@ -53,8 +57,8 @@ function findInText(text: SearchText, words: readonly string[], all: readonly Se
 }
 
 function findItemToOpen(
-  { kind, id, title, names = [title] }: SearchText,
-  all: readonly SearchText[],
+  { kind, id, title, names = [title] }: SearchDocument,
+  all: readonly SearchDocument[],
 ): Pick<Found, 'opens' | 'name'> {
   if (kind !== 'term') return { opens: { kind, id } };
   const lessons = all.filter((other) => other.kind === 'lesson');
@@ -73,7 +77,7 @@ function listMarks(name: string): string[] {
 }
 
 /** An id counts without its component, unless the query has a slash: `etcd` must not find all that is in etcd. */
-function isNamed({ id, title, names = [] }: SearchText, words: readonly string[]): boolean {
+function isNamed({ id, title, names = [] }: SearchDocument, words: readonly string[]): boolean {
   const name = words.some((word) => word.includes('/')) ? id : id.slice(id.indexOf('/') + 1);
   return [title, name, ...names].some((each) => holdsAll(foldForSearch(each), words));
 }
@@ -86,10 +90,10 @@ function holdsAny(text: string, words: readonly string[]): boolean {
   return words.some((word) => text.includes(word));
 }
 
-const paragraphs = new WeakMap<SearchText, readonly string[]>();
+const paragraphs = new WeakMap<SearchDocument, readonly string[]>();
 
 /** The prose of a Markdown text without its marks. A quiz is left out: it would give its answers away. */
-function paragraphsOf(text: SearchText): readonly string[] {
+function paragraphsOf(text: SearchDocument): readonly string[] {
   const known = paragraphs.get(text);
   if (known) return known;
   const cut = text.text

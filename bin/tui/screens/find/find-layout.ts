@@ -1,5 +1,5 @@
 import { bodyRows } from '../../components/layout.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 
 export interface FindLayout {
   readonly width: number;
@@ -13,7 +13,7 @@ export interface FindLayout {
 const queryRows = 2;
 
 /** Where words, results and the selected result stand. */
-export function findLayout({ size }: Pick<World, 'size'>): FindLayout {
+export function findLayout({ size }: Pick<ScreenContext, 'size'>): FindLayout {
   const rows = bodyRows(size) - queryRows;
   const excerpt = rows >= 30 ? 10 : rows >= 16 ? 7 : 5;
   return { width: size.columns, results: rows - excerpt, excerpt };

@@ -16,21 +16,21 @@ import {
 } from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
-import { signOf } from '../../components/signs.ts';
-import { findItem, standingOf, type World } from '../../session/world.ts';
+import { statusSymbol } from '../../components/signs.ts';
+import { findItem, type ScreenContext, standingOf } from '../../session/world.ts';
 import { markLines, markWords } from '../../text/search.ts';
-import type { Picture } from '../screen.ts';
+import type { ScreenView } from '../screen.ts';
 import type { Found } from './find-in-texts.ts';
 import { resultsOf } from './find-keys.ts';
 import { findLayout } from './find-layout.ts';
 import type { FindState } from './find-state.ts';
 
 /** How the search looks: the words, what was found, and the selected result at length. */
-export const findPicture: Picture<FindState> = { header: drawHeader, body: drawBody };
+export const findPicture: ScreenView<FindState> = { header: drawHeader, body: drawBody };
 
 /** How much was found. */
-function drawHeader(state: FindState, world: World): readonly [Line, Line] {
-  const count = resultsOf(state, world).length;
+function drawHeader(state: FindState, context: ScreenContext): readonly [Line, Line] {
+  const count = resultsOf(state, context).length;
   const note = state.query ? countNoun(count, 'result') : '';
   return [
     [span('Find', 'title'), span('  in lessons, exercises and the glossary', 'muted')],
@@ -38,14 +38,14 @@ function drawHeader(state: FindState, world: World): readonly [Line, Line] {
   ];
 }
 
-function drawBody(state: FindState, world: World): Line[] {
-  const { width, results: rows, excerpt } = findLayout(world);
-  const results = resultsOf(state, world);
+function drawBody(state: FindState, context: ScreenContext): Line[] {
+  const { width, results: rows, excerpt } = findLayout(context);
+  const results = resultsOf(state, context);
   const words = results[0]?.words ?? [];
   const seen = results.slice(state.top, state.top + rows);
   const lines = seen.map((found, index) =>
     pickable(
-      resultLine(found, state.top + index === state.selected, words, world, width - 2),
+      resultLine(found, state.top + index === state.selected, words, context, width - 2),
       'row',
       state.top + index,
       'enter',
@@ -56,7 +56,7 @@ function drawBody(state: FindState, world: World): Line[] {
     ...fillBlock([queryLine(state), []], width, 2),
     ...fillBlock(indentLines(results.length > 0 ? lines : advice(state), ' '), width, rows),
     ...(chosen
-      ? excerptPanel(chosen, words, world, width, excerpt)
+      ? excerptPanel(chosen, words, context, width, excerpt)
       : fillBlock([], width, excerpt)),
   ];
 }
@@ -81,20 +81,20 @@ function resultLine(
   { text, excerpt }: Found,
   selected: boolean,
   words: readonly string[],
-  world: World,
+  context: ScreenContext,
   width: number,
 ): Line {
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
-  const whole = world.spoken ? cutLine : fillLine;
+  const whole = context.spoken ? cutLine : fillLine;
   const title = whole(
     markWords([span(text.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
-  const kind = world.spoken ? '' : `${text.kind.padEnd('exercise'.length)}  `;
+  const kind = context.spoken ? '' : `${text.kind.padEnd('exercise'.length)}  `;
   const room = width - titleWidth - kind.length - 7;
   const row = [
     span(selected ? '▸ ' : '  ', 'accent'),
-    signFor(text, world),
+    signFor(text, context),
     span(` ${kind}`, 'muted'),
     ...title,
     span('   '),
@@ -106,11 +106,11 @@ function resultLine(
   return selected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
-function signFor({ kind, id }: Found['text'], world: World): Span {
-  if (kind === 'term') return span(world.spoken ? 'glossary:' : '≡', 'term');
-  const item = findItem(world.outline, { kind, id });
-  if (!item || world.spoken) return span(`${kinds[kind]}:`);
-  return signOf(standingOf(item, world.progress));
+function signFor({ kind, id }: Found['text'], context: ScreenContext): Span {
+  if (kind === 'term') return span(context.spoken ? 'glossary:' : '≡', 'term');
+  const item = findItem(context.outline, { kind, id });
+  if (!item || context.spoken) return span(`${kinds[kind]}:`);
+  return statusSymbol(standingOf(item, context.progress));
 }
 
 /** The text from a little before the word on, where the word would not be seen else. */
@@ -126,14 +126,14 @@ function beginNearWord(text: string, word: string, room: number): string {
 function excerptPanel(
   { text, excerpt, places }: Found,
   words: readonly string[],
-  world: World,
+  context: ScreenContext,
   width: number,
   height: number,
 ): Line[] {
   const more = places > 1 ? `, ${places} paragraphs` : '';
   const inner = width - panelBorder.columns;
   return panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span(text.title, 'strong')],
     note: [span(`${kinds[text.kind]}${more}`, 'muted')],
     lines: words.reduce(markLines, wrapLine([span(excerpt)], inner)),

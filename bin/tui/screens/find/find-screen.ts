@@ -1,4 +1,4 @@
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import { type FindFacts, findKeys, resultsOf } from './find-keys.ts';
 import { findPicture } from './find-picture.ts';
@@ -11,17 +11,17 @@ export const findScreen: Screen<FindState, FindFacts> = {
     find: {
       title: 'Find',
       keys: findKeys,
-      type: ({ query }, _, change) => ({ state: { ...openedFind, query: change(query) } }),
+      onTextInput: ({ query }, _, change) => ({ state: { ...openedFind, query: change(query) } }),
     },
   },
   mode: () => 'find',
-  facts: findFacts,
-  picture: findPicture,
-  mouse: { picks: { row: (state, _, at) => ({ state: { ...state, selected: Number(at) } }) } },
+  keyContext: findFacts,
+  view: findPicture,
+  mouse: { onClick: { row: (state, _, at) => ({ state: { ...state, selected: Number(at) } }) } },
 };
 
-function findFacts(state: FindState, world: World): FindFacts {
-  const results = resultsOf(state, world);
+function findFacts(state: FindState, context: ScreenContext): FindFacts {
+  const results = resultsOf(state, context);
   return {
     matches: state.query ? results.length : null,
     atTop: state.selected === 0,

@@ -10,7 +10,7 @@ import {
 import { countNoun } from '../../../../text/words.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys } from '../../input/app-keys.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import type { FirstRunState } from './first-run-state.ts';
 
@@ -23,8 +23,8 @@ export const firstRunScreen: Screen<FirstRunState> = {
       keys: [
         {
           keys: ['enter'],
-          does: 'Create the workspace',
-          footer: { rank: 1, word: 'create' },
+          description: 'Create the workspace',
+          footer: { rank: 1, label: 'create' },
           press: (state) => ({ state, effects: [{ effect: 'create-workspace' }] }),
         },
         ...appKeys,
@@ -32,24 +32,24 @@ export const firstRunScreen: Screen<FirstRunState> = {
     },
   },
   mode: () => 'first-run',
-  facts: () => ({}),
-  hear: { 'not-created': (state, { trouble }) => ({ ...state, trouble }) },
-  picture: { header: () => [[span('course', 'title')], []], body: drawBody },
+  keyContext: () => ({}),
+  reducers: { 'not-created': (state, { trouble }) => ({ ...state, trouble }) },
+  view: { header: () => [[span('course', 'title')], []], body: drawBody },
 };
 
-function drawBody(state: FirstRunState, world: World): Line[] {
-  const { columns } = world.size;
+function drawBody(state: FirstRunState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
   const width = Math.min(64, columns - 4);
-  const text = textLines(state, world, width);
-  const rows = bodyRows(world.size);
+  const text = textLines(state, context, width);
+  const rows = bodyRows(context.size);
   const above = Math.max(0, Math.floor((rows - text.length) / 2));
   const left = ' '.repeat(Math.floor((columns - width) / 2));
   const lines = [...Array.from({ length: above }, (): Line => []), ...indentLines(text, left)];
   return fillBlock(lines, columns, rows);
 }
 
-function textLines(state: FirstRunState, world: World, width: number): Line[] {
-  const { parts, minutes } = countWay(world.outline, world.progress, true);
+function textLines(state: FirstRunState, context: ScreenContext, width: number): Line[] {
+  const { parts, minutes } = countWay(context.outline, context.progress, true);
   return [
     centerLine([span('Build a small Kubernetes, and understand the real one.', 'title')], width),
     [],
@@ -62,7 +62,7 @@ function textLines(state: FirstRunState, world: World, width: number): Line[] {
       width,
     ),
     [],
-    ...folderLines(world.workspace, width),
+    ...folderLines(context.workspace, width),
     ...(state.trouble ? [[], ...wrapLine([span(state.trouble, 'fail')], width)] : []),
   ];
 }

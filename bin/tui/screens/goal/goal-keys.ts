@@ -1,9 +1,9 @@
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { Key, Reason } from '../../input/key.ts';
-import type { MoveFacts } from '../../input/key-facts.ts';
-import { textKeys } from '../../input/move-keys.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key.ts';
+import type { MoveKeyContext } from '../../input/key-facts.ts';
+import { pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { clampTop, moveTop } from '../../text/page.ts';
 import { openedCluster } from '../cluster/cluster-state.ts';
 import { goalPage } from './goal-page.ts';
@@ -18,94 +18,99 @@ import {
 import { words } from './wording.ts';
 
 /** What the keys of a goal look at. */
-export interface GoalFacts extends MoveFacts {
+export interface GoalFacts extends MoveKeyContext {
   readonly standing: GoalStanding;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly hasPanes: boolean;
 }
 
-export const goalKeys: readonly Key<GoalState, GoalFacts>[] = [
+export const goalKeys: readonly KeyBinding<GoalState, GoalFacts>[] = [
   {
     keys: ['enter'],
-    does: "Set up the goal, or open the next one once you've reached it",
-    footer: ({ standing }) => ({ rank: 1, word: standing === 'reached' ? 'next goal' : 'set up' }),
-    blocked: ({ standing, hasNext }) => {
+    description: "Set up the goal, or open the next one once you've reached it",
+    footer: ({ standing }) => ({ rank: 1, label: standing === 'reached' ? 'next goal' : 'set up' }),
+    disabledReason: ({ standing, hasNext }) => {
       if (standing === 'reached') return !hasNext && words.noNext;
       return standing === 'playing' ? words.isSetUp : standing !== 'absent' && words.isBusy;
     },
-    press: (state, world) => (state.standing === 'reached' ? openNext : setUp)(state, world),
+    press: (state, context) => (state.standing === 'reached' ? openNext : setUp)(state, context),
   },
   {
     keys: ['s'],
-    does: 'Open a kubectl shell in this terminal (exit to return)',
-    footer: ({ standing }) => (standing === 'playing' ? { rank: 1, word: 'shell' } : null),
-    blocked: notSetUp,
+    description: 'Open a kubectl shell in this terminal (exit to return)',
+    footer: ({ standing }) => (standing === 'playing' ? { rank: 1, label: 'shell' } : null),
+    disabledReason: notSetUp,
     press: (state) => ({ state, effects: [{ effect: 'open-shell', goal: state.goal }] }),
   },
   {
     keys: ['t'],
-    does: 'Open a kubectl shell in a new tmux pane',
-    footer: ({ standing }) => (standing === 'playing' ? { rank: 5, word: 'pane' } : null),
-    blocked: (facts) => notSetUp(facts) || (!facts.hasPanes && words.noTmux),
+    description: 'Open a kubectl shell in a new tmux pane',
+    footer: ({ standing }) => (standing === 'playing' ? { rank: 5, label: 'pane' } : null),
+    disabledReason: (facts) => notSetUp(facts) || (!facts.hasPanes && words.noTmux),
     press: (state) => ({ state, effects: [{ effect: 'open-pane' }] }),
   },
   {
     keys: ['h'],
-    does: 'Show the next hint',
-    footer: { rank: 2, word: 'hint' },
-    blocked: (facts) =>
+    description: 'Show the next hint',
+    footer: { rank: 2, label: 'hint' },
+    disabledReason: (facts) =>
       notSetUp(facts) ||
       (facts.standing === 'reached' ? words.needsNoHint : !facts.hasHint && words.noHint),
     press: showHint,
   },
   {
     keys: ['K'],
-    does: "Watch the goal's cluster",
-    footer: { rank: 6, word: 'cluster' },
-    blocked: notSetUp,
+    description: "Watch the goal's cluster",
+    footer: { rank: 6, label: 'cluster' },
+    disabledReason: notSetUp,
     press: (state) => {
       const { goal } = state;
       const screen = { ...openedCluster, goal, namespace: goal.name };
-      return { state, go: { to: 'screen', screen } };
+      return { state, navigation: { to: 'screen', screen } };
     },
   },
   {
     keys: ['l'],
-    does: "Open the goal's lesson",
-    footer: ({ standing }) => ({ rank: standing === 'reached' ? 2 : 8, word: 'lesson' }),
+    description: "Open the goal's lesson",
+    footer: ({ standing }) => ({ rank: standing === 'reached' ? 2 : 8, label: 'lesson' }),
     press: (state) => ({
       state,
-      go: { to: 'item', item: { kind: 'lesson', id: state.goal.lesson } },
+      navigation: { to: 'item', item: { kind: 'lesson', id: state.goal.lesson } },
     }),
   },
-  { keys: ['R'], does: 'Restart the goal from scratch', blocked: notSetUp, press: setUp },
+  {
+    keys: ['R'],
+    description: 'Restart the goal from scratch',
+    disabledReason: notSetUp,
+    press: setUp,
+  },
   {
     keys: ['x'],
-    does: 'Leave the goal and delete its objects',
-    footer: { rank: 3, word: 'remove' },
-    blocked: notSetUp,
+    description: 'Leave the goal and delete its objects',
+    footer: { rank: 3, label: 'remove' },
+    disabledReason: notSetUp,
     press: (state) => ({
       state: { ...state, standing: 'leaving', news: null, top: 0 },
       effects: [{ effect: 'leave-goal', goal: state.goal }],
     }),
   },
-  ...textKeys((state: GoalState, world, to) => {
-    const page = goalPage(state, world);
+  ...pagerKeys((state: GoalState, context, to) => {
+    const page = goalPage(state, context);
     return { state: { ...state, top: moveTop(to, clampTop(state.top, page), page) } };
   }),
   {
     ...backKey,
     press: (state) => ({
       state,
-      go: { to: 'back' },
-      ...((isSetUp(state) || state.standing === 'setting-up') && { says: words.stays }),
+      navigation: { to: 'back' },
+      ...((isSetUp(state) || state.standing === 'setting-up') && { message: words.stays }),
     }),
   },
   ...appKeys,
 ];
 
-function notSetUp(facts: GoalFacts): Reason {
+function notSetUp(facts: GoalFacts): DisabledReason {
   return facts.standing === 'absent' ? words.notSetUp : !isSetUp(facts) && words.isBusy;
 }
 
@@ -116,16 +121,19 @@ function setUp(state: GoalState): Outcome<GoalState> {
   };
 }
 
-function openNext(state: GoalState, world: World): Outcome<GoalState> {
-  return { state, go: { to: 'screen', screen: createGoalState(goalAfter(state.goal, world)!) } };
+function openNext(state: GoalState, context: ScreenContext): Outcome<GoalState> {
+  return {
+    state,
+    navigation: { to: 'screen', screen: createGoalState(goalAfter(state.goal, context)!) },
+  };
 }
 
 /** The hint will begin behind the last line of the page, and the page scrolls there. */
-function showHint(state: GoalState, world: World): Outcome<GoalState> {
+function showHint(state: GoalState, context: ScreenContext): Outcome<GoalState> {
   const { goal } = state;
-  const hints = seenHints(state, world.progress).length + 1;
+  const hints = seenHints(state, context.progress).length + 1;
   return {
-    state: { ...state, hints, top: goalPage(state, world).lines.length + 1 },
+    state: { ...state, hints, top: goalPage(state, context).lines.length + 1 },
     effects: [{ effect: 'keep-goal-hint', goal: goal.name, hints }],
   };
 }

@@ -11,7 +11,7 @@ import {
   wrapLine,
 } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { findItem, type World } from '../../session/world.ts';
+import { findItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
 import { isStill, ruleLine } from '../cluster/cluster-picture.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
@@ -19,54 +19,59 @@ import { type GoalState, goalAfter, seenHints } from './goal-state.ts';
 import { words } from './wording.ts';
 
 /** The text that scrolls. While the goal is played, each hint is one of its last blocks. */
-export function goalPage(state: GoalState, world: World): Page {
-  const width = Math.min(world.size.columns - 4, 88);
-  const texts = textsOf(state, world);
-  const blocks = texts.map((text) => typesetAll(parseMarkdown(text), { ...world, width }));
-  return pageOf(blocks, Math.max(1, bodyRows(world.size) - pinnedLines(state, world).length));
+export function goalPage(state: GoalState, context: ScreenContext): Page {
+  const width = Math.min(context.size.columns - 4, 88);
+  const texts = textsOf(state, context);
+  const blocks = texts.map((text) => typesetAll(parseMarkdown(text), { ...context, width }));
+  return pageOf(blocks, Math.max(1, bodyRows(context.size) - pinnedLines(state, context).length));
 }
 
 /** The text, and below it what changes by itself. */
-export function drawGoal(state: GoalState, world: World): Line[] {
-  const { columns } = world.size;
-  const page = goalPage(state, world);
+export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
+  const page = goalPage(state, context);
   const text = indentLines(visibleLines(page, clampTop(state.top, page)), '  ');
-  const lines = [...fillBlock(text, columns, page.height), ...pinnedLines(state, world)];
-  return fillBlock(lines, columns, bodyRows(world.size));
+  const lines = [...fillBlock(text, columns, page.height), ...pinnedLines(state, context)];
+  return fillBlock(lines, columns, bodyRows(context.size));
 }
 
-function textsOf(state: GoalState, world: World): string[] {
+function textsOf(state: GoalState, context: ScreenContext): string[] {
   const { goal, standing } = state;
   if (standing === 'reached') return [words.happened(goal), words.solution(goal)];
   if (standing !== 'playing') return [goal.task];
   const how = [
     goal.throwaway && words.throwaway,
     goal.objects && words.namespace(goal),
-    words.shell(world.hasPanes),
+    words.shell(context.hasPanes),
   ].filter(Boolean);
   return [
     goal.task,
-    `${how.join(' ')}\n\n\`\`\`sh\n${world.goalShell()}\n\`\`\``,
-    ...seenHints(state, world.progress).map((hint, at) => `${words.hint(at + 1, goal)} ${hint}`),
+    `${how.join(' ')}\n\n\`\`\`sh\n${context.goalShell()}\n\`\`\``,
+    ...seenHints(state, context.progress).map((hint, at) => `${words.hint(at + 1, goal)} ${hint}`),
   ];
 }
 
-function pinnedLines(state: GoalState, world: World): Line[] {
-  const { columns } = world.size;
-  const pods = podLines(state, world);
-  const rule = world.spoken || pods.length > 0 ? [] : [[span('─'.repeat(columns), 'border')]];
-  return [...pods, ...rule, ...indentLines(newsLines(state, world, columns - 2), ' ')];
+function pinnedLines(state: GoalState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
+  const pods = podLines(state, context);
+  const rule = context.spoken || pods.length > 0 ? [] : [[span('─'.repeat(columns), 'border')]];
+  return [...pods, ...rule, ...indentLines(newsLines(state, context, columns - 2), ' ')];
 }
 
 /** How far the goal is, and what to do next. */
-function newsLines({ goal, standing, news }: GoalState, world: World, width: number): Line[] {
-  const usual = world.noShell && standing === 'absent' ? words.noShell : words.standings[standing];
+function newsLines(
+  { goal, standing, news }: GoalState,
+  context: ScreenContext,
+  width: number,
+): Line[] {
+  const usual =
+    context.noShell && standing === 'absent' ? words.noShell : words.standings[standing];
   if (standing === 'reached') {
-    const lesson = findItem(world.outline, { kind: 'lesson', id: goal.lesson });
-    const ways = [lesson && words.lesson(titleOf(lesson)), words.next(goalAfter(goal, world))];
+    const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
+    const ways = [lesson && words.lesson(titleOf(lesson)), words.next(goalAfter(goal, context))];
     return [
       [span(usual, 'pass')],
-      ...ways.flatMap((way) => (way ? typesetAll(parseMarkdown(way), { ...world, width }) : [])),
+      ...ways.flatMap((way) => (way ? typesetAll(parseMarkdown(way), { ...context, width }) : [])),
     ];
   }
   if (news === null) return wrapLine([span(usual)], width);
@@ -80,12 +85,12 @@ function newsLines({ goal, standing, news }: GoalState, world: World, width: num
 }
 
 /** The goal's Pods, those in trouble first. Where nothing may move by itself, `K` shows them. */
-function podLines({ goal, standing, view }: GoalState, world: World): Line[] {
-  if (standing !== 'playing' || !view || isStill(world)) return [];
-  const { columns } = world.size;
+function podLines({ goal, standing, view }: GoalState, context: ScreenContext): Line[] {
+  if (standing !== 'playing' || !view || isStill(context)) return [];
+  const { columns } = context.size;
   const objects = view.objects.toSorted((one, other) => Number(one.isWell) - Number(other.isWell));
   const rows = objectRows({ ...view, objects }, { resource: 'pods', namespace: goal.name });
-  const shown = rows.slice(0, Math.floor(bodyRows(world.size) / 5));
+  const shown = rows.slice(0, Math.floor(bodyRows(context.size) / 5));
   const note = rows.length > shown.length ? words.morePods(rows.length - shown.length) : '';
   const lines = shown.map((row) => row.draw(columns - 2));
   return [

@@ -11,15 +11,15 @@ export const goalScreen: Screen<GoalState, GoalFacts> = {
   kind: 'goal',
   modes: { goal: { title: 'Goal', keys: goalKeys } },
   mode: () => 'goal',
-  facts: (state, world) => ({
-    ...edges(goalPage(state, world), state.top),
+  keyContext: (state, context) => ({
+    ...edges(goalPage(state, context), state.top),
     standing: state.standing,
-    hasHint: seenHints(state, world.progress).length < state.goal.hints.length,
-    hasNext: goalAfter(state.goal, world) !== undefined,
-    hasPanes: world.hasPanes,
+    hasHint: seenHints(state, context.progress).length < state.goal.hints.length,
+    hasNext: goalAfter(state.goal, context) !== undefined,
+    hasPanes: context.hasPanes,
   }),
-  isAbout: ({ goal }, action) => action.type !== 'goal-seen' || action.goal === goal.name,
-  hear: {
+  acceptsAction: ({ goal }, action) => action.type !== 'goal-seen' || action.goal === goal.name,
+  reducers: {
     'goal-seen': (state, { standing, news }) => ({
       ...state,
       standing,
@@ -29,14 +29,18 @@ export const goalScreen: Screen<GoalState, GoalFacts> = {
     'cluster-seen': (state, { view }) => ({ ...state, view }),
     'cluster-absent': (state) => ({ ...state, view: null }),
   },
-  inFront: ({ goal, standing }) => ({ live: true, goal, checks: standing !== 'reached' }),
-  picture: {
+  foreground: ({ goal, standing }) => ({
+    showsLiveCluster: true,
+    goal,
+    checksGoal: standing !== 'reached',
+  }),
+  view: {
     header: ({ goal }, { progress }) => [
       [span('Goals › ', 'muted'), span(goal.title, 'title')],
       [span(goalFacts(goal, progress), 'muted')],
     ],
-    status: (state, world) =>
-      edges(goalPage(state, world), state.top).atEnd ? [] : [span(words.more, 'muted')],
+    status: (state, context) =>
+      edges(goalPage(state, context), state.top).atEnd ? [] : [span(words.more, 'muted')],
     body: drawGoal,
   },
 };

@@ -1,6 +1,6 @@
 import { goalProgress, isReached } from '../../../../learner/index.ts';
 import type { ClusterView, Goal, Progress } from '../../ports.ts';
-import type { Standing, World } from '../../session/world.ts';
+import type { ItemStatus, ScreenContext } from '../../session/world.ts';
 
 /** How far a goal is on the cluster. `absent`: it is not set up. */
 export type GoalStanding = 'looking' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
@@ -42,7 +42,7 @@ export function seenHints({ goal, hints }: GoalState, progress: Progress): reado
 }
 
 /** The first goal behind this one that is not reached, else the first before it. */
-export function goalAfter({ name }: Goal, { goals, progress }: World): Goal | undefined {
+export function goalAfter({ name }: Goal, { goals, progress }: ScreenContext): Goal | undefined {
   const at = goals.findIndex((each) => each.name === name);
   return [...goals.slice(at + 1), ...goals.slice(0, at)].find((each) => !isReached(each, progress));
 }
@@ -53,18 +53,21 @@ export function goalFacts(goal: Goal, progress: Progress): string {
 }
 
 /** Was the goal reached, or at least set up once? */
-export function goalStanding(goal: Goal, progress: Progress): Standing {
+export function goalStanding(goal: Goal, progress: Progress): ItemStatus {
   if (isReached(goal, progress)) return 'done';
   return Object.hasOwn(progress.goals ?? {}, goal.name) ? 'begun' : 'open';
 }
 
 /** `3 of 40 reached` */
-export function reachedCount({ goals, progress }: World): string {
+export function reachedCount({ goals, progress }: ScreenContext): string {
   return `${goals.filter((goal) => isReached(goal, progress)).length} of ${goals.length} reached`;
 }
 
 /** Where in the list the first goal stands that is not reached; 0 if all are. */
-export function firstOpenAt({ goals, progress }: Pick<World, 'goals' | 'progress'>): number {
+export function firstOpenAt({
+  goals,
+  progress,
+}: Pick<ScreenContext, 'goals' | 'progress'>): number {
   const at = goals.findIndex((goal) => !isReached(goal, progress));
   return Math.max(0, at);
 }

@@ -5,33 +5,33 @@ import { fixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { narrow, type Play, play, small } from '../../testing/play.tsx';
+import { narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 async function press(...keys: string[]): Promise<string> {
   for (const key of keys) {
-    stage.press(key);
-    await stage.picture();
+    app.press(key);
+    await app.picture();
   }
-  return stage.picture();
+  return app.picture();
 }
 
 /** Opens the first goal, which is not set up. */
 function openGoal(facts: FixtureFacts = {}, size = small, spoken = false): Promise<string> {
-  stage = play({ progress: begunProgress, ...facts }, size, spoken);
+  app = renderApp({ progress: begunProgress, ...facts }, size, spoken);
   return press('r', 'enter');
 }
 
 /** The next look finds this. */
 function find(missing: string | undefined | Error): Promise<string> {
-  stage.ports.goals.missing = missing;
-  stage.ports.pass();
-  return stage.picture();
+  app.ports.goals.missing = missing;
+  app.ports.pass();
+  return app.picture();
 }
 
-const kept = () => stage.ports.progress.read().goals?.mill;
+const kept = () => app.ports.progress.read().goals?.mill;
 const content = fixtureContent(fixtureOutline);
 const withGoals = (goals: ReturnType<typeof content.goals>) => ({
   real: { content: { ...content, goals: () => goals } },
@@ -39,7 +39,7 @@ const withGoals = (goals: ReturnType<typeof content.goals>) => ({
 
 it('one key sets a goal up, and the screen tells what is missing as it changes', async () => {
   expect(await openGoal()).toContain('Press Enter to set up this goal');
-  expect(stage.ports.done).not.toContain('set up mill');
+  expect(app.ports.done).not.toContain('set up mill');
   expect(await press('enter')).toContain('Not yet: 0 of 2 Pods are ready.');
   expect(await find('1 of 2 Pods are ready.')).toContain('Not yet: 1 of 2');
   expect(kept()).toEqual({ hints: 0 });
@@ -67,7 +67,7 @@ it('a goal that is reached is kept and explained, and leads to its lesson and th
   expectGolden(import.meta.dirname, 'reached-80x24', await find(undefined));
   expect(kept()?.reachedAt).toBeDefined();
   await press('l');
-  expect(stage.ports.progress.read().place).toMatchObject({ id: 'etcd/revisions' });
+  expect(app.ports.progress.read().place).toMatchObject({ id: 'etcd/revisions' });
   expect(await press('esc', 'enter')).toMatch(
     /Goals › The ferry.*Press Enter to set up this goal/s,
   );
@@ -78,7 +78,7 @@ it('the Pods of the goal are seen, and K shows its namespace', async () => {
   await openGoal({ cluster, ...withGoals([{ ...content.goals()[0]!, name: 'default' }]) }, narrow);
   await press('enter');
   while (cluster.pass());
-  expectGolden(import.meta.dirname, 'playing-60x20', await stage.picture());
+  expectGolden(import.meta.dirname, 'playing-60x20', await app.picture());
   expect(await press('K')).toContain('namespace default');
   expect(await press('esc')).toMatch(/web-.*Not yet/s);
 });
@@ -94,11 +94,11 @@ it('a shell opens in this terminal, and in a pane only inside tmux', async () =>
   await openGoal();
   expect(await press('s')).toContain("The goal isn't set up");
   expect(await press('enter', 's', 't')).toContain("isn't running inside tmux");
-  expect(stage.ports.done.filter((each) => /shell|pane/.test(each))).toEqual(['shell for mill']);
-  stage.end();
+  expect(app.ports.done.filter((each) => /shell|pane/.test(each))).toEqual(['shell for mill']);
+  app.unmount();
   await openGoal({ hasPanes: true });
   await press('enter', 't');
-  expect(stage.ports.done).toContain('open pane');
+  expect(app.ports.done).toContain('open pane');
 });
 
 it('Esc says how a goal is removed, the goal goes on when it is opened again, and x removes it', async () => {
@@ -109,7 +109,7 @@ it('Esc says how a goal is removed, the goal goes on when it is opened again, an
   await find('1 of 2');
   expect(await press('enter')).toContain('Not yet: 1 of 2');
   expect(await press('x')).toMatch(/Press Enter to set up this goal.*Goal removed/s);
-  expect(stage.ports.done.filter((each) => each.endsWith(' mill'))).toEqual([
+  expect(app.ports.done.filter((each) => each.endsWith(' mill'))).toEqual([
     'set up mill',
     'leave mill',
   ]);
@@ -121,19 +121,19 @@ it('a goal that is half set up is not taken for reached', async () => {
   const promise = new Promise<void>((done) => {
     resolve = done;
   });
-  Object.assign(stage.ports.goals, { missing: undefined, meanwhile: () => promise });
+  Object.assign(app.ports.goals, { missing: undefined, meanwhile: () => promise });
   await press('enter', 'esc', 'enter');
-  stage.ports.goals.missing = 'No Pod is ready.';
+  app.ports.goals.missing = 'No Pod is ready.';
   resolve();
-  expect(await stage.picture()).toContain('Not yet: No Pod is ready.');
+  expect(await app.picture()).toContain('Not yet: No Pod is ready.');
   expect(kept()?.reachedAt).toBeUndefined();
 });
 
 it('trouble with the cluster is told, and Enter tries again', async () => {
   await openGoal();
-  stage.ports.goals.meanwhile = () => Promise.reject(new Error('No room.\nClose a program.'));
+  app.ports.goals.meanwhile = () => Promise.reject(new Error('No room.\nClose a program.'));
   expect(await press('enter')).toMatch(/No room\. *\n Close a program\..*Enter set up/s);
-  stage.ports.goals.meanwhile = async () => {};
+  app.ports.goals.meanwhile = async () => {};
   expect(await press('enter')).toContain('Not yet');
   expect(await find(new Error('Your cluster has stopped.'))).toMatch(/has stopped.*Enter set up/s);
 });
@@ -144,7 +144,7 @@ it('for a screen reader, only what is missing changes by itself', async () => {
   await openGoal({ cluster, ...goals }, small, true);
   const before = await press('enter');
   while (cluster.pass());
-  expect(await stage.picture()).toBe(before);
+  expect(await app.picture()).toBe(before);
   expectGolden(import.meta.dirname, 'spoken-80x24', before);
 });
 
@@ -154,7 +154,7 @@ it('of forty goals the map has the next three, the list has all, and a search fi
     name: `goal-${at}`,
     title: `Place ${at}.`,
   }));
-  stage = play({ progress: markGoalReached(begunProgress, 'goal-0', 0), ...withGoals(forty) });
+  app = renderApp({ progress: markGoalReached(begunProgress, 'goal-0', 0), ...withGoals(forty) });
   const map = await press('a', 'G');
   expect(map.match(/(?<=goal +)Place \d+/g)).toEqual(['Place 1', 'Place 2', 'Place 3']);
   expect(map).toContain('1 of 40 reached');

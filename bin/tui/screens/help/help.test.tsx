@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
 import { begunProgress } from '../../fixture/ports.ts';
-import { type Play, play, small } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const places = [
   { screen: 'exercise', id: 'etcd/watch' },
@@ -14,14 +14,14 @@ const places = [
 it.each(places)(
   'the help of $screen is a few pages long, and no text in it is cut',
   async (place) => {
-    stage = play({ progress: { ...begunProgress, place } }, small);
-    stage.press('?');
-    const first = await stage.picture();
+    app = renderApp({ progress: { ...begunProgress, place } }, small);
+    app.press('?');
+    const first = await app.picture();
     expect(Number(/▼ (\d+) lines below/.exec(first)?.[1])).toBeLessThan(60);
     const pages = [first];
     for (let page = 0; page < 4; page++) {
-      stage.press('space');
-      pages.push(await stage.picture());
+      app.press('space');
+      pages.push(await app.picture());
     }
     expect(pages.at(-1)).toContain('Each screen has its own keys.');
     expect(pages.join('\n')).not.toMatch(/\S… *│/);

@@ -21,9 +21,9 @@ import {
   isClusterPart,
   minutesLeft,
   nextItem,
+  type ScreenContext,
   standingText,
   totals,
-  type World,
 } from '../../session/world.ts';
 import { goalFacts } from '../goal/goal-state.ts';
 import { words as goalWords } from '../goal/wording.ts';
@@ -31,91 +31,91 @@ import { scoresOf } from './assignment-lines.ts';
 import { type Entry, entryTitle } from './home-sections.ts';
 
 /** The selected item at length: what it is, how long it takes, how far the learner is. */
-export function aboutLines(item: Entry, world: World, width: number): Line[] {
+export function aboutLines(item: Entry, context: ScreenContext, width: number): Line[] {
   const head = [
     ...wrapLine([span(entryTitle(item), 'strong')], width),
-    [span(`${factsOf(item, world)}${item.heart ? ', on the core path' : ''}`, 'muted')],
+    [span(`${factsOf(item, context)}${item.heart ? ', on the core path' : ''}`, 'muted')],
     [],
   ];
-  if (item.kind === 'goal') return [...head, ...goalLines(item.goal, world, width)];
-  const part = partLines(item, world, width);
+  if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
+  const part = partLines(item, context, width);
   if (item.kind === 'lesson')
     return [...head, ...wrapLine([span(item.lesson.summary)], width), ...part];
-  const rows = exerciseRows(item, world);
+  const rows = exerciseRows(item, context);
   return [...head, ...rows.flatMap(([label, text]) => labelText(label, text, width)), ...part];
 }
 
-function goalLines(goal: Goal, world: World, width: number): Line[] {
-  const task = typesetAll(parseMarkdown(goal.task), { ...world, width });
+function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
+  const task = typesetAll(parseMarkdown(goal.task), { ...context, width });
   return [...wrapLine([span(goalWords.onMap, 'muted')], width), [], ...task];
 }
 
 /** How far the part is that it belongs to, and the key that tells more. */
-function partLines(item: OutlineItem, world: World, width: number): Line[] {
-  const component = componentOf(world.outline, item);
-  const { passed, exercises } = totals(component?.items ?? [], world.progress);
+function partLines(item: OutlineItem, context: ScreenContext, width: number): Line[] {
+  const component = componentOf(context.outline, item);
+  const { passed, exercises } = totals(component?.items ?? [], context.progress);
   if (!component || exercises === 0) return [];
-  const minutes = minutesLeft(component.items, world.progress);
+  const minutes = minutesLeft(component.items, context.progress);
   const left = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
   const text = `${component.title}: ${passed} of ${exercises} built${left} (i)`;
   return [[], ...wrapLine([span(text, 'muted')], width)];
 }
 
 /** The same in two lines. */
-export function shortAboutLines(item: Entry, world: World, width: number): Line[] {
-  const facts = span(`  ${factsOf(item, world)}`, 'muted');
-  const second = summaryOf(item, world);
+export function shortAboutLines(item: Entry, context: ScreenContext, width: number): Line[] {
+  const facts = span(`  ${factsOf(item, context)}`, 'muted');
+  const second = summaryOf(item, context);
   return [
     cutLine([span(entryTitle(item), 'strong'), facts], width),
     cutAtWord([span(second)], width),
   ];
 }
 
-function summaryOf(item: Entry, world: World): string {
+function summaryOf(item: Entry, context: ScreenContext): string {
   if (item.kind === 'goal') return goalWords.onMap;
-  return item.kind === 'lesson' ? item.lesson.summary : standing(item, world);
+  return item.kind === 'lesson' ? item.lesson.summary : standing(item, context);
 }
 
 /** What is next, in a few words. */
-export function nextLine(world: World): Line {
-  const next = nextItem(world.outline, world.progress);
-  const title = dueEndTitle(world) ?? (next && titleOf(next));
+export function nextLine(context: ScreenContext): Line {
+  const next = nextItem(context.outline, context.progress);
+  const title = dueEndTitle(context) ?? (next && titleOf(next));
   if (!title) return [span('all done', 'pass')];
   return [span('next: ', 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
 }
 
 /** The end of a way, as long as `c` leads there: until its page was seen. */
-export function dueEndTitle({ completed, outline, progress }: World): string | null {
+export function dueEndTitle({ completed, outline, progress }: ScreenContext): string | null {
   const end = completed?.component === null && findEnd(outline, progress);
   return end ? builtWords.endTitles[end] : null;
 }
 
-function factsOf(item: Entry, { progress }: World): string {
+function factsOf(item: Entry, { progress }: ScreenContext): string {
   if (item.kind === 'goal') return goalFacts(item.goal, progress);
   if (item.kind === 'lesson') return `lesson, ${item.lesson.minutes} minutes`;
   return `exercise, ${item.exercise.difficulty}, about ${item.exercise.minutes} minutes`;
 }
 
-function exerciseRows(item: ExerciseItem, world: World): [string, string][] {
+function exerciseRows(item: ExerciseItem, context: ScreenContext): [string, string][] {
   const { exercise } = item;
-  const lesson = findItem(world.outline, { kind: 'lesson', id: exercise.lesson });
+  const lesson = findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
   const groups = Object.entries(exercise.points).map(([group, points]) => `${group} ${points}`);
-  const score = scoresOf(world)?.exercises.get(exercise.id);
+  const score = scoresOf(context)?.exercises.get(exercise.id);
   return [
     ['your file', exercise.file],
-    ['status', standing(item, world)],
+    ['status', standing(item, context)],
     ['taught in', lesson ? titleOf(lesson) : exercise.lesson],
     ['points', score ? `${score.worth} in your assignment` : groups.join(' · ')],
   ];
 }
 
-function standing({ exercise }: ExerciseItem, world: World): string {
-  if (hasPassed(world.progress, exercise.id))
-    return isClusterPart(exercise.id, world) ? 'passed, and now part of your cluster' : 'passed';
-  const { attempts } = exerciseProgress(world.progress, exercise.id);
+function standing({ exercise }: ExerciseItem, context: ScreenContext): string {
+  if (hasPassed(context.progress, exercise.id))
+    return isClusterPart(exercise.id, context) ? 'passed, and now part of your cluster' : 'passed';
+  const { attempts } = exerciseProgress(context.progress, exercise.id);
   if (attempts === 0) return 'not started';
-  const score = scoresOf(world)?.exercises.get(exercise.id);
-  return score ? scoreText(score) : standingText(exercise, world.progress);
+  const score = scoresOf(context)?.exercises.get(exercise.id);
+  return score ? scoreText(score) : standingText(exercise, context.progress);
 }
 
 const labelWidth = 11;

@@ -5,40 +5,40 @@ import { assign } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { begunRecord } from '../../fixture/records.ts';
-import { type Play, play, small } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const catalog = itemsOf(fixtureOutline).flatMap((item) =>
   item.kind === 'exercise' ? [item.exercise] : [],
 );
 
-async function playWith(exercise: string, now: string): Promise<Play> {
+async function playWith(exercise: string, now: string): Promise<TestApp> {
   const given = { title: 'Week 4', exercises: { [exercise]: 12 }, due: '2027-01-15T12:00Z' };
   const assignment = await readAssignment({ text: JSON.stringify(given), path: '' }, catalog);
   const outline = assign(fixtureOutline, assignment, Date.parse(now));
-  return play({ outline, progress: begunProgress }, small);
+  return renderApp({ outline, progress: begunProgress }, small);
 }
 
 it('the map has the assignment with its deadline and what is left, and c follows it', async () => {
-  stage = await playWith('apiserver/registry', '2027-01-10');
-  const map = await stage.picture();
+  app = await playWith('apiserver/registry', '2027-01-10');
+  const map = await app.picture();
   expect(map).toMatch(/assignment .* 0 of 12 points/);
   expect(map).toMatch(/Assignment due .* Jan.*1 exercise left/);
   expect(map).not.toContain('Watching');
-  stage.press('c');
-  expect((await stage.picture()).split('\n')[0]).toContain('Optimistic concurrency');
+  app.press('c');
+  expect((await app.picture()).split('\n')[0]).toContain('Optimistic concurrency');
 });
 
 it('the map offers hand-in when all exercises pass', async () => {
-  stage = await playWith('etcd/mvcc-store', '2027-01-10');
-  expect(await stage.picture()).toContain('To submit it: npx course hand-in');
+  app = await playWith('etcd/mvcc-store', '2027-01-10');
+  expect(await app.picture()).toContain('To submit it: npx course hand-in');
 });
 
 it('long after the deadline, the map has the core path again', async () => {
-  stage = await playWith('apiserver/registry', '2027-03-01');
-  expect(await stage.picture()).toMatch(/The core path.*Assignment was due/s);
+  app = await playWith('apiserver/registry', '2027-03-01');
+  expect(await app.picture()).toMatch(/The core path.*Assignment was due/s);
 });
 
 it.each([
@@ -56,10 +56,10 @@ it.each([
       exercises: {},
       place: { screen: 'exercise', id },
     } as const;
-    stage = play({ outline, progress, untouched: true }, small);
-    stage.ports.save();
-    stage.ports.verdict(begunRecord);
-    const picture = await stage.picture();
+    app = renderApp({ outline, progress, untouched: true }, small);
+    app.ports.save();
+    app.ports.verdict(begunRecord);
+    const picture = await app.picture();
     expect(picture.match(/[\d.]+ of +\d+ points/g)).toEqual([`${earned} of 12 points`]);
   },
 );

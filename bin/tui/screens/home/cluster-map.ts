@@ -1,7 +1,7 @@
 import { Canvas } from '#simulation';
 import type { Meaning } from '../../../../text/index.ts';
 import { fillLine, type Line, pickable, span } from '../../../../text/index.ts';
-import { signOf } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/signs.ts';
 import type {
   ConformanceScore,
   ExerciseItem,
@@ -9,7 +9,12 @@ import type {
   OutlineItem,
   Progress,
 } from '../../ports.ts';
-import { countSteps, type Standing, standingOf, type World } from '../../session/world.ts';
+import {
+  countSteps,
+  type ItemStatus,
+  type ScreenContext,
+  standingOf,
+} from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { exercisesIn, partNames, partStanding, scoreText } from './parts.ts';
 
@@ -28,7 +33,7 @@ const places: Readonly<Record<string, readonly [column: number, row: number, wid
 };
 
 /** A part that is not begun is a dotted outline, one in work has a line, a finished one a heavy line and a check. */
-const frames: Readonly<Record<Standing, string>> = {
+const frames: Readonly<Record<ItemStatus, string>> = {
   open: '╭╮╰╯╌┆',
   begun: '╭╮╰╯─│',
   done: '┏┓┗┛━┃',
@@ -36,7 +41,7 @@ const frames: Readonly<Record<Standing, string>> = {
 
 /** The cluster as a drawing: who talks to whom, and a lamp for each exercise. */
 export function drawMap(
-  { outline, progress, conformanceScore }: World,
+  { outline, progress, conformanceScore }: ScreenContext,
   selected: string | null,
 ): Line[] {
   return drawBigMap(outline, progress, selected, conformanceScore);
@@ -49,20 +54,20 @@ const drawBigMap = rememberLast(
     selected: string | null,
     score: ConformanceScore | undefined,
   ): Line[] => {
-    const world = { outline, progress };
+    const context = { outline, progress };
     const canvas = new Canvas<Meaning>(bigMap.columns, bigMap.rows);
     drawWires(canvas);
     if (score) canvas.put(35, 0, scoreText(score), 'muted');
     for (const [id, place] of Object.entries(places)) {
       const [column, row, width] = place;
-      const exercises = exercisesIn(world, id);
-      const standing = partStanding(exercises, world);
+      const exercises = exercisesIn(context, id);
+      const standing = partStanding(exercises, context);
       const look = id === selected ? 'focus' : standing === 'done' ? 'pass' : 'border';
       canvas.frame([column, row], [width, 3], frames[standing], look);
       drawTitle(canvas, column + 2, row, id, standing, id === selected);
-      drawLamps(canvas, column + 2, row + 1, width - 4, exercises, world);
-      drawCount(canvas, column + width - 2, row + 1, exercises, world);
-      drawSteps(canvas, column + 2, row + 2, exercises, world);
+      drawLamps(canvas, column + 2, row + 1, width - 4, exercises, context);
+      drawCount(canvas, column + width - 2, row + 1, exercises, context);
+      drawSteps(canvas, column + 2, row + 2, exercises, context);
     }
     return canvas.lines().map((row, at) => {
       const spans = row.map(({ text, tone }) => (tone === 'plain' ? span(text) : span(text, tone)));
@@ -106,7 +111,7 @@ function drawTitle(
   column: number,
   row: number,
   id: string,
-  standing: Standing,
+  standing: ItemStatus,
   selected: boolean,
 ): void {
   const mark = selected ? '▸ ' : '';
@@ -122,11 +127,11 @@ function drawLamps(
   row: number,
   room: number,
   exercises: readonly OutlineItem[],
-  world: Pick<World, 'progress'>,
+  context: Pick<ScreenContext, 'progress'>,
 ): void {
   const step = 2 * exercises.length + 5 <= room ? 2 : 1;
   exercises.forEach((item, index) => {
-    const { text, as } = signOf(standingOf(item, world.progress));
+    const { text, as } = statusSymbol(standingOf(item, context.progress));
     canvas.put(column + step * index, row, text, as?.[0]);
   });
 }
@@ -137,12 +142,12 @@ function drawSteps(
   column: number,
   row: number,
   exercises: readonly ExerciseItem[],
-  { progress }: Pick<World, 'progress'>,
+  { progress }: Pick<ScreenContext, 'progress'>,
 ): void {
   const inWork = exercises.find((item) => standingOf(item, progress) === 'begun');
   const { worked, all } = inWork ? countSteps(inWork.exercise, progress) : { worked: 0, all: 0 };
   if (worked === 0) return;
-  const { text, as } = signOf('begun');
+  const { text, as } = statusSymbol('begun');
   canvas.put(column, row, ` ${text} `, as?.[0]);
   canvas.put(column + 3, row, `${worked} of ${all} `, 'muted');
 }
@@ -152,9 +157,9 @@ function drawCount(
   end: number,
   row: number,
   exercises: readonly OutlineItem[],
-  world: Pick<World, 'progress'>,
+  context: Pick<ScreenContext, 'progress'>,
 ): void {
-  const passed = exercises.filter((item) => standingOf(item, world.progress) === 'done').length;
+  const passed = exercises.filter((item) => standingOf(item, context.progress) === 'done').length;
   const text = exercises.length > 0 ? `${passed}/${exercises.length}` : '';
   canvas.put(end - text.length, row, text, 'muted');
 }

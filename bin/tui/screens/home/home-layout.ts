@@ -1,5 +1,5 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { bigMap } from './cluster-map.ts';
 import { smallMap } from './small-map.ts';
 
@@ -13,7 +13,7 @@ export interface HomeLayout {
 }
 
 /** Where map, list and description stand. */
-export function homeLayout({ size, spoken }: Pick<World, 'size' | 'spoken'>): HomeLayout {
+export function homeLayout({ size, spoken }: Pick<ScreenContext, 'size' | 'spoken'>): HomeLayout {
   const { columns } = size;
   const rows = bodyRows(size);
   if (isWide(size) && rows >= bigMap.rows + 6 && !spoken) return beside(columns, rows);

@@ -10,8 +10,8 @@ import {
   span,
   spreadLine,
 } from '../../../../text/index.ts';
-import { heartSign, signOf, standingLabel } from '../../components/signs.ts';
-import { componentOf, standingText, type World } from '../../session/world.ts';
+import { corePathSymbol, statusLabel, statusSymbol } from '../../components/signs.ts';
+import { componentOf, type ScreenContext, standingText } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';
 import { reachedCount } from '../goal/goal-state.ts';
@@ -30,16 +30,16 @@ import { type HomeList, type HomeState, selectedIndex } from './home-state.ts';
 import { partNames } from './parts.ts';
 
 /** Where every entry stands in the list. A section has a title line, and a line of air above it. */
-export function homeList(state: HomeState, world: World): HomeList<Entry> {
-  const { outline, size, spoken } = world;
-  return layOutList(outline, listedGoals(state, world), size, spoken, isAllShown(state, world));
+export function homeList(state: HomeState, context: ScreenContext): HomeList<Entry> {
+  const { outline, size, spoken } = context;
+  return layOutList(outline, listedGoals(state, context), size, spoken, isAllShown(state, context));
 }
 
 const layOutList = rememberLast(
   (
-    outline: World['outline'],
-    goals: World['goals'],
-    size: World['size'],
+    outline: ScreenContext['outline'],
+    goals: ScreenContext['goals'],
+    size: ScreenContext['size'],
     spoken: boolean,
     all: boolean,
   ): HomeList<Entry> => {
@@ -58,20 +58,20 @@ const layOutList = rememberLast(
   },
 );
 
-function listHeight(world: Pick<World, 'size' | 'spoken'>): number {
-  const { shape, list } = homeLayout(world);
+function listHeight(context: Pick<ScreenContext, 'size' | 'spoken'>): number {
+  const { shape, list } = homeLayout(context);
   return shape === 'small' ? list.height : list.height - 2;
 }
 
 /** The selected entry itself. */
-export function selectedEntry(state: HomeState, world: World): Entry | undefined {
-  const list = homeList(state, world);
+export function selectedEntry(state: HomeState, context: ScreenContext): Entry | undefined {
+  const list = homeList(state, context);
   return list.items[selectedIndex(state, list)]?.item;
 }
 
 /** What all rows of one picture have in common. */
 interface Rows {
-  readonly world: World;
+  readonly world: ScreenContext;
   readonly width: number;
   readonly all: boolean;
   readonly query: string;
@@ -79,11 +79,11 @@ interface Rows {
 }
 
 /** The visible part of the list. */
-export function listLines(state: HomeState, world: World, width: number): Line[] {
-  const all = isAllShown(state, world);
+export function listLines(state: HomeState, context: ScreenContext, width: number): Line[] {
+  const all = isAllShown(state, context);
   const query = state.search?.query ?? '';
-  const rows = { world, width, all, query, selected: selectedEntry(state, world) };
-  return sectionsOf({ ...world, goals: listedGoals(state, world) }, all)
+  const rows = { world: context, width, all, query, selected: selectedEntry(state, context) };
+  return sectionsOf({ ...context, goals: listedGoals(state, context) }, all)
     .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
       sectionLine(section, rows),
@@ -91,16 +91,19 @@ export function listLines(state: HomeState, world: World, width: number): Line[]
         pickable(entryLine(entry, rows), 'row', `${entry.kind} ${entry.id}`, 'enter'),
       ),
     ])
-    .slice(state.top, state.top + listHeight(world));
+    .slice(state.top, state.top + listHeight(context));
 }
 
-function sectionLine({ title, entries, milestone }: Section, { world, width, all }: Rows): Line {
-  if (milestone && isMilestoneReached(milestone, world.progress))
+function sectionLine(
+  { title, entries, milestone }: Section,
+  { world: context, width, all }: Rows,
+): Line {
+  if (milestone && isMilestoneReached(milestone, context.progress))
     return spreadLine([span(title, 'heading')], [span('✓ reached', 'pass')], width);
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
-  const done = tasks.filter((task) => entryStanding(task, world) === 'done').length;
+  const done = tasks.filter((task) => entryStanding(task, context) === 'done').length;
   const count =
-    tasks[0]?.kind === 'goal' ? reachedCount(world) : `${done} of ${tasks.length} built`;
+    tasks[0]?.kind === 'goal' ? reachedCount(context) : `${done} of ${tasks.length} built`;
   const note = all && tasks.length > 0 ? [span(count, 'muted')] : [];
   return spreadLine([span(title, 'heading')], note, width);
 }
@@ -127,14 +130,14 @@ const roomyWidth = 56;
 const kindWidth = 'exercise'.length;
 
 /** How far it is as a sign, and what it is as a word. Those who listen get only words. */
-function marksOf(entry: Entry, { world, all }: Rows): Line {
-  const standing = entryStanding(entry, world);
+function marksOf(entry: Entry, { world: context, all }: Rows): Line {
+  const standing = entryStanding(entry, context);
   const isStarred = all && entry.heart;
-  if (world.spoken)
-    return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${standingLabel(standing)}: `)];
+  if (context.spoken)
+    return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${statusLabel(standing)}: `)];
   return [
-    ...(all ? [span(isStarred ? `${heartSign.sign} ` : '  ', heartSign.look)] : []),
-    signOf(standing),
+    ...(all ? [span(isStarred ? `${corePathSymbol.symbol} ` : '  ', corePathSymbol.style)] : []),
+    statusSymbol(standing),
     span(` ${entry.kind.padEnd(kindWidth)}  `, entry.kind === 'lesson' ? 'muted' : 'accent'),
   ];
 }
@@ -146,11 +149,11 @@ function partOf(entry: Entry, { all, width }: Rows): Line {
   return name ? [span(`  (${name})`, 'muted')] : [];
 }
 
-function noteOf(entry: Entry, { world, width }: Rows): string {
+function noteOf(entry: Entry, { world: context, width }: Rows): string {
   if (entry.kind === 'goal') return entry.goal.level;
-  const score = entry.kind === 'exercise' && scoresOf(world)?.exercises.get(entry.id);
+  const score = entry.kind === 'exercise' && scoresOf(context)?.exercises.get(entry.id);
   if (score) return scoreText(score);
-  if (entry.kind === 'lesson' || entryStanding(entry, world) === 'open')
+  if (entry.kind === 'lesson' || entryStanding(entry, context) === 'open')
     return width >= roomyWidth ? `${minutesOf(entry)} min` : '';
-  return standingText(entry.exercise, world.progress);
+  return standingText(entry.exercise, context.progress);
 }

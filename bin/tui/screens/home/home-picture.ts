@@ -17,11 +17,11 @@ import {
   span,
 } from '../../../../text/index.ts';
 import { isWide } from '../../components/layout.ts';
-import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
+import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
-import { heartSign, legend } from '../../components/signs.ts';
-import { componentOf, durationText, type World } from '../../session/world.ts';
-import type { Picture } from '../screen.ts';
+import { corePathSymbol, legend } from '../../components/signs.ts';
+import { componentOf, durationText, type ScreenContext } from '../../session/world.ts';
+import type { ScreenView } from '../screen.ts';
 import { aboutLines, dueEndTitle, nextLine, shortAboutLines } from './about-lines.ts';
 import { assignedMinutes, assignmentLine, scoresOf } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';
@@ -33,16 +33,16 @@ import { sceneAtHome } from './home-ways.ts';
 import { drawSmallMap } from './small-map.ts';
 
 /** How home looks. */
-export const homePicture: Picture<HomeState> = {
+export const homePicture: ScreenView<HomeState> = {
   header: drawHeader,
   status: drawStatus,
   body: drawBody,
 };
 
 /** The name of the course, how much of the learner's way is built, and how long the rest of it takes. */
-function drawHeader(state: HomeState, world: World): readonly [Line, Line] {
-  const { size } = world;
-  const { name, reached, all, text, minutes } = measureWay(state, world);
+function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, Line] {
+  const { size } = context;
+  const { name, reached, all, text, minutes } = measureWay(state, context);
   const wide = isWide(size);
   const narrow = size.columns < 76;
   const left = `  ${narrow ? '' : 'about '}${durationText(minutes)} left`;
@@ -53,7 +53,7 @@ function drawHeader(state: HomeState, world: World): readonly [Line, Line] {
     ],
     [
       span(`${name}  `),
-      ...(world.spoken || narrow ? [] : [...bar(reached, all, wide ? 16 : 8), span('  ')]),
+      ...(context.spoken || narrow ? [] : [...bar(reached, all, wide ? 16 : 8), span('  ')]),
       span(text),
       span(minutes > 0 ? left : '', 'muted'),
     ],
@@ -61,9 +61,9 @@ function drawHeader(state: HomeState, world: World): readonly [Line, Line] {
 }
 
 /** An assignment is measured in points, the core path up to its next milestone, and the full course in parts built. */
-function measureWay(state: HomeState, world: World) {
-  const { outline, progress } = world;
-  const scores = scoresOf(world);
+function measureWay(state: HomeState, context: ScreenContext) {
+  const { outline, progress } = context;
+  const scores = scoresOf(context);
   if (scores) {
     const { earned: reached, worth: all } = scores;
     return {
@@ -71,10 +71,10 @@ function measureWay(state: HomeState, world: World) {
       reached,
       all,
       text: scoreText(scores),
-      minutes: assignedMinutes(world),
+      minutes: assignedMinutes(context),
     };
   }
-  const isShort = isOnShortWay(outline, progress) || !isAllShown(state, world);
+  const isShort = isOnShortWay(outline, progress) || !isAllShown(state, context);
   const milestone = isShort && nextMilestone(outline, progress);
   if (milestone) {
     const { number, items } = milestone;
@@ -98,87 +98,88 @@ function bar(passed: number, exercises: number, width: number): Line {
 }
 
 /** What the search is doing, else what is new, else an end that waits: it has no row in the list. Else the assignment, else a scene. */
-function drawStatus(state: HomeState, world: World): Line {
+function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;
-  if (search) return searchLine(search, matchesOf(search.query, homeList(state, world)).length);
-  if (world.news.length > 0) return [span(world.news.join(' '), 'note')];
-  const end = !isReadyToHandIn(world.outline, world.progress) && dueEndTitle(world);
+  if (search) return searchLine(search, matchesOf(search.query, homeList(state, context)).length);
+  if (context.news.length > 0) return [span(context.news.join(' '), 'note')];
+  const end = !isReadyToHandIn(context.outline, context.progress) && dueEndTitle(context);
   if (end) return [span(`Next: ${end} (press c)`, 'pass')];
-  const assignment = assignmentLine(world);
-  const scene = assignment.length === 0 && sceneAtHome(state, world);
+  const assignment = assignmentLine(context);
+  const scene = assignment.length === 0 && sceneAtHome(state, context);
   return scene
     ? [span(`New scene: press w to watch "${scene.title}" in action.`, 'accent')]
     : assignment;
 }
 
 /** The map of the cluster, the list, a word about the selected item. */
-function drawBody(state: HomeState, world: World): Line[] {
-  const layout = homeLayout(world);
-  const item = selectedEntry(state, world);
-  const part = item && item.kind !== 'goal' ? (componentOf(world.outline, item)?.id ?? null) : null;
+function drawBody(state: HomeState, context: ScreenContext): Line[] {
+  const layout = homeLayout(context);
+  const item = selectedEntry(state, context);
+  const part =
+    item && item.kind !== 'goal' ? (componentOf(context.outline, item)?.id ?? null) : null;
   const small = layout.shape === 'small';
   const width = layout.about.width - (small ? 2 : 4);
   const about = item
-    ? (small ? shortAboutLines : aboutLines)(item, shownWorld(state, world), width)
+    ? (small ? shortAboutLines : aboutLines)(item, shownWorld(state, context), width)
     : [];
-  return placeParts(state, world, layout, part, about);
+  return placeParts(state, context, layout, part, about);
 }
 
 function placeParts(
   state: HomeState,
-  world: World,
+  context: ScreenContext,
   layout: HomeLayout,
   part: string | null,
   about: readonly Line[],
 ): Line[] {
   const { map, list } = layout;
-  const shown = shownWorld(state, world);
+  const shown = shownWorld(state, context);
   if (layout.shape === 'small')
     return [
       ...fillBlock(drawSmallMap(shown, part), map.width, map.height),
       ...fillBlock(
-        indentLines(listLines(state, world, list.width - 2), ' '),
+        indentLines(listLines(state, context, list.width - 2), ' '),
         list.width,
         list.height,
       ),
       ...fillBlock(
-        indentLines([underList(state, world, list.width - 2), ...about], ' '),
+        indentLines([underList(state, context, list.width - 2), ...about], ' '),
         layout.about.width,
         layout.about.height,
       ),
     ];
   const cluster = panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span('Your cluster', 'strong')],
     lines: drawMap(shown, part).map((row) => centerLine(row, map.width - panelBorder.columns)),
     ...map,
   });
   const contents = panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span('Contents', 'strong')],
-    note: beyondList(state, world),
-    below: legendOf(state, world),
-    lines: listLines(state, world, list.width - 4),
+    note: beyondList(state, context),
+    below: legendOf(state, context),
+    lines: listLines(state, context, list.width - 4),
     ...list,
     focused: true,
   });
   const below = panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span('Selected', 'strong')],
-    note: nextLine(world),
+    note: nextLine(context),
     lines: about,
     ...layout.about,
   });
   if (layout.shape === 'beside')
-    return setSideBySide([...cluster, ...below], gap(list.height), contents);
+    return joinHorizontally([...cluster, ...below], gap(list.height), contents);
   return [...cluster, ...contents, ...below];
 }
 
 /** The line that ends the list where it has no border. */
-function underList(state: HomeState, world: World, width: number): Line {
-  if (world.spoken) return [];
-  const words = [span('── ', 'border'), ...legendOf(state, world), span(' ')];
-  const end = beyondList(state, world);
+function underList(state: HomeState, context: ScreenContext, width: number): Line {
+  if (context.spoken) return [];
+  const words = [span('── ', 'border'), ...legendOf(state, context), span(' ')];
+  const end = beyondList(state, context);
   const rule = '─'.repeat(
     Math.max(0, width - lineWidth(words) - lineWidth(end) - (end.length > 0 ? 1 : 0)),
   );
@@ -186,13 +187,17 @@ function underList(state: HomeState, world: World, width: number): Line {
 }
 
 /** Each mark that the list has. */
-function legendOf(state: HomeState, world: World): Line {
-  if (!isAllShown(state, world)) return legend;
-  return [...legend, span(`  ${heartSign.sign}`, heartSign.look), span(' core path', 'muted')];
+function legendOf(state: HomeState, context: ScreenContext): Line {
+  if (!isAllShown(state, context)) return legend;
+  return [
+    ...legend,
+    span(`  ${corePathSymbol.symbol}`, corePathSymbol.style),
+    span(' core path', 'muted'),
+  ];
 }
 
-function beyondList(state: HomeState, world: World): Line {
-  const { length, height } = homeList(state, world);
+function beyondList(state: HomeState, context: ScreenContext): Line {
+  const { length, height } = homeList(state, context);
   return state.top + height < length ? [span('▼ more', 'muted')] : [];
 }
 

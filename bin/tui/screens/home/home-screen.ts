@@ -1,8 +1,8 @@
 import { hasOwnWay } from '../../../../learner/index.ts';
 import { findEnd } from '../../../built/built.ts';
-import { searchTable } from '../../input/search-keys.ts';
-import { nextItem, type World } from '../../session/world.ts';
-import type { InFront, Screen } from '../screen.ts';
+import { searchKeymap } from '../../input/search-keys.ts';
+import { nextItem, type ScreenContext } from '../../session/world.ts';
+import type { ForegroundOptions, Screen } from '../screen.ts';
 import { type HomeFacts, homeKeys } from './home-keys.ts';
 import { homeList } from './home-list.ts';
 import { homeMouse } from './home-mouse.ts';
@@ -16,42 +16,44 @@ export const homeScreen: Screen<HomeState, HomeFacts, 'home' | 'search'> = {
   kind: 'home',
   modes: {
     home: { title: 'Home', keys: homeKeys },
-    search: searchTable(actAtHome, ({ search }) => search?.query),
+    search: searchKeymap(actAtHome, ({ search }) => search?.query),
   },
   mode: ({ search }) => (search?.typing ? 'search' : 'home'),
-  facts: homeFacts,
-  hear: {
-    resized: (state, _, world) => showSelection(state, world),
+  keyContext: homeFacts,
+  reducers: {
+    resized: (state, _, context) => showSelection(state, context),
     'progress-changed': followProgress,
   },
-  inFront,
-  picture: homePicture,
+  foreground: inFront,
+  view: homePicture,
   mouse: homeMouse,
 };
 
-function homeFacts(state: HomeState, world: World): HomeFacts {
-  const list = homeList(state, world);
+function homeFacts(state: HomeState, context: ScreenContext): HomeFacts {
+  const list = homeList(state, context);
   return {
     ...homeEdges(state, list),
-    all: isAllShown(state, world),
-    assigned: world.outline.assignment?.leads,
-    hasEnd: findEnd(world.outline, world.progress) !== null,
-    hasScene: sceneAtHome(state, world) !== undefined,
+    all: isAllShown(state, context),
+    assigned: context.outline.assignment?.leads,
+    hasEnd: findEnd(context.outline, context.progress) !== null,
+    hasScene: sceneAtHome(state, context) !== undefined,
     atGoal: state.selected?.kind === 'goal',
     outermost: state.search === null,
-    next: world.completed !== null || nextItem(world.outline, world.progress) !== undefined,
+    hasUnfinished:
+      context.completed !== null || nextItem(context.outline, context.progress) !== undefined,
     matches: state.search ? matchesOf(state.search.query, list).length : null,
   };
 }
 
 /** On the core path or in an assignment, the progress has the learner's choice. So the map can grow by itself when the way is left or finished. */
-function followProgress(state: HomeState, _: object, world: World): HomeState {
-  const isKept = state.all === world.progress.showsAll && hasOwnWay(world.outline, world.progress);
-  return showSelection(isKept ? { ...state, all: null } : state, world);
+function followProgress(state: HomeState, _: object, context: ScreenContext): HomeState {
+  const isKept =
+    state.all === context.progress.showsAll && hasOwnWay(context.outline, context.progress);
+  return showSelection(isKept ? { ...state, all: null } : state, context);
 }
 
 /** A goal is kept without its kind, because older courses take a progress with another kind for broken. */
-function inFront({ selected }: HomeState): InFront {
+function inFront({ selected }: HomeState): ForegroundOptions {
   const item = selected?.kind === 'goal' ? null : selected;
   return {
     item,

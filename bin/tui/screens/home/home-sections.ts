@@ -8,7 +8,7 @@ import {
 } from '../../../../learner/index.ts';
 import { makeVisible } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
-import { type Standing, standingOf, type World } from '../../session/world.ts';
+import { type ItemStatus, type ScreenContext, standingOf } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { firstOpenAt, goalStanding } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';
@@ -26,7 +26,10 @@ export interface Section {
 }
 
 /** Does home show the whole course? A search looks everywhere. */
-export function isAllShown({ all, search }: HomeState, { outline, progress }: World): boolean {
+export function isAllShown(
+  { all, search }: HomeState,
+  { outline, progress }: ScreenContext,
+): boolean {
   return search !== null || (all ?? showsAll(outline, progress));
 }
 
@@ -34,9 +37,9 @@ export function isAllShown({ all, search }: HomeState, { outline, progress }: Wo
 const goalsOnMap = 3;
 
 /** The goals that home lists: the next ones. A search and an assignment choose from all. */
-export function listedGoals(state: HomeState, world: World): readonly Goal[] {
-  if (state.search || !isAllShown(state, world)) return world.goals;
-  return goalsFrom(world.goals, firstOpenAt(world));
+export function listedGoals(state: HomeState, context: ScreenContext): readonly Goal[] {
+  if (state.search || !isAllShown(state, context)) return context.goals;
+  return goalsFrom(context.goals, firstOpenAt(context));
 }
 
 const goalsFrom = rememberLast((goals: readonly Goal[], at: number) =>
@@ -45,7 +48,7 @@ const goalsFrom = rememberLast((goals: readonly Goal[], at: number) =>
 
 /** The assignment or the core path in its own order, or each component and then the goals. */
 export function sectionsOf(
-  { outline, goals }: Pick<World, 'outline' | 'goals'>,
+  { outline, goals }: Pick<ScreenContext, 'outline' | 'goals'>,
   all: boolean,
 ): Section[] {
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
@@ -62,7 +65,7 @@ export function sectionsOf(
   ];
 }
 
-function corePathSections(outline: World['outline']): Section[] {
+function corePathSections(outline: ScreenContext['outline']): Section[] {
   const sections = listMilestones(outline).map((milestone) => ({
     title: `Milestone ${milestone.number}: ${milestone.title}`,
     entries: milestone.items,
@@ -72,20 +75,20 @@ function corePathSections(outline: World['outline']): Section[] {
 }
 
 /** The world with only those lessons and exercises that home shows, so that lamps and times count the same. */
-export function shownWorld(state: HomeState, world: World): World {
-  if (isAllShown(state, world)) return world;
-  const shown = sectionsOf(world, false).flatMap(({ entries }) => entries);
-  const components = world.outline.components.map((component) => ({
+export function shownWorld(state: HomeState, context: ScreenContext): ScreenContext {
+  if (isAllShown(state, context)) return context;
+  const shown = sectionsOf(context, false).flatMap(({ entries }) => entries);
+  const components = context.outline.components.map((component) => ({
     ...component,
     items: component.items.filter((item) => shown.includes(item)),
   }));
-  return { ...world, outline: { components } };
+  return { ...context, outline: { components } };
 }
 
 export function entryTitle(entry: Entry): string {
   return entry.kind === 'goal' ? entry.goal.title : titleOf(entry);
 }
 
-export function entryStanding(entry: Entry, { progress }: World): Standing {
+export function entryStanding(entry: Entry, { progress }: ScreenContext): ItemStatus {
   return entry.kind === 'goal' ? goalStanding(entry.goal, progress) : standingOf(entry, progress);
 }

@@ -1,5 +1,5 @@
 import { foldForSearch } from '../../../../text/index.ts';
-import type { ItemName } from '../../ports.ts';
+import type { ItemRef } from '../../ports.ts';
 import { type Movement, stepsBy } from '../../text/page.ts';
 import type { SearchAction } from '../../text/page-search.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../text/search.ts';
 
 /** Which lesson, exercise or goal. */
-type EntryName = ItemName | { readonly kind: 'goal'; readonly id: string };
+type EntryName = ItemRef | { readonly kind: 'goal'; readonly id: string };
 
 /** The map of the cluster, and the list of the core path or of everything. */
 export interface HomeState {

@@ -1,5 +1,5 @@
 import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
-import { itemsOf, type Standing, standingOf, type World } from '../../session/world.ts';
+import { type ItemStatus, itemsOf, type ScreenContext, standingOf } from '../../session/world.ts';
 
 /** The parts of the cluster that the maps show, with names that fit them. */
 export const partNames: Readonly<Record<string, string>> = {
@@ -18,8 +18,11 @@ export function scoreText({ passed, all }: ConformanceScore): string {
 }
 
 /** The exercises that build a part. */
-export function exercisesIn(world: Pick<World, 'outline'>, component: string): ExerciseItem[] {
-  return itemsOf(world.outline).filter(
+export function exercisesIn(
+  context: Pick<ScreenContext, 'outline'>,
+  component: string,
+): ExerciseItem[] {
+  return itemsOf(context.outline).filter(
     (item): item is ExerciseItem =>
       item.kind === 'exercise' && item.exercise.component === component,
   );
@@ -28,9 +31,9 @@ export function exercisesIn(world: Pick<World, 'outline'>, component: string): E
 /** How far a part is built. */
 export function partStanding(
   exercises: readonly OutlineItem[],
-  world: Pick<World, 'progress'>,
-): Standing {
-  const standings = exercises.map((item) => standingOf(item, world.progress));
+  context: Pick<ScreenContext, 'progress'>,
+): ItemStatus {
+  const standings = exercises.map((item) => standingOf(item, context.progress));
   if (standings.length > 0 && standings.every((each) => each === 'done')) return 'done';
   return standings.some((each) => each !== 'open') ? 'begun' : 'open';
 }

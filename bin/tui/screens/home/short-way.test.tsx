@@ -12,42 +12,42 @@ import {
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, type Play, play, small } from '../../testing/play.tsx';
+import { large, renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const offTheWay = 'What etcd is for';
 
 it('at first the map has only the core path, in its own order, and each row names its kind', async () => {
-  stage = play({ progress: begunProgress }, { columns: 160, rows: 40 });
-  const rows = [...(await stage.picture()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
+  app = renderApp({ progress: begunProgress }, { columns: 160, rows: 40 });
+  const rows = [...(await app.picture()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
     shortWay(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
   );
 });
 
 it('a shows everything, also at the next start, and the bar still counts the core path', async () => {
-  stage = play({ progress: begunProgress }, small);
-  stage.press('a');
-  expectGolden(import.meta.dirname, 'all-80x24', await stage.picture());
-  const progress = stage.ports.progress.read();
+  app = renderApp({ progress: begunProgress }, small);
+  app.press('a');
+  expectGolden(import.meta.dirname, 'all-80x24', await app.picture());
+  const progress = app.ports.progress.read();
   expect(parseProgress(progressText(progress), '')).toMatchObject({ showsAll: true });
-  stage.end();
-  stage = play({ progress }, large);
-  expect(await stage.picture()).toContain(offTheWay);
-  expect(await stage.picture()).toMatch(/core path .* 2 of 5 built/);
-  stage.press('G', 'a');
-  expect(await stage.picture()).not.toContain(offTheWay);
-  expect(await stage.picture()).toContain('▸ ○ lesson    Watching');
+  app.unmount();
+  app = renderApp({ progress }, large);
+  expect(await app.picture()).toContain(offTheWay);
+  expect(await app.picture()).toMatch(/core path .* 2 of 5 built/);
+  app.press('G', 'a');
+  expect(await app.picture()).not.toContain(offTheWay);
+  expect(await app.picture()).toContain('▸ ○ lesson    Watching');
 });
 
 it('a learner who works off the core path sees and counts everything, and can choose the core path', async () => {
-  stage = play({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
-  expect(await stage.picture()).toContain(offTheWay);
-  expect(await stage.picture()).toMatch(/full course .* 3 of 24 built/);
-  stage.press('a');
-  expect(await stage.picture()).not.toContain(offTheWay);
+  app = renderApp({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
+  expect(await app.picture()).toContain(offTheWay);
+  expect(await app.picture()).toMatch(/full course .* 3 of 24 built/);
+  app.press('a');
+  expect(await app.picture()).not.toContain(offTheWay);
 });
 
 it('groups the core path by milestone, and counts progress toward the next one', async () => {
@@ -58,27 +58,27 @@ it('groups the core path by milestone, and counts progress toward the next one',
     'scheduler/node-resources-fit',
     'controllers/replicaset',
   ].reduce((before, exercise) => recordGrading(before, { ...passed, exercise }, 0), noProgress);
-  stage = play({ outline, progress }, large);
-  const picture = await stage.picture();
+  app = renderApp({ outline, progress }, large);
+  const picture = await app.picture();
   expect(picture).toMatch(/milestone 2 of 5 .* 1 of 4 done/);
   expect(picture).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
   expect(picture).not.toMatch(/Milestone 2: .*reached/);
 });
 
 it('a search looks through everything, and the map is small again after it', async () => {
-  stage = play({ progress: begunProgress }, large);
-  stage.press('/', ...'is for', 'enter');
-  expect(await stage.picture()).toContain(`▸   ● lesson    ${offTheWay}`);
-  stage.press('esc');
-  expect(await stage.picture()).not.toContain(offTheWay);
+  app = renderApp({ progress: begunProgress }, large);
+  app.press('/', ...'is for', 'enter');
+  expect(await app.picture()).toContain(`▸   ● lesson    ${offTheWay}`);
+  app.press('esc');
+  expect(await app.picture()).not.toContain(offTheWay);
 });
 
 it('the goals are at the end of everything, and each opens with its task', async () => {
-  stage = play({ progress: markGoalReached(begunProgress, 'mill', 0) }, small);
-  stage.press('a', 'G');
-  expectGolden(import.meta.dirname, 'goals-80x24', await stage.picture());
-  stage.press('enter');
-  expect(await stage.picture()).toMatch(/Goals › The ferry.*has no ready Pod/s);
-  stage.press('esc');
-  expect(stage.ports.progress.read().place).toEqual({ screen: 'home', id: 'ferry' });
+  app = renderApp({ progress: markGoalReached(begunProgress, 'mill', 0) }, small);
+  app.press('a', 'G');
+  expectGolden(import.meta.dirname, 'goals-80x24', await app.picture());
+  app.press('enter');
+  expect(await app.picture()).toMatch(/Goals › The ferry.*has no ready Pod/s);
+  app.press('esc');
+  expect(app.ports.progress.read().place).toEqual({ screen: 'home', id: 'ferry' });
 });

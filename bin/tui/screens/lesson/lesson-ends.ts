@@ -2,7 +2,7 @@ import type { Block } from '../../../../content/index.ts';
 import { inlineMarkdown, moreTitle, phrase } from '../../../../content/index.ts';
 import { clickable, line, span } from '../../../../text/index.ts';
 import type { Lesson } from '../../ports.ts';
-import { exercisesOf, type World } from '../../session/world.ts';
+import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 
 /** The title above a lesson, and what it is about. */
 export function beginning(lesson: Lesson): Block[] {
@@ -64,8 +64,8 @@ function link(title: string, url: string) {
 }
 
 /** The lesson's exercise, which comes next. */
-export function exercisePointer(lesson: Lesson, world: Pick<World, 'outline'>): Block[] {
-  const titles = exercisesOf(world.outline, lesson.id).map((exercise) => exercise.title);
+export function exercisePointer(lesson: Lesson, context: Pick<ScreenContext, 'outline'>): Block[] {
+  const titles = exercisesOf(context.outline, lesson.id).map((exercise) => exercise.title);
   if (titles.length === 0) return [];
   const text = [
     span('Build it yourself: '),

@@ -1,5 +1,5 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 
 /** Diagrams are drawn for this width, and longer lines are hard to read. */
 const measure = 76;
@@ -18,11 +18,11 @@ export interface LessonLayout {
 export const outlineGap = 4;
 
 /** Where the text of a lesson stands. */
-export function lessonLayout(world: Pick<World, 'size' | 'spoken'>): LessonLayout {
-  const { columns } = world.size;
-  const height = bodyRows(world.size) - 1;
+export function lessonLayout(context: Pick<ScreenContext, 'size' | 'spoken'>): LessonLayout {
+  const { columns } = context.size;
+  const height = bodyRows(context.size) - 1;
   const textWidth = Math.min(measure, columns - 4);
-  if (!isWide(world.size) || world.spoken)
+  if (!isWide(context.size) || context.spoken)
     return {
       textWidth,
       commandWidth: textWidth,

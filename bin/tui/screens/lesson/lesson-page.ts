@@ -8,7 +8,7 @@ import {
 } from '../../../../content/index.ts';
 import { type Line, plainText } from '../../../../text/index.ts';
 import type { Lesson, LessonBlock, Question } from '../../ports.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { beginning, exercisePointer, foldedMore, lookUps, moreHeading } from './lesson-ends.ts';
@@ -35,8 +35,8 @@ type Part = { readonly block: Block } | { readonly question: number };
 const notRead = Number.MAX_SAFE_INTEGER;
 
 /** Lays the lesson out for the terminal's width; each key asks for it several times. */
-export function lessonPage(state: LessonState, world: World): LessonPage {
-  const { size, highlight, ticks, spoken, outline, cd, noShell } = world;
+export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
+  const { size, highlight, keepBackticks, spoken, outline, cd, noShell } = context;
   const { lesson, quiz } = state;
   return layOutLesson(
     lesson,
@@ -44,7 +44,7 @@ export function lessonPage(state: LessonState, world: World): LessonPage {
     showsMore(state),
     size,
     highlight,
-    ticks,
+    keepBackticks,
     spoken,
     outline,
     cd,
@@ -57,13 +57,13 @@ const layOutLesson = rememberLast(
     lesson: Lesson | null,
     quiz: QuizState,
     more: boolean,
-    size: World['size'],
-    highlight: World['highlight'],
+    size: ScreenContext['size'],
+    highlight: ScreenContext['highlight'],
     ticks: boolean,
     spoken: boolean,
-    outline: World['outline'],
-    cd: World['cd'],
-    noShell: World['noShell'],
+    outline: ScreenContext['outline'],
+    cd: ScreenContext['cd'],
+    noShell: ScreenContext['noShell'],
   ): LessonPage => {
     const { textWidth, commandWidth, height } = lessonLayout({ size, spoken });
     if (!lesson)
@@ -112,14 +112,14 @@ interface LessonParts {
 
 const partsByLesson = new WeakMap<Lesson, LessonParts>();
 
-function partsOf(lesson: Lesson, world: Pick<World, 'outline'>): LessonParts {
+function partsOf(lesson: Lesson, context: Pick<ScreenContext, 'outline'>): LessonParts {
   const known = partsByLesson.get(lesson);
   if (known) return known;
   let question = 0;
   const written = lesson.blocks.flatMap((block): Part[] =>
     block.type === 'quiz'
       ? block.questions.map(() => ({ question: question++ }))
-      : lessonBlocks(titleSimulation(block, world)).map((each) => ({ block: each })),
+      : lessonBlocks(titleSimulation(block, context)).map((each) => ({ block: each })),
   );
   const around = (blocks: readonly Block[]) => blocks.map((block) => ({ block }));
   const at = written.findIndex(isMore);
@@ -129,7 +129,7 @@ function partsOf(lesson: Lesson, world: Pick<World, 'outline'>): LessonParts {
     isHeading(part, 3) ? [phrase(plainText(part.block.text), lesson.wording)] : [],
   );
   const parts = {
-    body: [...around(beginning(lesson)), ...main, ...around(exercisePointer(lesson, world))],
+    body: [...around(beginning(lesson)), ...main, ...around(exercisePointer(lesson, context))],
     folded: around(foldedMore(topics, lesson)),
     unfolded: [...around([moreHeading]), ...more],
   };
@@ -151,7 +151,7 @@ function isHeading(
 /** Where a simulation's own title is not known it goes by that of its exercise. */
 function titleSimulation(
   block: Exclude<LessonBlock, { type: 'quiz' }>,
-  { outline }: Pick<World, 'outline'>,
+  { outline }: Pick<ScreenContext, 'outline'>,
 ) {
   if (block.type !== 'simulation' || block.title !== undefined) return block;
   return { ...block, title: lookUpExercise(outline, block.name)?.title ?? block.name };

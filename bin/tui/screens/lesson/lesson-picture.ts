@@ -9,7 +9,7 @@ import {
   pickable,
   span,
 } from '../../../../text/index.ts';
-import { panel, setSideBySide } from '../../components/panel.ts';
+import { joinHorizontally, panel } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import {
   componentOf,
@@ -18,13 +18,13 @@ import {
   isRead,
   maxPoints,
   neighborOf,
-  type World,
+  type ScreenContext,
 } from '../../session/world.ts';
 import { percent, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import { scoresOf } from '../home/assignment-lines.ts';
 import { completedLine } from '../part/completed.ts';
-import type { Picture } from '../screen.ts';
+import type { ScreenView } from '../screen.ts';
 import { type LessonLayout, lessonLayout, outlineGap } from './lesson-layout.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
 import { isAtEnd, type LessonState, questions } from './lesson-state.ts';
@@ -32,52 +32,52 @@ import { rightAnswers } from './quiz-state.ts';
 import { termLines, termsInView } from './terms.ts';
 
 /** How a lesson looks: its text, and where there is room an outline beside it. */
-export const lessonPicture: Picture<LessonState> = {
+export const lessonPicture: ScreenView<LessonState> = {
   header: drawHeader,
   status: drawStatus,
   body: drawBody,
 };
 
 /** Which lesson, and how far it is read. */
-function drawHeader(state: LessonState, world: World): readonly [Line, Line] {
-  const component = componentOf(world.outline, { kind: 'lesson', id: state.id });
-  const page = lessonPage(state, world);
+function drawHeader(state: LessonState, context: ScreenContext): readonly [Line, Line] {
+  const component = componentOf(context.outline, { kind: 'lesson', id: state.id });
+  const page = lessonPage(state, context);
   return [
     [span(`${component?.title ?? ''} › `, 'muted'), span(state.lesson?.title ?? '', 'title')],
     [
-      ...(isRead(world.progress, state.id) ? [span('✓ read', 'pass'), span('  ')] : []),
+      ...(isRead(context.progress, state.id) ? [span('✓ read', 'pass'), span('  ')] : []),
       span(`${percent(page, topOf(state.position, page))}%`, 'muted'),
     ],
   ];
 }
 
 /** What comes next, and what the search is doing. Only a search that is being typed has the line for itself. */
-function drawStatus(state: LessonState, world: World): Line {
-  const page = lessonPage(state, world);
+function drawStatus(state: LessonState, context: ScreenContext): Line {
+  const page = lessonPage(state, context);
   const { search } = state;
   const found = search ? searchLine(search, matchesIn(page.lines, search.query).length) : [];
-  const next = completedLine(world) ?? (isAtEnd(state, page) ? nextStep(state, world) : []);
+  const next = completedLine(context) ?? (isAtEnd(state, page) ? nextStep(state, context) : []);
   if (search?.typing || next.length === 0) return found;
   return search ? [...next, span('   '), ...found] : next;
 }
 
 /** What comes behind this lesson, for a reader who has come to its end. */
-function nextStep(state: LessonState, world: World): Line {
-  const next = neighborOf(world, { kind: 'lesson', id: state.id }, 1);
+function nextStep(state: LessonState, context: ScreenContext): Line {
+  const next = neighborOf(context, { kind: 'lesson', id: state.id }, 1);
   return next ? clickable([span(`Next: ${titleOf(next)} (press ])`, 'muted')], { key: ']' }) : [];
 }
 
-function drawBody(state: LessonState, world: World): Line[] {
-  const layout = lessonLayout(world);
-  const page = lessonPage(state, world);
+function drawBody(state: LessonState, context: ScreenContext): Line[] {
+  const layout = lessonLayout(context);
+  const page = lessonPage(state, context);
   const top = topOf(state.position, page);
   const query = state.search?.query ?? '';
   const rows = markLines(visibleLines(page, top), query);
-  const text = [[], ...withTerms(rows, state, page, world)];
+  const text = [[], ...withTerms(rows, state, page, context)];
   const { outlineWidth, height } = layout;
-  const outline = outlineWidth > 0 ? outlineLines(state, page, top, world, outlineWidth) : [];
+  const outline = outlineWidth > 0 ? outlineLines(state, page, top, context, outlineWidth) : [];
   const margin = fillBlock([], layout.margin, height + 1);
-  const lines = setSideBySide(
+  const lines = joinHorizontally(
     margin,
     margin.map((_, row) => setBeside(text[row] ?? [], outline[row] ?? [], layout)),
   );
@@ -99,13 +99,13 @@ function withTerms(
   rows: readonly Line[],
   state: LessonState,
   page: LessonPage,
-  world: World,
+  context: ScreenContext,
 ): readonly Line[] {
   if (!state.terms) return rows;
-  const { textWidth, height } = lessonLayout(world);
-  const lines = termLines(termsInView(page, state, world), textWidth - 4);
+  const { textWidth, height } = lessonLayout(context);
+  const lines = termLines(termsInView(page, state, context), textWidth - 4);
   const box = panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span(state.terms === true ? 'Terms on screen' : 'Glossary', 'strong')],
     lines,
     width: textWidth,
@@ -120,7 +120,7 @@ function outlineLines(
   state: LessonState,
   page: LessonPage,
   top: number,
-  world: World,
+  context: ScreenContext,
   width: number,
 ): Line[] {
   const eye = percent(page, top) === 100 ? page.lines.length : top + Math.floor(page.height / 3);
@@ -142,7 +142,7 @@ function outlineLines(
       ),
     ),
     ...quizLines(state),
-    ...exerciseLines(state, world),
+    ...exerciseLines(state, context),
   ];
 }
 
@@ -153,12 +153,12 @@ function quizLines(state: LessonState): Line[] {
   return [[], [span('Quiz', 'muted')], [], [span(`  ${right} of ${all.length} correct`)]];
 }
 
-function exerciseLines(state: LessonState, world: World): Line[] {
-  const exercises = exercisesOf(world.outline, state.id);
+function exerciseLines(state: LessonState, context: ScreenContext): Line[] {
+  const exercises = exercisesOf(context.outline, state.id);
   if (exercises.length === 0) return [];
   const lines = exercises.map((exercise) => {
-    const { bestPoints } = exerciseProgress(world.progress, exercise.id);
-    const score = scoresOf(world)?.exercises.get(exercise.id) ?? {
+    const { bestPoints } = exerciseProgress(context.progress, exercise.id);
+    const score = scoresOf(context)?.exercises.get(exercise.id) ?? {
       earned: bestPoints,
       worth: maxPoints(exercise),
     };

@@ -1,5 +1,5 @@
-import { searchTable } from '../../input/search-keys.ts';
-import { lessonProgress, type World } from '../../session/world.ts';
+import { searchKeymap } from '../../input/search-keys.ts';
+import { lessonProgress, type ScreenContext } from '../../session/world.ts';
 import { seekWords } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
 import { type LessonFacts, lessonFacts } from './lesson-facts.ts';
@@ -20,29 +20,29 @@ export const lessonScreen: Screen<LessonState, LessonFacts, LessonMode> = {
     lesson: { title: 'Lesson', keys: lessonKeys },
     quiz: { title: 'Quiz', keys: quizKeys },
     terms: { title: 'Terms', keys: termsKeys },
-    search: searchTable(actInLesson, ({ search }) => search?.query),
+    search: searchKeymap(actInLesson, ({ search }) => search?.query),
   },
   mode: ({ search, terms, quiz }) => {
     if (search?.typing) return 'search';
     if (terms) return 'terms';
     return quiz.at === null ? 'lesson' : 'quiz';
   },
-  facts: lessonFacts,
+  keyContext: lessonFacts,
   open: (id, { progress }) => createLessonState(id, lessonProgress(progress, id)),
-  begin: ({ id }) => [{ effect: 'read-lesson', id }],
-  seek: (state, seek, world) => showSoughtWords({ ...state, seek }, world),
-  isAbout: ({ id }, event) => event.type === 'lesson-read' && event.lesson.id === id,
-  hear: {
-    'lesson-read': (state, { lesson }, world) => showSoughtWords({ ...state, lesson }, world),
+  initialEffects: ({ id }) => [{ effect: 'read-lesson', id }],
+  scrollToText: (state, seek, context) => showSoughtWords({ ...state, seek }, context),
+  acceptsAction: ({ id }, event) => event.type === 'lesson-read' && event.lesson.id === id,
+  reducers: {
+    'lesson-read': (state, { lesson }, context) => showSoughtWords({ ...state, lesson }, context),
   },
-  inFront: ({ kind, id }) => ({ item: { kind, id }, place: { screen: kind, id } }),
-  picture: lessonPicture,
+  foreground: ({ kind, id }) => ({ item: { kind, id }, place: { screen: kind, id } }),
+  view: lessonPicture,
   mouse: lessonMouse,
 };
 
 /** A lesson that was opened for some words shows them, once it is read. */
-function showSoughtWords(state: LessonState, world: World): LessonState {
+function showSoughtWords(state: LessonState, context: ScreenContext): LessonState {
   if (!state.lesson || state.seek === null) return state;
   const whole = { ...state, more: true };
-  return { ...seekWords(whole, state.seek, lessonPage(whole, world)), seek: null };
+  return { ...seekWords(whole, state.seek, lessonPage(whole, context)), seek: null };
 }

@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const inLesson: FixtureFacts = {
   progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/revisions' } },
@@ -12,50 +12,50 @@ const inLesson: FixtureFacts = {
 const folder = import.meta.dirname;
 
 it('a lesson begins with its title and what it is about', async () => {
-  stage = play(inLesson, small);
-  expectGolden(folder, 'top-80x24', await stage.picture());
+  app = renderApp(inLesson, small);
+  expectGolden(folder, 'top-80x24', await app.picture());
 });
 
 it('where there is room, an outline stands beside the text', async () => {
-  stage = play(inLesson, large);
-  stage.press('space');
-  expectGolden(folder, 'middle-120x40', await stage.picture());
+  app = renderApp(inLesson, large);
+  app.press('space');
+  expectGolden(folder, 'middle-120x40', await app.picture());
 });
 
 it('callouts, tables and Chinese keep their columns', async () => {
-  stage = play(inLesson, large);
-  stage.press('space', 'space');
-  expectGolden(folder, 'wide-characters-120x40', await stage.picture());
+  app = renderApp(inLesson, large);
+  app.press('space', 'space');
+  expectGolden(folder, 'wide-characters-120x40', await app.picture());
 });
 
 it('what stands under More is folded until m is pressed, and a search finds it', async () => {
-  stage = play(inLesson, small);
-  stage.press('G');
-  expect(await stage.picture()).toContain('▸ Then and now, Sources. Press m to expand.');
-  stage.press('m');
-  expect(await stage.picture()).toContain('Older sources say');
-  stage.press('m');
-  expect(await stage.picture()).not.toContain('Older sources say');
-  stage.press('/', ...'older sources', 'enter');
-  expect(await stage.picture()).toContain('Older sources say');
+  app = renderApp(inLesson, small);
+  app.press('G');
+  expect(await app.picture()).toContain('▸ Then and now, Sources. Press m to expand.');
+  app.press('m');
+  expect(await app.picture()).toContain('Older sources say');
+  app.press('m');
+  expect(await app.picture()).not.toContain('Older sources say');
+  app.press('/', ...'older sources', 'enter');
+  expect(await app.picture()).toContain('Older sources say');
 });
 
 it('a wrong answer says why, and nothing of the other choices', async () => {
-  stage = play(inLesson, large);
-  stage.press('tab', '1', 'enter');
-  expectGolden(folder, 'wrong-answer-120x40', await stage.picture());
+  app = renderApp(inLesson, large);
+  app.press('tab', '1', 'enter');
+  expectGolden(folder, 'wrong-answer-120x40', await app.picture());
 });
 
 it('the right answer explains every choice', async () => {
-  stage = play(inLesson, small);
-  stage.press('tab', 'j', 'enter');
-  expectGolden(folder, 'right-answer-80x24', await stage.picture());
+  app = renderApp(inLesson, small);
+  app.press('tab', 'j', 'enter');
+  expectGolden(folder, 'right-answer-80x24', await app.picture());
 });
 
 it('the choice that was wrong keeps its mark when the right one is found, and no other gets one', async () => {
-  stage = play(inLesson, small);
-  stage.press('tab', 'enter', 'r', '2');
-  const picture = await stage.picture();
+  app = renderApp(inLesson, small);
+  app.press('tab', 'enter', 'r', '2');
+  const picture = await app.picture();
   expect(picture).toContain('✗ 1. etcd compares');
   expect(picture).toContain('✓ 2. A write');
   expect(picture).toContain('┃   3. It does not');
@@ -63,130 +63,130 @@ it('the choice that was wrong keeps its mark when the right one is found, and no
 });
 
 it('at the end of the lesson Tab leads to the first question that is open', async () => {
-  stage = play(inLesson, small);
-  stage.press('G', 'tab');
-  expect(await stage.picture()).toContain('┃ Question 1 of');
-  stage.press('2', 'esc', 'G', 'tab');
-  expect(await stage.picture()).toContain('┃ Question 2 of');
+  app = renderApp(inLesson, small);
+  app.press('G', 'tab');
+  expect(await app.picture()).toContain('┃ Question 1 of');
+  app.press('2', 'esc', 'G', 'tab');
+  expect(await app.picture()).toContain('┃ Question 2 of');
 });
 
 it('after the last question Tab goes on with the text', async () => {
-  stage = play(inLesson, small);
-  stage.press('tab', 'tab');
-  expect(await stage.picture()).toContain('Question 2 of 2');
-  expect(await stage.picture()).toContain('Tab continue');
-  stage.press('tab');
-  expect(await stage.picture()).toContain('Build it yourself');
-  expect(await stage.picture()).toContain('] next');
+  app = renderApp(inLesson, small);
+  app.press('tab', 'tab');
+  expect(await app.picture()).toContain('Question 2 of 2');
+  expect(await app.picture()).toContain('Tab continue');
+  app.press('tab');
+  expect(await app.picture()).toContain('Build it yourself');
+  expect(await app.picture()).toContain('] next');
 });
 
 it('from the last question ] goes on, as the last line says', async () => {
-  stage = play(inLesson, small);
-  stage.press('G', 'tab', '2', 'tab', 'enter', ']');
-  expect(await stage.picture()).toContain('MVCC store');
-  expect(stage.ports.done).toContain('keep place exercise etcd/mvcc-store brief');
+  app = renderApp(inLesson, small);
+  app.press('G', 'tab', '2', 'tab', 'enter', ']');
+  expect(await app.picture()).toContain('MVCC store');
+  expect(app.ports.done).toContain('keep place exercise etcd/mvcc-store brief');
 });
 
 it('an answer is kept, and can be taken again', async () => {
-  stage = play(inLesson, small);
-  stage.press('tab', 'enter', 'r', '2');
-  expect(stage.ports.done).toContain('keep answer same-value 0');
-  expect(stage.ports.done).toContain('keep answer same-value 1');
-  expect(await stage.picture()).toContain('✓ Correct.');
+  app = renderApp(inLesson, small);
+  app.press('tab', 'enter', 'r', '2');
+  expect(app.ports.done).toContain('keep answer same-value 0');
+  expect(app.ports.done).toContain('keep answer same-value 1');
+  expect(await app.picture()).toContain('✓ Correct.');
 });
 
 it('t explains the terms in view', async () => {
-  stage = play(inLesson, small);
-  stage.press('t');
-  expectGolden(folder, 'terms-80x24', await stage.picture());
-  stage.press('esc');
-  expect(await stage.picture()).not.toContain('Terms on screen');
+  app = renderApp(inLesson, small);
+  app.press('t');
+  expectGolden(folder, 'terms-80x24', await app.picture());
+  app.press('esc');
+  expect(await app.picture()).not.toContain('Terms on screen');
 });
 
 it('a search shows how many lines it found, and Esc goes back to where it began', async () => {
-  stage = play(inLesson, small);
-  const before = await stage.picture();
-  stage.press('/', ...'compact');
-  expectGolden(folder, 'search-80x24', await stage.picture());
-  stage.press('esc');
-  expect(await stage.picture()).toBe(before);
+  app = renderApp(inLesson, small);
+  const before = await app.picture();
+  app.press('/', ...'compact');
+  expectGolden(folder, 'search-80x24', await app.picture());
+  app.press('esc');
+  expect(await app.picture()).toBe(before);
 });
 
 it('n and N go from match to match, around the end', async () => {
-  stage = play(inLesson, small);
-  stage.press('/', ...'guarantees', 'enter');
-  expect(await stage.picture()).toContain('/guarantees  match 1 of 2');
-  stage.press('n');
-  expect(await stage.picture()).toContain('/guarantees  match 2 of 2');
-  stage.press('n', 'N');
-  expect(await stage.picture()).toContain('/guarantees  match 2 of 2');
-  stage.press('g', '/', ...'nowhere-to-be-found', 'enter', 'n');
-  expect(await stage.picture()).toContain('No matches.');
+  app = renderApp(inLesson, small);
+  app.press('/', ...'guarantees', 'enter');
+  expect(await app.picture()).toContain('/guarantees  match 1 of 2');
+  app.press('n');
+  expect(await app.picture()).toContain('/guarantees  match 2 of 2');
+  app.press('n', 'N');
+  expect(await app.picture()).toContain('/guarantees  match 2 of 2');
+  app.press('g', '/', ...'nowhere-to-be-found', 'enter', 'n');
+  expect(await app.picture()).toContain('No matches.');
 });
 
 it('a reader hears the sentence of a diagram instead of the drawing', async () => {
-  stage = play(inLesson, small, true);
-  stage.press('space');
-  expectGolden(folder, 'spoken-80x24', await stage.picture());
+  app = renderApp(inLesson, small, true);
+  app.press('space');
+  expectGolden(folder, 'spoken-80x24', await app.picture());
 });
 
 it('the place in the text is kept once the page stands still, and survives another width', async () => {
-  stage = play(inLesson, small);
-  stage.press('space', 'space');
-  expect(stage.ports.done.join()).not.toContain('keep position');
-  stage.ports.pass();
-  expect(stage.ports.done.at(-1)).toMatch(/^keep position \d+:\d+$/);
-  const [first] = (await stage.picture()).split('\n').slice(2);
-  stage.resize(large);
-  expect((await stage.picture()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
+  app = renderApp(inLesson, small);
+  app.press('space', 'space');
+  expect(app.ports.done.join()).not.toContain('keep position');
+  app.ports.pass();
+  expect(app.ports.done.at(-1)).toMatch(/^keep position \d+:\d+$/);
+  const [first] = (await app.picture()).split('\n').slice(2);
+  app.resize(large);
+  expect((await app.picture()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
 });
 
 it('at its end a lesson counts as read', async () => {
-  stage = play({
+  app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
-  stage.press('G');
-  expect(stage.ports.done).toContain('keep read etcd/leases');
+  app.press('G');
+  expect(app.ports.done).toContain('keep read etcd/leases');
 });
 
 it.each([small, large])(
   'whether a lesson counts as read does not depend on the size',
   async (size) => {
     const short = { screen: 'lesson', id: 'etcd/leases' } as const;
-    stage = play(
+    app = renderApp(
       { progress: { ...begunProgress, place: short, showsAll: true } },
       { ...size, rows: size.rows * 5 },
     );
-    stage.press('esc');
-    expect(stage.ports.done).not.toContain('keep read etcd/leases');
-    stage.press('enter', ']');
-    expect(stage.ports.done).toContain('keep read etcd/leases');
+    app.press('esc');
+    expect(app.ports.done).not.toContain('keep read etcd/leases');
+    app.press('enter', ']');
+    expect(app.ports.done).toContain('keep read etcd/leases');
   },
 );
 
 it('the result of an answer comes into view, and who is right is not asked again', async () => {
-  stage = play(inLesson, narrow);
-  stage.press('tab', 'enter');
-  expect(await stage.picture()).toContain('✗ Not quite.');
-  expect(await stage.picture()).toContain('r try again');
-  stage.press('r', '2');
-  expect(await stage.picture()).toContain('✓ Correct.');
-  expect(await stage.picture()).not.toContain('r try again');
+  app = renderApp(inLesson, narrow);
+  app.press('tab', 'enter');
+  expect(await app.picture()).toContain('✗ Not quite.');
+  expect(await app.picture()).toContain('r try again');
+  app.press('r', '2');
+  expect(await app.picture()).toContain('✓ Correct.');
+  expect(await app.picture()).not.toContain('r try again');
 });
 
 it('a lesson that was read says so', async () => {
-  stage = play({
+  app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
-  expect(await stage.picture()).not.toContain('✓ read');
-  stage.press('G');
-  expect(await stage.picture()).toContain('✓ read');
+  expect(await app.picture()).not.toContain('✓ read');
+  app.press('G');
+  expect(await app.picture()).toContain('✓ read');
 });
 
 it('a lesson without an exercise says so when one is asked for', async () => {
-  stage = play({
+  app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/what-etcd-is-for' } },
   });
-  stage.press('x');
-  expect(await stage.picture()).toContain('This lesson has no exercise.');
+  app.press('x');
+  expect(await app.picture()).toContain('This lesson has no exercise.');
 });

@@ -1,4 +1,4 @@
-import type { Key } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key.ts';
 import {
   clusterKey,
   findKey,
@@ -7,7 +7,7 @@ import {
   previousStepKey,
 } from '../../input/way-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { exercisesOf, type World } from '../../session/world.ts';
+import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import type { LessonFacts } from './lesson-facts.ts';
@@ -16,15 +16,15 @@ import { type LessonState, simulationsOf } from './lesson-state.ts';
 import { goOn, leaveLesson } from './lesson-ways.ts';
 
 /** The keys that lead on from a lesson, from its text and from its questions. */
-export const onwardKeys: readonly Key<LessonState, LessonFacts>[] = [
+export const onwardKeys: readonly KeyBinding<LessonState, LessonFacts>[] = [
   {
     keys: ['x'],
-    does: "Open the lesson's exercise",
-    footer: { rank: 3, word: 'exercise' },
-    blocked: ({ exercise }) => !exercise && 'This lesson has no exercise.',
-    press: (state, world) => {
-      const { id } = exercisesOf(world.outline, state.id)[0]!;
-      return goOn(state, { to: 'item', item: { kind: 'exercise', id } }, world);
+    description: "Open the lesson's exercise",
+    footer: { rank: 3, label: 'exercise' },
+    disabledReason: ({ exercise }) => !exercise && 'This lesson has no exercise.',
+    press: (state, context) => {
+      const { id } = exercisesOf(context.outline, state.id)[0]!;
+      return goOn(state, { to: 'item', item: { kind: 'exercise', id } }, context);
     },
   },
   nextStepKey(goOn),
@@ -35,11 +35,11 @@ export const onwardKeys: readonly Key<LessonState, LessonFacts>[] = [
 ];
 
 /** Plays the simulation in view or, without one, the next below, else the last. */
-function playSimulation(state: LessonState, world: World): Outcome<LessonState> {
-  const page = lessonPage(state, world);
+function playSimulation(state: LessonState, context: ScreenContext): Outcome<LessonState> {
+  const page = lessonPage(state, context);
   const top = topOf(state.position, page);
   const below = page.simulations.find(({ end }) => end > top);
   const id = (below ?? page.simulations.at(-1))?.id ?? simulationsOf(state)[0]!;
-  const opened = openSimulation(id, world);
+  const opened = openSimulation(id, context);
   return { ...leaveLesson(state, opened.go), ...opened };
 }

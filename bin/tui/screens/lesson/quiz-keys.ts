@@ -1,7 +1,7 @@
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { Key, Reason } from '../../input/key.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
 import type { LessonFacts } from './lesson-facts.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
@@ -10,13 +10,13 @@ import { actInLesson } from './lesson-ways.ts';
 import { onwardKeys } from './onward-keys.ts';
 import { answerTo, isRight, type QuizAction } from './quiz-state.ts';
 
-type QuizKey = Key<LessonState, LessonFacts>;
+type QuizKey = KeyBinding<LessonState, LessonFacts>;
 
 export const previousQuestionKey: QuizKey = {
   keys: ['shift+tab'],
-  does: 'Previous question',
-  blocked: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
-  press: (state, world) => goToQuestion(state, world, -1),
+  description: 'Previous question',
+  disabledReason: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
+  press: (state, context) => goToQuestion(state, context, -1),
 };
 
 const digits = ['1', '2', '3', '4', '5', '6'];
@@ -24,77 +24,81 @@ const digits = ['1', '2', '3', '4', '5', '6'];
 /** A reader who sees a question can answer it without going there first. */
 export const answerInViewKey: QuizKey = {
   keys: digits,
-  does: 'Answer the question on screen by number',
-  blocked: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
+  description: 'Answer the question on screen by number',
+  disabledReason: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
   press: answerInView,
 };
 
 const chooseUpKey: QuizKey = {
   keys: ['up', 'k'],
-  does: 'Previous choice',
-  blocked: isAnswered,
-  press: (state, world) => actInQuiz(state, world, { type: 'choose-next', by: -1 }),
+  description: 'Previous choice',
+  disabledReason: isAnswered,
+  press: (state, context) => actInQuiz(state, context, { type: 'choose-next', by: -1 }),
 };
 
 /** The keys while a question has them. */
 export const quizKeys: readonly QuizKey[] = [
   {
     keys: ['tab'],
-    does: 'Next question, or back to the text after the last one',
-    footer: ({ lastQuestion }) => ({ rank: 3, word: lastQuestion ? 'continue' : 'next question' }),
-    press: (state, world) => goToQuestion(state, world, 1),
+    description: 'Next question, or back to the text after the last one',
+    footer: ({ lastQuestion }) => ({ rank: 3, label: lastQuestion ? 'continue' : 'next question' }),
+    press: (state, context) => goToQuestion(state, context, 1),
   },
   previousQuestionKey,
   {
     keys: ['down', 'j'],
-    does: 'Next choice',
-    footer: { rank: 1, word: 'choose' },
-    twin: chooseUpKey,
-    blocked: isAnswered,
-    press: (state, world) => actInQuiz(state, world, { type: 'choose-next', by: 1 }),
+    description: 'Next choice',
+    footer: { rank: 1, label: 'choose' },
+    pairedWith: chooseUpKey,
+    disabledReason: isAnswered,
+    press: (state, context) => actInQuiz(state, context, { type: 'choose-next', by: 1 }),
   },
   chooseUpKey,
   {
     keys: digits,
-    does: 'Answer by number',
-    blocked: (facts) => facts.right && isAnswered(facts),
+    description: 'Answer by number',
+    disabledReason: (facts) => facts.right && isAnswered(facts),
     press: answerByDigit,
   },
   {
     keys: ['enter', 'space'],
-    does: 'Submit the selected answer',
-    footer: { rank: 1, word: 'answer' },
-    blocked: isAnswered,
+    description: 'Submit the selected answer',
+    footer: { rank: 1, label: 'answer' },
+    disabledReason: isAnswered,
     press: answerQuestion,
   },
   {
     keys: ['r'],
-    does: 'Try this question again',
+    description: 'Try this question again',
     // Who is right need not try again, but may.
-    footer: ({ right }) => (right ? null : { rank: 2, word: 'try again' }),
-    blocked: ({ answered }) => !answered && "You haven't answered this question yet.",
-    press: (state, world) => actInQuiz(state, world, { type: 'try-again' }),
+    footer: ({ right }) => (right ? null : { rank: 2, label: 'try again' }),
+    disabledReason: ({ answered }) => !answered && "You haven't answered this question yet.",
+    press: (state, context) => actInQuiz(state, context, { type: 'try-again' }),
   },
   ...onwardKeys,
   {
     ...backKey,
-    press: (state, world) =>
-      actInLesson(state, world, { type: 'quiz', quiz: { type: 'leave-quiz' } }),
+    press: (state, context) =>
+      actInLesson(state, context, { type: 'quiz', quiz: { type: 'leave-quiz' } }),
   },
   ...appKeys,
 ];
 
-function isAnswered({ answered }: LessonFacts): Reason {
+function isAnswered({ answered }: LessonFacts): DisabledReason {
   return answered && 'Already answered. Press r to try again, or Tab to continue.';
 }
 
 /** From the text: to an open question; from a question: to its neighbor. */
-export function goToQuestion(state: LessonState, world: World, by: 1 | -1): Outcome<LessonState> {
-  const page = lessonPage(state, world);
+export function goToQuestion(
+  state: LessonState,
+  context: ScreenContext,
+  by: 1 | -1,
+): Outcome<LessonState> {
+  const page = lessonPage(state, context);
   const at = state.quiz.at === null ? chooseQuestion(state, page) : state.quiz.at + by;
-  if (at >= page.questions.length) return goPastQuestions(state, world);
-  if (at < 0) return { state, says: 'This is the first question.' };
-  return actInQuiz(state, world, { type: 'enter-question', at });
+  if (at >= page.questions.length) return goPastQuestions(state, context);
+  if (at < 0) return { state, message: 'This is the first question.' };
+  return actInQuiz(state, context, { type: 'enter-question', at });
 }
 
 /** The first question that is not answered rightly: in view or below, but at the end of the lesson the first of all. */
@@ -107,27 +111,39 @@ function chooseQuestion(state: LessonState, page: LessonPage): number {
 }
 
 /** After the last question the text goes on below it. */
-function goPastQuestions(state: LessonState, world: World): Outcome<LessonState> {
-  const page = lessonPage(state, world);
+function goPastQuestions(state: LessonState, context: ScreenContext): Outcome<LessonState> {
+  const page = lessonPage(state, context);
   const left = updateLesson(state, { type: 'quiz', quiz: { type: 'leave-quiz' } }, page);
-  return actInLesson(left, world, { type: 'show-line', line: page.questions.at(-1)!.end });
+  return actInLesson(left, context, { type: 'show-line', line: page.questions.at(-1)!.end });
 }
 
-function actInQuiz(state: LessonState, world: World, quiz: QuizAction): Outcome<LessonState> {
-  const after = updateLesson(state, { type: 'quiz', quiz }, lessonPage(state, world));
-  return scrollToQuestion(after, world);
+function actInQuiz(
+  state: LessonState,
+  context: ScreenContext,
+  quiz: QuizAction,
+): Outcome<LessonState> {
+  const after = updateLesson(state, { type: 'quiz', quiz }, lessonPage(state, context));
+  return scrollToQuestion(after, context);
 }
 
-function answerByDigit(state: LessonState, world: World, digit: string): Outcome<LessonState> {
+function answerByDigit(
+  state: LessonState,
+  context: ScreenContext,
+  digit: string,
+): Outcome<LessonState> {
   const { length } = questions(state)[state.quiz.at!]!.choices;
   const choice = Number(digit) - 1;
-  if (choice >= length) return { state, says: `Choose a number from 1 to ${length}.` };
-  return answerQuestion(actInQuiz(state, world, { type: 'choose', choice }).state, world);
+  if (choice >= length) return { state, message: `Choose a number from 1 to ${length}.` };
+  return answerQuestion(actInQuiz(state, context, { type: 'choose', choice }).state, context);
 }
 
 /** Answers only where it is clear which question is meant. */
-function answerInView(state: LessonState, world: World, digit: string): Outcome<LessonState> {
-  const page = lessonPage(state, world);
+function answerInView(
+  state: LessonState,
+  context: ScreenContext,
+  digit: string,
+): Outcome<LessonState> {
+  const page = lessonPage(state, context);
   const top = topOf(state.position, page);
   const [at, ...others] = page.questions.flatMap(({ start, end }, at) =>
     start >= top && end <= top + page.height && !isRight(questions(state)[at]!, state.quiz)
@@ -135,13 +151,17 @@ function answerInView(state: LessonState, world: World, digit: string): Outcome<
       : [],
   );
   if (at === undefined || others.length > 0)
-    return { state, says: 'Press Tab to go to a question, then a number to answer it.' };
-  return answerByDigit(actInQuiz(state, world, { type: 'enter-question', at }).state, world, digit);
+    return { state, message: 'Press Tab to go to a question, then a number to answer it.' };
+  return answerByDigit(
+    actInQuiz(state, context, { type: 'enter-question', at }).state,
+    context,
+    digit,
+  );
 }
 
 /** Keeps the answer as well. */
-function answerQuestion(state: LessonState, world: World): Outcome<LessonState> {
-  const after = actInQuiz(state, world, { type: 'answer' });
+function answerQuestion(state: LessonState, context: ScreenContext): Outcome<LessonState> {
+  const after = actInQuiz(state, context, { type: 'answer' });
   const { id } = questions(state)[state.quiz.at!]!;
   const choice = after.state.quiz.answers[id];
   if (choice === undefined) return after;
@@ -150,8 +170,8 @@ function answerQuestion(state: LessonState, world: World): Outcome<LessonState> 
 }
 
 /** Scrolls so that the question that has the keys is seen, its end as well if it fits; once it is answered its end, where the result stands, comes first. */
-function scrollToQuestion(state: LessonState, world: World): Outcome<LessonState> {
-  const page = lessonPage(state, world);
+function scrollToQuestion(state: LessonState, context: ScreenContext): Outcome<LessonState> {
+  const page = lessonPage(state, context);
   const { start, end } = page.questions[state.quiz.at ?? 0] ?? { start: 0, end: 0 };
   const top = topOf(state.position, page);
   const question = questions(state)[state.quiz.at ?? -1];
@@ -160,5 +180,5 @@ function scrollToQuestion(state: LessonState, world: World): Outcome<LessonState
     question && answerTo(question, state.quiz) !== undefined && end - start <= page.height + 3;
   const lowest = Math.max(0, answered ? end - page.height : Math.min(start, end - page.height));
   const line = start < top && !answered ? start - 1 : Math.max(Math.min(top, start - 1), lowest);
-  return actInLesson(state, world, { type: 'show-line', line });
+  return actInLesson(state, context, { type: 'show-line', line });
 }

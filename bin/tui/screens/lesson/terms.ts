@@ -1,5 +1,5 @@
 import { indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { type Page, topOf, visibleLines } from '../../text/page.ts';
 import type { LessonState } from './lesson-state.ts';
 
@@ -10,13 +10,13 @@ export interface Term {
 }
 
 /** The terms that stand in the visible part of a lesson, each once, as far as the glossary knows them; or the one that was clicked. */
-export function termsInView(page: Page, state: LessonState, world: World): Term[] {
+export function termsInView(page: Page, state: LessonState, context: ScreenContext): Term[] {
   const words =
     typeof state.terms === 'string'
       ? [state.terms]
       : visibleLines(page, topOf(state.position, page)).flatMap(termsOf);
   return [...new Set(words)].flatMap((word) => {
-    const definition = world.definition(word);
+    const definition = context.definition(word);
     return definition ? [{ word, definition }] : [];
   });
 }

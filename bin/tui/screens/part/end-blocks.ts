@@ -9,7 +9,7 @@ import {
 } from '../../../../text/index.ts';
 import type { Built, Figures, FileFigures } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
 import { waysOn } from './ways-on.ts';
 import { words } from './wording.ts';
@@ -44,13 +44,13 @@ function nameLines(
 }
 
 /** The ways to go on that are open. */
-export function waysOnLines(world: World, width: number): Line[] {
+export function waysOnLines(context: ScreenContext, width: number): Line[] {
   const ways = waysOn.flatMap(({ title, text, command }) => {
-    const says = text(world);
+    const says = text(context);
     if (says === null) return [];
     const lines = wrapLine([span(title, 'strong'), span(` ${says}`)], width - 2);
     return [...indentLines(lines, '• '), ...(command ? commandLines(command, width) : [])];
   });
-  const note = world.noShell ? wrapLine(line(words.noShell, 'muted'), width) : [];
+  const note = context.noShell ? wrapLine(line(words.noShell, 'muted'), width) : [];
   return [line(words.waysOn, 'heading'), ...note, ...ways];
 }

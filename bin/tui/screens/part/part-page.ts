@@ -6,7 +6,7 @@ import { countNoun } from '../../../../text/words.ts';
 import { type Figures, findBuilt, findEnd, isBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { signOf } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/signs.ts';
 import type { ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
   clusterItems,
@@ -15,9 +15,9 @@ import {
   isDone,
   maxPoints,
   nextItem,
+  type ScreenContext,
   standingOf,
   totals,
-  type World,
 } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { bigMap, drawMap } from '../home/cluster-map.ts';
@@ -29,55 +29,55 @@ import { meanings, words } from './wording.ts';
 const measure = 76;
 
 /** Width of the text. */
-export function partWidth({ size }: Pick<World, 'size'>): number {
+export function partWidth({ size }: Pick<ScreenContext, 'size'>): number {
   return Math.min(measure, size.columns - 4);
 }
 
 /** What the screen is about, how it stands, what is in it. */
-export function partPage(state: PartState, world: World): Page {
+export function partPage(state: PartState, context: ScreenContext): Page {
   const { component } = state;
-  const height = bodyRows(world.size);
-  if (isEndPage(state, world)) return pageOf(endBlocks(state.figures, world), height);
-  const width = partWidth(world);
-  const items = itemsIn(component, world);
-  const map = height >= bigMap.rows + 16 && !world.spoken ? drawMap : drawSmallMap;
+  const height = bodyRows(context.size);
+  if (isEndPage(state, context)) return pageOf(endBlocks(state.figures, context), height);
+  const width = partWidth(context);
+  const items = itemsIn(component, context);
+  const map = height >= bigMap.rows + 16 && !context.spoken ? drawMap : drawSmallMap;
   return pageOf(
     [
-      withoutEnd(map(world, component)).map((row) => cutLine(row, world.size.columns - 2)),
-      headLines(component, items, world, width),
-      component === null ? partLines(world, width) : exerciseLines(items, world, width),
-      nextLines(items, world, width),
+      withoutEnd(map(context, component)).map((row) => cutLine(row, context.size.columns - 2)),
+      headLines(component, items, context, width),
+      component === null ? partLines(context, width) : exerciseLines(items, context, width),
+      nextLines(items, context, width),
     ],
     height,
   );
 }
 
 /** Does the screen show the end of a way? */
-export function isEndPage({ component }: PartState, { outline, progress }: World): boolean {
+export function isEndPage({ component }: PartState, { outline, progress }: ScreenContext): boolean {
   return component === null && findEnd(outline, progress) !== null;
 }
 
 /** What was built, part by part, and the ways to go on. */
-function endBlocks(files: Figures, world: World): Line[][] {
-  const width = partWidth(world);
-  const built = findBuilt(world.outline, world.progress);
-  const items = built.end === 'course' ? clusterItems(world.outline) : [];
+function endBlocks(files: Figures, context: ScreenContext): Line[][] {
+  const width = partWidth(context);
+  const built = findBuilt(context.outline, context.progress);
+  const items = built.end === 'course' ? clusterItems(context.outline) : [];
   const notes = [
-    ...(items.length > 0 ? [`${figures(items, world)}.`] : []),
-    words.files(world.keptIn ?? world.workspace),
+    ...(items.length > 0 ? [`${figures(items, context)}.`] : []),
+    words.files(context.storageName ?? context.workspace),
   ];
   return [
-    [titleLine(null, true, world), ...shareLines(built, files, width)],
+    [titleLine(null, true, context), ...shareLines(built, files, width)],
     ownLines(built, files, width),
-    waysOnLines(world, width),
+    waysOnLines(context, width),
     notes.flatMap((note) => wrapLine([span(note, 'muted')], width)),
   ];
 }
 
-function titleLine(component: string | null, built: boolean, world: World): Line {
+function titleLine(component: string | null, built: boolean, context: ScreenContext): Line {
   return [
     span(built ? '✓ ' : '', 'pass'),
-    span(titleFor(component, built, world), built ? 'pass' : 'title', 'strong'),
+    span(titleFor(component, built, context), built ? 'pass' : 'title', 'strong'),
   ];
 }
 
@@ -86,7 +86,7 @@ function withoutEnd(lines: readonly Line[]): readonly Line[] {
   return lines.slice(0, lines.findLastIndex((row) => row.length > 0) + 1);
 }
 
-function itemsIn(component: string | null, { outline }: World): readonly OutlineItem[] {
+function itemsIn(component: string | null, { outline }: ScreenContext): readonly OutlineItem[] {
   if (component === null) return clusterItems(outline);
   return outline.components.find(({ id }) => id === component)?.items ?? [];
 }
@@ -94,23 +94,23 @@ function itemsIn(component: string | null, { outline }: World): readonly Outline
 function headLines(
   component: string | null,
   items: readonly OutlineItem[],
-  world: World,
+  context: ScreenContext,
   width: number,
 ): Line[] {
-  const built = isBuilt(items, world.progress);
-  const meaning = component === null ? courseMeaning(items, world) : (meanings[component] ?? '');
+  const built = isBuilt(items, context.progress);
+  const meaning = component === null ? courseMeaning(items, context) : (meanings[component] ?? '');
   return [
-    titleLine(component, built, world),
+    titleLine(component, built, context),
     ...wrapLine([span(meaning)], width),
     [],
-    ...wrapLine([span(figures(items, world), 'muted')], width),
+    ...wrapLine([span(figures(items, context), 'muted')], width),
   ];
 }
 
 /** Counts as `cluster status` does. */
-function courseMeaning(items: readonly OutlineItem[], world: World): string {
-  const parts = items.filter(({ id }) => isClusterPart(id, world));
-  const { passed, exercises } = totals(parts, world.progress);
+function courseMeaning(items: readonly OutlineItem[], context: ScreenContext): string {
+  const parts = items.filter(({ id }) => isClusterPart(id, context));
+  const { passed, exercises } = totals(parts, context.progress);
   return words.courseMeaning(passed, exercises);
 }
 
@@ -118,7 +118,7 @@ function courseMeaning(items: readonly OutlineItem[], world: World): string {
 export function titleFor(
   component: string | null,
   built: boolean,
-  { outline, progress }: World,
+  { outline, progress }: ScreenContext,
 ): string {
   if (component === null) {
     const end = built && findEnd(outline, progress);
@@ -128,7 +128,7 @@ export function titleFor(
   return built ? words.partDone(title) : title;
 }
 
-function figures(items: readonly OutlineItem[], { progress }: World): string {
+function figures(items: readonly OutlineItem[], { progress }: ScreenContext): string {
   const { passed, exercises, points, maxPoints: most } = totals(items, progress);
   const lessons = items.filter(({ kind }) => kind === 'lesson');
   const read = lessons.filter((item) => isDone(item, progress)).length;
@@ -155,26 +155,30 @@ function daysOf(passes: readonly number[]): string[] {
   return [first === last ? `on ${first}` : `from ${first} to ${last}`];
 }
 
-function exerciseLines(items: readonly OutlineItem[], world: World, width: number): Line[] {
+function exerciseLines(
+  items: readonly OutlineItem[],
+  context: ScreenContext,
+  width: number,
+): Line[] {
   return items.flatMap((item) =>
-    item.kind === 'exercise' ? [exerciseLine(item, world, width)] : [],
+    item.kind === 'exercise' ? [exerciseLine(item, context, width)] : [],
   );
 }
 
-function exerciseLine(item: ExerciseItem, world: World, width: number): Line {
-  const { bestPoints } = exerciseProgress(world.progress, item.id);
+function exerciseLine(item: ExerciseItem, context: ScreenContext, width: number): Line {
+  const { bestPoints } = exerciseProgress(context.progress, item.id);
   const points = `${bestPoints} of ${maxPoints(item.exercise)}`;
-  const sign = signOf(standingOf(item, world.progress));
+  const sign = statusSymbol(standingOf(item, context.progress));
   return tableLine(sign, [titleOf(item), item.exercise.file, points], width);
 }
 
-function partLines(world: World, width: number): Line[] {
-  return world.outline.components.flatMap(({ id, title, items }) => {
-    const { passed, exercises, points, maxPoints: most } = totals(items, world.progress);
+function partLines(context: ScreenContext, width: number): Line[] {
+  return context.outline.components.flatMap(({ id, title, items }) => {
+    const { passed, exercises, points, maxPoints: most } = totals(items, context.progress);
     if (exercises === 0 || id === warmUp) return [];
     return [
       tableLine(
-        signOf(isBuilt(items, world.progress) ? 'done' : 'open'),
+        statusSymbol(isBuilt(items, context.progress) ? 'done' : 'open'),
         [title, `${passed} of ${exercises} built`, `${points} of ${most}`],
         width,
       ),
@@ -198,10 +202,10 @@ function tableLine(
   ];
 }
 
-function nextLines(items: readonly OutlineItem[], world: World, width: number): Line[] {
-  const next = nextItem(world.outline, world.progress);
-  const built = isBuilt(items, world.progress);
-  const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, world.progress));
+function nextLines(items: readonly OutlineItem[], context: ScreenContext, width: number): Line[] {
+  const next = nextItem(context.outline, context.progress);
+  const built = isBuilt(items, context.progress);
+  const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, context.progress));
   const texts = [
     ...(unread.length > 0 && built ? [unreadText(unread.map(titleOf))] : []),
     ...(next

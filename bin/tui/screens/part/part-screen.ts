@@ -4,12 +4,12 @@ import { findBuilt, findEnd } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import { nothingNext } from '../../input/block-reasons.ts';
-import type { GoOnFacts, MoveFacts } from '../../input/key-facts.ts';
-import { textKeys } from '../../input/move-keys.ts';
+import { ifAllFinished } from '../../input/block-reasons.ts';
+import type { ContinueKeyContext, MoveKeyContext } from '../../input/key-facts.ts';
+import { pagerKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/way-keys.ts';
 import type { Effect } from '../../session/effect.ts';
-import { nextItem, type World } from '../../session/world.ts';
+import { nextItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
@@ -17,7 +17,7 @@ import { isEndPage, partPage, partWidth, titleFor } from './part-page.ts';
 import type { PartState } from './part-state.ts';
 import { words } from './wording.ts';
 
-interface PartFacts extends MoveFacts, GoOnFacts {
+interface PartFacts extends MoveKeyContext, ContinueKeyContext {
   /** Is this the end of a way, and has any part passed? */
   readonly end: boolean;
   readonly own: boolean;
@@ -30,56 +30,59 @@ export const partScreen: Screen<PartState, PartFacts> = {
     part: {
       title: "What you've built",
       keys: [
-        ...textKeys(scroll),
+        ...pagerKeys(scroll),
         {
           keys: ['enter', 'c'],
-          does: 'Continue with the next lesson or exercise',
-          footer: { rank: 1, word: 'next' },
-          blocked: nothingNext,
+          description: 'Continue with the next lesson or exercise',
+          footer: { rank: 1, label: 'next' },
+          disabledReason: ifAllFinished,
           press: (state, { outline, progress }) => {
             const item = nextItem(outline, progress)!;
-            return { state, go: { to: 'item', item, closes: 'front' }, ...markSeen(state) };
+            return { state, navigation: { to: 'item', item, closes: 'front' }, ...markSeen(state) };
           },
         },
         {
           keys: ['s'],
-          does: 'Save this page as Markdown for a README',
-          footer: ({ end }) => ({ rank: end ? 2 : 8, word: 'save' }),
-          blocked: ({ own }) => !own && builtWords.nothing,
+          description: 'Save this page as Markdown for a README',
+          footer: ({ end }) => ({ rank: end ? 2 : 8, label: 'save' }),
+          disabledReason: ({ own }) => !own && builtWords.nothing,
           press: (state) => ({ state, effects: [{ effect: 'save-built' }] }),
         },
         {
           keys: ['w'],
-          does: 'Watch a Pod travel through your components (after the last ★)',
-          footer: { rank: 3, word: 'watch' },
-          blocked: ({ end }) => !end && words.noEnd,
-          press: (state, world) => ({
+          description: 'Watch a Pod travel through your components (after the last ★)',
+          footer: { rank: 3, label: 'watch' },
+          disabledReason: ({ end }) => !end && words.noEnd,
+          press: (state, context) => ({
             state,
-            go: { to: 'screen', screen: createSceneState(finaleId, world) },
+            navigation: { to: 'screen', screen: createSceneState(finaleId, context) },
             ...markSeen(state),
           }),
         },
         clusterKey(6),
         storyKey,
-        { ...backKey, press: (state) => ({ state, go: { to: 'back' }, ...markSeen(state) }) },
+        {
+          ...backKey,
+          press: (state) => ({ state, navigation: { to: 'back' }, ...markSeen(state) }),
+        },
         ...appKeys,
       ],
     },
   },
   mode: () => 'part',
-  facts: (state, world) => ({
-    ...edges(partPage(state, world), state.top),
-    next: nextItem(world.outline, world.progress) !== undefined,
-    end: isEndPage(state, world),
-    own: findBuilt(world.outline, world.progress).own.length > 0,
+  keyContext: (state, context) => ({
+    ...edges(partPage(state, context), state.top),
+    hasUnfinished: nextItem(context.outline, context.progress) !== undefined,
+    end: isEndPage(state, context),
+    own: findBuilt(context.outline, context.progress).own.length > 0,
   }),
-  begin,
-  hear: { 'built-measured': (state, { figures }) => ({ ...state, figures }) },
-  picture: { header: drawHeader, status: drawStatus, body: drawBody },
+  initialEffects: begin,
+  reducers: { 'built-measured': (state, { figures }) => ({ ...state, figures }) },
+  view: { header: drawHeader, status: drawStatus, body: drawBody },
 };
 
 /** That an end was shown is kept, so that the next start does not lead there again. */
-function begin({ component }: PartState, { outline, progress }: World): Effect[] {
+function begin({ component }: PartState, { outline, progress }: ScreenContext): Effect[] {
   if (component !== null) return [];
   const end = findEnd(outline, progress);
   return [{ effect: 'measure-built' }, ...(end ? [{ effect: 'keep-seen-end', end } as const] : [])];
@@ -90,24 +93,24 @@ function markSeen({ component }: PartState) {
   return component === null ? { world: { completed: null } } : {};
 }
 
-function drawStatus(state: PartState, world: World): Line {
-  if (!isEndPage(state, world)) return [];
-  const { atEnd } = edges(partPage(state, world), state.top);
+function drawStatus(state: PartState, context: ScreenContext): Line {
+  if (!isEndPage(state, context)) return [];
+  const { atEnd } = edges(partPage(state, context), state.top);
   return [span(atEnd ? words.save : words.below, 'accent')];
 }
 
-function scroll(state: PartState, world: World, to: Movement) {
-  return { state: { ...state, top: moveTop(to, state.top, partPage(state, world)) } };
+function scroll(state: PartState, context: ScreenContext, to: Movement) {
+  return { state: { ...state, top: moveTop(to, state.top, partPage(state, context)) } };
 }
 
-function drawHeader({ component }: PartState, world: World): readonly [Line, Line] {
-  return [[span('my-cluster › ', 'muted'), span(titleFor(component, false, world), 'title')], []];
+function drawHeader({ component }: PartState, context: ScreenContext): readonly [Line, Line] {
+  return [[span('my-cluster › ', 'muted'), span(titleFor(component, false, context), 'title')], []];
 }
 
-function drawBody(state: PartState, world: World): Line[] {
-  const { columns } = world.size;
-  const page = partPage(state, world);
-  const left = ' '.repeat(Math.max(1, Math.floor((columns - partWidth(world)) / 2)));
+function drawBody(state: PartState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
+  const page = partPage(state, context);
+  const left = ' '.repeat(Math.max(1, Math.floor((columns - partWidth(context)) / 2)));
   const lines = indentLines(visibleLines(page, clampTop(state.top, page)), left);
-  return fillBlock(lines, columns, bodyRows(world.size));
+  return fillBlock(lines, columns, bodyRows(context.size));
 }

@@ -6,10 +6,10 @@ import { failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Progress } from '../../ports.ts';
 import { itemsOf } from '../../session/world.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
 const may = Date.UTC(2026, 4, 1);
@@ -33,11 +33,11 @@ function passAllBut(...missing: string[]): Progress {
 
 /** At work on the last exercise of etcd, or of the whole course. */
 function passLast(progress: Progress, id: string, size = small) {
-  stage = play({ progress: { ...progress, place: { screen: 'exercise', id } } }, size);
-  stage.ports.start();
-  stage.ports.verdict({ ...failedRecord, exercise: id });
-  stage.ports.save();
-  stage.ports.verdict({ ...passedRecord, exercise: id });
+  app = renderApp({ progress: { ...progress, place: { screen: 'exercise', id } } }, size);
+  app.ports.start();
+  app.ports.verdict({ ...failedRecord, exercise: id });
+  app.ports.save();
+  app.ports.verdict({ ...passedRecord, exercise: id });
 }
 
 const last = 'etcd/raft-log-replication';
@@ -50,10 +50,10 @@ it.each([
   'a part that has just been completed is shown when the learner moves on, at %s',
   async (name, size) => {
     passLast(passAllBut(last, 'apiserver/patch'), last, size);
-    expect(await stage.picture()).toContain('✓ Passed');
-    expect(await stage.picture()).toContain('etcd is complete. Press ] for a summary.');
-    stage.press(']');
-    expectGolden(folder, `etcd-${name}`, await stage.picture());
+    expect(await app.picture()).toContain('✓ Passed');
+    expect(await app.picture()).toContain('etcd is complete. Press ] for a summary.');
+    app.press(']');
+    expectGolden(folder, `etcd-${name}`, await app.picture());
   },
 );
 
@@ -63,63 +63,63 @@ it.each([
   ['120x40', large],
 ])('the last exercise of all leads to the last screen, at %s', async (name, size) => {
   passLast(passAllBut(last), last, size);
-  stage.press(']', 'enter');
-  expectGolden(folder, `course-${name}`, await stage.picture());
+  app.press(']', 'enter');
+  expectGolden(folder, `course-${name}`, await app.picture());
 });
 
 it('after the very last exercise ] leads there too', async () => {
   passLast(passAllBut('addons/cluster-dns'), 'addons/cluster-dns');
-  expect(await stage.picture()).toContain('] next');
-  stage.press(']', 'enter');
-  expect(await stage.picture()).toContain('Your cluster is complete');
+  expect(await app.picture()).toContain('] next');
+  app.press(']', 'enter');
+  expect(await app.picture()).toContain('Your cluster is complete');
 });
 
 it('whoever plays first with what has passed sees it afterwards', async () => {
   const { 'etcd/mvcc-store': _, ...exercises } = passAllBut('apiserver/registry').exercises;
   passLast({ ...begunProgress, exercises }, 'etcd/mvcc-store');
-  stage.press('p');
-  await stage.picture();
-  expect(stage.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store with etcd/watch');
-  stage.press('esc');
-  expect(await stage.picture()).toContain('etcd is complete. Press ] for a summary.');
-  stage.press(']');
-  expect(await stage.picture()).toContain('✓ etcd is complete');
+  app.press('p');
+  await app.picture();
+  expect(app.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store with etcd/watch');
+  app.press('esc');
+  expect(await app.picture()).toContain('etcd is complete. Press ] for a summary.');
+  app.press(']');
+  expect(await app.picture()).toContain('✓ etcd is complete');
 });
 
 it('it is shown once: Enter goes on with what is next, and Esc home', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
-  stage.press(']', 'enter');
-  expect(await stage.picture()).toContain('etcd › Watching');
-  stage.press('esc');
-  expect(await stage.picture()).toContain('my-cluster');
+  app.press(']', 'enter');
+  expect(await app.picture()).toContain('etcd › Watching');
+  app.press('esc');
+  expect(await app.picture()).toContain('my-cluster');
 });
 
 it('Esc leads up from a pass that completed something, and tells the key that shows it', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
-  stage.press('esc');
-  expect(await stage.picture()).toContain('etcd is complete. Press i on the map for a summary.');
-  expect(await stage.picture()).toContain(' my-cluster   ');
-  stage.press('i');
-  expect(await stage.picture()).toContain('✓ etcd is complete');
-  stage.press('esc');
-  expect(await stage.picture()).not.toContain('on the map for a summary');
+  app.press('esc');
+  expect(await app.picture()).toContain('etcd is complete. Press i on the map for a summary.');
+  expect(await app.picture()).toContain(' my-cluster   ');
+  app.press('i');
+  expect(await app.picture()).toContain('✓ etcd is complete');
+  app.press('esc');
+  expect(await app.picture()).not.toContain('on the map for a summary');
 });
 
 it('a failure completes nothing', async () => {
-  stage = play({ progress: { ...passAllBut(last), place: { screen: 'exercise', id: last } } });
-  stage.ports.save();
-  stage.ports.verdict({ ...failedRecord, exercise: last });
-  stage.press('esc');
-  expect(await stage.picture()).toContain('Raft log replication');
-  expect(await stage.picture()).not.toContain('complete');
+  app = renderApp({ progress: { ...passAllBut(last), place: { screen: 'exercise', id: last } } });
+  app.ports.save();
+  app.ports.verdict({ ...failedRecord, exercise: last });
+  app.press('esc');
+  expect(await app.picture()).toContain('Raft log replication');
+  expect(await app.picture()).not.toContain('complete');
 });
 
 it('i at home says how far a part is, I how far the cluster is', async () => {
-  stage = play({ progress: begunProgress }, small);
-  stage.press('i');
-  expectGolden(folder, 'begun-80x24', await stage.picture());
-  stage.press('esc', 'I');
-  expect(await stage.picture()).toContain('Your cluster');
+  app = renderApp({ progress: begunProgress }, small);
+  app.press('i');
+  expectGolden(folder, 'begun-80x24', await app.picture());
+  app.press('esc', 'I');
+  expect(await app.picture()).toContain('Your cluster');
 });
 
 it('I says how many parts the learner has written, and the warm-up is none', async () => {
@@ -130,17 +130,17 @@ it('I says how many parts the learner has written, and the warm-up is none', asy
     maxPoints: 100,
   } as const;
   const progress = recordGrading(noProgress, warm, may);
-  stage = play({ progress }, small);
-  stage.press('I');
-  expect(await stage.picture()).toContain("You haven't built any components yet.");
-  stage.end();
-  stage = play({ progress: begunProgress }, small);
-  stage.press('I');
-  expect(await stage.picture()).toContain("You've written 3 of its 24 components.");
-  stage.end();
-  stage = play({ progress: passAllBut() }, small);
-  stage.press('I');
-  expect(await stage.picture()).toContain('You wrote 24 components');
+  app = renderApp({ progress }, small);
+  app.press('I');
+  expect(await app.picture()).toContain("You haven't built any components yet.");
+  app.unmount();
+  app = renderApp({ progress: begunProgress }, small);
+  app.press('I');
+  expect(await app.picture()).toContain("You've written 3 of its 24 components.");
+  app.unmount();
+  app = renderApp({ progress: passAllBut() }, small);
+  app.press('I');
+  expect(await app.picture()).toContain('You wrote 24 components');
 });
 
 it('an exercise that the cluster does not run is no part of it, as in cluster status', async () => {
@@ -148,13 +148,13 @@ it('an exercise that the cluster does not run is no part of it, as in cluster st
     parts: () => ['etcd/mvcc-store', 'etcd/watch', 'etcd/transactions'],
     open: () => Promise.reject(new Error('nothing is played here')),
   };
-  stage = play({ progress: begunProgress, real: { simulator } }, small);
-  stage.press('I');
-  expect(await stage.picture()).toContain("You've written 1 of its 3 components.");
+  app = renderApp({ progress: begunProgress, real: { simulator } }, small);
+  app.press('I');
+  expect(await app.picture()).toContain("You've written 1 of its 3 components.");
 });
 
 it('who listens hears it in sentences', async () => {
-  stage = play({ progress: passAllBut() }, small, true);
-  stage.press('I');
-  expectGolden(folder, 'spoken-80x24', await stage.picture());
+  app = renderApp({ progress: passAllBut() }, small, true);
+  app.press('I');
+  expectGolden(folder, 'spoken-80x24', await app.picture());
 });

@@ -1,12 +1,12 @@
 import { titleOf } from '../../../../learner/index.ts';
 import { findEnd } from '../../../built/built.ts';
-import { nextItem, type World } from '../../session/world.ts';
+import { nextItem, type ScreenContext } from '../../session/world.ts';
 
 /** Something to do after an end. */
 export interface WayOn {
   readonly title: string;
   /** What it is and how it begins; null where it is not open to this learner. */
-  readonly text: (world: World) => string | null;
+  readonly text: (context: ScreenContext) => string | null;
   /** What to type in the workspace. */
   readonly command?: string;
 }

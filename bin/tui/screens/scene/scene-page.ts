@@ -2,7 +2,7 @@ import { type Line, line, plainText, wrapLine } from '../../../../text/index.ts'
 import { commandLines, sceneLines, scenePictureLines } from '../../../pictures/scene-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { type SceneState, shownEvents, shownPicture } from './scene-state.ts';
 import { words } from './wording.ts';
 
@@ -14,27 +14,27 @@ const mostPictureRows = 16;
 const travelBeats = 4;
 
 /** Width of the text. */
-export function sceneWidth({ size }: Pick<World, 'size'>): number {
+export function sceneWidth({ size }: Pick<ScreenContext, 'size'>): number {
   return Math.min(measure, size.columns - 4);
 }
 
 /** Whose code decides, the picture, and its caption. */
-export function scenePage(state: SceneState, world: World): Line[] {
-  const columns = sceneWidth(world);
+export function scenePage(state: SceneState, context: ScreenContext): Line[] {
+  const columns = sceneWidth(context);
   const shown = shownEvents(state);
   const head = [...wrapLine(line(tellCast(shown), 'muted'), columns), []];
   if (state.showsCommands) return [...head, ...listCommands(state, columns)];
   const caption = captionEvents(shown).flatMap((event) => sceneLines(event, columns));
   const picture = shownPicture(state);
   if (!picture) return [...head, ...caption];
-  if (world.isPictureBeside?.() && !world.spoken)
-    return [...head, ...tellSoFar(shown, columns, bodyRows(world.size) - head.length)];
-  const room = bodyRows(world.size) - head.length - Math.max(captionRows, caption.length) - 1;
+  if (context.isPictureVisible?.() && !context.spoken)
+    return [...head, ...tellSoFar(shown, columns, bodyRows(context.size) - head.length)];
+  const room = bodyRows(context.size) - head.length - Math.max(captionRows, caption.length) - 1;
   const rows = Math.max(3, Math.min(mostPictureRows, room));
   const isMoving = !state.paused && !state.still && state.beats < travelBeats;
   const travel = isMoving ? state.beats / travelBeats : undefined;
-  const drawn = scenePictureLines(picture, { columns, rows, travel, spoken: world.spoken });
-  if (world.spoken) return [...head, ...caption, [], ...drawn];
+  const drawn = scenePictureLines(picture, { columns, rows, travel, spoken: context.spoken });
+  if (context.spoken) return [...head, ...caption, [], ...drawn];
   return [...head, ...drawn, [], ...caption];
 }
 

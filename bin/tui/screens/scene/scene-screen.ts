@@ -2,11 +2,11 @@ import { finaleId } from '../../../../cluster/index.ts';
 import { fillBlock, indentLines, type Line, line, span } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { Key } from '../../input/key.ts';
-import { nextStepKey, stepsBeside } from '../../input/way-keys.ts';
+import type { KeyBinding } from '../../input/key.ts';
+import { getAdjacentSteps, nextStepKey } from '../../input/way-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { hasPassed, lookUpExercise, type World } from '../../session/world.ts';
+import { hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { createPartState } from '../part/part-state.ts';
 import type { Screen } from '../screen.ts';
 import { scenePage, sceneWidth } from './scene-page.ts';
@@ -34,11 +34,11 @@ interface SceneFacts {
   readonly showsCommands: boolean;
 }
 
-const stepBack: Key<SceneState, SceneFacts> = {
+const stepBack: KeyBinding<SceneState, SceneFacts> = {
   keys: ['left', 'h'],
-  does: 'Step back',
-  footer: { rank: 2, word: 'step' },
-  blocked: ({ before }) => !before && 'This is the start of the scene.',
+  description: 'Step back',
+  footer: { rank: 2, label: 'step' },
+  disabledReason: ({ before }) => !before && 'This is the start of the scene.',
   press: (state) =>
     stopAt(
       state,
@@ -46,13 +46,13 @@ const stepBack: Key<SceneState, SceneFacts> = {
     ),
 };
 
-const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
+const sceneKeys: readonly KeyBinding<SceneState, SceneFacts>[] = [
   stepBack,
   {
     keys: ['right', 'l'],
-    does: 'Step forward',
-    footer: { rank: 2, word: 'next' },
-    blocked: ({ after }) => !after && 'There are no more steps to show.',
+    description: 'Step forward',
+    footer: { rank: 2, label: 'next' },
+    disabledReason: ({ after }) => !after && 'There are no more steps to show.',
     press: (state) =>
       stopAt(
         state,
@@ -61,16 +61,16 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
   },
   {
     keys: ['G', 'end'],
-    does: 'Jump to the end of the scene',
-    footer: { rank: 5, word: 'end' },
-    blocked: ({ after }) => !after && 'There are no more steps to show.',
+    description: 'Jump to the end of the scene',
+    footer: { rank: 5, label: 'end' },
+    disabledReason: ({ after }) => !after && 'There are no more steps to show.',
     press: (state) => ({ state: { ...state, at: state.events.length - 1, beats: 0 } }),
   },
   {
     keys: ['space'],
-    does: 'Pause or resume',
-    footer: ({ paused }) => ({ rank: 1, word: paused ? 'play' : 'pause' }),
-    blocked: ({ over, still }) =>
+    description: 'Pause or resume',
+    footer: ({ paused }) => ({ rank: 1, label: paused ? 'play' : 'pause' }),
+    disabledReason: ({ over, still }) =>
       (over && 'The scene is over. Press r to replay it.') ||
       (still && 'Autoplay is off. Use the arrow keys to step through the scene.'),
     press: (state) => ({
@@ -80,29 +80,29 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
   },
   {
     keys: ['c'],
-    does: 'Switch between the diagram and the equivalent commands',
-    footer: ({ showsCommands }) => ({ rank: 4, word: showsCommands ? 'diagram' : 'commands' }),
+    description: 'Switch between the diagram and the equivalent commands',
+    footer: ({ showsCommands }) => ({ rank: 4, label: showsCommands ? 'diagram' : 'commands' }),
     press: (state) => ({ state: { ...state, showsCommands: !state.showsCommands } }),
   },
   {
     keys: ['enter', ']'],
-    does: "Continue, or return to your file if it doesn't pass yet",
+    description: "Continue, or return to your file if it doesn't pass yet",
     footer: ({ over, unfinished }) =>
-      unfinished ? null : { rank: 1, word: over ? 'done' : 'skip' },
+      unfinished ? null : { rank: 1, label: over ? 'done' : 'skip' },
     press: goOn,
   },
   {
     keys: ['r'],
-    does: 'Replay the scene',
-    footer: ({ over }) => (over ? { rank: 2, word: 'replay' } : null),
+    description: 'Replay the scene',
+    footer: ({ over }) => (over ? { rank: 2, label: 'replay' } : null),
     press: (state) => ({ state: { ...state, ...unplayed }, effects: play(state) }),
   },
   {
     keys: ['K'],
-    does: 'Watch your live cluster (only you and your code)',
+    description: 'Watch your live cluster (only you and your code)',
     needsShell: true,
-    footer: ({ unfinished }) => (unfinished ? null : { rank: 5, word: 'cluster' }),
-    blocked: ({ over }) => !over && "The scene is still playing. Press K when it's over.",
+    footer: ({ unfinished }) => (unfinished ? null : { rank: 5, label: 'cluster' }),
+    disabledReason: ({ over }) => !over && "The scene is still playing. Press K when it's over.",
     press: watchLive,
   },
   backKey,
@@ -114,22 +114,22 @@ export const sceneScreen: Screen<SceneState, SceneFacts> = {
   kind: 'scene',
   modes: { scene: { title: 'Your code in action', keys: sceneKeys } },
   mode: () => 'scene',
-  facts: (state, world) => ({
+  keyContext: (state, context) => ({
     ...state,
     over: endOf(state) !== undefined,
     before: listStops(state).some((at) => at < state.at),
     after: listStops(state).some((at) => at > state.at),
-    unfinished: isUnfinished(state, world),
+    unfinished: isUnfinished(state, context),
   }),
-  begin: play,
-  hear: {
+  initialEffects: play,
+  reducers: {
     'scene-told': (state, { event }) => hearEvent(state, event),
     'scene-beat': hearBeat,
     'scene-begun': (state) => ({ ...state, ...unplayed }),
   },
   cluster: (state) => shownPicture(state) ?? (endOf(state) ? undefined : 'coming'),
-  inFront: ({ id }) => ({ scene: true, ...(id !== finaleId && { watched: id }) }),
-  picture: { header: drawHeader, status: drawStatus, body: drawBody },
+  foreground: ({ id }) => ({ playsScene: true, ...(id !== finaleId && { watchedExercise: id }) }),
+  view: { header: drawHeader, status: drawStatus, body: drawBody },
 };
 
 function play({ id, still }: SceneState): Effect[] {
@@ -141,22 +141,26 @@ function stopAt(state: SceneState, at = state.at): Outcome<SceneState> {
 }
 
 /** Until the scene has said where it plays, the progress tells. */
-function isUnfinished({ id, events }: SceneState, { progress }: World): boolean {
+function isUnfinished({ id, events }: SceneState, { progress }: ScreenContext): boolean {
   if (events.some((event) => event.kind === 'end' && event.outcome)) return true;
   return id !== finaleId && !hasPassed(progress, id);
 }
 
 /** After an exercise's scene comes what comes after the exercise. After the last scene comes the page of what was built. */
-function goOn(state: SceneState, world: World): Outcome<SceneState> {
-  if (isUnfinished(state, world)) return { state, go: { to: 'back' } };
+function goOn(state: SceneState, context: ScreenContext): Outcome<SceneState> {
+  if (isUnfinished(state, context)) return { state, navigation: { to: 'back' } };
   const exercise = { kind: 'exercise', id: state.id } as const;
-  if (state.id === finaleId || !stepsBeside(exercise, world).after)
-    return { state, go: { to: 'screen', screen: createPartState(null), closes: 'all' } };
-  const { go, ...outcome } = nextStepKey().press(exercise, world, ']');
-  return { ...outcome, state, go: go?.to === 'item' ? { ...go, closes: 'all' } : go };
+  if (state.id === finaleId || !getAdjacentSteps(exercise, context).hasNext)
+    return { state, navigation: { to: 'screen', screen: createPartState(null), closes: 'all' } };
+  const { navigation, ...outcome } = nextStepKey().press(exercise, context, ']');
+  return {
+    ...outcome,
+    state,
+    navigation: navigation?.to === 'item' ? { ...navigation, closes: 'all' } : navigation,
+  };
 }
 
-function drawHeader({ id }: SceneState, { outline }: World): readonly [Line, Line] {
+function drawHeader({ id }: SceneState, { outline }: ScreenContext): readonly [Line, Line] {
   const title = id === finaleId ? words.finale : (lookUpExercise(outline, id)?.title ?? id);
   return [
     [span(id === finaleId ? 'my-cluster › ' : `${words.title} › `, 'muted'), span(title, 'title')],
@@ -175,9 +179,9 @@ function drawStatus(state: SceneState): Line {
   return line(state.still ? words.playingStill : words.playing, 'accent');
 }
 
-function drawBody(state: SceneState, world: World): Line[] {
-  const { columns } = world.size;
-  const left = ' '.repeat(Math.floor((columns - sceneWidth(world)) / 2));
-  const lines = indentLines(scenePage(state, world), left);
-  return fillBlock(lines, columns, bodyRows(world.size));
+function drawBody(state: SceneState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
+  const left = ' '.repeat(Math.floor((columns - sceneWidth(context)) / 2));
+  const lines = indentLines(scenePage(state, context), left);
+  return fillBlock(lines, columns, bodyRows(context.size));
 }

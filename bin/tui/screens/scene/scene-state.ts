@@ -1,7 +1,7 @@
 import type { ClusterPicture } from '#simulation';
 import type { SceneEvent } from '../../ports.ts';
 import { beatsOf } from '../../session/scenes.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 
 /** A scene in which the learner's code works in a cluster. */
 export interface SceneState {
@@ -24,7 +24,7 @@ export interface SceneState {
 export const unplayed = { events: [], at: 0, beats: 0, paused: false } as const;
 
 /** The screen as it is when it opens. */
-export function createSceneState(id: string, { spoken, still }: World): SceneState {
+export function createSceneState(id: string, { spoken, still }: ScreenContext): SceneState {
   return { kind: 'scene', id, ...unplayed, showsCommands: false, still: spoken || still };
 }
 

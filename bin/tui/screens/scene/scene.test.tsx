@@ -4,10 +4,10 @@ import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { fixtureScene } from '../../fixture/scene.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 const store = 'etcd/mvcc-store';
 
@@ -26,9 +26,9 @@ function passedAt(id: string, facts: FixtureFacts = {}): FixtureFacts {
 
 /** The picture after so many pauses for reading, of sixteen beats each. */
 async function pictureAfter(pauses: number): Promise<string> {
-  await stage.picture();
-  for (let pause = 0; pause < pauses * 16; pause++) stage.ports.pass();
-  return stage.picture();
+  await app.picture();
+  for (let pause = 0; pause < pauses * 16; pause++) app.ports.pass();
+  return app.picture();
 }
 
 it.each([
@@ -36,142 +36,147 @@ it.each([
   ['80x24', small],
   ['120x40', large],
 ])('w plays the scene of a passed exercise, at %s', async (name, size) => {
-  stage = play(passedAt(store), size);
-  expect(await stage.picture()).toContain('Press w to watch your code in action');
-  stage.press('w');
+  app = renderApp(passedAt(store), size);
+  expect(await app.picture()).toContain('Press w to watch your code in action');
+  app.press('w');
   expectGolden(import.meta.dirname, `over-${name}`, await pictureAfter(3));
 });
 
 it('the caption changes below the picture, and r plays it again', async () => {
-  stage = play(passedAt(store));
-  stage.press('w');
+  app = renderApp(passedAt(store));
+  app.press('w');
   expect(await pictureAfter(0)).toContain('/shop/price=3');
   expect(await pictureAfter(0)).not.toContain('code runs');
   expect(await pictureAfter(1)).toMatch(/price=4[\s\S]*code runs/);
   expect(await pictureAfter(2)).toMatch(/price=4[\s\S]*Your store keeps the past./);
-  stage.press('r');
+  app.press('r');
   expect(await pictureAfter(0)).toContain('/shop/price=3');
 });
 
 it('a save plays the scene again', async () => {
-  stage = play(passedAt(store));
-  stage.press('w');
+  app = renderApp(passedAt(store));
+  app.press('w');
   expect(await pictureAfter(3)).toContain('The scene is over.');
-  stage.ports.save();
+  app.ports.save();
   expect(await pictureAfter(0)).toContain('/shop/price=3');
 });
 
 it('people can pause, step back and forth, and see the commands', async () => {
-  stage = play(passedAt(store));
-  stage.press('w');
+  app = renderApp(passedAt(store));
+  app.press('w');
   expect(await pictureAfter(0)).not.toContain('etcdctl');
-  stage.press('space');
+  app.press('space');
   expect(await pictureAfter(3)).toContain('Paused at step 1 of 4');
-  stage.press('right', 'right', 'left');
+  app.press('right', 'right', 'left');
   expect(await pictureAfter(3)).toContain('code runs');
-  stage.press('space');
+  app.press('space');
   expect(await pictureAfter(2)).toContain('Your store keeps the past.');
-  stage.press('c');
-  expect(await stage.picture()).toContain('$ etcdctl put');
+  app.press('c');
+  expect(await app.picture()).toContain('$ etcdctl put');
 });
 
 it.each(['esc', 'enter'])('%s stops a scene that plays', async (key) => {
-  stage = play(passedAt(store));
-  stage.press('w');
+  app = renderApp(passedAt(store));
+  app.press('w');
   await pictureAfter(0);
-  expect(stage.ports.done).not.toContain(`stop scene ${store}`);
-  stage.press(key);
-  expect(stage.ports.done).toContain(`stop scene ${store}`);
+  expect(app.ports.done).not.toContain(`stop scene ${store}`);
+  app.press(key);
+  expect(app.ports.done).toContain(`stop scene ${store}`);
 });
 
 it('Enter goes on to where ] leads from the exercise', async () => {
-  stage = play(passedAt(store));
-  stage.press(']');
-  const next = await stage.picture();
-  stage.end();
-  stage = play(passedAt(store));
-  stage.press('w', 'enter');
-  expect(await stage.picture()).toBe(next);
+  app = renderApp(passedAt(store));
+  app.press(']');
+  const next = await app.picture();
+  app.unmount();
+  app = renderApp(passedAt(store));
+  app.press('w', 'enter');
+  expect(await app.picture()).toBe(next);
 });
 
 it.each([
   { kind: 'end', ok: false, text: 'Port 6443 is in use. Stop the other program.' } as const,
   new Error('Port 6443 is in use. Stop the other program.'),
 ])('a scene that fails tells why, and what the keys do', async (trouble) => {
-  stage = play(passedAt(store, { scene: [trouble] }));
-  stage.press('w');
+  app = renderApp(passedAt(store, { scene: [trouble] }));
+  app.press('w');
   expect(await pictureAfter(0)).toContain('✗ Port 6443 is in use. Stop the other program.');
-  expect(await stage.picture()).toContain('Press r to replay it');
+  expect(await app.picture()).toContain('Press r to replay it');
 });
 
 it('with reduced motion nothing appears until the scene is over', async () => {
   const still = { REDUCED_MOTION: '1' };
-  stage = play(passedAt(store, { scene: fixtureScene(store).slice(0, -1) }), small, false, still);
-  stage.press('w');
+  app = renderApp(
+    passedAt(store, { scene: fixtureScene(store).slice(0, -1) }),
+    small,
+    false,
+    still,
+  );
+  app.press('w');
   expect(await pictureAfter(3)).not.toContain('price');
-  stage.end();
-  stage = play(passedAt(store), small, false, still);
-  stage.press('w');
+  app.unmount();
+  app = renderApp(passedAt(store), small, false, still);
+  app.press('w');
   expect(await pictureAfter(0)).toContain('Your store keeps the past.');
 });
 
 it('a screen reader gets the scene in sentences', async () => {
-  stage = play(passedAt(store), small, true);
-  stage.press('w');
+  app = renderApp(passedAt(store), small, true);
+  app.press('w');
   expectGolden(import.meta.dirname, 'spoken-80x24', await pictureAfter(0));
 });
 
 it('the warm-up is not called a part of the cluster', async () => {
-  stage = play(passedAt('start/warm-up'), large);
-  expect(await stage.picture()).toContain("It isn't part of your cluster");
-  expect(await stage.picture()).not.toContain('This part of your cluster');
+  app = renderApp(passedAt('start/warm-up'), large);
+  expect(await app.picture()).toContain("It isn't part of your cluster");
+  expect(await app.picture()).not.toContain('This part of your cluster');
 });
 
 it('without a scene, w starts the cluster and shows only you and your code', async () => {
   const facts = { cluster: fixtureCluster(), clusterWaits: true };
-  stage = play(passedAt('scheduler/node-affinity', facts));
-  stage.press('w');
-  expect(await stage.picture()).toContain('only you and your code');
-  expect(stage.ports.done).toContain('start cluster');
+  app = renderApp(passedAt('scheduler/node-affinity', facts));
+  app.press('w');
+  expect(await app.picture()).toContain('only you and your code');
+  expect(app.ports.done).toContain('start cluster');
 });
 
 it('a cluster that does not start is told', async () => {
-  stage = play(passedAt('scheduler/node-affinity'));
-  stage.press('w');
-  expect(await stage.picture()).toContain('Port 6443 is in use.');
+  app = renderApp(passedAt('scheduler/node-affinity'));
+  app.press('w');
+  expect(await app.picture()).toContain('Port 6443 is in use.');
 });
 
 it('before a pass, w plays the scene, and Enter leads back to the file', async () => {
   const scene = [{ kind: 'end', ok: false, outcome: 'wrong', text: 'It wanted 3.' } as const];
-  stage = play({ ...passedAt('etcd/watch', { scene }), lastVerdict: null });
-  const exercise = await stage.picture();
-  stage.press('w');
+  app = renderApp({ ...passedAt('etcd/watch', { scene }), lastVerdict: null });
+  const exercise = await app.picture();
+  app.press('w');
   expect(await pictureAfter(0)).toMatch(/It wanted 3[\s\S]*Save your file/);
-  stage.press('enter');
-  expect(await stage.picture()).toBe(exercise);
+  app.press('enter');
+  expect(await app.picture()).toBe(exercise);
 });
 
 it('a file that the cluster does not run gets no invitation', async () => {
   const simulator = { parts: () => [], open: () => Promise.reject(new Error('not played')) };
-  stage = play(passedAt('scheduler/node-affinity', { real: { simulator } }));
-  expect(await stage.picture()).toContain('Your code works.');
-  expect(await stage.picture()).not.toContain('watch');
+  app = renderApp(passedAt('scheduler/node-affinity', { real: { simulator } }));
+  expect(await app.picture()).toContain('Your code works.');
+  expect(await app.picture()).not.toContain('watch');
 });
 
 it('a picture beside the screens follows the scene, and the screen does not draw it again', async () => {
   const show = vi.fn();
   const picture = { isBeside: () => true, show };
-  stage = play(passedAt(store, { real: { picture } }), small);
-  stage.press('w');
-  await stage.picture();
+  app = renderApp(passedAt(store, { real: { picture } }), small);
+  app.press('w');
+  await app.picture();
   const [, step, call] = fixtureScene(store);
   expect(show).toHaveBeenLastCalledWith(step!.picture);
-  stage.press('l');
-  const text = await stage.picture();
+  app.press('l');
+  const text = await app.picture();
   expect(show).toHaveBeenLastCalledWith(call!.picture);
   expect(text).toContain('Your code runs');
   expect(text).not.toContain('node-1');
-  stage.press('esc');
-  await stage.picture();
+  app.press('esc');
+  await app.picture();
   expect(show).toHaveBeenLastCalledWith(undefined);
 });

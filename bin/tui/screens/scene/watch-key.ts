@@ -1,13 +1,13 @@
 import { warmUp } from '../../../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
-import type { Key } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import {
   exerciseProgress,
   isClusterPart,
   lookUpExercise,
-  type World,
+  type ScreenContext,
 } from '../../session/world.ts';
 import { openedCluster } from '../cluster/cluster-state.ts';
 import { createSceneState } from './scene-state.ts';
@@ -27,10 +27,13 @@ export interface WatchFacts {
 }
 
 /** In a scene if the exercise has one, else on the live screen if the cluster runs the file. */
-export function showingOf(id: string, world: Pick<World, 'outline' | 'partsOf'>): Showing {
-  const exercise = lookUpExercise(world.outline, id);
+export function showingOf(
+  id: string,
+  context: Pick<ScreenContext, 'outline' | 'partsOf'>,
+): Showing {
+  const exercise = lookUpExercise(context.outline, id);
   if (exercise?.hasScene) return exercise.component === warmUp ? 'warmUp' : 'scene';
-  return isClusterPart(id, world) ? 'live' : 'none';
+  return isClusterPart(id, context) ? 'live' : 'none';
 }
 
 /** Can it be watched before its pass? */
@@ -39,33 +42,33 @@ export function playsEarly(showing: Showing): boolean {
 }
 
 /** `w` shows a file at work: in a scene at any time, and else after its pass. */
-export function watchKey<State extends { readonly id: string }>(): Key<State, WatchFacts> {
+export function watchKey<State extends { readonly id: string }>(): KeyBinding<State, WatchFacts> {
   return {
     keys: ['w'],
-    does: 'Watch your code in action (exercises without a ★ must pass first)',
+    description: 'Watch your code in action (exercises without a ★ must pass first)',
     footer: ({ done, showing }) => ({
       rank: done ? 1 : playsEarly(showing) ? 4 : 7,
-      word: 'watch',
+      label: 'watch',
     }),
-    blocked: ({ showing, passed, noShell }) =>
+    disabledReason: ({ showing, passed, noShell }) =>
       (showing === 'none' && words.notUsed) ||
       (showing === 'live' && noShell) ||
       (!passed && !playsEarly(showing) && words.notPassed),
-    press: (state, world) =>
-      showingOf(state.id, world) === 'live'
-        ? watchLive(state, world)
-        : { state, go: { to: 'screen', screen: createSceneState(state.id, world) } },
+    press: (state, context) =>
+      showingOf(state.id, context) === 'live'
+        ? watchLive(state, context)
+        : { state, navigation: { to: 'screen', screen: createSceneState(state.id, context) } },
   };
 }
 
 /** Opens the live screen at what the learner and their code do. The cluster starts if it must. */
 export function watchLive<State extends { readonly id: string }>(
   state: State,
-  { progress }: World,
+  { progress }: ScreenContext,
 ): Outcome<State> {
   const watched = { id: state.id, since: exerciseProgress(progress, state.id).firstPassedAt ?? 0 };
   const screen = { ...openedCluster, standing: 'starting', onlyMine: true, watched };
-  return { state, go: { to: 'screen', screen }, effects: [{ effect: 'start-cluster' }] };
+  return { state, navigation: { to: 'screen', screen }, effects: [{ effect: 'start-cluster' }] };
 }
 
 /** The invitation to press the key, in a frame; nothing where there is nothing to see. */

@@ -22,14 +22,14 @@ export function stepOn(state: SimulationState): Played {
   if (!isAtEnd(state))
     return { state: updateSimulation(state, { type: 'go-to', at: state.at + 1 }) };
   const end = endOf(state);
-  if (end !== null) return { state: updateSimulation(state, { type: 'pause' }), says: end };
+  if (end !== null) return { state: updateSimulation(state, { type: 'pause' }), message: end };
   return isBehind(state) ? { state } : give(state, { do: 'step' });
 }
 
 /** In a picture of the cluster, the call of a step by hand is seen on its way. */
 export function stepByHand(state: SimulationState, isStill: boolean): Played {
   const after = stepOn(state);
-  if (isStill || state.running || after.says || !momentNow(state)?.cluster) return after;
+  if (isStill || state.running || after.message || !momentNow(state)?.cluster) return after;
   const effects: Effect[] = [...(after.effects ?? []), { effect: 'run-simulation', everyMs: 50 }];
   return { state: { ...after.state, travel: 0 }, effects };
 }
@@ -65,10 +65,11 @@ function give(state: SimulationState, input: SimulationInput): Played {
 /** Gives the selected choice to the run. */
 export function doChoice(state: SimulationState): Played {
   const choice = selectedChoice(state);
-  if (!choice) return { state, says: words.nothingToDo };
-  if (choice.why !== undefined) return { state, says: words.notPossible(choice.label, choice.why) };
+  if (!choice) return { state, message: words.nothingToDo };
+  if (choice.why !== undefined)
+    return { state, message: words.notPossible(choice.label, choice.why) };
   const end = isAtEnd(state) ? endOf(state) : null;
-  if (end !== null) return { state, says: end };
+  if (end !== null) return { state, message: end };
   if (isBehind(state)) return { state };
   return give(holdChoice(state, choice.id), { do: 'choose', id: choice.id });
 }
@@ -96,8 +97,8 @@ export function tickSimulation(state: SimulationState): Played {
 
 export function changePace(state: SimulationState, by: 1 | -1): Played {
   const after = updateSimulation(state, { type: 'change-pace', by });
-  const says = words.pace(paces[after.pace]!);
-  return after.running ? { ...startClock(after), says } : { state: after, says };
+  const message = words.pace(paces[after.pace]!);
+  return after.running ? { ...startClock(after), message } : { state: after, message };
 }
 
 /** Looking back stops the run: otherwise it would run away under the reader. */

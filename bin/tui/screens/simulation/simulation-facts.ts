@@ -1,5 +1,5 @@
 import { isWide } from '../../components/layout.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { ownSets } from './own-sets.ts';
 import { endOf, isAtEnd, momentNow, type SimulationState } from './simulation-state.ts';
 
@@ -21,7 +21,7 @@ export interface SimulationFacts {
 }
 
 /** The facts about a simulation as it is now. */
-export function simulationFacts(state: SimulationState, world: World): SimulationFacts {
+export function simulationFacts(state: SimulationState, context: ScreenContext): SimulationFacts {
   const now = momentNow(state);
   return {
     ready: now !== null,
@@ -29,14 +29,14 @@ export function simulationFacts(state: SimulationState, world: World): Simulatio
     steppable: state.trouble === null && (!isAtEnd(state) || endOf(state) === null),
     running: state.running,
     choices: now?.choices.length ?? 0,
-    choosing: areChoicesSeen(state, world),
+    choosing: areChoicesSeen(state, context),
     ownParts: ownSets(state).length > 1,
-    spoken: world.spoken,
-    still: world.still,
+    spoken: context.spoken,
+    still: context.still,
   };
 }
 
 /** In a wide terminal the choices stand beside the picture; else they lie over it when they are wanted. */
-export function areChoicesSeen(state: SimulationState, world: World): boolean {
-  return state.choosing || isWide(world.size);
+export function areChoicesSeen(state: SimulationState, context: ScreenContext): boolean {
+  return state.choosing || isWide(context.size);
 }

@@ -1,6 +1,6 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 
 /** Pictures of simulations are drawn for this many columns and rows at most. */
 export const pictureColumns = 76;
@@ -25,7 +25,7 @@ export interface SimulationLayout {
 
 /** Where picture, sentences and choices stand. */
 export function simulationLayout(
-  { size, spoken }: Pick<World, 'size' | 'spoken'>,
+  { size, spoken }: Pick<ScreenContext, 'size' | 'spoken'>,
   { tallest, choices, choosing, told }: SimulationNeeds,
 ): SimulationLayout {
   const rows = bodyRows(size);

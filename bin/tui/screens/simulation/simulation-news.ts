@@ -1,9 +1,9 @@
 import type { SimulationMoment } from '../../ports.ts';
-import type { News } from '../screen.ts';
+import type { Reducers } from '../screen.ts';
 import type { SimulationState } from './simulation-state.ts';
 
 /** What an open simulation does with news from its player. */
-export const simulationNews: News<SimulationState> = {
+export const simulationNews: Reducers<SimulationState> = {
   'simulation-ready': (state, { about }) => ({ ...state, about }),
   'simulation-begun': (state, { moments }) => showRun(state, moments),
   'simulation-gone-on': (state, { moments }) => showMoments(state, moments),

@@ -10,10 +10,10 @@ import {
 } from '../../../../text/index.ts';
 import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
+import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { SimulationMoment } from '../../ports.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
-import type { Picture } from '../screen.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import type { ScreenView } from '../screen.ts';
 import { pictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
 import { choiceLines, logLines, tallestPicture } from './simulation-lines.ts';
 import {
@@ -25,15 +25,15 @@ import {
 import { words } from './wording.ts';
 
 /** How a simulation looks: its picture, what happened, what can be done. */
-export const simulationPicture: Picture<SimulationState> = {
+export const simulationPicture: ScreenView<SimulationState> = {
   header: drawHeader,
   status: drawStatus,
   body: drawBody,
 };
 
 /** Which simulation, with which parts, and which moment of it. */
-function drawHeader(state: SimulationState, world: World): readonly [Line, Line] {
-  const title = state.about?.title ?? lookUpExercise(world.outline, state.id)?.title ?? state.id;
+function drawHeader(state: SimulationState, context: ScreenContext): readonly [Line, Line] {
+  const title = state.about?.title ?? lookUpExercise(context.outline, state.id)?.title ?? state.id;
   const played = state.parts.length;
   const parts =
     state.own.length === 0 ? words.reference : words.own(state.own, played > state.own.length);
@@ -55,19 +55,24 @@ function drawStatus(state: SimulationState): Line {
     : [];
 }
 
-function drawBody(state: SimulationState, world: World): Line[] {
+function drawBody(state: SimulationState, context: ScreenContext): Line[] {
   const now = momentNow(state);
-  if (state.trouble !== null || !now) return notReady(state, world);
-  const layout = simulationLayout(world, {
+  if (state.trouble !== null || !now) return notReady(state, context);
+  const layout = simulationLayout(context, {
     tallest: tallestPicture(state),
     choices: now.choices.length,
     choosing: state.choosing,
     told: state.moments.every(({ choices }) => choices.length === 0),
   });
-  const picture = drawMoment(now, state, Math.min(pictureColumns, world.size.columns - 2), layout);
-  if (layout.beside) return drawSideBySide(state, picture, layout, world);
-  const below = drawStacked(state, picture, layout, world);
-  return state.choosing ? [...below, ...choicesPanel(state, layout, world)] : below;
+  const picture = drawMoment(
+    now,
+    state,
+    Math.min(pictureColumns, context.size.columns - 2),
+    layout,
+  );
+  if (layout.beside) return drawSideBySide(state, picture, layout, context);
+  const below = drawStacked(state, picture, layout, context);
+  return state.choosing ? [...below, ...choicesPanel(state, layout, context)] : below;
 }
 
 /** The cluster of a moment, with a mark on what the learner's file did. */
@@ -89,22 +94,22 @@ function drawMoment(
   return pictureLines({ picture: drawCluster(shown, { columns, rows, ...dot }) });
 }
 
-function notReady({ trouble, own }: SimulationState, world: World): Line[] {
-  const { columns } = world.size;
+function notReady({ trouble, own }: SimulationState, context: ScreenContext): Line[] {
+  const { columns } = context.size;
   const text =
     trouble === null ? words.loading : own.length > 0 ? `${trouble} ${words.wayOut}` : trouble;
   const lines = wrapLine([span(text, trouble === null ? 'muted' : 'warning')], columns - 4);
-  return fillBlock([[], ...indentLines(lines, '  ')], columns, bodyRows(world.size));
+  return fillBlock([[], ...indentLines(lines, '  ')], columns, bodyRows(context.size));
 }
 
 function drawSideBySide(
   state: SimulationState,
   picture: readonly Line[],
   layout: SimulationLayout,
-  world: World,
+  context: ScreenContext,
 ): Line[] {
   const width = layout.log.columns + panelBorder.columns;
-  const { spoken } = world;
+  const { spoken } = context;
   const drawn = panel({
     spoken,
     title: [span(momentNow(state)?.chapter ?? state.about?.title ?? '', 'strong')],
@@ -119,12 +124,12 @@ function drawSideBySide(
     width,
     height: layout.log.rows + panelBorder.rows,
   });
-  const rows = bodyRows(world.size);
+  const rows = bodyRows(context.size);
   if (layout.choices.columns === 0) return fillBlock([...drawn, ...log], width, rows);
-  return setSideBySide(
+  return joinHorizontally(
     fillBlock([...drawn, ...log], width, rows),
     fillBlock([], 1, rows),
-    choicesPanel(state, layout, world),
+    choicesPanel(state, layout, context),
   );
 }
 
@@ -133,10 +138,10 @@ function drawStacked(
   state: SimulationState,
   picture: readonly Line[],
   layout: SimulationLayout,
-  world: World,
+  context: ScreenContext,
 ): Line[] {
-  const { columns } = world.size;
-  if (world.spoken) return logLines(state, layout.log.columns, layout.log.rows, true);
+  const { columns } = context.size;
+  if (context.spoken) return logLines(state, layout.log.columns, layout.log.rows, true);
   const log = logLines(state, layout.log.columns, layout.log.rows, false);
   const room = columns - 2;
   const chapter = momentNow(state)?.chapter ?? '';
@@ -172,11 +177,11 @@ function choicesNote(state: SimulationState, rows: number): string {
 function choicesPanel(
   state: SimulationState,
   { choices, beside }: SimulationLayout,
-  world: World,
+  context: ScreenContext,
 ): Line[] {
   const inner = choices.columns - panelBorder.columns;
   return panel({
-    spoken: world.spoken,
+    spoken: context.spoken,
     title: [span(words.choices, 'strong')],
     note: [span(choicesNote(state, choices.rows - panelBorder.rows), 'muted')],
     lines: choiceLines(state, inner, choices.rows - panelBorder.rows, true),

@@ -12,16 +12,16 @@ export const simulationScreen: Screen<SimulationState, SimulationFacts> = {
   kind: 'simulation',
   modes: { simulation: { title: 'Simulation', keys: simulationKeys } },
   mode: () => 'simulation',
-  facts: simulationFacts,
-  begin: ({ id, own, seed, run, inputs }) => [
+  keyContext: simulationFacts,
+  initialEffects: ({ id, own, seed, run, inputs }) => [
     { effect: 'play', simulation: id, own, seed, run, inputs },
   ],
   tick: tickSimulation,
   // An answer to an earlier run comes too late.
-  isAbout: ({ run }, event) => 'run' in event && event.run === run,
-  hear: simulationNews,
+  acceptsAction: ({ run }, event) => 'run' in event && event.run === run,
+  reducers: simulationNews,
   cluster: (state) => markedCluster(momentNow(state), state.own),
-  inFront: () => ({ playing: true }),
-  picture: simulationPicture,
+  foreground: () => ({ runsSimulation: true }),
+  view: simulationPicture,
   mouse: simulationMouse,
 };

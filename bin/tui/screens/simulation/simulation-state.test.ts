@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationMoment } from '../../ports.ts';
 import { tellScreen } from '../../session/apply-action.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { doChoice, stepByHand, tickSimulation } from './play-on.ts';
 import {
   countPending,
@@ -41,7 +41,7 @@ function then(state: SimulationState, ...changes: (SimulationAction | Change)[])
 const hear =
   (type: 'simulation-begun' | 'simulation-gone-on', moments: readonly SimulationMoment[]): Change =>
   (state) =>
-    tellScreen(state, { type, run: state.run, moments }, {} as World);
+    tellScreen(state, { type, run: state.run, moments }, {} as ScreenContext);
 const begin = (...moments: readonly SimulationMoment[]) => hear('simulation-begun', moments);
 const goOn = (...moments: readonly SimulationMoment[]) => hear('simulation-gone-on', moments);
 

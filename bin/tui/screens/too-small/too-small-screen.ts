@@ -1,7 +1,7 @@
 import { centerLine, fillBlock, type Line, span, wrapLine } from '../../../../text/index.ts';
-import { floor } from '../../components/layout.ts';
+import { minTerminalSize } from '../../components/layout.ts';
 import { quitKey, suspendKey } from '../../input/app-keys.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import type { ScreenState } from '../screen-state.ts';
 
@@ -14,17 +14,17 @@ export const tooSmallScreen: Screen = {
   modes: {
     'too-small': {
       title: 'Terminal too small',
-      isSilent: true,
+      ignoresUnboundKeys: true,
       keys: [suspendKey, quitKey],
     },
   },
   mode: () => 'too-small',
-  facts: () => ({}),
-  picture: { header: () => [[], []], body: drawMessage },
+  keyContext: () => ({}),
+  view: { header: () => [[], []], body: drawMessage },
 };
 
-function drawMessage(_: ScreenState, { size }: World): Line[] {
-  const text = `This terminal is ${size.columns}×${size.rows}. Resize it to at least ${floor.columns}×${floor.rows}, or press q to quit.`;
+function drawMessage(_: ScreenState, { size }: ScreenContext): Line[] {
+  const text = `This terminal is ${size.columns}×${size.rows}. Resize it to at least ${minTerminalSize.columns}×${minTerminalSize.rows}, or press q to quit.`;
   const rows = Math.max(1, size.rows - 1);
   const lines = wrapLine([span(text)], Math.max(10, size.columns - 4)).map((row) =>
     centerLine(row, size.columns),

@@ -1,46 +1,52 @@
 import { fillBlock, fillLine, type Line, meaning, pickable, span } from '../../../../text/index.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
-import { beyondEdges } from '../../components/beyond-edges.ts';
+import { scrollIndicators } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
-import type { Picture } from '../screen.ts';
+import type { ScreenView } from '../screen.ts';
 import type { ListView, TypesState, TypeView } from './types-state.ts';
 
 /** How the kit's types look: a list to choose from, or one declaration. */
-export const typesPicture: Picture<TypesState> = {
+export const typesPicture: ScreenView<TypesState> = {
   header: ({ exercise }) => [
     [span('Types', 'title'), span('  in course/kit', 'muted')],
     [span(exercise, 'muted')],
   ],
-  body: (state, world) =>
-    state.view.shows === 'list' ? drawList(state, state.view, world) : drawType(state.view, world),
+  body: (state, context) =>
+    state.view.shows === 'list'
+      ? drawList(state, state.view, context)
+      : drawType(state.view, context),
 };
 
 /** What a list holds. A search puts the names that were listed before it first. */
-export function listedTypes({ exercise }: TypesState, view: ListView, world: World): KitType[] {
-  const kit = world.kitTypes();
-  const near = view.of === null ? world.kitImports(exercise) : kit.get(view.of)!.uses;
+export function listedTypes(
+  { exercise }: TypesState,
+  view: ListView,
+  context: ScreenContext,
+): KitType[] {
+  const kit = context.kitTypes();
+  const near = view.of === null ? context.kitImports(exercise) : kit.get(view.of)!.uses;
   const found = view.query.trim() === '' ? near : searchKit(kit, view.query);
   const rank = (name: string) => (name === view.query ? 0 : near.includes(name) ? 1 : 2);
   return found.toSorted((a, b) => rank(a) - rank(b)).flatMap((name) => kit.get(name) ?? []);
 }
 
 /** Rows for names, below the row for typing. */
-export function listRows({ size }: World): number {
+export function listRows({ size }: ScreenContext): number {
   return bodyRows(size) - panelBorder.rows - 1;
 }
 
-export function typePage({ name }: TypeView, { size, kitTypes }: World): Page {
+export function typePage({ name }: TypeView, { size, kitTypes }: ScreenContext): Page {
   const lines = declarationLines(kitTypes().get(name)!, size.columns - panelBorder.columns);
   return pageOf([lines], bodyRows(size) - panelBorder.rows);
 }
 
-function drawList(state: TypesState, view: ListView, world: World): Line[] {
-  const { size, spoken } = world;
-  const [types, rows] = [listedTypes(state, view, world), listRows(world)];
+function drawList(state: TypesState, view: ListView, context: ScreenContext): Line[] {
+  const { size, spoken } = context;
+  const [types, rows] = [listedTypes(state, view, context), listRows(context)];
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
   const lines = summaryLines(types.slice(top, top + rows), width - 2).map((row, index) =>
@@ -80,14 +86,14 @@ function titleOf({ of, query }: ListView): string {
   return of === null ? 'Imported by the stub' : `Types used by ${of}`;
 }
 
-function drawType(view: TypeView, world: World): Line[] {
-  const { size, spoken } = world;
-  const page = typePage(view, world);
+function drawType(view: TypeView, context: ScreenContext): Line[] {
+  const { size, spoken } = context;
+  const page = typePage(view, context);
   const top = clampTop(view.top, page);
   return panel({
     spoken,
     title: [span(view.name, 'strong')],
-    ...beyondEdges(page, top, spoken),
+    ...scrollIndicators(page, top, spoken),
     lines: visibleLines(page, top),
     width: size.columns,
     height: bodyRows(size),

@@ -1,26 +1,26 @@
-import { appKeys, backKey, suspendKey, typedQuitKey } from '../../input/app-keys.ts';
-import type { Key } from '../../input/key.ts';
-import type { MoveFacts } from '../../input/key-facts.ts';
-import { moveKey, textKeys } from '../../input/move-keys.ts';
+import { appKeys, backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
+import type { KeyBinding } from '../../input/key.ts';
+import type { MoveKeyContext } from '../../input/key-facts.ts';
+import { moveKey, pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { World } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/world.ts';
 import { edges, type Movement, moveTop, type Stride, stepsBy } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { listedTypes, listRows, typePage, typesPicture } from './types-picture.ts';
 import { goOn, type ListView, listView, type TypesState } from './types-state.ts';
 
-interface TypesFacts extends MoveFacts {
+interface TypesFacts extends MoveKeyContext {
   /** Is there a type that Enter leads to? */
   readonly leadsOn: boolean;
 }
 
-type TypesKey = Key<TypesState, TypesFacts>;
+type TypesKey = KeyBinding<TypesState, TypesFacts>;
 
 const stepBackKey: TypesKey = {
   ...backKey,
-  press: (state, world) => {
+  press: (state, context) => {
     const view = state.trail.at(-1);
-    if (!view) return backKey.press(state, world);
+    if (!view) return backKey.press(state, context);
     return { state: { ...state, view, trail: state.trail.slice(0, -1) } };
   },
 };
@@ -30,37 +30,37 @@ const up = moveKey(move, 'up', ['up', 'ctrl+p'], 'Move up');
 const listKeys: readonly TypesKey[] = [
   {
     ...moveKey(move, 'down', ['down', 'ctrl+n'], 'Move down'),
-    footer: { rank: 2, word: 'move' },
-    twin: up,
+    footer: { rank: 2, label: 'move' },
+    pairedWith: up,
   },
   up,
   moveKey(move, 'page-down', ['pagedown'], 'Page down'),
   moveKey(move, 'page-up', ['pageup'], 'Page up'),
   {
     keys: ['enter'],
-    does: 'Show the declaration',
-    footer: { rank: 1, word: 'open' },
-    blocked: ({ leadsOn }) => !leadsOn && 'The list is empty.',
+    description: 'Show the declaration',
+    footer: { rank: 1, label: 'open' },
+    disabledReason: ({ leadsOn }) => !leadsOn && 'The list is empty.',
     press: follow,
   },
   stepBackKey,
-  { ...typedQuitKey, footer: { rank: 4, word: 'quit' } },
+  { ...textInputQuitKey, footer: { rank: 4, label: 'quit' } },
   suspendKey,
 ];
 
 const typeKeys: readonly TypesKey[] = [
-  ...textKeys(move),
+  ...pagerKeys(move),
   {
     keys: ['enter'],
-    does: 'List the types this one uses',
-    footer: { rank: 1, word: 'related types' },
-    blocked: ({ leadsOn }) => !leadsOn && "This type doesn't use any other kit types.",
+    description: 'List the types this one uses',
+    footer: { rank: 1, label: 'related types' },
+    disabledReason: ({ leadsOn }) => !leadsOn && "This type doesn't use any other kit types.",
     press: follow,
   },
   {
     keys: ['/'],
-    does: 'Search the whole kit',
-    footer: { rank: 3, word: 'search' },
+    description: 'Search the whole kit',
+    footer: { rank: 3, label: 'search' },
     press: (state) => ({ state: goOn(state, listView(null)) }),
   },
   stepBackKey,
@@ -74,7 +74,7 @@ export const typesScreen: Screen<TypesState, TypesFacts> = {
     'types-list': {
       title: 'Kit types',
       keys: listKeys,
-      type: (state, _, change) => {
+      onTextInput: (state, _, change) => {
         const view = state.view as ListView;
         return { state: { ...state, view: { ...view, query: change(view.query), selected: 0 } } };
       },
@@ -82,10 +82,10 @@ export const typesScreen: Screen<TypesState, TypesFacts> = {
     'types-type': { title: 'Type details', keys: typeKeys },
   },
   mode: ({ view }) => `types-${view.shows}`,
-  facts: typesFacts,
-  picture: typesPicture,
+  keyContext: typesFacts,
+  view: typesPicture,
   mouse: {
-    picks: {
+    onClick: {
       row: (state, _, at) => ({
         state: { ...state, view: { ...(state.view as ListView), selected: Number(at) } },
       }),
@@ -93,31 +93,31 @@ export const typesScreen: Screen<TypesState, TypesFacts> = {
   },
 };
 
-function typesFacts(state: TypesState, world: World): TypesFacts {
+function typesFacts(state: TypesState, context: ScreenContext): TypesFacts {
   const { view } = state;
   if (view.shows === 'type') {
-    const { uses } = world.kitTypes().get(view.name)!;
-    return { ...edges(typePage(view, world), view.top), leadsOn: uses.length > 0 };
+    const { uses } = context.kitTypes().get(view.name)!;
+    return { ...edges(typePage(view, context), view.top), leadsOn: uses.length > 0 };
   }
-  const { length } = listedTypes(state, view, world);
+  const { length } = listedTypes(state, view, context);
   return { atTop: view.selected === 0, atEnd: view.selected >= length - 1, leadsOn: length > 0 };
 }
 
-function move(state: TypesState, world: World, to: Movement): Outcome<TypesState> {
+function move(state: TypesState, context: ScreenContext, to: Movement): Outcome<TypesState> {
   const { view } = state;
   if (view.shows === 'type') {
-    const top = moveTop(to, view.top, typePage(view, world));
+    const top = moveTop(to, view.top, typePage(view, context));
     return { state: { ...state, view: { ...view, top } } };
   }
-  const last = listedTypes(state, view, world).length - 1;
-  const wanted = view.selected + stepsBy(to as Stride, listRows(world));
+  const last = listedTypes(state, view, context).length - 1;
+  const wanted = view.selected + stepsBy(to as Stride, listRows(context));
   return { state: { ...state, view: { ...view, selected: Math.max(0, Math.min(wanted, last)) } } };
 }
 
 /** From a list to the selected type, and from a type to the list of those that it names. */
-function follow(state: TypesState, world: World): Outcome<TypesState> {
+function follow(state: TypesState, context: ScreenContext): Outcome<TypesState> {
   const { view } = state;
   if (view.shows === 'type') return { state: goOn(state, listView(view.name)) };
-  const { name } = listedTypes(state, view, world)[view.selected]!;
+  const { name } = listedTypes(state, view, context)[view.selected]!;
   return { state: goOn(state, { shows: 'type', name, top: 0 }) };
 }

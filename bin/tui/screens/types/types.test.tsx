@@ -1,19 +1,19 @@
 import { afterEach, expect, it } from 'vitest';
-import { type Play, play, small } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/play.tsx';
 
-let stage: Play;
-afterEach(() => stage.end());
+let app: TestApp;
+afterEach(() => app.unmount());
 
 async function after(...keys: string[]): Promise<string> {
-  stage.press(...keys);
-  return stage.picture();
+  app.press(...keys);
+  return app.picture();
 }
 
 it.each([false, true])(
   'a field leads to its type, and Esc leads back (spoken: %s)',
   async (spoken) => {
-    stage = play({}, small, spoken);
-    const exercise = await stage.picture();
+    app = renderApp({}, small, spoken);
+    const exercise = await app.picture();
     expect(await after('T')).toMatch(/PutResponse +The answer to a put\./);
     expect(await after('enter')).toContain('prevKv?: KeyValue;');
     expect(await after('enter')).toContain('Types used by PutResponse');
@@ -25,8 +25,8 @@ it.each([false, true])(
 );
 
 it('typing searches the whole kit, also for a field', async () => {
-  stage = play({}, small);
-  await stage.picture();
+  app = renderApp({}, small);
+  await app.picture();
   expect(await after('T')).not.toContain('KeyValue');
   expect(await after(...'modrevision')).toContain('▸ KeyValue');
   expect(await after('(', 'enter')).toContain('The list is empty.');

@@ -1,6 +1,6 @@
 import { fillLine, type Line, span } from '../../../../../text/index.ts';
 import type { ClusterHappening, ClusterView } from '../../../ports.ts';
-import { clockTime } from '../clock-time.ts';
+import { formatClockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
 import { faultWords, findPlace } from '../find-place.ts';
 import type { Row } from '../row.ts';
@@ -74,7 +74,7 @@ const whoColumns = 27;
 
 /** In a narrow terminal the time gives way. */
 function drawHappening(happening: ClusterHappening, columns: number): Line {
-  const time = span(clockTime(happening.at), 'muted');
+  const time = span(formatClockTime(happening.at), 'muted');
   const [who, ...what] = wordsOf(happening);
   return [
     ...(columns >= 64 ? fillLine([time], timeColumns) : []),

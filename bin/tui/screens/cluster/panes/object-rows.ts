@@ -1,6 +1,6 @@
 import { fillLine, span } from '../../../../../text/index.ts';
 import type { ClusterView, ObjectView } from '../../../ports.ts';
-import { sinceText } from '../clock-time.ts';
+import { formatSince } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
 import { kindOf } from '../log/read-request.ts';
 import type { Row } from '../row.ts';
@@ -55,7 +55,7 @@ function drawObject(object: ObjectView, name: string, columns: number, now: numb
     ...fillLine([span(state, isWell ? 'pass' : 'warning')], stateColumns - 1),
     span(' '),
     ...fillLine([span(node)], nodeColumns),
-    ...(time > 0 ? [span(`since ${sinceText(now - ageMs, now)}`, 'muted')] : []),
+    ...(time > 0 ? [span(`since ${formatSince(now - ageMs, now)}`, 'muted')] : []),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { fillLine, type Line, type Span, span } from '../../../../../text/index.ts';
 import { listNames } from '../../../../../text/words.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
-import { clockTime } from '../clock-time.ts';
+import { formatClockTime } from '../clock-time.ts';
 import { faultWords, findPlace } from '../find-place.ts';
 import type { Row } from '../row.ts';
 
@@ -49,7 +49,7 @@ function faultTexts({ fault, backsOffUntil = 0 }: ComponentView, now: number): s
   if (!fault) return [];
   return [
     fault,
-    ...(backsOffUntil > now ? [`It will restart at ${clockTime(backsOffUntil)}.`] : []),
+    ...(backsOffUntil > now ? [`It will restart at ${formatClockTime(backsOffUntil)}.`] : []),
   ];
 }
 

@@ -24,7 +24,7 @@ export interface GroupNote {
 }
 
 /** What may stand behind a group's title. */
-interface Facts {
+interface KeyContext {
   readonly passed: number;
   readonly all: number;
   readonly points: GroupPoints | null;
@@ -85,7 +85,7 @@ function factsOf(
   points: GroupPoints,
   tests: readonly TestResult[],
   { rules, isAssigned }: VerdictSetting,
-): Facts {
+): KeyContext {
   const standing = judgeTests(tests);
   const own = getGroupRules(points.group, rules);
   return {
@@ -98,7 +98,7 @@ function factsOf(
 }
 
 /** From the most to the least that can be said. */
-const tellings: readonly ((facts: Facts) => string)[] = [
+const tellings: readonly ((facts: KeyContext) => string)[] = [
   (facts) =>
     `${waitingText(facts, 25) ?? (testsText(facts) + pointsText(facts)).padEnd(25)} ${rulesNote(facts)}`.trimEnd(),
   (facts) =>
@@ -107,18 +107,18 @@ const tellings: readonly ((facts: Facts) => string)[] = [
   (facts) => waitingText(facts, 7) ?? testsText(facts),
 ];
 
-function testsText({ passed, all }: Facts): string {
+function testsText({ passed, all }: KeyContext): string {
   return `  ${`${passed}/${all}`.padStart(5)}`;
 }
 
-function pointsText({ points }: Facts): string {
+function pointsText({ points }: KeyContext): string {
   if (!points) return '';
   const { earned, worth } = points;
   return `  ${String(earned).padStart(3)} of ${String(worth).padStart(2)} points`;
 }
 
 /** What a group is waiting for, in so many columns; null when it is not waiting. */
-function waitingText({ step }: Facts, columns: number): string | null {
+function waitingText({ step }: KeyContext, columns: number): string | null {
   if (step === null) return null;
   const text = [`${step} not implemented`, `${step} to do`, step].find(
     (each) => each.length + 2 <= columns,
@@ -126,6 +126,6 @@ function waitingText({ step }: Facts, columns: number): string | null {
   return `  ${text ?? step}`.padEnd(columns);
 }
 
-function rulesNote({ rules }: Facts): string {
+function rulesNote({ rules }: KeyContext): string {
   return rules === null ? '' : ` ${rules}`;
 }
