@@ -13,7 +13,6 @@ export { type AppState, frontScreen } from './tui/app-state.ts';
 export { minTerminalSize } from './tui/components/layout.ts';
 export { linesPerWheelNotch } from './tui/input/gesture.ts';
 export { runTerminalUi } from './tui/launch.tsx';
-export { describeVerdict, findNextStep, getScreenReaderLines } from './tui/outside-view.ts';
 export type {
   ContentPort,
   EditorPosition,
@@ -27,6 +26,7 @@ export type {
   SimulatorPort,
   WorkspacePort,
 } from './tui/ports.ts';
+export { describeVerdict, findNextStep, getScreenReaderLines } from './tui/screen-queries.ts';
 export { type Found, findInTexts } from './tui/screens/find/find-in-texts.ts';
 export { lookUps, moreHeading } from './tui/screens/lesson/lesson-ends.ts';
 export {

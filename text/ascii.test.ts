@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { statusSymbols } from '../bin/tui/components/signs.ts';
+import { statusSymbols } from '../bin/tui/components/symbols.ts';
 import { asciiSigns, asciiText } from './ascii.ts';
 import { widthOf } from './width.ts';
 

@@ -10,7 +10,7 @@ import {
   takeOutcome,
 } from './app-state.ts';
 import { type Cell, type Gesture, linesPerWheelNotch, textSelectionHint } from './input/gesture.ts';
-import { getActiveKeymap, getKeyDisabledReason, isKeyBound } from './input/press-key.ts';
+import { getActiveKeymap, getKeyDisabledReason, isKeyBound } from './input/handle-key-press.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { getScreen } from './screens.ts';
 import type { Outcome } from './session/outcome.ts';

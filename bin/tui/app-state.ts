@@ -1,6 +1,6 @@
 import { isTooSmall } from './components/layout.ts';
-import type { Mode } from './input/key-facts.ts';
-import { getKeyDisabledReason, handleKeyPress } from './input/press-key.ts';
+import { getKeyDisabledReason, handleKeyPress } from './input/handle-key-press.ts';
+import type { Mode } from './input/key-context.ts';
 import type { ResultRecord } from './ports.ts';
 import { openedFirstRun } from './screens/first-run/first-run-state.ts';
 import { helpPage } from './screens/help/help-page.ts';

@@ -3,7 +3,7 @@ import { type AppState, factsOf, frontScreen, modeOf, pressKey } from './app-sta
 import { fixtureCluster } from './fixture/cluster.ts';
 import { begunProgress, type FixtureFacts } from './fixture/ports.ts';
 import { begunRecord, brokenRecord, failedRecord, passedRecord } from './fixture/records.ts';
-import type { Mode } from './input/key-facts.ts';
+import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
 import { startDrawing } from './testing/drawing.tsx';
 import { letters } from './testing/keeping-paper.ts';

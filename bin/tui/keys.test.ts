@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lineWidth, plainText } from '../../text/line.ts';
-import type { Keymap } from './input/key.ts';
+import type { Keymap } from './input/key-binding.ts';
 import { footerLine, getDisabledReason, keysAsMarkdown } from './input/key-help.ts';
 import { keyTables } from './keys.ts';
 import type { ScreenState } from './screens/screen-state.ts';

@@ -1,5 +1,5 @@
-import type { Keymap } from './input/key.ts';
-import type { Mode } from './input/key-facts.ts';
+import type { Keymap } from './input/key-binding.ts';
+import type { Mode } from './input/key-context.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { screens } from './screens.ts';
 

@@ -2,7 +2,7 @@ import { createContext, useContext, useLayoutEffect } from 'react';
 import type { Line } from '../../../text/index.ts';
 import { paintLine } from '../text/paint.ts';
 import { detectTheme, type Theme } from '../theme.ts';
-import { FrameBufferContext } from './paper.ts';
+import { FrameBufferContext } from './frame-buffer.ts';
 
 /** Provides the theme to everything that is rendered. */
 export const ThemeContext = createContext<Theme>(detectTheme({ NO_COLOR: '1' }));

@@ -1,4 +1,4 @@
-import type { SharedKeyBinding } from './key.ts';
+import type { SharedKeyBinding } from './key-binding.ts';
 
 export const backKey: SharedKeyBinding = {
   keys: ['esc'],

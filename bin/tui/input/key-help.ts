@@ -1,8 +1,8 @@
 import { clickable, type Line, lineWidth, span } from '../../../text/index.ts';
 import { keyTables } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
-import type { FooterHint, KeyBinding, Keymap } from './key.ts';
-import type { Mode } from './key-facts.ts';
+import type { FooterHint, KeyBinding, Keymap } from './key-binding.ts';
+import type { Mode } from './key-context.ts';
 
 type AnyBinding = KeyBinding<ScreenState, object>;
 type AnyKeymap = Keymap<ScreenState, object>;

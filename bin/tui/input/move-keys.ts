@@ -1,9 +1,9 @@
 import type { Outcome } from '../session/outcome.ts';
 import type { ScreenContext } from '../session/world.ts';
 import type { Movement } from '../text/page.ts';
-import { ifAtEnd, ifAtTop } from './block-reasons.ts';
-import type { KeyBinding } from './key.ts';
-import type { MoveKeyContext } from './key-facts.ts';
+import { ifAtEnd, ifAtTop } from './disabled-reasons.ts';
+import type { KeyBinding } from './key-binding.ts';
+import type { MoveKeyContext } from './key-context.ts';
 
 /** A screen's handler for the movement keys. */
 type MoveHandler<State> = (state: State, context: ScreenContext, to: Movement) => Outcome<State>;

@@ -2,9 +2,9 @@ import type { Outcome } from '../session/outcome.ts';
 import type { ScreenContext } from '../session/world.ts';
 import type { SearchAction } from '../text/page-search.ts';
 import { suspendKey, textInputQuitKey } from './app-keys.ts';
-import { ifNoMatches } from './block-reasons.ts';
-import type { KeyBinding, Keymap } from './key.ts';
-import type { SearchKeyContext } from './key-facts.ts';
+import { ifNoMatches } from './disabled-reasons.ts';
+import type { KeyBinding, Keymap } from './key-binding.ts';
+import type { SearchKeyContext } from './key-context.ts';
 
 /** A screen's handler for search actions. */
 type SearchHandler<State> = (

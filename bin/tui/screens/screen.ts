@@ -1,5 +1,5 @@
 import type { Line } from '../../../text/index.ts';
-import type { Keymap } from '../input/key.ts';
+import type { Keymap } from '../input/key-binding.ts';
 import type { Goal, ItemRef, Place, ShownCluster } from '../ports.ts';
 import type { Action } from '../session/action.ts';
 import type { Effect } from '../session/effect.ts';

@@ -1,4 +1,4 @@
-import type { FrameBuffer } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/frame-buffer.ts';
 
 /** Marks the begin and the end of one picture, for terminals that can show it at once. */
 const begin = '\u001b[?2026h';

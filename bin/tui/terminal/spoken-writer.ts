@@ -1,4 +1,4 @@
-import type { FrameBuffer } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/frame-buffer.ts';
 
 /**
  * Paper for people who listen: of each picture only what is new is said, line by line below what was said before, so

@@ -3,7 +3,7 @@ import { type Instance, render } from 'ink';
 import { isWindows } from '../../../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
 import { App, type AppSource } from '../app.tsx';
-import type { FrameBuffer } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/frame-buffer.ts';
 import type { Size } from '../session/world.ts';
 import type { Theme } from '../theme.ts';
 import { AlternateScreen } from './alternate-screen.ts';

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import type { FrameBuffer } from '../components/paper.ts';
+import type { FrameBuffer } from '../components/frame-buffer.ts';
 import type { Size } from '../session/world.ts';
 
 /** Keeps every picture, drawn on it or printed by Ink. */

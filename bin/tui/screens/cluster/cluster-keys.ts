@@ -1,10 +1,10 @@
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { KeyBinding } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
 import { listKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
-import type { ClusterKeyContext } from './cluster-facts.ts';
+import type { ClusterKeyContext } from './cluster-key-context.ts';
 import { clusterLayout } from './cluster-layout.ts';
 import { isStill } from './cluster-picture.ts';
 import { type ClusterState, updateCluster } from './cluster-state.ts';

@@ -1,5 +1,5 @@
 import type { Screen } from '../screen.ts';
-import { type ClusterKeyContext, getClusterKeyContext } from './cluster-facts.ts';
+import { type ClusterKeyContext, getClusterKeyContext } from './cluster-key-context.ts';
 import { clusterKeys, noClusterKeys } from './cluster-keys.ts';
 import { clusterPicture, isStill } from './cluster-picture.ts';
 import { type ClusterState, type Pane, selectRow, showView } from './cluster-state.ts';

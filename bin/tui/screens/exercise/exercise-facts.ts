@@ -4,8 +4,8 @@ import type {
   PlayKeyContext,
   SearchKeyContext,
   StepKeyContext,
-} from '../../input/key-facts.ts';
-import { getAdjacentSteps } from '../../input/way-keys.ts';
+} from '../../input/key-context.ts';
+import { getAdjacentSteps } from '../../input/navigation-keys.ts';
 import { findItem, hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';

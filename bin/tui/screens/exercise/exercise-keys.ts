@@ -1,14 +1,14 @@
 import { backKey, helpKey, languageKey, quitKey, suspendKey } from '../../input/app-keys.ts';
-import type { DisabledReason, KeyBinding } from '../../input/key.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import { listKeys, pagerKeys } from '../../input/move-keys.ts';
-import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import {
   clusterKey,
   findKey,
   nextStepKey,
   playKey,
   previousStepKey,
-} from '../../input/way-keys.ts';
+} from '../../input/navigation-keys.ts';
+import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';

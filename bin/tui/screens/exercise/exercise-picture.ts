@@ -20,8 +20,8 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { scrollIndicators } from '../../components/beyond-edges.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
+import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import { searchLine } from '../../components/search-line.ts';
 import type { ResultRecord } from '../../ports.ts';
 import {

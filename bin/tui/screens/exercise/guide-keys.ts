@@ -1,4 +1,4 @@
-import type { KeyBinding } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
 import { clampTop } from '../../text/page.ts';
 import type { ExerciseFacts } from './exercise-facts.ts';
 import { exercisePages } from './exercise-pages.ts';

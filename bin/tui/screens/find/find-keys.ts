@@ -1,7 +1,7 @@
 import { backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
-import { ifAtEnd, ifAtTop } from '../../input/block-reasons.ts';
-import type { DisabledReason, KeyBinding } from '../../input/key.ts';
-import type { MoveKeyContext, SearchKeyContext } from '../../input/key-facts.ts';
+import { ifAtEnd, ifAtTop } from '../../input/disabled-reasons.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
+import type { MoveKeyContext, SearchKeyContext } from '../../input/key-context.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { Stride } from '../../text/page.ts';

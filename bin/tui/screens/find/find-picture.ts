@@ -16,7 +16,7 @@ import {
 } from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
-import { statusSymbol } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/symbols.ts';
 import { findItem, type ScreenContext, standingOf } from '../../session/world.ts';
 import { markLines, markWords } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';

@@ -9,9 +9,9 @@ import {
   spreadLine,
 } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { statusSymbol } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/symbols.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { MoveKeyContext } from '../../input/key-facts.ts';
+import type { MoveKeyContext } from '../../input/key-context.ts';
 import { listKeys } from '../../input/move-keys.ts';
 import type { Goal } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';

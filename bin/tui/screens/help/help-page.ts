@@ -1,9 +1,9 @@
 import { fillLine, indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
-import { allSymbols } from '../../components/signs.ts';
+import { allSymbols } from '../../components/symbols.ts';
 import { textSelectionHint } from '../../input/gesture.ts';
-import type { KeyBinding, Keymap } from '../../input/key.ts';
+import type { KeyBinding, Keymap } from '../../input/key-binding.ts';
 import { getDisabledReason, keysLabel } from '../../input/key-help.ts';
 import { getScreen } from '../../screens.ts';
 import type { ScreenContext } from '../../session/world.ts';

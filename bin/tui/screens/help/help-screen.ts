@@ -1,9 +1,9 @@
 import { type Line, span } from '../../../../text/index.ts';
-import { scrollIndicators } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel } from '../../components/panel.ts';
+import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import { backKey, quitKey, suspendKey } from '../../input/app-keys.ts';
-import type { MoveKeyContext } from '../../input/key-facts.ts';
+import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { clampTop, edges, moveTop, visibleLines } from '../../text/page.ts';

@@ -1,7 +1,7 @@
 import { Canvas } from '#simulation';
 import type { Meaning } from '../../../../text/index.ts';
 import { fillLine, type Line, pickable, span } from '../../../../text/index.ts';
-import { statusSymbol } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/symbols.ts';
 import type {
   ConformanceScore,
   ExerciseItem,

@@ -1,14 +1,14 @@
 import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
-import { ifAllFinished } from '../../input/block-reasons.ts';
-import type { KeyBinding } from '../../input/key.ts';
+import { ifAllFinished } from '../../input/disabled-reasons.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
 import type {
   ContinueKeyContext,
   MoveKeyContext,
   SearchKeyContext,
-} from '../../input/key-facts.ts';
+} from '../../input/key-context.ts';
 import { listKeys } from '../../input/move-keys.ts';
+import { clusterKey, findKey, storyKey } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
-import { clusterKey, findKey, storyKey } from '../../input/way-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { componentOf, nextItem, type ScreenContext } from '../../session/world.ts';
 import { createGoalState, firstOpenAt, type GoalListState } from '../goal/goal-state.ts';

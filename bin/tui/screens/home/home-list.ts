@@ -10,7 +10,7 @@ import {
   span,
   spreadLine,
 } from '../../../../text/index.ts';
-import { corePathSymbol, statusLabel, statusSymbol } from '../../components/signs.ts';
+import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
 import { componentOf, type ScreenContext, standingText } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';

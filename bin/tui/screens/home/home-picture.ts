@@ -19,7 +19,7 @@ import {
 import { isWide } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
-import { corePathSymbol, legend } from '../../components/signs.ts';
+import { corePathSymbol, legend } from '../../components/symbols.ts';
 import { componentOf, durationText, type ScreenContext } from '../../session/world.ts';
 import type { ScreenView } from '../screen.ts';
 import { aboutLines, dueEndTitle, nextLine, shortAboutLines } from './about-lines.ts';

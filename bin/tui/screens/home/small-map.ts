@@ -1,6 +1,6 @@
 import type { Meaning } from '../../../../text/index.ts';
 import { type Line, pickable, type Span, span } from '../../../../text/index.ts';
-import { statusSymbol } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
 import { type ScreenContext, standingOf } from '../../session/world.ts';
 import { exercisesIn, partNames, partStanding, scoreText } from './parts.ts';

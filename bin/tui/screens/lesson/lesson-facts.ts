@@ -3,8 +3,8 @@ import type {
   PlayKeyContext,
   SearchKeyContext,
   StepKeyContext,
-} from '../../input/key-facts.ts';
-import { getAdjacentSteps } from '../../input/way-keys.ts';
+} from '../../input/key-context.ts';
+import { getAdjacentSteps } from '../../input/navigation-keys.ts';
 import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';

@@ -1,5 +1,5 @@
 import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
-import type { KeyBinding } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { LessonFacts } from './lesson-facts.ts';

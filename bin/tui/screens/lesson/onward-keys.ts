@@ -1,11 +1,11 @@
-import type { KeyBinding } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
 import {
   clusterKey,
   findKey,
   nextStepKey,
   playKey,
   previousStepKey,
-} from '../../input/way-keys.ts';
+} from '../../input/navigation-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';

@@ -1,5 +1,5 @@
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { DisabledReason, KeyBinding } from '../../input/key.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';

@@ -6,7 +6,7 @@ import { countNoun } from '../../../../text/words.ts';
 import { type Figures, findBuilt, findEnd, isBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { statusSymbol } from '../../components/signs.ts';
+import { statusSymbol } from '../../components/symbols.ts';
 import type { ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
   clusterItems,

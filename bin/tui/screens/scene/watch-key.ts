@@ -1,7 +1,7 @@
 import { warmUp } from '../../../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
-import type { KeyBinding } from '../../input/key.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import {
   exerciseProgress,

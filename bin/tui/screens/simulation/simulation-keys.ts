@@ -1,6 +1,6 @@
 import { isWide } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
-import type { DisabledReason, KeyBinding } from '../../input/key.ts';
+import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { nextOwn } from './own-sets.ts';

@@ -1,9 +1,9 @@
 import { fillBlock, fillLine, type Line, meaning, pickable, span } from '../../../../text/index.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
-import { scrollIndicators } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
+import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
 import type { ScreenView } from '../screen.ts';

@@ -1,6 +1,6 @@
 import { appKeys, backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
-import type { KeyBinding } from '../../input/key.ts';
-import type { MoveKeyContext } from '../../input/key-facts.ts';
+import type { KeyBinding } from '../../input/key-binding.ts';
+import type { MoveKeyContext } from '../../input/key-context.ts';
 import { moveKey, pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';

@@ -11,7 +11,7 @@ import {
   modeOf,
   pressKey,
 } from './app-state.ts';
-import type { StepKeyContext } from './input/key-facts.ts';
+import type { StepKeyContext } from './input/key-context.ts';
 import type { ExerciseState } from './screens/exercise/exercise-state.ts';
 import { firstFailure } from './screens/exercise/verdict/fold-page.ts';
 import { headline } from './screens/exercise/wording.ts';

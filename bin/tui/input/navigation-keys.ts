@@ -7,9 +7,9 @@ import { showCompleted } from '../screens/part/completed.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Navigation, Outcome } from '../session/outcome.ts';
 import { hasPassed, lookUpExercise, neighborOf, type ScreenContext } from '../session/world.ts';
-import { ifFirstStep, ifLastStep, ifNoSimulation } from './block-reasons.ts';
-import type { KeyBinding, SharedKeyBinding } from './key.ts';
-import type { PlayKeyContext, StepKeyContext } from './key-facts.ts';
+import { ifFirstStep, ifLastStep, ifNoSimulation } from './disabled-reasons.ts';
+import type { KeyBinding, SharedKeyBinding } from './key-binding.ts';
+import type { PlayKeyContext, StepKeyContext } from './key-context.ts';
 
 // Key bindings that navigate between screens.
 

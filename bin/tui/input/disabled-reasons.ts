@@ -1,11 +1,11 @@
-import type { DisabledReason } from './key.ts';
+import type { DisabledReason } from './key-binding.ts';
 import type {
   ContinueKeyContext,
   MoveKeyContext,
   PlayKeyContext,
   SearchKeyContext,
   StepKeyContext,
-} from './key-facts.ts';
+} from './key-context.ts';
 
 // Checks for key bindings that several screens share. Each returns the reason why the key is
 // disabled, or false.

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { allSymbols } from './signs.ts';
+import { allSymbols } from './symbols.ts';
 
 /**
  * Characters that need no explanation: letters, digits, punctuation, borders, bars, arrows, carets

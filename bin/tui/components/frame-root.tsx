@@ -1,5 +1,5 @@
 import { type ReactNode, useContext, useLayoutEffect } from 'react';
-import { FrameBufferContext } from './paper.ts';
+import { FrameBufferContext } from './frame-buffer.ts';
 
 /** Displays a frame that is `rows` tall, once all of its children have been drawn. */
 export function FrameRoot({
