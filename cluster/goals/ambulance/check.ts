@@ -2,7 +2,7 @@ import type { FlowSchema } from 'kubernetes-types/flowcontrol/v1';
 import { attributesOf } from '../../kubernetes/apiserver/auth/request-attributes.ts';
 import {
   classify,
-  levelOf,
+  getLevelName,
   orderSchemas,
 } from '../../kubernetes/apiserver/flow-control/classify.ts';
 import { startCallers, tellWrongCaller } from '../engine/api-callers.ts';
@@ -19,7 +19,8 @@ const others = [accountUser('ambulance', 'default'), accountUser('default', 'dis
 /** A schema from an earlier play can be the repair already. */
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   const own = (await cluster.list('flowschemas')).find(
-    (schema) => !isOfGoal(schema) && Object.values(levels).includes(levelOf(schema as FlowSchema)),
+    (schema) =>
+      !isOfGoal(schema) && Object.values(levels).includes(getLevelName(schema as FlowSchema)),
   )?.metadata.name;
   return (
     own &&

@@ -46,13 +46,13 @@ import { findNamedType } from './catalog/resource-names.ts';
 import { DefinedResources } from './crd/defined-resources.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
-import { FlowObjects } from './flow-control/flow-objects.ts';
+import { FlowConfigEnsurer } from './flow-control/flow-objects.ts';
 import { NamespaceInitializer } from './namespace-initializer.ts';
-import { withoutWrites } from './registries/dry-registry.ts';
-import { DryStore } from './registries/dry-store.ts';
-import { expireWrites, type LeasingStore } from './registries/expiring-store.ts';
-import { logRegistry } from './registries/logged-registry.ts';
-import { moveOldObjects } from './registries/move-old-objects.ts';
+import { createDryRunRegistry } from './registries/dry-registry.ts';
+import { DryRunStore } from './registries/dry-store.ts';
+import { createExpiringStore, type LeasingStore } from './registries/expiring-store.ts';
+import { createLoggedRegistry } from './registries/logged-registry.ts';
+import { migrateCustomResourceKeys } from './registries/move-old-objects.ts';
 import {
   isBuiltIn,
   Registries,
@@ -131,7 +131,7 @@ export class ApiServer implements Component, ApiBackend {
   readonly #services: ApiServiceRegistrar | undefined;
   readonly #tokens: TokensController | undefined;
   readonly #systemServices: SystemServices | undefined;
-  readonly #flowObjects: FlowObjects | undefined;
+  readonly #flowObjects: FlowConfigEnsurer | undefined;
 
   constructor(given: ApiServerSurroundings) {
     const { etcd, parts, clock } = given;
@@ -143,7 +143,7 @@ export class ApiServer implements Component, ApiBackend {
     this.#hasRoom = given.hasRoom ?? (() => true);
     this.#requestMetrics = given.meter && new RequestMetrics(given.meter);
     this.requests = parts['apiserver/request-info'];
-    const eventStore = expireWrites(etcd, eventSeconds, clock);
+    const eventStore = createExpiringStore(etcd, eventSeconds, clock);
     const catalog = new Catalog(() => defined);
     this.catalog = catalog;
     this.calls = new ExternalCalls(clock);
@@ -164,7 +164,7 @@ export class ApiServer implements Component, ApiBackend {
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(definitions);
     const defined = new DefinedResources(registry);
-    moveOldObjects(etcd, defined.definitions());
+    migrateCustomResourceKeys(etcd, defined.definitions());
     this.#definitions = new CrdController({
       defined,
       registry,
@@ -173,8 +173,8 @@ export class ApiServer implements Component, ApiBackend {
     });
     this.#dryRegistries = new Registries({
       ...shared,
-      etcd: new DryStore(etcd),
-      eventStore: new DryStore(etcd),
+      etcd: new DryRunStore(etcd),
+      eventStore: new DryRunStore(etcd),
     });
     this.#log = new WriteLog(this.#registries.client, () => readRevision(etcd));
     this.#caches = new Caches(
@@ -210,7 +210,7 @@ export class ApiServer implements Component, ApiBackend {
       this.#contents = new NamespaceInitializer(this.#caches, client, given.access.serverAuthority);
       this.#services = new ApiServiceRegistrar(catalog, client);
       this.#tokens = new TokensController(this.#caches, client, clock, given.access);
-      this.#flowObjects = new FlowObjects(this.#caches, client, clock);
+      this.#flowObjects = new FlowConfigEnsurer(this.#caches, client, clock);
     }
     this.turn();
   }
@@ -259,9 +259,9 @@ export class ApiServer implements Component, ApiBackend {
     const speaker = { user, dryRun, options, requested: resource, ...about };
     const admitted = admitWrites(roomy, resource, this.admission, speaker);
     const registry = guardGrants(admitted, resource, grantor);
-    if (dryRun) return withoutWrites(registry);
+    if (dryRun) return createDryRunRegistry(registry);
     return isBuiltIn(resource) || this.catalog.defined.find(resource)
-      ? logRegistry(registry, resource, user.name, this.#log)
+      ? createLoggedRegistry(registry, resource, user.name, this.#log)
       : registry;
   }
 

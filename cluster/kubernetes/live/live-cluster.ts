@@ -178,7 +178,7 @@ export class LiveCluster {
       caches: this.#cluster.apiserver.caches,
       clock,
       registry: this.#prometheus,
-      noteFault: (error) => {
+      onError: (error) => {
         // Report only one failure during a flood of requests.
         if (this.#failures.length === 0) this.#recordFailure('apiserver', error, 'flow control');
       },

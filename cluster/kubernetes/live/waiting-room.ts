@@ -81,7 +81,7 @@ export class WaitingRoom {
   mayRenew(node: string): boolean {
     if (!this.#renewals.has(node)) {
       this.#renewals.set(node, 'waits');
-      const hear: Ticket['hear'] = (ticket, retryAfter) => {
+      const hear: Ticket['onDecision'] = (ticket, retryAfter) => {
         if (retryAfter) return void this.#renewals.delete(node);
         this.#renewals.set(node, 'seated');
         this.#ended.push(ticket);

@@ -2,7 +2,7 @@ import { type ApiResource, prefixEnd, type RangeOptions, type TxnRequest } from 
 import { builtInResources } from '../apiserver/catalog/built-in.ts';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import type { LeasingStore } from '../apiserver/registries/expiring-store.ts';
-import { definedKeys, plainKeys } from '../apiserver/registries/object-keys.ts';
+import { customResourceKeyPrefix, resourceKeyPrefix } from '../apiserver/registries/object-keys.ts';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 
@@ -58,9 +58,9 @@ export function countObjects(etcd: EtcdCluster, catalog: Catalog, { registry }: 
   };
   const help = 'Number of objects stored in etcd per resource, or -1 if unknown.';
   registry.gauge('apiserver_storage_objects', help, ['resource'], () => [
-    ...storedTypes.map((type) => count(type, plainKeys(type))),
+    ...storedTypes.map((type) => count(type, resourceKeyPrefix(type))),
     ...(etcd.hasQuorum ? catalog.defined.stored() : []).map((type) =>
-      count(type, definedKeys(type)),
+      count(type, customResourceKeyPrefix(type)),
     ),
   ]);
 }

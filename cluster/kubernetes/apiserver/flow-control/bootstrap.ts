@@ -1,4 +1,5 @@
-// The objects of flow control that each cluster has. Upstream: apiserver pkg/apis/flowcontrol/bootstrap/default.go.
+// The FlowSchemas and priority levels that every cluster starts with. Upstream: apiserver
+// pkg/apis/flowcontrol/bootstrap/default.go.
 import type {
   FlowSchema,
   PolicyRulesWithSubjects,
@@ -7,29 +8,29 @@ import type {
   Subject,
 } from 'kubernetes-types/flowcontrol/v1';
 
-/** While this annotation is `true`, the apiserver undoes changes to the object's spec. */
-export const autoUpdate = 'apf.kubernetes.io/autoupdate-spec';
+/** While this annotation is `true`, the apiserver reverts changes to the object's spec. */
+export const autoUpdateAnnotation = 'apf.kubernetes.io/autoupdate-spec';
 
-type Requests = Omit<PolicyRulesWithSubjects, 'subjects'>;
+type RequestRules = Omit<PolicyRulesWithSubjects, 'subjects'>;
 
 const all = ['*'];
-const everybody = groups('system:unauthenticated', 'system:authenticated');
+const allUsers = groups('system:unauthenticated', 'system:authenticated');
 const nodes = groups('system:nodes');
-const manager = user('system:kube-controller-manager');
+const controllerManager = user('system:kube-controller-manager');
 const scheduler = user('system:kube-scheduler');
-const system = account('*');
-const renew = ['get', 'create', 'update'];
-const leases = (verbs: string[]) => inNamespaces(verbs, 'coordination.k8s.io', 'leases');
-const everything: Requests = {
-  resourceRules: [{ ...inNamespaces(all, '*', '*'), clusterScope: true }],
+const kubeSystemAccounts = kubeSystemAccount('*');
+const renewVerbs = ['get', 'create', 'update'];
+const leaseRule = (verbs: string[]) => namespacedRule(verbs, 'coordination.k8s.io', 'leases');
+const allRequests: RequestRules = {
+  resourceRules: [{ ...namespacedRule(all, '*', '*'), clusterScope: true }],
   nonResourceRules: [{ verbs: all, nonResourceURLs: all }],
 };
 
-/** Nobody can change them, except for the numbers of `exempt`. */
+/** These can't be changed, except for the numeric settings of `exempt`. */
 export const mandatoryLevels: readonly PriorityLevelConfiguration[] = [
   limited('catch-all', 5, 0),
   {
-    metadata: metadataOf('exempt'),
+    metadata: createMetadata('exempt'),
     spec: { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } },
   },
 ];
@@ -43,43 +44,70 @@ export const suggestedLevels: readonly PriorityLevelConfiguration[] = [
   limited('global-default', 20, 50, { queues: 128, handSize: 6 }),
 ];
 
-/** Nobody can change them, so an administrator always gets through, and each request has a level. */
+/**
+ * These can't be changed, so an administrator always gets through and every request has a priority
+ * level.
+ */
 export const mandatorySchemas: readonly FlowSchema[] = [
-  schema('exempt', [1, 'exempt'], groups('system:masters')),
-  schema('catch-all', [10_000, 'catch-all', 'ByUser'], everybody),
+  createFlowSchema('exempt', [1, 'exempt'], groups('system:masters')),
+  createFlowSchema('catch-all', [10_000, 'catch-all', 'ByUser'], allUsers),
 ];
 
 export const suggestedSchemas: readonly FlowSchema[] = [
-  schema('probes', [2, 'exempt'], everybody, {
+  createFlowSchema('probes', [2, 'exempt'], allUsers, {
     nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
   }),
-  schema(
+  createFlowSchema(
     'system-leader-election',
     [100, 'leader-election', 'ByUser'],
-    [manager, scheduler, system],
-    { resourceRules: [leases(renew)] },
+    [controllerManager, scheduler, kubeSystemAccounts],
+    { resourceRules: [leaseRule(renewVerbs)] },
   ),
-  schema(
+  createFlowSchema(
     'endpoint-controller',
     [150, 'workload-high', 'ByUser'],
-    [manager, account('endpoint-controller'), account('endpointslicemirroring-controller')],
-    { resourceRules: [inNamespaces(renew, '', 'endpoints')] },
+    [
+      controllerManager,
+      kubeSystemAccount('endpoint-controller'),
+      kubeSystemAccount('endpointslicemirroring-controller'),
+    ],
+    { resourceRules: [namespacedRule(renewVerbs, '', 'endpoints')] },
   ),
-  schema('workload-leader-election', [200, 'leader-election', 'ByUser'], [system], {
-    resourceRules: [inNamespaces(renew, '', 'endpoints', 'configmaps'), leases(renew)],
-  }),
-  schema('system-node-high', [400, 'node-high', 'ByUser'], nodes, {
+  createFlowSchema(
+    'workload-leader-election',
+    [200, 'leader-election', 'ByUser'],
+    [kubeSystemAccounts],
+    {
+      resourceRules: [
+        namespacedRule(renewVerbs, '', 'endpoints', 'configmaps'),
+        leaseRule(renewVerbs),
+      ],
+    },
+  ),
+  createFlowSchema('system-node-high', [400, 'node-high', 'ByUser'], nodes, {
     resourceRules: [
-      { ...inNamespaces(all, '', 'nodes', 'nodes/status'), clusterScope: true },
-      leases(all),
+      { ...namespacedRule(all, '', 'nodes', 'nodes/status'), clusterScope: true },
+      leaseRule(all),
     ],
   }),
-  schema('system-nodes', [500, 'system', 'ByUser'], nodes),
-  schema('kube-controller-manager', [800, 'workload-high', 'ByNamespace'], [manager]),
-  schema('kube-scheduler', [800, 'workload-high', 'ByNamespace'], [scheduler]),
-  schema('kube-system-service-accounts', [900, 'workload-high', 'ByNamespace'], [system]),
-  schema('service-accounts', [9000, 'workload-low', 'ByUser'], groups('system:serviceaccounts')),
-  schema('global-default', [9900, 'global-default', 'ByUser'], everybody),
+  createFlowSchema('system-nodes', [500, 'system', 'ByUser'], nodes),
+  createFlowSchema(
+    'kube-controller-manager',
+    [800, 'workload-high', 'ByNamespace'],
+    [controllerManager],
+  ),
+  createFlowSchema('kube-scheduler', [800, 'workload-high', 'ByNamespace'], [scheduler]),
+  createFlowSchema(
+    'kube-system-service-accounts',
+    [900, 'workload-high', 'ByNamespace'],
+    [kubeSystemAccounts],
+  ),
+  createFlowSchema(
+    'service-accounts',
+    [9000, 'workload-low', 'ByUser'],
+    groups('system:serviceaccounts'),
+  ),
+  createFlowSchema('global-default', [9900, 'global-default', 'ByUser'], allUsers),
 ];
 
 function limited(
@@ -92,14 +120,14 @@ function limited(
     ? { type: 'Queue', queuing: { ...queuing, queueLengthLimit: 50 } }
     : { type: 'Reject' };
   const limited = { nominalConcurrencyShares, limitResponse, lendablePercent };
-  return { metadata: metadataOf(name), spec: { type: 'Limited', limited } };
+  return { metadata: createMetadata(name), spec: { type: 'Limited', limited } };
 }
 
-function schema(
+function createFlowSchema(
   name: string,
   [matchingPrecedence, level, method]: [precedence: number, level: string, method?: string],
   subjects: Subject[],
-  requests = everything,
+  requests = allRequests,
 ): FlowSchema {
   const spec = {
     priorityLevelConfiguration: { name: level },
@@ -107,14 +135,18 @@ function schema(
     ...(method && { distinguisherMethod: { type: method } }),
     rules: [{ subjects, ...requests }],
   };
-  return { metadata: metadataOf(name), spec };
+  return { metadata: createMetadata(name), spec };
 }
 
-function metadataOf(name: string): FlowSchema['metadata'] {
-  return { name, annotations: { [autoUpdate]: 'true' } };
+function createMetadata(name: string): FlowSchema['metadata'] {
+  return { name, annotations: { [autoUpdateAnnotation]: 'true' } };
 }
 
-function inNamespaces(verbs: string[], group: string, ...resources: string[]): ResourcePolicyRule {
+function namespacedRule(
+  verbs: string[],
+  group: string,
+  ...resources: string[]
+): ResourcePolicyRule {
   return { verbs, apiGroups: [group], resources, namespaces: all };
 }
 
@@ -126,6 +158,6 @@ function user(name: string): Subject {
   return { kind: 'User', user: { name } };
 }
 
-function account(name: string): Subject {
+function kubeSystemAccount(name: string): Subject {
   return { kind: 'ServiceAccount', serviceAccount: { namespace: 'kube-system', name } };
 }

@@ -4,9 +4,12 @@ import { expect, it } from 'vitest';
 import { suggestedSchemas } from './bootstrap.ts';
 import { classify, orderSchemas } from './classify.ts';
 
-/** `what` is a verb with a path, or with `resource.group/subresource` and a namespace. */
-function ask(name: string, group: string, what: string): RequestAttributes {
-  const [verb = '', path = '', namespace = ''] = what.split(' ');
+/**
+ * Builds request attributes. `action` is either `verb /path` or `verb resource.group/subresource
+ * namespace`.
+ */
+function createRequest(name: string, group: string, action: string): RequestAttributes {
+  const [verb = '', path = '', namespace = ''] = action.split(' ');
   const [, resource = '', apiGroup = '', subresource = ''] =
     /^(\w+)(?:\.([^/]+))?(?:\/(.+))?$/.exec(path) ?? [];
   const user = { name, uid: '', groups: [group, 'system:authenticated'], extra: {} };
@@ -14,8 +17,8 @@ function ask(name: string, group: string, what: string): RequestAttributes {
   return { user, verb, path, resource, apiGroup, subresource, namespace, ...rest };
 }
 
-const system = 'system:serviceaccount:kube-system:job';
-const near = 'system:serviceaccount:kube-system-2:job';
+const systemAccount = 'system:serviceaccount:kube-system:job';
+const lookalikeAccount = 'system:serviceaccount:kube-system-2:job';
 
 it.each([
   ['you', 'system:masters', 'list pods', 'exempt', 'exempt/'],
@@ -27,14 +30,23 @@ it.each([
   ['n', 'system:nodes', 'update leases.coordination.k8s.io a', 'node-high', 'system-node-high/n'],
   ['n', 'system:nodes', 'list leases.coordination.k8s.io', 'system', 'system-nodes/n'],
   ['n', 'system:nodes', 'update leases.example.com a', 'system', 'system-nodes/n'],
-  [system, '', 'create pods shop', 'workload-high', 'kube-system-service-accounts/shop'],
-  [near, 'system:serviceaccounts', 'create pods shop', 'workload-low', `service-accounts/${near}`],
-])('%s of "%s" asks "%s" in the level %s', (name, group, what, level, flow) => {
-  const ordered = orderSchemas(suggestedSchemas, () => true);
-  expect(classify(ordered, ask(name, group, what))).toMatchObject({ level, flow });
-});
+  [systemAccount, '', 'create pods shop', 'workload-high', 'kube-system-service-accounts/shop'],
+  [
+    lookalikeAccount,
+    'system:serviceaccounts',
+    'create pods shop',
+    'workload-low',
+    `service-accounts/${lookalikeAccount}`,
+  ],
+])(
+  'assigns user %s in group "%s" requesting "%s" to level %s',
+  (name, group, action, level, flow) => {
+    const ordered = orderSchemas(suggestedSchemas, () => true);
+    expect(classify(ordered, createRequest(name, group, action))).toMatchObject({ level, flow });
+  },
+);
 
-function forAll(name: string, matchingPrecedence: number, level = 'low'): FlowSchema {
+function schemaForAllUsers(name: string, matchingPrecedence: number, level = 'low'): FlowSchema {
   const subjects = [{ kind: 'User', user: { name: '*' } }];
   const rules = [{ subjects, nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['/api/*'] }] }];
   const spec = { matchingPrecedence, priorityLevelConfiguration: { name: level }, rules };
@@ -42,17 +54,31 @@ function forAll(name: string, matchingPrecedence: number, level = 'low'): FlowSc
 }
 
 it.each([
-  ['the lower precedence', [forAll('a', 20), forAll('b', 10)], 'b'],
-  ['999, before an absent precedence,', [forAll('a', 0), forAll('b', 999)], 'b'],
-  ['the earlier name', [forAll('b', 10), forAll('a', 10)], 'a'],
-  ['the schema whose level exists', [forAll('a', 10, 'gone'), forAll('b', 20)], 'b'],
-  ['catch-all, even if it is deleted,', [], 'catch-all'],
-])('%s gets the request', (_, schemas, schema) => {
+  ['the lower precedence', [schemaForAllUsers('a', 20), schemaForAllUsers('b', 10)], 'b'],
+  [
+    'precedence 999 over an unset precedence',
+    [schemaForAllUsers('a', 0), schemaForAllUsers('b', 999)],
+    'b',
+  ],
+  [
+    'the first name alphabetically on a tie',
+    [schemaForAllUsers('b', 10), schemaForAllUsers('a', 10)],
+    'a',
+  ],
+  [
+    'the schema whose level exists',
+    [schemaForAllUsers('a', 10, 'gone'), schemaForAllUsers('b', 20)],
+    'b',
+  ],
+  ['catch-all even if it was deleted', [], 'catch-all'],
+])('picks %s', (_, schemas, schema) => {
   const ordered = orderSchemas(schemas, (level) => level === 'low');
-  expect(classify(ordered, ask('ada', '', 'get /api/v1')).schema).toBe(schema);
+  expect(classify(ordered, createRequest('ada', '', 'get /api/v1')).schema).toBe(schema);
 });
 
-it('no stored precedence comes before the schema exempt', () => {
-  const ordered = orderSchemas([forAll('a', -1), forAll('b', 1)], () => true);
-  expect(classify(ordered, ask('you', 'system:masters', 'get /api/v1')).schema).toBe('exempt');
+it('matches the exempt schema first, whatever precedence other schemas have', () => {
+  const ordered = orderSchemas([schemaForAllUsers('a', -1), schemaForAllUsers('b', 1)], () => true);
+  expect(classify(ordered, createRequest('you', 'system:masters', 'get /api/v1')).schema).toBe(
+    'exempt',
+  );
 });

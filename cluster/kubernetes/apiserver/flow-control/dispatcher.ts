@@ -2,93 +2,107 @@ import { type Clock, deepEqual, type RequestAttributes } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import type { Caches } from '../../manager/caches.ts';
 import type { Registry } from '../../prometheus/registry.ts';
-import { CheckedControl, type FlowPart, type Verdict } from './checked-control.ts';
+import {
+  type CheckedDecision,
+  CheckedFlowControl,
+  type FlowControlPart,
+} from './checked-control.ts';
 import { FlowConfig, type Placement } from './flow-config.ts';
-import { labelFlow, registerFlowMetrics } from './flow-metrics.ts';
+import { getFlowLabels, registerFlowMetrics } from './flow-metrics.ts';
 
-/** A request from its arrival to its end. */
+/** Tracks a request from arrival to completion. */
 export interface Ticket {
   readonly id: number;
   readonly request: RequestAttributes;
   readonly arrivedAt: number;
-  /** Hears once of the start, or with `retryAfter` of the refusal. It must not call the dispatcher. */
-  readonly hear: (ticket: Ticket, retryAfter?: string) => void;
+  /**
+   * Called once, when the request starts or, with `retryAfter`, is rejected. It must not call the
+   * dispatcher.
+   */
+  readonly onDecision: (ticket: Ticket, retryAfter?: string) => void;
   placement: Placement;
 }
 
-/** What a dispatcher is given. */
-export interface DispatcherSettings {
-  readonly part: FlowPart;
+export interface DispatcherOptions {
+  readonly part: FlowControlPart;
   readonly caches: Caches;
   readonly clock: Clock;
   readonly registry: Registry;
-  /** The part has thrown, or its decisions make no sense. */
-  readonly noteFault: (error: unknown) => void;
+  /** Called when the exercise's FlowControl throws or returns an invalid decision. */
+  readonly onError: (error: unknown) => void;
 }
 
-/** Asks the part which requests run, by the FlowSchemas and priority levels that are stored. */
+/**
+ * Implements API Priority and Fairness: classifies requests by the stored FlowSchemas and priority
+ * levels, and lets the exercise's FlowControl decide which ones run.
+ */
 export class Dispatcher {
-  readonly #given: DispatcherSettings;
+  readonly #options: DispatcherOptions;
   readonly #metrics: ReturnType<typeof registerFlowMetrics>;
-  /** In the order of their arrival. */
+  /** In arrival order. */
   readonly #waiting = new Map<number, Ticket>();
   #config = new FlowConfig([], []);
   #isStale = true;
-  #control: CheckedControl | undefined;
-  #last = 0;
+  #control: CheckedFlowControl | undefined;
+  #lastId = 0;
 
-  constructor(given: DispatcherSettings) {
-    this.#given = given;
-    this.#metrics = registerFlowMetrics(given.registry, () => this.#config);
-    const note = () => {
+  constructor(options: DispatcherOptions) {
+    this.#options = options;
+    this.#metrics = registerFlowMetrics(options.registry, () => this.#config);
+    const markStale = () => {
       this.#isStale = true;
     };
     for (const resource of ['flowschemas', 'prioritylevelconfigurations'] as const)
-      given.caches.of(resource).addEventHandler({ onAdd: note, onUpdate: note, onDelete: note });
+      options.caches
+        .of(resource)
+        .addEventHandler({ onAdd: markStale, onUpdate: markStale, onDelete: markStale });
   }
 
-  enter(request: RequestAttributes, hear: Ticket['hear']): void {
+  enter(request: RequestAttributes, onDecision: Ticket['onDecision']): void {
     if (this.#isStale) this.#reconfigure();
-    const [id, arrivedAt] = [++this.#last, this.#given.clock.now()];
-    this.#arrive({ id, request, arrivedAt, hear, placement: this.#config.place(request) });
+    const [id, arrivedAt] = [++this.#lastId, this.#options.clock.now()];
+    this.#arrive({ id, request, arrivedAt, onDecision, placement: this.#config.classify(request) });
   }
 
-  /** A request that was started has ended. */
+  /** Reports that a running request has finished. */
   leave({ id, placement }: Ticket): void {
-    this.#metrics.executing.add(labelFlow(placement), -1);
-    if (!placement.isExempt) this.#ask((control, now) => control.finish(id, now));
+    this.#metrics.executing.add(getFlowLabels(placement), -1);
+    if (!placement.isExempt) this.#callControl((control, now) => control.finish(id, now));
   }
 
   #arrive(ticket: Ticket): void {
     const { id, placement } = ticket;
     const { level, flow, isExempt } = placement;
     this.#waiting.set(id, ticket);
-    this.#metrics.inQueue.add(labelFlow(placement));
-    if (isExempt) this.#carryOut({ id });
-    else this.#ask((control, now) => control.arrive({ id, level, flow }, now));
+    this.#metrics.inQueue.add(getFlowLabels(placement));
+    if (isExempt) this.#applyDecision({ id });
+    else this.#callControl((control, now) => control.arrive({ id, level, flow }, now));
   }
 
-  /** After a fault, all that wait start, and a new FlowControl takes over. */
-  #ask(call: (control: CheckedControl, now: number) => Verdict[]): void {
-    const { part, clock, noteFault } = this.#given;
-    let verdicts: Verdict[];
+  /**
+   * Calls the FlowControl and applies its decisions. If it fails, all waiting requests start and a
+   * new instance takes over.
+   */
+  #callControl(call: (control: CheckedFlowControl, now: number) => CheckedDecision[]): void {
+    const { part, clock, onError } = this.#options;
+    let decisions: CheckedDecision[];
     try {
-      this.#control ??= new CheckedControl(part, this.#config.limits);
-      verdicts = call(this.#control, clock.now());
+      this.#control ??= new CheckedFlowControl(part, this.#config.limits);
+      decisions = call(this.#control, clock.now());
     } catch (error) {
-      noteFault(error);
+      onError(error);
       this.#control = undefined;
-      verdicts = [...this.#waiting.keys()].map((id) => ({ id }));
+      decisions = [...this.#waiting.keys()].map((id) => ({ id }));
     }
-    for (const verdict of verdicts) this.#carryOut(verdict);
+    for (const decision of decisions) this.#applyDecision(decision);
   }
 
-  #carryOut({ id, retryAfter }: Verdict): void {
+  #applyDecision({ id, retryAfter }: CheckedDecision): void {
     const ticket = this.#waiting.get(id)!;
     this.#waiting.delete(id);
     const { inQueue, wait, dispatched, executing, rejected } = this.#metrics;
-    const labels = labelFlow(ticket.placement);
-    const seconds = (this.#given.clock.now() - ticket.arrivedAt) / 1000;
+    const labels = getFlowLabels(ticket.placement);
+    const seconds = (this.#options.clock.now() - ticket.arrivedAt) / 1000;
     inQueue.add(labels, -1);
     if (!ticket.placement.isExempt)
       wait.observe({ ...labels, execute: String(!retryAfter) }, seconds);
@@ -96,25 +110,28 @@ export class Dispatcher {
       const level = this.#config.limits.levels.find(({ name }) => name === labels.priority_level);
       rejected.add({ ...labels, reason: level?.maxWaiting ? 'queue-full' : 'concurrency-limit' });
     } else for (const metric of [dispatched, executing]) metric.add(labels);
-    ticket.hear(ticket, retryAfter);
+    ticket.onDecision(ticket, retryAfter);
   }
 
-  /** The limits of a FlowControl are fixed. So other limits need a new one, at which all that wait arrive again. */
+  /**
+   * Reloads the configuration. A FlowControl's limits are fixed, so if they changed, waiting
+   * requests are resubmitted to a new instance.
+   */
   #reconfigure(): void {
-    const { caches } = this.#given;
-    const before = this.#config.limits;
+    const { caches } = this.#options;
+    const oldLimits = this.#config.limits;
     this.#isStale = false;
     this.#config = new FlowConfig(
       caches.of('flowschemas').list() as FlowSchema[],
       caches.of('prioritylevelconfigurations').list() as PriorityLevelConfiguration[],
     );
-    if (deepEqual(before, this.#config.limits)) return;
+    if (deepEqual(oldLimits, this.#config.limits)) return;
     this.#control = undefined;
     const waiting = [...this.#waiting.values()];
     this.#waiting.clear();
     for (const ticket of waiting) {
-      this.#metrics.inQueue.add(labelFlow(ticket.placement), -1);
-      ticket.placement = this.#config.place(ticket.request);
+      this.#metrics.inQueue.add(getFlowLabels(ticket.placement), -1);
+      ticket.placement = this.#config.classify(ticket.request);
       this.#arrive(ticket);
     }
   }

@@ -9,17 +9,17 @@ import { FlowConfig } from './flow-config.ts';
 
 const apiVersion = 'flowcontrol.apiserver.k8s.io/v1';
 
-/** Copies, in each of which one field is absent. */
-function leaveOutEach(value: unknown): object[] {
+/** Returns copies of `value`, each with a different field omitted, at any depth. */
+function omitEachField(value: unknown): object[] {
   if (typeof value !== 'object' || !value) return [];
   if (Array.isArray(value))
-    return value.flatMap((item, i) => leaveOutEach(item).map((less) => value.with(i, less)));
+    return value.flatMap((item, i) => omitEachField(item).map((variant) => value.with(i, variant)));
   return Object.entries(value).flatMap(([key, field]) =>
-    [undefined, ...leaveOutEach(field)].map((less) => ({ ...value, [key]: less })),
+    [undefined, ...omitEachField(field)].map((variant) => ({ ...value, [key]: variant })),
   );
 }
 
-it('a cluster starts and answers with objects that were stored without defaults and validation', async () => {
+it('starts and serves requests with flow control objects that were stored without defaulting or validation', async () => {
   const subjects = [
     { kind: 'ServiceAccount', serviceAccount: { namespace: 'a', name: 'b' } },
     { kind: 'User', user: { name: 'b' } },
@@ -28,11 +28,11 @@ it('a cluster starts and answers with objects that were stored without defaults 
   const { spec } = mandatorySchemas[1]!;
   const status = { conditions: [{ type: 'Dangling', status: 'True' }] };
   const rules = [{ ...spec?.rules?.[0], subjects }];
-  // Each comes before the complete ones, and only its own user can match it.
-  const schemas = leaveOutEach({ spec: { ...spec, matchingPrecedence: 5, rules }, status }).map(
+  // Each of these takes precedence over the complete schemas and matches only its own user.
+  const schemas = omitEachField({ spec: { ...spec, matchingPrecedence: 5, rules }, status }).map(
     (each, i) => JSON.parse(JSON.stringify(each).replace('{"name":"*"}', `{"name":"g${i}"}`)),
   );
-  const levels = leaveOutEach({ spec: suggestedLevels[0]?.spec, status });
+  const levels = omitEachField({ spec: suggestedLevels[0]?.spec, status });
   const kinds = [
     ['flowschemas', 'FlowSchema', schemas],
     ['prioritylevelconfigurations', 'PriorityLevelConfiguration', levels],
@@ -45,19 +45,20 @@ it('a cluster starts and answers with objects that were stored without defaults 
       return JSON.stringify({ key: `/registry/${resource}/old-${i}`, value, ...numbers });
     }),
   );
-  const head = JSON.stringify({ term: 1, index: 1, revision: 2, leases: 0, kvs: lines.length });
-  const saved = { snapshot: [head, ...lines], log: [] };
+  const header = JSON.stringify({ term: 1, index: 1, revision: 2, leases: 0, kvs: lines.length });
+  const saved = { snapshot: [header, ...lines], log: [] };
   const { backend } = simulateCluster(await loadReferences(), FakeMachine, saved);
   await backend.pass(2);
-  const get = async (url: string, more: object) => {
+  const get = async (url: string, extraHeaders: object) => {
     const web = writeRequest('GET', url, { token: 'you' });
-    return (await backend.ask({ web: { ...web, headers: { ...web.headers, ...more } } }, 'web'))
-      .web;
+    return (
+      await backend.ask({ web: { ...web, headers: { ...web.headers, ...extraHeaders } } }, 'web')
+    ).web;
   };
   for (const i of schemas.keys()) {
-    const as = { 'impersonate-user': ['ada'], 'impersonate-group': [`g${i}`] };
-    expect((await get('/api', as)).status).toBe(200);
-    expect((await get('/api/v1/namespaces/default/pods', as)).status).toBe(403);
+    const impersonation = { 'impersonate-user': ['ada'], 'impersonate-group': [`g${i}`] };
+    expect((await get('/api', impersonation)).status).toBe(200);
+    expect((await get('/api/v1/namespaces/default/pods', impersonation)).status).toBe(403);
   }
   const accept = ['application/json;as=Table;v=v1;g=meta.k8s.io'];
   for (const [resource, , objects] of kinds) {
@@ -74,7 +75,7 @@ it.each([
   [{ limitResponse: { type: 'Reject', queuing: { queues: 2, queueLengthLimit: 2 } } }, [30, 0, 0]],
   [{ limitResponse: { type: 'Queue', queuing: { queues: -2, queueLengthLimit: -2 } } }, [30, 0, 0]],
   [{ nominalConcurrencyShares: -5 }, [1, 0, 0]],
-])('the stored level %j has the shares and places %j', (limited, numbers) => {
+])('converts the stored level %j to the shares and queue limits %j', (limited, numbers) => {
   const level: PriorityLevelConfiguration = {
     metadata: { name: 'old' },
     spec: { type: 'Limited', limited },

@@ -4,74 +4,93 @@ import { fillLimited } from '../defaults-and-validation/flow-control/priority-le
 import { mandatoryLevels } from './bootstrap.ts';
 import { type Classification, classify, orderSchemas } from './classify.ts';
 
-/** The real apiserver has 600. Here the requests with a seat run one after the other, so each seat more makes the last one wait. */
+/**
+ * The concurrency limit. The real apiserver has 600 seats, but here seated requests run one after
+ * another, so every extra seat makes the last one wait longer.
+ */
 export const seats = 8;
 
-/** Where a request belongs, and how its answer says so. */
+/** A request's classification, plus the response headers that report it. */
 export interface Placement extends Classification {
   readonly isExempt: boolean;
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** What the stored FlowSchemas and priority levels say at one moment. */
+/** A snapshot of the stored FlowSchemas and priority levels. */
 export class FlowConfig {
   readonly limits: FlowLimits;
   readonly #schemas: readonly FlowSchema[];
   readonly #levels: ReadonlyMap<string, PriorityLevelConfiguration>;
 
   constructor(schemas: readonly FlowSchema[], levels: readonly PriorityLevelConfiguration[]) {
-    this.#levels = new Map([...mandatoryLevels, ...levels].map((each) => [nameOf(each), each]));
-    const stored = new Map(schemas.map((each) => [nameOf(each), each.metadata]));
+    this.#levels = new Map([...mandatoryLevels, ...levels].map((each) => [getName(each), each]));
+    const storedMetadata = new Map(schemas.map((each) => [getName(each), each.metadata]));
     this.#schemas = orderSchemas(schemas, (name) => this.#levels.has(name)).map((each) => ({
       ...each,
-      metadata: { ...each.metadata, ...stored.get(nameOf(each)) },
+      metadata: { ...each.metadata, ...storedMetadata.get(getName(each)) },
     }));
-    this.limits = { seats, levels: [...this.#levels.values()].flatMap(describeLevel) };
+    this.limits = { seats, levels: [...this.#levels.values()].flatMap(toPriorityLevel) };
   }
 
-  /** Upstream: apiserver pkg/server/filters/priority-and-fairness.go, setResponseHeaders. */
-  place(request: RequestAttributes): Placement {
-    const found = classify(this.#schemas, request);
-    const schema = this.#schemas.find((each) => nameOf(each) === found.schema);
-    const level = this.#levels.get(found.level);
+  /**
+   * Classifies a request. Upstream: apiserver pkg/server/filters/priority-and-fairness.go,
+   * setResponseHeaders.
+   */
+  classify(request: RequestAttributes): Placement {
+    const classification = classify(this.#schemas, request);
+    const schema = this.#schemas.find((each) => getName(each) === classification.schema);
+    const level = this.#levels.get(classification.level);
     const headers = {
       'X-Kubernetes-PF-FlowSchema-UID': schema?.metadata?.uid ?? '',
       'X-Kubernetes-PF-PriorityLevel-UID': level?.metadata?.uid ?? '',
     };
-    return { ...found, isExempt: !level?.spec?.limited, headers };
+    return { ...classification, isExempt: !level?.spec?.limited, headers };
   }
 
-  /** Each level's part of the seats, rounded up. Upstream: apiserver pkg/util/flowcontrol/apf_controller.go. */
+  /**
+   * Returns each level's share of the seats, rounded up. Upstream: apiserver
+   * pkg/util/flowcontrol/apf_controller.go.
+   */
   listNominalSeats(): [level: string, seats: number][] {
-    const sharesOf = (level: PriorityLevelConfiguration) => readNumbers(level)?.shares ?? 0;
-    const all = [...this.#levels.values()];
-    const sum = all.reduce((total, each) => total + sharesOf(each), 0);
-    return all.map((each) => [nameOf(each), Math.ceil((seats * sharesOf(each)) / (sum || 1))]);
+    const getShares = (level: PriorityLevelConfiguration) => readLevelLimits(level)?.shares ?? 0;
+    const levels = [...this.#levels.values()];
+    const totalShares = levels.reduce((total, each) => total + getShares(each), 0);
+    return levels.map((each) => [
+      getName(each),
+      Math.ceil((seats * getShares(each)) / (totalShares || 1)),
+    ]);
   }
 }
 
-/** Nothing for an exempt level. 0 shares count as 1, because such a level gets the idle seats upstream, too. */
-function describeLevel(level: PriorityLevelConfiguration): PriorityLevel[] {
-  const numbers = readNumbers(level);
-  return numbers ? [{ name: nameOf(level), ...numbers, shares: Math.max(1, numbers.shares) }] : [];
+/**
+ * Returns a level's limits, or an empty array if it's exempt. 0 shares count as 1, because upstream
+ * also lets such a level use idle seats.
+ */
+function toPriorityLevel(level: PriorityLevelConfiguration): PriorityLevel[] {
+  const limits = readLevelLimits(level);
+  return limits ? [{ name: getName(level), ...limits, shares: Math.max(1, limits.shares) }] : [];
 }
 
-/** Earlier releases stored levels without defaults and validation, and the part gets only numbers that make sense. */
-function readNumbers({
+/**
+ * Reads a level's shares and queue sizes. Earlier releases stored levels without defaulting or
+ * validation, so the values are sanitized before the exercise's code sees them.
+ */
+function readLevelLimits({
   spec,
 }: PriorityLevelConfiguration): Omit<PriorityLevel, 'name'> | undefined {
   if (!spec?.limited) return undefined;
   const { nominalConcurrencyShares = 0, limitResponse } = fillLimited(spec.limited);
   const queuing = limitResponse?.type === 'Reject' ? undefined : limitResponse?.queuing;
   const { queues = 0, handSize = 0, queueLengthLimit = 0 } = queuing ?? {};
-  const placesIn = (count: number) => Math.max(0, count) * Math.max(0, queueLengthLimit);
+  const capacityOf = (queueCount: number) =>
+    Math.max(0, queueCount) * Math.max(0, queueLengthLimit);
   return {
     shares: Math.max(0, nominalConcurrencyShares),
-    maxWaiting: placesIn(queues),
-    maxWaitingPerFlow: placesIn(Math.min(handSize, queues)),
+    maxWaiting: capacityOf(queues),
+    maxWaitingPerFlow: capacityOf(Math.min(handSize, queues)),
   };
 }
 
-function nameOf({ metadata }: FlowSchema | PriorityLevelConfiguration): string {
+function getName({ metadata }: FlowSchema | PriorityLevelConfiguration): string {
   return metadata?.name ?? '';
 }

@@ -6,7 +6,10 @@ const prefix = 'apiserver_flowcontrol_';
 const labels = ['flow_schema', 'priority_level'] as const;
 const buckets = [0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30];
 
-/** Names, labels and buckets are settled by apiserver pkg/util/flowcontrol/metrics/metrics.go. */
+/**
+ * Registers the flow control metrics. Names, labels and buckets match apiserver
+ * pkg/util/flowcontrol/metrics/metrics.go.
+ */
 export function registerFlowMetrics(registry: Registry, config: () => FlowConfig) {
   registry.gauge(
     `${prefix}nominal_limit_seats`,
@@ -47,7 +50,7 @@ export function registerFlowMetrics(registry: Registry, config: () => FlowConfig
   };
 }
 
-/** The labels that each of these metrics has. */
-export function labelFlow({ schema, level }: Classification) {
+/** Returns the labels that all per-request metrics share. */
+export function getFlowLabels({ schema, level }: Classification) {
   return { flow_schema: schema, priority_level: level };
 }

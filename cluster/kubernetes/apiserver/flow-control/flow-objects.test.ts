@@ -6,11 +6,11 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
 import { yaml } from '../../yaml/read-yaml.ts';
 import { expressions } from '../cel/compile.ts';
-import { autoUpdate } from './bootstrap.ts';
+import { autoUpdateAnnotation } from './bootstrap.ts';
 
 const parts = await loadReferences();
 let client: Client;
-let pass: (seconds: number) => void;
+let advanceSeconds: (seconds: number) => void;
 
 beforeEach(() => {
   const clock = manualClock();
@@ -27,18 +27,18 @@ beforeEach(() => {
     loadYaml: () => yaml,
   });
   client = apiserver.clientOf('you');
-  pass = (seconds) => {
+  advanceSeconds = (seconds) => {
     clock.advance(seconds * 1000);
     apiserver.turn();
   };
 });
 
-const read = (name: string) => client.get('flowschemas', '', name) as FlowSchema;
+const getSchema = (name: string) => client.get('flowschemas', '', name) as FlowSchema;
 
-it('brings back within a minute what was deleted', () => {
+it('restores deleted objects within a minute', () => {
   client.delete('flowschemas', '', 'catch-all');
   client.delete('prioritylevelconfigurations', '', 'workload-low');
-  pass(60);
+  advanceSeconds(60);
   expect(client.list('flowschemas').items).toHaveLength(13);
   expect(client.list('prioritylevelconfigurations').items).toHaveLength(8);
 });
@@ -47,32 +47,35 @@ it.each([
   ['true', 2],
   ['false', 7],
   [null, 7],
-])('with the annotation %s, a changed precedence ends as %i', (value, precedence) => {
-  const metadata = { annotations: { [autoUpdate]: value } };
-  const patch = { metadata, spec: { matchingPrecedence: 7 } };
-  client.patch('flowschemas', '', 'probes', { type: 'merge', patch });
-  pass(60);
-  expect(read('probes').spec?.matchingPrecedence).toBe(precedence);
-});
+])(
+  'with the auto-update annotation set to %s, leaves an edited precedence at %i',
+  (value, precedence) => {
+    const metadata = { annotations: { [autoUpdateAnnotation]: value } };
+    const patch = { metadata, spec: { matchingPrecedence: 7 } };
+    client.patch('flowschemas', '', 'probes', { type: 'merge', patch });
+    advanceSeconds(60);
+    expect(getSchema('probes').spec?.matchingPrecedence).toBe(precedence);
+  },
+);
 
-it('keeps the numbers of the level exempt', () => {
+it("keeps changes to the exempt level's shares", () => {
   const patch = { spec: { exempt: { nominalConcurrencyShares: 9 } } };
   client.patch('prioritylevelconfigurations', '', 'exempt', { type: 'merge', patch });
-  pass(60);
+  advanceSeconds(60);
   expect(client.get('prioritylevelconfigurations', '', 'exempt')).toMatchObject(patch);
 });
 
-it('tells a schema whether its level exists', () => {
-  const conditions = () => read('service-accounts').status?.conditions;
+it("sets a schema's Dangling condition when its level is deleted", () => {
+  const conditions = () => getSchema('service-accounts').status?.conditions;
   expect(conditions()).toMatchObject([{ type: 'Dangling', status: 'False', reason: 'Found' }]);
   client.delete('prioritylevelconfigurations', '', 'workload-low');
-  pass(1);
+  advanceSeconds(1);
   expect(conditions()).toMatchObject([{ type: 'Dangling', status: 'True', reason: 'NotFound' }]);
 });
 
-it('writes nothing while nothing changes', () => {
+it("doesn't write when nothing has changed", () => {
   const before = client.list('flowschemas').metadata;
-  pass(60);
-  pass(60);
+  advanceSeconds(60);
+  advanceSeconds(60);
   expect(client.list('flowschemas').metadata).toEqual(before);
 });

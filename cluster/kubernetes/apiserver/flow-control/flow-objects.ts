@@ -10,15 +10,15 @@ import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/fl
 import type { Caches } from '../../manager/caches.ts';
 import { unlessRefused } from '../../unless-refused.ts';
 import {
-  autoUpdate,
+  autoUpdateAnnotation,
   mandatoryLevels,
   mandatorySchemas,
   suggestedLevels,
   suggestedSchemas,
 } from './bootstrap.ts';
-import { levelOf } from './classify.ts';
+import { getLevelName } from './classify.ts';
 
-type Wanted = FlowSchema | PriorityLevelConfiguration;
+type BootstrapObject = FlowSchema | PriorityLevelConfiguration;
 
 const kinds = [
   ['prioritylevelconfigurations', mandatoryLevels, suggestedLevels],
@@ -27,76 +27,93 @@ const kinds = [
 
 type Resource = (typeof kinds)[number][0];
 
-/** As long as upstream. */
-const pauseMs = 60_000;
+/** The same interval as upstream. */
+const restoreIntervalMs = 60_000;
 
 /**
- * Keeps the FlowSchemas and priority levels that each cluster has, and tells each schema whether its level exists.
- * Upstream: kubernetes pkg/registry/flowcontrol/ensurer/strategy.go and apiserver pkg/util/flowcontrol/apf_controller.go.
+ * Restores the built-in FlowSchemas and priority levels, and sets each schema's `Dangling`
+ * condition according to whether its level exists.
+ * Upstream: kubernetes pkg/registry/flowcontrol/ensurer/strategy.go and apiserver
+ * pkg/util/flowcontrol/apf_controller.go.
  */
-export class FlowObjects {
+export class FlowConfigEnsurer {
   readonly #caches: Caches;
   readonly #client: Client;
   readonly #clock: Clock;
-  #next = 0;
-  #hasNews = true;
+  #nextRestoreAt = 0;
+  #isDirty = true;
 
   constructor(caches: Caches, client: Client, clock: Clock) {
     this.#caches = caches;
     this.#client = client;
     this.#clock = clock;
-    const note = () => {
-      this.#hasNews = true;
+    const markDirty = () => {
+      this.#isDirty = true;
     };
     for (const [resource] of kinds)
-      caches.of(resource).addEventHandler({ onAdd: note, onUpdate: note, onDelete: note });
+      caches
+        .of(resource)
+        .addEventHandler({ onAdd: markDirty, onUpdate: markDirty, onDelete: markDirty });
   }
 
   turn(): void {
-    if (this.#clock.now() >= this.#next) {
-      this.#next = this.#clock.now() + pauseMs;
+    if (this.#clock.now() >= this.#nextRestoreAt) {
+      this.#nextRestoreAt = this.#clock.now() + restoreIntervalMs;
       for (const [resource, mandatory, suggested] of kinds)
         this.#restore(resource, mandatory, suggested);
       this.#caches.catchUp(kinds.map(([resource]) => resource));
     }
-    if (!this.#hasNews) return;
-    this.#hasNews = false;
-    for (const schema of this.#caches.of('flowschemas').list()) this.#tellDangling(schema);
+    if (!this.#isDirty) return;
+    this.#isDirty = false;
+    for (const schema of this.#caches.of('flowschemas').list())
+      this.#updateDanglingCondition(schema);
   }
 
-  #restore(resource: Resource, mandatory: readonly Wanted[], suggested: readonly Wanted[]): void {
-    for (const wanted of [...mandatory, ...suggested]) {
-      const stored = this.#caches.of(resource).get('', wanted.metadata?.name ?? '');
-      const next = stored && revise(stored, wanted, mandatory.includes(wanted));
-      if (!next) unlessRefused(() => this.#client.create(resource, { ...wanted }));
-      else if (!deepEqual(next, stored)) unlessRefused(() => this.#client.update(resource, next));
+  #restore(
+    resource: Resource,
+    mandatory: readonly BootstrapObject[],
+    suggested: readonly BootstrapObject[],
+  ): void {
+    for (const bootstrap of [...mandatory, ...suggested]) {
+      const stored = this.#caches.of(resource).get('', bootstrap.metadata?.name ?? '');
+      const updated = stored && resetToBootstrap(stored, bootstrap, mandatory.includes(bootstrap));
+      if (!updated) unlessRefused(() => this.#client.create(resource, { ...bootstrap }));
+      else if (!deepEqual(updated, stored))
+        unlessRefused(() => this.#client.update(resource, updated));
     }
   }
 
-  #tellDangling(stored: Stored<Unstructured>): void {
-    const level = levelOf(stored as FlowSchema);
+  #updateDanglingCondition(stored: Stored<Unstructured>): void {
+    const level = getLevelName(stored as FlowSchema);
     const exists = this.#caches.of('prioritylevelconfigurations').get('', level) !== undefined;
     const message = `This FlowSchema references the PriorityLevelConfiguration object named "${level}" ${exists ? 'and it exists' : 'but there is no such object'}`;
-    const before = (stored as FlowSchema).status?.conditions ?? [];
+    const oldConditions = (stored as FlowSchema).status?.conditions ?? [];
     const [status, reason] = exists ? ['False', 'Found'] : ['True', 'NotFound'];
-    const old = before.find(({ type }) => type === 'Dangling');
+    const old = oldConditions.find(({ type }) => type === 'Dangling');
     if (old?.status === status && old.reason === reason && old.message === message) return;
     const lastTransitionTime = formatTime(this.#clock.now());
     const condition = { type: 'Dangling', status, lastTransitionTime, reason, message };
-    const conditions = [...before.filter((each) => each !== old), condition];
+    const conditions = [...oldConditions.filter((each) => each !== old), condition];
     unlessRefused(() =>
       this.#client.updateStatus('flowschemas', { ...stored, status: { conditions } }),
     );
   }
 }
 
-/** An object without the annotation stays as it is, because a learner can have created it before the cluster had this name. */
-function revise(stored: Stored<Unstructured>, wanted: Wanted, isMandatory: boolean): Unstructured {
+/**
+ * Resets a stored object to its bootstrap spec. A suggested object without the auto-update
+ * annotation is left alone, because a learner may have created it before the name became built in.
+ */
+function resetToBootstrap(
+  stored: Stored<Unstructured>,
+  bootstrap: BootstrapObject,
+  isMandatory: boolean,
+): Unstructured {
   const { metadata } = stored;
-  if (!isMandatory && !/^(1|t|true)$/i.test(metadata.annotations?.[autoUpdate] ?? ''))
+  if (!isMandatory && !/^(1|t|true)$/i.test(metadata.annotations?.[autoUpdateAnnotation] ?? ''))
     return stored;
-  const annotations = { ...metadata.annotations, [autoUpdate]: 'true' };
+  const annotations = { ...metadata.annotations, [autoUpdateAnnotation]: 'true' };
   const { exempt } = (stored as PriorityLevelConfiguration).spec ?? {};
-  const spec = { ...wanted.spec, ...(exempt && metadata.name === 'exempt' && { exempt }) };
+  const spec = { ...bootstrap.spec, ...(exempt && metadata.name === 'exempt' && { exempt }) };
   return { ...stored, metadata: { ...metadata, annotations }, spec };
 }

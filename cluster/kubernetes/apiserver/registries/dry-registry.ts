@@ -1,7 +1,9 @@
 import type { ResourceRegistry, Stored, Unstructured } from 'course/kit';
 
-/** A registry that writes nothing: what it creates has no version. */
-export function withoutWrites(registry: ResourceRegistry): ResourceRegistry {
+/**
+ * Wraps a registry that runs on a `DryRunStore`, so that created objects have no resourceVersion.
+ */
+export function createDryRunRegistry(registry: ResourceRegistry): ResourceRegistry {
   return {
     get: (...args) => registry.get(...args),
     list: (...args) => registry.list(...args),

@@ -14,10 +14,11 @@ import type {
 import { readRevision } from '#small-cluster';
 
 /**
- * An etcd whose writes leave no trace: reads are real, conditions are judged, and then nothing is changed. Registries on it
- * answer as if they had written. Upstream: apiserver pkg/registry/generic/registry/dryrun.go.
+ * An etcd wrapper for dry runs. Reads are real and transaction conditions are evaluated, but writes
+ * are discarded, so registries on top of it respond as if they had written.
+ * Upstream: apiserver pkg/registry/generic/registry/dryrun.go.
  */
-export class DryStore implements KeyValueStore {
+export class DryRunStore implements KeyValueStore {
   readonly #store: KeyValueStore;
 
   constructor(store: KeyValueStore) {
@@ -29,9 +30,9 @@ export class DryStore implements KeyValueStore {
   }
 
   txn({ compare, success, failure }: TxnRequest): TxnResponse {
-    const answer = this.#store.txn({ compare, success: [], failure: [] });
-    const { succeeded } = answer;
-    const revision = this.#lastWrite(success) ?? answer.revision;
+    const response = this.#store.txn({ compare, success: [], failure: [] });
+    const { succeeded } = response;
+    const revision = this.#getModRevision(success) ?? response.revision;
     const responses = (succeeded ? success : failure).map((operation) => {
       if (operation.op === 'range') return this.#store.range(operation.key, operation);
       return operation.op === 'put' ? { revision } : { revision, deleted: 1 };
@@ -63,8 +64,11 @@ export class DryStore implements KeyValueStore {
     this.#store.cancel(watchId);
   }
 
-  /** What is not written keeps the revision that it has. */
-  #lastWrite([operation]: readonly RequestOp[]): number | undefined {
+  /**
+   * Returns the `modRevision` of the first operation's key. Nothing is written, so the key keeps
+   * that revision.
+   */
+  #getModRevision([operation]: readonly RequestOp[]): number | undefined {
     const [stored] = operation ? this.#store.range(operation.key).kvs : [];
     return stored?.modRevision;
   }

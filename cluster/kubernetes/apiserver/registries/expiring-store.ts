@@ -1,21 +1,31 @@
 import type { Clock, KeyValueStore, LeaseGrantResponse, RequestOp, TxnRequest } from 'course/kit';
 
-/** An etcd that can end keys by itself. */
-export type LeasingStore = KeyValueStore & { grant(id: number, ttl: number): LeaseGrantResponse };
-
-/** Keys that are written within so much time share a lease: one for each Event would cost more than the Events. */
-const sharedMs = 60_000;
+/** A store that supports leases, which expire keys automatically. */
+export type LeasingStore = KeyValueStore & {
+  grant(id: number, ttlSeconds: number): LeaseGrantResponse;
+};
 
 /**
- * An etcd in which everything that is written is gone after a while. Events are stored so: nobody deletes them.
+ * Keys written within this window share a lease, because one lease per Event would cost more than
+ * the Events themselves.
+ */
+const leaseReuseMs = 60_000;
+
+/**
+ * Wraps a store so that every key it writes expires after at least `ttlSeconds`. Used for Events,
+ * which nothing else deletes.
  * Upstream: apiserver pkg/storage/etcd3/lease_manager.go.
  */
-export function expireWrites(store: LeasingStore, ttl: number, clock: Clock): KeyValueStore {
+export function createExpiringStore(
+  store: LeasingStore,
+  ttlSeconds: number,
+  clock: Clock,
+): KeyValueStore {
   let lease = 0;
   let grantedAt = Number.NEGATIVE_INFINITY;
   const currentLease = () => {
-    if (clock.now() - grantedAt >= sharedMs) {
-      lease = store.grant(0, ttl + sharedMs / 1000).id;
+    if (clock.now() - grantedAt >= leaseReuseMs) {
+      lease = store.grant(0, ttlSeconds + leaseReuseMs / 1000).id;
       grantedAt = clock.now();
     }
     return lease;

@@ -1,55 +1,61 @@
 import type { Namespace, ResourceRegistry, ResourceStrategy, Unstructured } from 'course/kit';
 import { contentHold } from '../defaults-and-validation/namespaces.ts';
-import { speakVersion } from './other-version.ts';
+import { createConvertingRegistry } from './other-version.ts';
 
 /**
- * A registry of namespaces, which stay as long as their `spec.finalizers` name somebody. A learner's registry knows only
- * `metadata.finalizers`, so in etcd they have a twin there, which neither clients nor admission see.
+ * Creates the Namespace registry, where a namespace isn't removed until its `spec.finalizers` is
+ * empty. A learner's registry only knows about `metadata.finalizers`, so a shadow finalizer is
+ * stored there and hidden from clients and admission.
  * Upstream: kubernetes pkg/registry/core/namespace/storage/storage.go.
  */
-export function holdNamespaces(
+export function createNamespaceRegistry(
   strategy: ResourceStrategy,
-  open: (strategy: ResourceStrategy) => ResourceRegistry,
+  createRegistry: (strategy: ResourceStrategy) => ResourceRegistry,
 ): ResourceRegistry {
-  const { default: fill = same, admit = same, validate } = strategy;
-  const registry = open({
+  const { default: applyDefaults = identity, admit = identity, validate } = strategy;
+  const registry = createRegistry({
     ...strategy,
-    default: (object) => fill(dropTwin(object)),
-    admit: (object, old) => addTwin(admit(object, old && show(old))),
-    validate: (object, old) => validate?.(dropTwin(object), old && show(old)) ?? [],
+    default: (object) => applyDefaults(dropShadowFinalizer(object)),
+    admit: (object, old) => addShadowFinalizer(admit(object, old && toClientView(old))),
+    validate: (object, old) =>
+      validate?.(dropShadowFinalizer(object), old && toClientView(old)) ?? [],
   });
-  return speakVersion(registry, { read: show, write: same });
+  return createConvertingRegistry(registry, { read: toClientView, write: identity });
 }
 
-function same(object: Unstructured): Unstructured {
+function identity(object: Unstructured): Unstructured {
   return object;
 }
 
-function isHeld(object: Unstructured): boolean {
+function hasSpecFinalizers(object: Unstructured): boolean {
   return Boolean((object as Namespace).spec?.finalizers?.length);
 }
 
-function addTwin(object: Unstructured): Unstructured {
-  if (!isHeld(object)) return object;
+function addShadowFinalizer(object: Unstructured): Unstructured {
+  if (!hasSpecFinalizers(object)) return object;
   const finalizers = [...(object.metadata?.finalizers ?? []), contentHold];
   return { ...object, metadata: { ...object.metadata, finalizers } };
 }
 
-function dropTwin<T extends Unstructured>(object: T): T {
+function dropShadowFinalizer<T extends Unstructured>(object: T): T {
   const { finalizers = [], ...metadata } = object.metadata ?? {};
   const others = finalizers.filter((each) => each !== contentHold);
   return { ...object, metadata: { ...metadata, ...(others.length > 0 && { finalizers: others }) } };
 }
 
-/** A namespace as clients see it. Earlier versions stored some with the twin alone. */
-function show<T extends Unstructured>(stored: T): T {
-  const hasOnlyTwin = stored.metadata?.finalizers?.includes(contentHold) && !isHeld(stored);
-  const namespace = dropTwin(stored) as Namespace;
+/**
+ * Returns a namespace as clients see it. Earlier versions stored some with only the shadow
+ * finalizer.
+ */
+function toClientView<T extends Unstructured>(stored: T): T {
+  const hasOnlyShadow =
+    stored.metadata?.finalizers?.includes(contentHold) && !hasSpecFinalizers(stored);
+  const namespace = dropShadowFinalizer(stored) as Namespace;
   const { generation: _, deletionGracePeriodSeconds: __, ...metadata } = namespace.metadata ?? {};
   return {
     ...namespace,
     metadata,
-    ...(hasOnlyTwin && { spec: { finalizers: [contentHold] } }),
+    ...(hasOnlyShadow && { spec: { finalizers: [contentHold] } }),
     ...(metadata.deletionTimestamp && { status: { ...namespace.status, phase: 'Terminating' } }),
   } as T;
 }

@@ -1,28 +1,33 @@
 import { type KeyValue, type KeyValueStore, prefixEnd, type Unstructured } from 'course/kit';
 import type { StoredDefinition } from '../crd/definition.ts';
-import { definedKeys, plainKeys } from './object-keys.ts';
+import { customResourceKeyPrefix, resourceKeyPrefix } from './object-keys.ts';
 
-/** A transaction can have 128 operations, and each object takes two. */
-const batch = 64;
+/** A transaction allows 128 operations, and moving an object takes two. */
+const batchSize = 64;
 
 /**
- * Moves objects of defined resources to where they are looked for. In the first clusters, all groups shared one place for each
- * name, so the group of each object says whose it is.
+ * Moves custom resources to their per-group key prefix. The first release stored all groups'
+ * objects with the same plural under one prefix, so each object's `apiVersion` decides where it
+ * goes.
  */
-export function moveOldObjects(
+export function migrateCustomResourceKeys(
   store: KeyValueStore,
-  definitions: readonly StoredDefinition[],
+  crds: readonly StoredDefinition[],
 ): void {
-  for (const { spec } of definitions) {
+  for (const { spec } of crds) {
     const type = { group: spec.group, resource: spec.names.plural };
-    const old = plainKeys(type);
-    const { kvs } = store.range(old, { rangeEnd: prefixEnd(old) });
-    const own = kvs.filter((kv) => isOf(type.group, kv));
-    for (let i = 0; i < own.length; i += batch) {
-      const success = own
-        .slice(i, i + batch)
+    const oldPrefix = resourceKeyPrefix(type);
+    const { kvs } = store.range(oldPrefix, { rangeEnd: prefixEnd(oldPrefix) });
+    const groupKvs = kvs.filter((kv) => belongsToGroup(type.group, kv));
+    for (let i = 0; i < groupKvs.length; i += batchSize) {
+      const success = groupKvs
+        .slice(i, i + batchSize)
         .flatMap(({ key, value }) => [
-          { op: 'put', key: definedKeys(type) + key.slice(old.length), value } as const,
+          {
+            op: 'put',
+            key: customResourceKeyPrefix(type) + key.slice(oldPrefix.length),
+            value,
+          } as const,
           { op: 'deleteRange', key } as const,
         ]);
       store.txn({ compare: [], success, failure: [] });
@@ -30,8 +35,9 @@ export function moveOldObjects(
   }
 }
 
-function isOf(group: string, { value }: KeyValue): boolean {
-  // Most are built-in objects with the same name, and there can be many.
+function belongsToGroup(group: string, { value }: KeyValue): boolean {
+  // Avoid parsing where possible: most values are built-in objects with the same plural, and there
+  // may be many.
   if (!value.includes(`${group}/`)) return false;
   const { apiVersion = '' } = JSON.parse(value) as Unstructured;
   return apiVersion.startsWith(`${group}/`);

@@ -15,52 +15,54 @@ import {
   type WatchResponse,
 } from 'course/kit';
 
-/** What a request can name: a key, and where its range ends. */
-interface Named {
+/** The fields of a request that contain keys. */
+interface RequestKeys {
   readonly key?: string;
   readonly rangeEnd?: string;
 }
 
-/** What an answer can hold: one version of a key, or several. */
-interface Held {
+/** The fields of a response or watch event that contain keys. */
+interface ResponseKeys {
   readonly kv?: KeyValue;
   readonly prevKv?: KeyValue;
   readonly kvs?: readonly KeyValue[];
   readonly prevKvs?: readonly KeyValue[];
 }
 
-/** An etcd in which all keys that seem to begin with one prefix really begin with another one. */
-export class MovedStore implements KeyValueStore {
+/** An etcd wrapper that transparently stores the keys of one prefix under another. */
+export class PrefixMappingStore implements KeyValueStore {
   readonly #store: KeyValueStore;
-  readonly #seen: string;
-  readonly #real: string;
+  readonly #virtualPrefix: string;
+  readonly #realPrefix: string;
 
-  /** `seen` is the prefix for those who use this store, `real` that in `store`. */
-  constructor(store: KeyValueStore, seen: string, real: string) {
+  /** Callers use `virtualPrefix`, and the underlying `store` uses `realPrefix`. */
+  constructor(store: KeyValueStore, virtualPrefix: string, realPrefix: string) {
     this.#store = store;
-    this.#seen = seen;
-    this.#real = real;
+    this.#virtualPrefix = virtualPrefix;
+    this.#realPrefix = realPrefix;
   }
 
   range(key: string, options: RangeOptions = {}): RangeResponse {
-    return this.#show(this.#store.range(this.#place(key), this.#name(options)));
+    return this.#mapResponse(this.#store.range(this.#toRealKey(key), this.#mapRequest(options)));
   }
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
-    return this.#show(this.#store.put(this.#place(key), value, options));
+    return this.#mapResponse(this.#store.put(this.#toRealKey(key), value, options));
   }
 
   deleteRange(key: string, options: DeleteRangeOptions = {}): DeleteRangeResponse {
-    return this.#show(this.#store.deleteRange(this.#place(key), this.#name(options)));
+    return this.#mapResponse(
+      this.#store.deleteRange(this.#toRealKey(key), this.#mapRequest(options)),
+    );
   }
 
   txn({ compare, success, failure }: TxnRequest): TxnResponse {
-    const answer = this.#store.txn({
-      compare: compare.map((each) => this.#name(each)),
-      success: success.map((each) => this.#name(each)),
-      failure: failure.map((each) => this.#name(each)),
+    const response = this.#store.txn({
+      compare: compare.map((each) => this.#mapRequest(each)),
+      success: success.map((each) => this.#mapRequest(each)),
+      failure: failure.map((each) => this.#mapRequest(each)),
     });
-    return { ...answer, responses: answer.responses.map((each) => this.#show(each)) };
+    return { ...response, responses: response.responses.map((each) => this.#mapResponse(each)) };
   }
 
   compact(revision: number): CompactionResponse {
@@ -68,14 +70,14 @@ export class MovedStore implements KeyValueStore {
   }
 
   watch(key: string, options: WatchOptions = {}): number {
-    return this.#store.watch(this.#place(key), this.#name(options));
+    return this.#store.watch(this.#toRealKey(key), this.#mapRequest(options));
   }
 
   drain(watchId: number): readonly WatchResponse[] {
-    const told = this.#store.drain(watchId);
-    return told.map((each) => ({
+    const responses = this.#store.drain(watchId);
+    return responses.map((each) => ({
       ...each,
-      events: each.events.map((event) => this.#show(event)),
+      events: each.events.map((event) => this.#mapResponse(event)),
     }));
   }
 
@@ -83,38 +85,44 @@ export class MovedStore implements KeyValueStore {
     this.#store.cancel(watchId);
   }
 
-  /** The request with the names of the real keys. */
-  #name<T extends Named>(request: T): T {
+  /** Rewrites a request's keys to the real prefix. */
+  #mapRequest<T extends RequestKeys>(request: T): T {
     const { key, rangeEnd } = request;
     return {
       ...request,
-      ...(key !== undefined && { key: this.#place(key) }),
-      ...(rangeEnd !== undefined && { rangeEnd: this.#placeEnd(rangeEnd) }),
+      ...(key !== undefined && { key: this.#toRealKey(key) }),
+      ...(rangeEnd !== undefined && { rangeEnd: this.#toRealRangeEnd(rangeEnd) }),
     };
   }
 
-  #place(key: string): string {
-    return key.startsWith(this.#seen) ? this.#real + key.slice(this.#seen.length) : key;
+  #toRealKey(key: string): string {
+    return key.startsWith(this.#virtualPrefix)
+      ? this.#realPrefix + key.slice(this.#virtualPrefix.length)
+      : key;
   }
 
-  #placeEnd(end: string): string {
-    return end === prefixEnd(this.#seen) ? prefixEnd(this.#real) : this.#place(end);
+  #toRealRangeEnd(end: string): string {
+    return end === prefixEnd(this.#virtualPrefix)
+      ? prefixEnd(this.#realPrefix)
+      : this.#toRealKey(end);
   }
 
-  /** The answer with the keys that its reader knows. */
-  #show<T extends Held>(answer: T): T {
-    const { kv, prevKv, kvs, prevKvs } = answer;
-    const show = (each: KeyValue) => ({ ...each, key: this.#seenKey(each.key) });
+  /** Rewrites a response's keys to the virtual prefix. */
+  #mapResponse<T extends ResponseKeys>(response: T): T {
+    const { kv, prevKv, kvs, prevKvs } = response;
+    const mapKey = (each: KeyValue) => ({ ...each, key: this.#toVirtualKey(each.key) });
     return {
-      ...answer,
-      ...(kv && { kv: show(kv) }),
-      ...(prevKv && { prevKv: show(prevKv) }),
-      ...(kvs && { kvs: kvs.map(show) }),
-      ...(prevKvs && { prevKvs: prevKvs.map(show) }),
+      ...response,
+      ...(kv && { kv: mapKey(kv) }),
+      ...(prevKv && { prevKv: mapKey(prevKv) }),
+      ...(kvs && { kvs: kvs.map(mapKey) }),
+      ...(prevKvs && { prevKvs: prevKvs.map(mapKey) }),
     };
   }
 
-  #seenKey(key: string): string {
-    return key.startsWith(this.#real) ? this.#seen + key.slice(this.#real.length) : key;
+  #toVirtualKey(key: string): string {
+    return key.startsWith(this.#realPrefix)
+      ? this.#virtualPrefix + key.slice(this.#realPrefix.length)
+      : key;
   }
 }

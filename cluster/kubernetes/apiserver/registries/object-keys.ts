@@ -1,14 +1,18 @@
 import type { ApiResource } from 'course/kit';
 
-/** The beginning of the keys that a registry gives to the objects of a resource: `/registry/pods/`. */
-export function plainKeys({ resource }: Pick<ApiResource, 'resource'>): string {
+/** Returns the key prefix that a registry uses for a resource, such as `/registry/pods/`. */
+export function resourceKeyPrefix({ resource }: Pick<ApiResource, 'resource'>): string {
   return `/registry/${resource}/`;
 }
 
 /**
- * Where etcd has the objects of a resource that people have defined: `/registry/example.com/widgets/`. Other groups can have the same
- * name, the built-in ones too. Upstream: apiextensions-apiserver pkg/apiserver/customresource_handler.go, CRDRESTOptionsGetter.
+ * Returns the etcd key prefix of a custom resource, such as `/registry/example.com/widgets/`. It
+ * includes the group because other groups, built-in ones too, may use the same plural.
+ * Upstream: apiextensions-apiserver pkg/apiserver/customresource_handler.go, CRDRESTOptionsGetter.
  */
-export function definedKeys({ group, resource }: Pick<ApiResource, 'group' | 'resource'>): string {
+export function customResourceKeyPrefix({
+  group,
+  resource,
+}: Pick<ApiResource, 'group' | 'resource'>): string {
   return `/registry/${group}/${resource}/`;
 }

@@ -10,38 +10,47 @@ import {
 import { parseFieldSelector } from '#apimachinery';
 import type { OtherVersion } from '../catalog/served-resource.ts';
 
-/** A registry that speaks a version of its own, whatever the one in which its objects are stored. */
-export function speakVersion(
+/**
+ * Wraps a registry to serve another API version, converting objects to and from the storage
+ * version.
+ */
+export function createConvertingRegistry(
   registry: ResourceRegistry,
   version: Omit<OtherVersion, 'of'>,
 ): ResourceRegistry {
   const { read, write } = version;
-  const show = (object: Stored<Unstructured>) => read(object) as Stored<Unstructured>;
+  const convert = (object: Stored<Unstructured>) => read(object) as Stored<Unstructured>;
   return {
-    get: (...args) => show(registry.get(...args)),
+    get: (...args) => convert(registry.get(...args)),
     list: (namespace, options = {}) =>
-      showList(registry.list(namespace, renameFields(options, version)), show),
+      convertList(registry.list(namespace, convertFieldSelector(options, version)), convert),
     watch: (namespace, options = {}) =>
-      new ReadWatch(registry.watch(namespace, renameFields(options, version)), show),
+      new ConvertingWatch(
+        registry.watch(namespace, convertFieldSelector(options, version)),
+        convert,
+      ),
     create(object) {
       version.check?.(write(object));
-      return show(registry.create(write(object)));
+      return convert(registry.create(write(object)));
     },
     update(object) {
       const { namespace = '', name = '' } = object.metadata ?? {};
       version.check?.(write(object), registry.get(namespace, name));
-      return show(registry.update(write(object)));
+      return convert(registry.update(write(object)));
     },
-    updateStatus: (object) => show(registry.updateStatus(write(object))),
+    updateStatus: (object) => convert(registry.updateStatus(write(object))),
     delete: (...args) => {
-      const left = registry.delete(...args);
-      return left && show(left);
+      const remaining = registry.delete(...args);
+      return remaining && convert(remaining);
     },
   };
 }
 
-/** The same selection with the names of the stored version. Throws ApiError 400. */
-export function renameFields<Selection extends ObjectSelection>(
+/**
+ * Translates a field selector to the storage version's field names. Throws ApiError 400 for an
+ * unsupported field.
+ */
+export function convertFieldSelector<Selection extends ObjectSelection>(
   selection: Selection,
   { fields }: Pick<OtherVersion, 'fields'>,
 ): Selection {
@@ -54,27 +63,27 @@ export function renameFields<Selection extends ObjectSelection>(
   return { ...selection, fieldSelector: terms.join(',') };
 }
 
-type Show = (object: Stored<Unstructured>) => Stored<Unstructured>;
+type Convert = (object: Stored<Unstructured>) => Stored<Unstructured>;
 
-function showList(list: KubernetesList<Stored<Unstructured>>, show: Show) {
-  const items = list.items.map(show);
-  const { apiVersion } = show({ metadata: {} } as Stored<Unstructured>);
+function convertList(list: KubernetesList<Stored<Unstructured>>, convert: Convert) {
+  const items = list.items.map(convert);
+  const { apiVersion } = convert({ metadata: {} } as Stored<Unstructured>);
   return { ...list, apiVersion, items } as typeof list;
 }
 
-class ReadWatch implements Watch<Unstructured> {
+class ConvertingWatch implements Watch<Unstructured> {
   readonly #watch: Watch<Unstructured>;
-  readonly #show: Show;
+  readonly #convert: Convert;
 
-  constructor(watch: Watch<Unstructured>, show: Show) {
+  constructor(watch: Watch<Unstructured>, convert: Convert) {
     this.#watch = watch;
-    this.#show = show;
+    this.#convert = convert;
   }
 
   drain(): ReturnType<Watch<Unstructured>['drain']> {
     return this.#watch.drain().map((event) => {
       if (event.type === 'ERROR' || event.type === 'BOOKMARK') return event;
-      return { ...event, object: this.#show(event.object) };
+      return { ...event, object: this.#convert(event.object) };
     });
   }
 

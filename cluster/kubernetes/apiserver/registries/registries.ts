@@ -30,10 +30,10 @@ import { definitionStrategy } from '../crd/definition-strategy.ts';
 import { cleanup } from '../crd/lifecycle/crd-controller.ts';
 import { findStoredType } from '../crd/serve-definition.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
-import { holdNamespaces } from './held-namespaces.ts';
-import { MovedStore } from './moved-store.ts';
-import { definedKeys, plainKeys } from './object-keys.ts';
-import { renameFields, speakVersion } from './other-version.ts';
+import { createNamespaceRegistry } from './held-namespaces.ts';
+import { PrefixMappingStore } from './moved-store.ts';
+import { customResourceKeyPrefix, resourceKeyPrefix } from './object-keys.ts';
+import { convertFieldSelector, createConvertingRegistry } from './other-version.ts';
 
 /** The exercises of which registries are made. */
 export const registryParts = [
@@ -106,7 +106,7 @@ export class Registries {
     how = '',
   ): ResourceRegistry {
     const { otherVersion } = resource as ServedResource;
-    if (otherVersion) return speakVersion(this.of(otherVersion.of), otherVersion);
+    if (otherVersion) return createConvertingRegistry(this.of(otherVersion.of), otherVersion);
     // A resource that is defined anew can have another kind or scope.
     const { apiVersion, resource: name, kind, namespaced } = resource;
     const id = [apiVersion, name, kind, namespaced, how].join();
@@ -118,7 +118,7 @@ export class Registries {
   /** Throws ApiError 400 for selectors that make no sense, which a registry without objects does not notice. */
   checkSelection(type: ApiResource, selection: ObjectSelection): void {
     const { otherVersion } = type as ServedResource;
-    const stored = otherVersion ? renameFields(selection, otherVersion) : selection;
+    const stored = otherVersion ? convertFieldSelector(selection, otherVersion) : selection;
     this.#matcherOf(otherVersion?.of ?? type)({}, stored);
   }
 
@@ -129,8 +129,10 @@ export class Registries {
     const open = (rules: ResourceStrategy) =>
       new parts['apiserver/registry'].Registry(rules, options);
     const isOfNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
-    const registry = isOfNamespaces ? holdNamespaces(strategy, open) : open(strategy);
-    const own = isDefined(type) ? speakVersion(registry, customVersion(type, catalog)) : registry;
+    const registry = isOfNamespaces ? createNamespaceRegistry(strategy, open) : open(strategy);
+    const own = isDefined(type)
+      ? createConvertingRegistry(registry, customVersion(type, catalog))
+      : registry;
     return propagateDeletion(own, type, type.group === definitions.group ? [cleanup] : []);
   }
 
@@ -152,7 +154,8 @@ export class Registries {
 
   #storeOf(type: ApiResource): KeyValueStore {
     const { etcd, eventStore } = this.#given;
-    if (isDefined(type)) return new MovedStore(etcd, plainKeys(type), definedKeys(type));
+    if (isDefined(type))
+      return new PrefixMappingStore(etcd, resourceKeyPrefix(type), customResourceKeyPrefix(type));
     return type.resource === 'events' ? eventStore : etcd;
   }
 

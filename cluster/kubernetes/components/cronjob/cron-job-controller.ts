@@ -15,7 +15,7 @@ import {
   splitKey,
 } from 'course/kit';
 import { captureError, findObject, newControllerRef } from '#small-cluster';
-import { checkTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
+import { validateTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
 import { findNextTime } from './find-next-time.ts';
 import { formatTimeIn } from './time-zone.ts';
 
@@ -49,7 +49,7 @@ export class CronJobController implements Controller {
     this.#tellEnds(cronJob, jobs);
     this.#forgetOldJobs(cronJob, jobs);
     // The apiserver refuses such a zone, but one of an earlier version has stored it.
-    if (checkTimeZone('', timeZone).length > 0) {
+    if (validateTimeZone('', timeZone).length > 0) {
       const message = `invalid timeZone: "${timeZone}": unknown time zone ${timeZone}`;
       events.event(cronJob, 'Warning', 'UnknownTimeZone', message);
       return undefined;

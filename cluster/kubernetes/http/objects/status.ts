@@ -1,5 +1,5 @@
 import { deepEqual, invalid, type Unstructured } from 'course/kit';
-import { checkStatus } from '../../apiserver/defaults-and-validation/workloads/statuses.ts';
+import { validateStatusUpdate } from '../../apiserver/defaults-and-validation/workloads/statuses.ts';
 import type { ApiCall, View } from '../api-call.ts';
 
 const labelsAndAnnotations = ['labels', 'annotations'] as const;
@@ -48,6 +48,6 @@ function requireValidStatus({ registry, resource, info }: ApiCall, changed: Unst
   const stored = registry.get(info.namespace, info.name);
   const sentVersion = changed.metadata?.resourceVersion;
   if (sentVersion && sentVersion !== stored.metadata.resourceVersion) return;
-  const errors = checkStatus(resource.resource, changed, stored);
+  const errors = validateStatusUpdate(resource.resource, changed, stored);
   if (errors.length > 0) throw invalid(resource, info.name, errors);
 }

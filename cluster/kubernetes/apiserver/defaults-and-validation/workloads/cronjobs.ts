@@ -4,8 +4,8 @@ import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
-import { checkJobSpec } from './validate-job-spec.ts';
-import { checkSchedule, checkTimeZone } from './validate-schedule.ts';
+import { validateJobSpec } from './validate-job-spec.ts';
+import { validateSchedule, validateTimeZone } from './validate-schedule.ts';
 
 /** Upstream: SetDefaults_CronJob and ValidateCronJobCreate. */
 export const cronJobStrategy: Partial<ResourceStrategy> = {
@@ -24,9 +24,9 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
     const spec = (object as CronJob).spec!;
     const { name = '' } = object.metadata ?? {};
     return [
-      ...checkSchedule('spec.schedule', spec.schedule),
+      ...validateSchedule('spec.schedule', spec.schedule),
       ...checkCounts('spec', spec, ['startingDeadlineSeconds']),
-      ...checkTimeZone('spec.timeZone', spec.timeZone),
+      ...validateTimeZone('spec.timeZone', spec.timeZone),
       ...validateEnum('spec.concurrencyPolicy', spec.concurrencyPolicy, [
         'Allow',
         'Forbid',
@@ -46,7 +46,7 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
 function validateJobTemplateSpec(field: string, spec: JobSpec): FieldError[] {
   const { selector, manualSelector } = spec;
   return [
-    ...checkJobSpec(field, spec),
+    ...validateJobSpec(field, spec),
     ...errorIf(
       selector,
       invalidValue(`${field}.selector`, selector, '`selector` will be auto-generated'),

@@ -2,12 +2,12 @@ import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
 import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
-import { checkDaemonSetStrategy, fillStrategy } from './update-strategies.ts';
+import { defaultUpdateStrategy, validateDaemonSetUpdateStrategy } from './update-strategies.ts';
 import {
-  checkEndless,
-  checkOwnSelector,
-  checkSameSelector,
-  checkSelected,
+  validateLongRunningTemplate,
+  validateSelectorMatchesTemplate,
+  validateSelectorUnchanged,
+  validateWorkloadSelector,
 } from './validate-template.ts';
 
 /** This annotation is incremented whenever a DaemonSet's template changes. */
@@ -19,7 +19,10 @@ const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
 export const daemonSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as DaemonSet;
-    const updateStrategy = fillStrategy(spec?.updateStrategy, { maxSurge: 0, maxUnavailable: 1 });
+    const updateStrategy = defaultUpdateStrategy(spec?.updateStrategy, {
+      maxSurge: 0,
+      maxUnavailable: 1,
+    });
     const template = fillTemplate(spec?.template);
     return { ...object, spec: { revisionHistoryLimit: 10, ...spec, template, updateStrategy } };
   },
@@ -40,13 +43,13 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
     const spec = (object as DaemonSet).spec!;
     const { selector, template } = spec;
     return [
-      ...checkSameSelector(spec, old as DaemonSet | undefined),
-      ...(selector ? checkOwnSelector(selector, 'daemonset') : []),
-      ...checkSelected(spec),
+      ...validateSelectorUnchanged(spec, old as DaemonSet | undefined),
+      ...(selector ? validateWorkloadSelector(selector, 'daemonset') : []),
+      ...validateSelectorMatchesTemplate(spec),
       ...checkTemplate(template),
-      ...checkEndless(template, 'DaemonSet'),
+      ...validateLongRunningTemplate(template, 'DaemonSet'),
       ...checkCounts('spec', spec, ['minReadySeconds']),
-      ...checkDaemonSetStrategy(spec.updateStrategy),
+      ...validateDaemonSetUpdateStrategy(spec.updateStrategy),
       ...checkCounts('spec', spec, ['revisionHistoryLimit']),
     ];
   },

@@ -3,15 +3,18 @@ import { invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { checkDeploymentStrategy, fillStrategy } from './update-strategies.ts';
-import { checkReplicated, checkSameSelector } from './validate-template.ts';
+import { defaultUpdateStrategy, validateDeploymentStrategy } from './update-strategies.ts';
+import { validateReplicatedSpec, validateSelectorUnchanged } from './validate-template.ts';
 
 /** Upstream: SetDefaults_Deployment and ValidateDeployment. */
 export const deploymentStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as Deployment;
     const defaults = { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 };
-    const strategy = fillStrategy(spec?.strategy, { maxSurge: '25%', maxUnavailable: '25%' });
+    const strategy = defaultUpdateStrategy(spec?.strategy, {
+      maxSurge: '25%',
+      maxUnavailable: '25%',
+    });
     const template = fillTemplate(spec?.template);
     return { ...object, spec: { ...defaults, ...spec, strategy, template } };
   },
@@ -20,8 +23,8 @@ export const deploymentStrategy: Partial<ResourceStrategy> = {
     const { minReadySeconds = 0, progressDeadlineSeconds: deadline = 600 } = spec;
     return [
       ...checkCounts('spec', spec, ['replicas']),
-      ...checkReplicated(spec),
-      ...checkDeploymentStrategy(spec.strategy),
+      ...validateReplicatedSpec(spec),
+      ...validateDeploymentStrategy(spec.strategy),
       ...checkCounts('spec', spec, [
         'minReadySeconds',
         'revisionHistoryLimit',
@@ -35,7 +38,7 @@ export const deploymentStrategy: Partial<ResourceStrategy> = {
           'must be greater than minReadySeconds',
         ),
       ),
-      ...checkSameSelector(spec, old as Deployment | undefined),
+      ...validateSelectorUnchanged(spec, old as Deployment | undefined),
     ];
   },
 };

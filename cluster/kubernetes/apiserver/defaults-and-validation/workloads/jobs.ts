@@ -16,8 +16,8 @@ import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
-import { checkJobSpec } from './validate-job-spec.ts';
-import { checkSelected, isReadable } from './validate-template.ts';
+import { validateJobSpec } from './validate-job-spec.ts';
+import { isValidSelector, validateSelectorMatchesTemplate } from './validate-template.ts';
 
 const uidLabel = 'batch.kubernetes.io/controller-uid';
 
@@ -46,10 +46,10 @@ export const jobStrategy: Partial<ResourceStrategy> = {
       ...(spec.manualSelector || !spec.selector
         ? []
         : validateGeneratedSelector(spec, generateLabels(object as Job))),
-      ...checkJobSpec('spec', spec),
+      ...validateJobSpec('spec', spec),
       ...errorIf(!spec.selector, requiredValue('spec.selector')),
       ...checkSelector('spec.selector', spec.selector),
-      ...checkSelected(spec),
+      ...validateSelectorMatchesTemplate(spec),
       ...(old ? validateJobSpecUpdate(spec, old as Job) : validateHostnames(object as Job)),
     ];
   },
@@ -104,7 +104,7 @@ function validateGeneratedSelector(
           : requiredValue(field, detail);
       }),
     ...errorIf(
-      selector && isReadable(selector) && !matchesLabelSelector(selector, generatedLabels),
+      selector && isValidSelector(selector) && !matchesLabelSelector(selector, generatedLabels),
       invalidValue('spec.selector', quoteSelector(selector), '`selector` not auto-generated'),
     ),
   ];

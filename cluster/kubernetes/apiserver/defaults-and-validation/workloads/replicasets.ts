@@ -1,7 +1,7 @@
 import type { ReplicaSet, ResourceStrategy } from 'course/kit';
 import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { checkReplicated, checkSameSelector } from './validate-template.ts';
+import { validateReplicatedSpec, validateSelectorUnchanged } from './validate-template.ts';
 
 /** Upstream: SetDefaults_ReplicaSet and ValidateReplicaSet. */
 export const replicaSetStrategy: Partial<ResourceStrategy> = {
@@ -13,8 +13,8 @@ export const replicaSetStrategy: Partial<ResourceStrategy> = {
     const spec = (object as ReplicaSet).spec!;
     return [
       ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
-      ...checkReplicated(spec),
-      ...checkSameSelector(spec, old as ReplicaSet | undefined),
+      ...validateReplicatedSpec(spec),
+      ...validateSelectorUnchanged(spec, old as ReplicaSet | undefined),
     ];
   },
 };

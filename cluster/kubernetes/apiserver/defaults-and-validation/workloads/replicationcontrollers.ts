@@ -4,7 +4,10 @@ import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
-import { checkEndless, checkSelected } from './validate-template.ts';
+import {
+  validateLongRunningTemplate,
+  validateSelectorMatchesTemplate,
+} from './validate-template.ts';
 
 type Spec = NonNullable<ReplicationController['spec']>;
 
@@ -40,9 +43,9 @@ function validateSelectedTemplate({ selector = {}, template }: Spec): FieldError
   const labels = template.metadata?.labels ?? {};
   const matchesSelector = Object.entries(selector).every(([key, value]) => labels[key] === value);
   return [
-    ...(matchesSelector ? [] : checkSelected({ template })),
+    ...(matchesSelector ? [] : validateSelectorMatchesTemplate({ template })),
     ...checkTemplate(template),
-    ...checkEndless(template, 'ReplicationController'),
+    ...validateLongRunningTemplate(template, 'ReplicationController'),
   ];
 }
 

@@ -9,8 +9,8 @@ import { validateJobStatusUpdate } from './job-status.ts';
 type Counts = Readonly<Record<string, number | undefined>>;
 type StatusRule = (object: Unstructured, old: Unstructured) => FieldError[];
 
-const ofReplicaSets = [
-  counting(
+const replicaSetRules = [
+  nonNegative(
     'replicas',
     'fullyLabeledReplicas',
     'readyReplicas',
@@ -21,47 +21,47 @@ const ofReplicaSets = [
   atMost('readyReplicas', 'availableReplicas'),
 ];
 
-const rules: Readonly<Record<string, readonly StatusRule[]>> = {
+const rulesByResource: Readonly<Record<string, readonly StatusRule[]>> = {
   daemonsets: [
-    counting(
+    nonNegative(
       'currentNumberScheduled',
       'numberMisscheduled',
       'desiredNumberScheduled',
       'numberReady',
     ),
-    counting(
+    nonNegative(
       'observedGeneration',
       'updatedNumberScheduled',
       'numberAvailable',
       'numberUnavailable',
     ),
-    counting('collisionCount'),
-    checkCollisions,
+    nonNegative('collisionCount'),
+    validateCollisionCount,
   ],
   deployments: [
-    counting('observedGeneration', 'replicas', 'updatedReplicas', 'readyReplicas'),
-    counting('availableReplicas', 'unavailableReplicas', 'collisionCount'),
+    nonNegative('observedGeneration', 'replicas', 'updatedReplicas', 'readyReplicas'),
+    nonNegative('availableReplicas', 'unavailableReplicas', 'collisionCount'),
     atMost('status.replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas'),
     atMost('readyReplicas', 'availableReplicas'),
-    checkCollisions,
+    validateCollisionCount,
   ],
-  flowschemas: [checkConditionTypes],
-  horizontalpodautoscalers: [counting('currentReplicas', 'desiredReplicas')],
+  flowschemas: [validateConditionTypes],
+  horizontalpodautoscalers: [nonNegative('currentReplicas', 'desiredReplicas')],
   jobs: [
-    counting('active', 'succeeded', 'failed', 'ready', 'terminating'),
+    nonNegative('active', 'succeeded', 'failed', 'ready', 'terminating'),
     (job, old) => validateJobStatusUpdate(job as Job, old as Job),
   ],
-  namespaces: [checkPhase],
+  namespaces: [validateNamespacePhase],
   poddisruptionbudgets: [
-    counting('disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'),
+    nonNegative('disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'),
   ],
-  prioritylevelconfigurations: [checkConditionTypes],
-  replicasets: ofReplicaSets,
-  replicationcontrollers: ofReplicaSets,
-  resourcequotas: [checkUsage],
+  prioritylevelconfigurations: [validateConditionTypes],
+  replicasets: replicaSetRules,
+  replicationcontrollers: replicaSetRules,
+  resourcequotas: [validateQuotaStatus],
   statefulsets: [
-    counting('replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas'),
-    counting('availableReplicas', 'observedGeneration', 'collisionCount'),
+    nonNegative('replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas'),
+    nonNegative('availableReplicas', 'observedGeneration', 'collisionCount'),
     atMost(
       'status.replicas',
       'readyReplicas',
@@ -70,73 +70,77 @@ const rules: Readonly<Record<string, readonly StatusRule[]>> = {
       'availableReplicas',
     ),
     atMost('status.readyReplicas', 'availableReplicas'),
-    checkCollisions,
+    validateCollisionCount,
   ],
 };
 
 /**
- * What is impossible in a status that a client sends. The cluster's own controllers are not held to this, for they are the
- * learner's, and their exercises ask for less. Upstream: the Validate*StatusUpdate functions of kubernetes pkg/apis.
+ * Validates a status sent by a client. The cluster's own controllers are exempt, because learners
+ * write them and their exercises require less.
+ * Upstream: the Validate*StatusUpdate functions in kubernetes pkg/apis.
  */
-export function checkStatus(
+export function validateStatusUpdate(
   resource: string,
   object: Unstructured,
   old: Unstructured,
 ): readonly FieldError[] {
-  const check = ({ status }: Unstructured) =>
-    (rules[resource] ?? []).flatMap((rule) => rule({ ...old, status }, old));
-  return findNewErrors(check, object, old);
+  const validate = ({ status }: Unstructured) =>
+    (rulesByResource[resource] ?? []).flatMap((rule) => rule({ ...old, status }, old));
+  return findNewErrors(validate, object, old);
 }
 
-function countsOf({ status }: Unstructured): Counts {
+function getCounts({ status }: Unstructured): Counts {
   return (status ?? {}) as Counts;
 }
 
-/** None of these is below 0. */
-function counting(...names: string[]): StatusRule {
-  return (object) => checkCounts('status', countsOf(object), names);
+/** Builds a rule that none of the named counts is negative. */
+function nonNegative(...names: string[]): StatusRule {
+  return (object) => checkCounts('status', getCounts(object), names);
 }
 
-/** None of the parts is more than the whole, which is named as in the real text. */
-function atMost(whole: string, ...parts: string[]): StatusRule {
+/**
+ * Builds a rule that none of the named counts exceeds `total`, which is spelled as in upstream's
+ * error message.
+ */
+function atMost(total: string, ...names: string[]): StatusRule {
   return (object) => {
-    const counts = countsOf(object);
-    return parts
-      .filter((name) => (counts[name] ?? 0) > (counts[whole.replace('status.', '')] ?? 0))
+    const counts = getCounts(object);
+    return names
+      .filter((name) => (counts[name] ?? 0) > (counts[total.replace('status.', '')] ?? 0))
       .map((name) =>
-        invalidValue(`status.${name}`, counts[name] ?? 0, `cannot be greater than ${whole}`),
+        invalidValue(`status.${name}`, counts[name] ?? 0, `cannot be greater than ${total}`),
       );
   };
 }
 
-function checkCollisions(object: Unstructured, old: Unstructured): FieldError[] {
-  const [now, before] = [object, old].map((each) => countsOf(each).collisionCount);
+function validateCollisionCount(object: Unstructured, old: Unstructured): FieldError[] {
+  const [count, oldCount] = [object, old].map((each) => getCounts(each).collisionCount);
   return errorIf(
-    before !== undefined && (now ?? -Infinity) < before,
-    invalidValue('status.collisionCount', now ?? 0, 'cannot be decremented'),
+    oldCount !== undefined && (count ?? -Infinity) < oldCount,
+    invalidValue('status.collisionCount', count ?? 0, 'cannot be decremented'),
   );
 }
 
-function checkConditionTypes({ status }: Unstructured): FieldError[] {
+function validateConditionTypes({ status }: Unstructured): FieldError[] {
   const { conditions = [] } = (status ?? {}) as { conditions?: { type?: string }[] };
   const types = conditions.map(({ type = '' }) => type);
-  return types.flatMap((type, at) => [
-    ...errorIf(types.indexOf(type) < at, duplicateValue(`status.conditions[${at}].type`, type)),
-    ...errorIf(type === '', requiredValue(`status.conditions[${at}].type`)),
+  return types.flatMap((type, i) => [
+    ...errorIf(types.indexOf(type) < i, duplicateValue(`status.conditions[${i}].type`, type)),
+    ...errorIf(type === '', requiredValue(`status.conditions[${i}].type`)),
   ]);
 }
 
-function checkUsage(object: Unstructured): FieldError[] {
+function validateQuotaStatus(object: Unstructured): FieldError[] {
   const { hard, used } = (object as ResourceQuota).status ?? {};
   return [...checkQuotaAmounts('status.hard', hard), ...checkQuotaAmounts('status.used', used)];
 }
 
-function checkPhase(object: Unstructured): FieldError[] {
+function validateNamespacePhase(object: Unstructured): FieldError[] {
   const { metadata, status } = object as Namespace;
   const phase = status?.phase || 'Active';
-  const [right, when] = metadata?.deletionTimestamp
+  const [expected, timestampState] = metadata?.deletionTimestamp
     ? ['Terminating', 'not empty']
     : ['Active', 'empty'];
-  const why = `may only be '${right}' if \`deletionTimestamp\` is ${when}`;
-  return errorIf(phase !== right, invalidValue('status.Phase', phase, why));
+  const detail = `may only be '${expected}' if \`deletionTimestamp\` is ${timestampState}`;
+  return errorIf(phase !== expected, invalidValue('status.Phase', phase, detail));
 }

@@ -4,8 +4,8 @@ import { checkAtMostAll, checkCountOrShare, readCount } from '../fields/counts.t
 import { asGoStruct } from '../fields/go-struct.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 
-/** How many Pods may be missing or too many during a rollout: numbers, or shares of all. */
-interface Leeway {
+/** How many extra or unavailable Pods a rollout allows, as counts or percentages. */
+interface RollingUpdateLimits {
   readonly maxSurge?: number | string;
   readonly maxUnavailable?: number | string;
 }
@@ -13,24 +13,29 @@ interface Leeway {
 /** How a Deployment or a DaemonSet replaces its Pods. */
 interface UpdateStrategy {
   readonly type?: string;
-  readonly rollingUpdate?: Leeway;
+  readonly rollingUpdate?: RollingUpdateLimits;
 }
 
-/** A strategy is a rolling update with the usual leeway, as far as it says nothing else. */
-export function fillStrategy(strategy: UpdateStrategy | undefined, usual: Leeway): UpdateStrategy {
+/**
+ * Defaults the type to RollingUpdate and, for that type, fills in missing limits from `defaults`.
+ */
+export function defaultUpdateStrategy(
+  strategy: UpdateStrategy | undefined,
+  defaults: RollingUpdateLimits,
+): UpdateStrategy {
   const type = strategy?.type || 'RollingUpdate';
-  const rollingUpdate = { ...usual, ...strategy?.rollingUpdate };
+  const rollingUpdate = { ...defaults, ...strategy?.rollingUpdate };
   return { ...strategy, type, ...(type === 'RollingUpdate' && { rollingUpdate }) };
 }
 
-/** Upstream: upstream ValidateDeploymentStrategy. */
-export function checkDeploymentStrategy(strategy: UpdateStrategy = {}): FieldError[] {
+/** Upstream: ValidateDeploymentStrategy. */
+export function validateDeploymentStrategy(strategy: UpdateStrategy = {}): FieldError[] {
   const field = 'spec.strategy.rollingUpdate';
   const { type, rollingUpdate } = strategy;
-  const onlyRolling = "may not be specified when strategy `type` is 'Recreate'";
-  if (type === 'Recreate') return errorIf(rollingUpdate, forbiddenValue(field, onlyRolling));
+  const onlyRollingDetail = "may not be specified when strategy `type` is 'Recreate'";
+  if (type === 'Recreate') return errorIf(rollingUpdate, forbiddenValue(field, onlyRollingDetail));
   if (type !== 'RollingUpdate')
-    return refuseType('spec.strategy', strategy, ['Recreate', 'RollingUpdate']);
+    return unsupportedTypeErrors('spec.strategy', strategy, ['Recreate', 'RollingUpdate']);
   const { maxSurge, maxUnavailable } = rollingUpdate ?? {};
   return [
     ...checkCountOrShare(`${field}.maxUnavailable`, maxUnavailable),
@@ -43,35 +48,39 @@ export function checkDeploymentStrategy(strategy: UpdateStrategy = {}): FieldErr
   ];
 }
 
-/** On a node, the old Pod goes first or the new one comes first. Upstream: upstream ValidateDaemonSetUpdateStrategy. */
-export function checkDaemonSetStrategy(strategy: UpdateStrategy = {}): FieldError[] {
+/**
+ * Validates a DaemonSet's strategy. On each node, either the old Pod stops first or the new one
+ * starts first, so exactly one limit must be non-zero.
+ * Upstream: ValidateDaemonSetUpdateStrategy.
+ */
+export function validateDaemonSetUpdateStrategy(strategy: UpdateStrategy = {}): FieldError[] {
   if (strategy.type === 'OnDelete') return [];
   if (strategy.type !== 'RollingUpdate')
-    return refuseType('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']);
+    return unsupportedTypeErrors('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']);
   const { maxSurge, maxUnavailable } = strategy.rollingUpdate ?? {};
-  const surge = 'spec.updateStrategy.rollingUpdate.maxSurge';
-  const unavailable = 'spec.updateStrategy.rollingUpdate.maxUnavailable';
+  const surgeField = 'spec.updateStrategy.rollingUpdate.maxSurge';
+  const unavailableField = 'spec.updateStrategy.rollingUpdate.maxUnavailable';
   return [
-    ...checkCountOrShare(unavailable, maxUnavailable),
-    ...checkCountOrShare(surge, maxSurge),
-    ...checkAtMostAll(unavailable, maxUnavailable),
-    ...checkAtMostAll(surge, maxSurge),
+    ...checkCountOrShare(unavailableField, maxUnavailable),
+    ...checkCountOrShare(surgeField, maxSurge),
+    ...checkAtMostAll(unavailableField, maxUnavailable),
+    ...checkAtMostAll(surgeField, maxSurge),
     ...errorIf(
       readCount(maxSurge) && readCount(maxUnavailable),
-      invalidValue(surge, maxSurge, 'may not be set when maxUnavailable is non-zero'),
+      invalidValue(surgeField, maxSurge, 'may not be set when maxUnavailable is non-zero'),
     ),
     ...errorIf(
       !readCount(maxSurge) && !readCount(maxUnavailable),
-      requiredValue(unavailable, 'cannot be 0 when maxSurge is 0'),
+      requiredValue(unavailableField, 'cannot be 0 when maxSurge is 0'),
     ),
   ];
 }
 
-function refuseType(field: string, strategy: UpdateStrategy, types: readonly string[]) {
-  const { type, rollingUpdate: leeway } = strategy;
+function unsupportedTypeErrors(field: string, strategy: UpdateStrategy, types: readonly string[]) {
+  const { type, rollingUpdate: limits } = strategy;
   const rollingUpdate =
-    leeway &&
-    asGoStruct({ maxUnavailable: 0, maxSurge: 0, ...leeway }, ['maxUnavailable', 'maxSurge']);
+    limits &&
+    asGoStruct({ maxUnavailable: 0, maxSurge: 0, ...limits }, ['maxUnavailable', 'maxSurge']);
   const badValue = asGoStruct({ type, rollingUpdate }, ['type', 'rollingUpdate']);
   return validateEnum(field, type, types).map((error) => ({ ...error, badValue }));
 }

@@ -6,61 +6,70 @@ import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 
-const counts = [
+const countFields = [
   ...(['parallelism', 'completions', 'activeDeadlineSeconds', 'backoffLimit'] as const),
   ...(['ttlSecondsAfterFinished', 'backoffLimitPerIndex', 'maxFailedIndexes'] as const),
 ];
 
-const mostIndexes = 100_000;
+const maxIndexedParallelism = 100_000;
 
-/** What is wrong with what a Job shall do, in a Job or in a CronJob. Upstream: kubernetes pkg/apis/batch/validation/validation.go. */
-export function checkJobSpec(field: string, spec: JobSpec): FieldError[] {
+/**
+ * Validates the spec of a Job or of a CronJob's template. Upstream: kubernetes
+ * pkg/apis/batch/validation/validation.go.
+ */
+export function validateJobSpec(field: string, spec: JobSpec): FieldError[] {
   const { completionMode, podFailurePolicy, podReplacementPolicy } = spec;
-  const replacements = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];
+  const replacementPolicies = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];
   return [
-    ...checkCounts(field, spec, counts),
+    ...checkCounts(field, spec, countFields),
     ...errorIf(
       spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined,
       requiredValue(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'),
     ),
-    ...checkManager(`${field}.managedBy`, spec.managedBy),
+    ...validateManagedBy(`${field}.managedBy`, spec.managedBy),
     ...validateEnum(`${field}.completionMode`, completionMode, ['NonIndexed', 'Indexed']),
-    ...(completionMode === 'Indexed' ? checkIndexed(field, spec) : checkNotIndexed(field, spec)),
+    ...(completionMode === 'Indexed'
+      ? validateIndexedJob(field, spec)
+      : validateNonIndexedJob(field, spec)),
     ...validatePodFailurePolicy(`${field}.podFailurePolicy`, spec),
-    ...validateEnum(`${field}.podReplacementPolicy`, podReplacementPolicy, replacements),
+    ...validateEnum(`${field}.podReplacementPolicy`, podReplacementPolicy, replacementPolicies),
     ...checkTemplate(spec.template, {}, `${field}.template`),
-    ...checkRestarts(`${field}.template.spec.restartPolicy`, spec),
+    ...validateRestartPolicy(`${field}.template.spec.restartPolicy`, spec),
   ];
 }
 
-function checkManager(field: string, manager: string | undefined): FieldError[] {
+function validateManagedBy(field: string, manager: string | undefined): FieldError[] {
   if (manager === undefined) return [];
   if (manager === '') return [requiredValue(field)];
   const [, domain] = /^([^/]+)\/./.exec(manager) ?? [];
   const problems = domain
     ? dnsSubdomain(domain)
     : ['must be a domain-prefixed path (such as "acme.io/foo")'];
-  return problems.map((why) => invalidValue(field, domain ?? manager, why));
+  return problems.map((detail) => invalidValue(field, domain ?? manager, detail));
 }
 
-function checkIndexed(field: string, spec: JobSpec): FieldError[] {
-  const { completions, parallelism = 0, maxFailedIndexes: failed } = spec;
+function validateIndexedJob(field: string, spec: JobSpec): FieldError[] {
+  const { completions, parallelism = 0, maxFailedIndexes: maxFailed } = spec;
   const when = 'when completion mode is Indexed';
   const atMost = 'must be less than or equal to';
   return [
     ...errorIf(completions === undefined, requiredValue(`${field}.completions`, when)),
     ...errorIf(
-      parallelism > mostIndexes,
-      invalidValue(`${field}.parallelism`, parallelism, `${atMost} ${mostIndexes} ${when}`),
+      parallelism > maxIndexedParallelism,
+      invalidValue(
+        `${field}.parallelism`,
+        parallelism,
+        `${atMost} ${maxIndexedParallelism} ${when}`,
+      ),
     ),
     ...errorIf(
-      failed !== undefined && failed > (completions ?? failed),
-      invalidValue(`${field}.maxFailedIndexes`, failed, `${atMost} completions`),
+      maxFailed !== undefined && maxFailed > (completions ?? maxFailed),
+      invalidValue(`${field}.maxFailedIndexes`, maxFailed, `${atMost} completions`),
     ),
   ];
 }
 
-function checkNotIndexed(field: string, spec: JobSpec): FieldError[] {
+function validateNonIndexedJob(field: string, spec: JobSpec): FieldError[] {
   return (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const)
     .filter((name) => spec[name] !== undefined)
     .map((name) =>
@@ -68,7 +77,10 @@ function checkNotIndexed(field: string, spec: JobSpec): FieldError[] {
     );
 }
 
-function checkRestarts(field: string, { template, podFailurePolicy }: JobSpec): FieldError[] {
+function validateRestartPolicy(
+  field: string,
+  { template, podFailurePolicy }: JobSpec,
+): FieldError[] {
   const policy = template.spec?.restartPolicy || 'Always';
   if (policy === 'Always') return [requiredValue(field, 'valid values: "OnFailure", "Never"')];
   if (policy === 'OnFailure' && podFailurePolicy)

@@ -6,10 +6,10 @@ const names = {
   days: ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'],
 };
 
-/** Which numbers a field of a schedule can have. */
-export type ScheduleField = readonly [least: number, most: number, names?: readonly string[]];
+/** The allowed range of one field in a cron schedule, and optional names for its values. */
+export type ScheduleField = readonly [min: number, max: number, names?: readonly string[]];
 
-/** Minute, hour, day, month, day of the week: least, most, and names for numbers. */
+/** The five cron fields: minute, hour, day of month, month and day of week. */
 export const scheduleFields: readonly ScheduleField[] = [
   [0, 59],
   [0, 23],
@@ -18,79 +18,85 @@ export const scheduleFields: readonly ScheduleField[] = [
   [0, 6, names.days],
 ];
 
-/** What is wrong with the times of a CronJob: `0 3 * * 1-5`, `@daily`. Upstream: github.com/robfig/cron parser.go. */
-export function checkSchedule(field: string, schedule = ''): FieldError[] {
+/**
+ * Validates a CronJob schedule such as `0 3 * * 1-5` or `@daily`. Upstream: github.com/robfig/cron
+ * parser.go.
+ */
+export function validateSchedule(field: string, schedule = ''): FieldError[] {
   if (schedule === '') return [requiredValue(field)];
-  const times = schedule.replace(/^(CRON_)?TZ=\S*\s+/, '');
+  const expression = schedule.replace(/^(CRON_)?TZ=\S*\s+/, '');
   const problems = [
-    times.startsWith('@') ? findWordProblem(times) : findFieldProblem(times),
+    expression.startsWith('@') ? findDescriptorError(expression) : findFieldError(expression),
     schedule.includes('TZ') && 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead',
   ];
-  return problems.flatMap((why) => (why ? [invalidValue(field, schedule, why)] : []));
+  return problems.flatMap((message) => (message ? [invalidValue(field, schedule, message)] : []));
 }
 
-function findWordProblem(schedule: string): string | undefined {
+function findDescriptorError(schedule: string): string | undefined {
   if (/^@(yearly|annually|monthly|weekly|daily|midnight|hourly)$/.test(schedule)) return undefined;
-  const [, pause] = /^@every (.*)$/.exec(schedule) ?? [];
-  if (pause === undefined) return `unrecognized descriptor: ${schedule}`;
-  if (/^[-+]?(0|((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+)$/.test(pause)) return undefined;
-  const [, unit] = /^[\d.]+([^\d.]*)/.exec(pause) ?? [];
-  const known = unit ? `unknown unit "${unit}" in` : 'missing unit in';
-  const why = unit === undefined ? 'invalid' : known;
-  return `failed to parse duration ${schedule}: time: ${why} duration "${pause}"`;
+  const [, interval] = /^@every (.*)$/.exec(schedule) ?? [];
+  if (interval === undefined) return `unrecognized descriptor: ${schedule}`;
+  if (/^[-+]?(0|((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+)$/.test(interval)) return undefined;
+  const [, unit] = /^[\d.]+([^\d.]*)/.exec(interval) ?? [];
+  const unitProblem = unit ? `unknown unit "${unit}" in` : 'missing unit in';
+  const message = unit === undefined ? 'invalid' : unitProblem;
+  return `failed to parse duration ${schedule}: time: ${message} duration "${interval}"`;
 }
 
-function findFieldProblem(schedule: string): string | undefined {
-  const words = schedule.match(/\S+/g) ?? [];
-  if (words.length !== scheduleFields.length)
-    return `expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`;
-  return words
-    .flatMap((word, i) => word.split(',').map((part) => findRangeProblem(part, scheduleFields[i]!)))
+function findFieldError(schedule: string): string | undefined {
+  const fields = schedule.match(/\S+/g) ?? [];
+  if (fields.length !== scheduleFields.length)
+    return `expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`;
+  return fields
+    .flatMap((field, i) => field.split(',').map((part) => findRangeError(part, scheduleFields[i]!)))
     .find(Boolean);
 }
 
-/** Of `1-5/2`, `mon`, `*`. */
-function findRangeProblem(part: string, [least, most, words = []]: ScheduleField) {
+/** Returns the error message for an invalid range. Valid ones look like `1-5/2`, `mon` or `*`. */
+function findRangeError(part: string, [min, max, valueNames = []]: ScheduleField) {
   const [range = '', ...steps] = part.split('/');
-  const ends = /^[*?]$/.test(range) ? [] : range.split('-');
-  const named = (end: string) => (end ? words.indexOf(end.toLowerCase()) : -1);
-  const unread = [...ends.filter((end) => named(end) < 0), ...steps].find(
+  const bounds = /^[*?]$/.test(range) ? [] : range.split('-');
+  const indexOfName = (bound: string) => (bound ? valueNames.indexOf(bound.toLowerCase()) : -1);
+  const unparsable = [...bounds.filter((bound) => indexOfName(bound) < 0), ...steps].find(
     (each) => !/^\d+$/.test(each),
   );
-  if (unread !== undefined)
-    return `failed to parse int from ${unread}: strconv.Atoi: parsing "${unread}": invalid syntax`;
-  const [first = least, last = steps.length > 0 ? most : first] = ends.map((end) =>
-    named(end) < 0 ? Number(end) : named(end),
+  if (unparsable !== undefined)
+    return `failed to parse int from ${unparsable}: strconv.Atoi: parsing "${unparsable}": invalid syntax`;
+  const [first = min, last = steps.length > 0 ? max : first] = bounds.map((bound) =>
+    indexOfName(bound) < 0 ? Number(bound) : indexOfName(bound),
   );
-  const rules: readonly [isBroken: boolean, why: string][] = [
-    [ends.length > 2, 'too many hyphens'],
+  const rules: readonly [isViolated: boolean, message: string][] = [
+    [bounds.length > 2, 'too many hyphens'],
     [steps.length > 1, 'too many slashes'],
-    [first < least, `beginning of range (${first}) below minimum (${least})`],
-    [last > most, `end of range (${last}) above maximum (${most})`],
+    [first < min, `beginning of range (${first}) below minimum (${min})`],
+    [last > max, `end of range (${last}) above maximum (${max})`],
     [first > last, `beginning of range (${first}) beyond end of range (${last})`],
     [Number(steps[0]) === 0, 'step of range should be a positive number'],
   ];
-  const broken = rules.find(([isBroken]) => isBroken);
-  return broken && `${broken[1]}: ${part}`;
+  const violated = rules.find(([isViolated]) => isViolated);
+  return violated && `${violated[1]}: ${part}`;
 }
 
-/** What is wrong with a name such as `Europe/Berlin`. Upstream: upstream validateTimeZone. */
-export function checkTimeZone(field: string, zone: string | undefined): FieldError[] {
+/** Validates a time zone name such as `Europe/Berlin`. Upstream: validateTimeZone. */
+export function validateTimeZone(field: string, zone: string | undefined): FieldError[] {
   if (zone === undefined || isTimeZone(zone)) return [];
-  const special = new Map([
+  const specialMessages = new Map([
     ['', 'timeZone must be nil or non-empty string'],
     [
       'Local',
       'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones',
     ],
   ]);
-  return [invalidValue(field, zone, special.get(zone) ?? `unknown time zone ${zone}`)];
+  return [invalidValue(field, zone, specialMessages.get(zone) ?? `unknown time zone ${zone}`)];
 }
 
-/** The only names of three letters in IANA's list. */
+/** The only three-letter names in the IANA database. */
 const shortZones = 'CET EET EST GMT HST MET MST PRC ROC ROK UCT UTC WET'.split(' ');
 
-/** `Intl` also takes offsets, names in small letters, and more short names, such as `PST`. */
+/**
+ * Checks for an IANA name. `Intl` alone isn't enough, because it also accepts offsets, lowercase
+ * names and other abbreviations such as `PST`.
+ */
 function isTimeZone(timeZone: string): boolean {
   if (timeZone.length === 3) return shortZones.includes(timeZone);
   try {

@@ -17,31 +17,40 @@ import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 
-/** The part of a workload's spec that says which Pods are its own, and what new ones are like. */
+/** The fields of a workload's spec that select its Pods and describe new ones. */
 export interface PodOwnerSpec {
   readonly selector?: LabelSelector;
   readonly template?: PodTemplateSpec;
 }
 
-/** What is wrong with the selector and the template of a Deployment or a ReplicaSet. Upstream: upstream ValidateReplicaSetSpec. */
-export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
+/**
+ * Validates the selector and template of a Deployment or ReplicaSet. Upstream:
+ * ValidateReplicaSetSpec.
+ */
+export function validateReplicatedSpec(spec: PodOwnerSpec): FieldError[] {
   const { selector, template = {} } = spec;
-  const wrong = checkOwnSelector(selector, 'deployment');
-  if (!isReadable(selector))
+  const selectorErrors = validateWorkloadSelector(selector, 'deployment');
+  if (!isValidSelector(selector))
     return [
-      ...wrong,
+      ...selectorErrors,
       invalidValue('spec.selector', quoteSelector(selector), 'invalid label selector'),
     ];
   return [
-    ...wrong,
-    ...checkSelected(spec),
+    ...selectorErrors,
+    ...validateSelectorMatchesTemplate(spec),
     ...checkTemplate(template),
-    ...checkEndless(template, 'ReplicaSet'),
+    ...validateLongRunningTemplate(template, 'ReplicaSet'),
   ];
 }
 
-/** A workload has a selector, and not one for all Pods. `kind` is what the real texts call it. */
-export function checkOwnSelector(selector: LabelSelector | undefined, kind: string): FieldError[] {
+/**
+ * Validates that a workload has a well-formed selector that doesn't match every Pod. `kind` is
+ * spelled as in upstream's error message.
+ */
+export function validateWorkloadSelector(
+  selector: LabelSelector | undefined,
+  kind: string,
+): FieldError[] {
   if (!selector) return [requiredValue('spec.selector')];
   if (isEmptySelector(selector))
     return [
@@ -54,22 +63,28 @@ export function checkOwnSelector(selector: LabelSelector | undefined, kind: stri
   return checkSelector('spec.selector', selector);
 }
 
-/** True if a selector can be used. One that is missing can: it selects nothing. */
-export function isReadable(selector: LabelSelector | undefined): boolean {
+/** Returns true if a selector is well formed. A missing one is valid and selects nothing. */
+export function isValidSelector(selector: LabelSelector | undefined): boolean {
   return checkSelector('', selector).length === 0;
 }
 
-/** A workload must find the Pods that it makes. */
-export function checkSelected({ selector, template }: PodOwnerSpec): FieldError[] {
+/** Validates that a workload's selector matches the labels of its Pod template. */
+export function validateSelectorMatchesTemplate({
+  selector,
+  template,
+}: PodOwnerSpec): FieldError[] {
   const { labels } = template?.metadata ?? {};
-  if (selector && (!isReadable(selector) || matchesLabelSelector(selector, labels ?? {})))
+  if (selector && (!isValidSelector(selector) || matchesLabelSelector(selector, labels ?? {})))
     return [];
-  const why = '`selector` does not match template `labels`';
-  return [invalidValue('spec.template.metadata.labels', quoteLabels(labels), why)];
+  const detail = '`selector` does not match template `labels`';
+  return [invalidValue('spec.template.metadata.labels', quoteLabels(labels), detail)];
 }
 
-/** What is wrong with the template of Pods that run for ever. */
-export function checkEndless({ spec }: PodTemplateSpec, kind: string): FieldError[] {
+/**
+ * Validates the template of Pods that run indefinitely: they must always restart and can't have a
+ * deadline.
+ */
+export function validateLongRunningTemplate({ spec }: PodTemplateSpec, kind: string): FieldError[] {
   return [
     ...validateEnum('spec.template.spec.restartPolicy', spec?.restartPolicy, ['Always']),
     ...errorIf(
@@ -82,8 +97,8 @@ export function checkEndless({ spec }: PodTemplateSpec, kind: string): FieldErro
   ];
 }
 
-/** A workload that changed its selector would lose its Pods. */
-export function checkSameSelector(
+/** Rejects a change to the selector, which would orphan the workload's Pods. */
+export function validateSelectorUnchanged(
   { selector }: PodOwnerSpec,
   old: { readonly spec?: PodOwnerSpec } | undefined,
 ): FieldError[] {

@@ -8,13 +8,13 @@ const selector = { matchLabels: labels };
 const containers = [{ name: 'nginx', image: 'nginx' }];
 const template: PodTemplateSpec = { metadata: { labels }, spec: { containers } };
 
-function deploymentOf(spec: Partial<DeploymentSpec> = {}): Deployment {
+function createDeployment(spec: Partial<DeploymentSpec> = {}): Deployment {
   return { metadata, spec: { selector, template, ...spec } };
 }
 
-describe('a workload', () => {
-  it('gets what its author left out, in the template too', () => {
-    expect(writeObject('deployments', deploymentOf()).spec).toMatchObject({
+describe('workload defaulting and validation', () => {
+  it('applies defaults to a Deployment and its Pod template', () => {
+    expect(writeObject('deployments', createDeployment()).spec).toMatchObject({
       replicas: 1,
       revisionHistoryLimit: 10,
       progressDeadlineSeconds: 600,
@@ -25,29 +25,35 @@ describe('a workload', () => {
     });
   });
 
-  const ending = { ...template, spec: { containers, restartPolicy: 'Never' } };
-  const jobTemplate = { spec: { template: ending } };
+  const runOnceTemplate = { ...template, spec: { containers, restartPolicy: 'Never' } };
+  const jobTemplate = { spec: { template: runOnceTemplate } };
   it.each<[ResourceName, object]>([
     ['deployments', { selector, template }],
     ['deployments', { selector, template, strategy: { type: 'Recreate' } }],
     ['replicasets', { selector, template }],
     ['daemonsets', { selector, template }],
     ['statefulsets', { selector, template, serviceName: 'web' }],
-    ['jobs', { template: ending }],
+    ['jobs', { template: runOnceTemplate }],
     ['cronjobs', { schedule: '*/5 1-3 * jan mon-fri', jobTemplate }],
-  ])('stays as it is when it is written again: %s', (resource, spec) => {
-    const once = writeObject(resource, { metadata: { ...metadata, uid: 'uid-1' }, spec } as object);
-    expect(writeObject(resource, once, once)).toEqual(once);
+  ])('leaves %s unchanged when they are written a second time', (resource, spec) => {
+    const stored = writeObject(resource, {
+      metadata: { ...metadata, uid: 'uid-1' },
+      spec,
+    } as object);
+    expect(writeObject(resource, stored, stored)).toEqual(stored);
   });
 
-  it('a Job without labels has those of its Pods', () => {
-    const job = (own: object) =>
-      writeObject('jobs', { metadata: { name: 'pi', ...own }, spec: { template: ending } });
-    expect(job({}).metadata?.labels).toMatchObject({ app: 'web', 'job-name': 'pi' });
-    expect(job({ labels: { own: 'yes' } }).metadata?.labels).toEqual({ own: 'yes' });
+  it("copies the Pod template's labels to a Job that has none", () => {
+    const writeJob = (extraMetadata: object) =>
+      writeObject('jobs', {
+        metadata: { name: 'pi', ...extraMetadata },
+        spec: { template: runOnceTemplate },
+      });
+    expect(writeJob({}).metadata?.labels).toMatchObject({ app: 'web', 'job-name': 'pi' });
+    expect(writeJob({ labels: { own: 'yes' } }).metadata?.labels).toEqual({ own: 'yes' });
   });
 
-  // The texts are those of kubernetes pkg/apis/apps/validation/validation.go.
+  // The messages come from kubernetes pkg/apis/apps/validation/validation.go.
   it.each<[string, Partial<DeploymentSpec>]>([
     ['spec.replicas: Invalid value: -1: must be greater than or equal to 0', { replicas: -1 }],
     [
@@ -64,43 +70,47 @@ describe('a workload', () => {
     ],
     [
       'spec.template.spec.restartPolicy: Unsupported value: "Never": supported values: "Always"',
-      { template: ending },
+      { template: runOnceTemplate },
     ],
-  ])('is refused: %s', (why, spec) => {
-    expect(refusalOf('deployments', deploymentOf(spec))).toBe(why);
+  ])('rejects a Deployment with %s', (message, spec) => {
+    expect(refusalOf('deployments', createDeployment(spec))).toBe(message);
   });
 
-  it('without a selector has Pods that it does not select, and both are told', () => {
+  it('reports a label mismatch for a Deployment without a selector', () => {
     expect(refusalOf('deployments', { metadata, spec: { template } as never })).toContain(
       'spec.template.metadata.labels: Invalid value: {"app":"web"}: `selector` does not match template `labels`',
     );
   });
 
-  it('names everything that is missing', () => {
+  it('reports every missing field', () => {
     expect(refusalOf('deployments', { metadata, spec: {} } as Deployment)).toBe(
       '[spec.selector: Required value, spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`, spec.template.spec.containers: Required value]',
     );
   });
 
-  it('keeps its selector for ever', () => {
-    const other = { app: 'db' };
+  it('rejects a change to the selector', () => {
+    const otherLabels = { app: 'db' };
     const spec = {
-      selector: { matchLabels: other },
-      template: { ...template, metadata: { labels: other } },
+      selector: { matchLabels: otherLabels },
+      template: { ...template, metadata: { labels: otherLabels } },
     };
     expect(
-      refusalOf('deployments', deploymentOf(spec), writeObject('deployments', deploymentOf())),
+      refusalOf(
+        'deployments',
+        createDeployment(spec),
+        writeObject('deployments', createDeployment()),
+      ),
     ).toBe('spec.selector: Invalid value: {"matchLabels":{"app":"db"}}: field is immutable');
   });
 
-  it('of Pods that end must say what follows a failure', () => {
+  it('requires a restartPolicy for a Job', () => {
     expect(refusalOf('jobs', { metadata, spec: { template } })).toBe(
       'spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"',
     );
   });
 
   it.each(['', '* * * *', '61 * * * *', '* * * * 1-0', '*/0 * * * *'])(
-    'is not run at the time %j, which is none',
+    'rejects the invalid CronJob schedule %j',
     (schedule) => {
       expect(refusalOf('cronjobs', { metadata, spec: { schedule, jobTemplate } })).toMatch(
         /^spec.schedule: /,
