@@ -46,13 +46,13 @@ import { findNamedType } from './catalog/resource-names.ts';
 import { DefinedResources } from './crd/defined-resources.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
-import { FlowConfigEnsurer } from './flow-control/flow-objects.ts';
+import { FlowConfigEnsurer } from './flow-control/flow-config-ensurer.ts';
 import { NamespaceInitializer } from './namespace-initializer.ts';
-import { createDryRunRegistry } from './registries/dry-registry.ts';
-import { DryRunStore } from './registries/dry-store.ts';
+import { createDryRunRegistry } from './registries/dry-run-registry.ts';
+import { DryRunStore } from './registries/dry-run-store.ts';
 import { createExpiringStore, type LeasingStore } from './registries/expiring-store.ts';
 import { createLoggedRegistry } from './registries/logged-registry.ts';
-import { migrateCustomResourceKeys } from './registries/move-old-objects.ts';
+import { migrateCustomResourceKeys } from './registries/migrate-custom-resource-keys.ts';
 import {
   isBuiltIn,
   Registries,

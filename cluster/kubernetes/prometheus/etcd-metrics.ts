@@ -2,7 +2,10 @@ import { type ApiResource, prefixEnd, type RangeOptions, type TxnRequest } from 
 import { builtInResources } from '../apiserver/catalog/built-in.ts';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import type { LeasingStore } from '../apiserver/registries/expiring-store.ts';
-import { customResourceKeyPrefix, resourceKeyPrefix } from '../apiserver/registries/object-keys.ts';
+import {
+  customResourceKeyPrefix,
+  resourceKeyPrefix,
+} from '../apiserver/registries/key-prefixes.ts';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 

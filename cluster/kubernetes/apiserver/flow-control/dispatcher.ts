@@ -6,7 +6,7 @@ import {
   type CheckedDecision,
   CheckedFlowControl,
   type FlowControlPart,
-} from './checked-control.ts';
+} from './checked-flow-control.ts';
 import { FlowConfig, type Placement } from './flow-config.ts';
 import { getFlowLabels, registerFlowMetrics } from './flow-metrics.ts';
 

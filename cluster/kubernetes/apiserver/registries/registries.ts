@@ -30,10 +30,10 @@ import { definitionStrategy } from '../crd/definition-strategy.ts';
 import { cleanup } from '../crd/lifecycle/crd-controller.ts';
 import { findStoredType } from '../crd/serve-definition.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
-import { createNamespaceRegistry } from './held-namespaces.ts';
-import { PrefixMappingStore } from './moved-store.ts';
-import { customResourceKeyPrefix, resourceKeyPrefix } from './object-keys.ts';
-import { convertFieldSelector, createConvertingRegistry } from './other-version.ts';
+import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
+import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
+import { createNamespaceRegistry } from './namespace-registry.ts';
+import { PrefixMappingStore } from './prefix-mapping-store.ts';
 
 /** The exercises of which registries are made. */
 export const registryParts = [

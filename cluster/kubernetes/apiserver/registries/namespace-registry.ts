@@ -1,6 +1,6 @@
 import type { Namespace, ResourceRegistry, ResourceStrategy, Unstructured } from 'course/kit';
 import { contentHold } from '../defaults-and-validation/namespaces.ts';
-import { createConvertingRegistry } from './other-version.ts';
+import { createConvertingRegistry } from './converting-registry.ts';
 
 /**
  * Creates the Namespace registry, where a namespace isn't removed until its `spec.finalizers` is

@@ -1,6 +1,6 @@
 import { type KeyValue, type KeyValueStore, prefixEnd, type Unstructured } from 'course/kit';
 import type { StoredDefinition } from '../crd/definition.ts';
-import { customResourceKeyPrefix, resourceKeyPrefix } from './object-keys.ts';
+import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 
 /** A transaction allows 128 operations, and moving an object takes two. */
 const batchSize = 64;
@@ -20,16 +20,14 @@ export function migrateCustomResourceKeys(
     const { kvs } = store.range(oldPrefix, { rangeEnd: prefixEnd(oldPrefix) });
     const groupKvs = kvs.filter((kv) => belongsToGroup(type.group, kv));
     for (let i = 0; i < groupKvs.length; i += batchSize) {
-      const success = groupKvs
-        .slice(i, i + batchSize)
-        .flatMap(({ key, value }) => [
-          {
-            op: 'put',
-            key: customResourceKeyPrefix(type) + key.slice(oldPrefix.length),
-            value,
-          } as const,
-          { op: 'deleteRange', key } as const,
-        ]);
+      const success = groupKvs.slice(i, i + batchSize).flatMap(({ key, value }) => [
+        {
+          op: 'put',
+          key: customResourceKeyPrefix(type) + key.slice(oldPrefix.length),
+          value,
+        } as const,
+        { op: 'deleteRange', key } as const,
+      ]);
       store.txn({ compare: [], success, failure: [] });
     }
   }
