@@ -14,7 +14,7 @@ import { basename, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/course-root.ts';
-import { madeRecord } from '../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../grader/verdict/testing/made-record.ts';
 import { parseAssignment } from './assignment/assignment.ts';
 import { CourseClass } from './class.ts';
 import { findPostgres, TestPostgres } from './store/postgres/testing/start-postgres.ts';
@@ -54,7 +54,7 @@ const grade =
     await queue.begin(() => false);
     while (await book.hasOpen())
       for (const { id } of await queue.claim('me', 60_000))
-        await queue.record(id, 'me', { record: madeRecord() });
+        await queue.record(id, 'me', { record: createFakeRecord() });
     await one.takeChanges();
   };
 const comment =

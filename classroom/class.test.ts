@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/course-root.ts';
-import { madeRecord } from '../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../grader/verdict/testing/made-record.ts';
 import { parseAssignment } from './assignment/assignment.ts';
 import { CourseClass } from './class.ts';
 import { writeFiles } from './testing/made-archives.ts';
@@ -30,7 +30,7 @@ it('grades that a stopped first run left open did not change when they come', as
   await course.enroll(join(root, 'in'), assignment(10), null);
   await queue.begin(() => false);
   for (const { id } of await queue.claim('me', 1000))
-    await queue.record(id, 'me', { record: madeRecord() });
+    await queue.record(id, 'me', { record: createFakeRecord() });
   expect(await course.takeChanges()).toBeNull();
 
   await course.enroll(join(root, 'in'), assignment(20), null);

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { ResultRecord } from '../grader/index.ts';
-import { type Countable, countShare, redactForClass } from '../grader/index.ts';
+import { redactForClass, type ScorableRecord, scoreFraction } from '../grader/index.ts';
 import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { shareByTests } from './gradebook/cell.ts';
@@ -53,7 +53,9 @@ export class OpenedClass {
       shareOf: (id, job, byHand) => {
         const record = (job?.done && records.get(job.id)) || null;
         const isPlain = byHand.length === 0 && (count === 'tests' || !record);
-        return isPlain ? shareByTests(job) : countShare(count, this.exercise(id), record, byHand);
+        return isPlain
+          ? shareByTests(job)
+          : scoreFraction(count, this.exercise(id), record, byHand);
       },
     });
     return addMarking(grades, book.byHand);
@@ -121,12 +123,12 @@ export class OpenedClass {
   private async recordsToCount(
     works: readonly StoredWork[],
     overrides: readonly Override[],
-  ): Promise<ReadonlyMap<string, Countable | null>> {
+  ): Promise<ReadonlyMap<string, ScorableRecord | null>> {
     const key = ({ learner, exercise }: StoredWork | Override) => `${learner}\n${exercise}`;
     const given = new Set(overrides.filter(({ group }) => group).map(key));
     const { count = 'tests' } = this.rules();
     const partial = count === 'tests' ? [] : await this.store.book.partlyPassed();
-    const records = new Map<string, Countable | null>(partial);
+    const records = new Map<string, ScorableRecord | null>(partial);
     for (const work of works)
       if (work.job !== null && given.has(key(work)))
         records.set(work.job, await this.store.book.recordOf(work.job));

@@ -62,11 +62,11 @@ export {
   withCurrentGroups,
 } from './verdict/record.ts';
 export {
-  type Count,
-  type Countable,
-  countGroups,
-  countShare,
-  counts,
+  type ScorableRecord,
+  type ScoringMode,
+  scoreFraction,
+  scoreGroups,
+  scoringModes,
 } from './verdict/rules/count.ts';
 export {
   findBlockingTests,
@@ -74,17 +74,17 @@ export {
   listGroupPoints,
 } from './verdict/rules/group-points.ts';
 export {
+  findNextStep,
+  getAwaitedStep,
+  getTestsState,
   isFailure,
-  judgeTests,
-  nextStep,
-  stepWaitedFor,
   type TestsState,
 } from './verdict/rules/judge-tests.ts';
 export {
-  holdBackLaterTests,
-  type JudgedStep,
-  judgeSteps,
+  type EvaluatedStep,
+  evaluateSteps,
+  getCurrentStep,
+  getExerciseSteps,
+  maskLaterFailures,
   type Step,
-  stepInFront,
-  stepsOf,
 } from './verdict/rules/steps.ts';

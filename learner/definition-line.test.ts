@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
-import { courseRoot, stepsOf } from '../grader/index.ts';
+import { courseRoot, getExerciseSteps } from '../grader/index.ts';
 import { definitionLine, lineToEdit } from './definition-line.ts';
 
 const text = `import { put } from './put.ts';
@@ -71,7 +71,7 @@ it('finds the TODO of every step in every stub that has TODOs', () => {
   const misses = readCatalog(courseRoot).flatMap((exercise) => {
     const stub = readFileSync(join(exercise.dir, 'stub.ts'), 'utf8');
     const lineOf = (line: number | null) => stub.split('\n')[(line ?? 0) - 1] ?? '';
-    return (stub.includes('TODO') ? stepsOf(exercise) : [])
+    return (stub.includes('TODO') ? getExerciseSteps(exercise) : [])
       .filter(
         (step) => !lineOf(lineToEdit('a/b', stub, null, step)).includes(`TODO step ${step.number}`),
       )

@@ -10,7 +10,7 @@ import { renamedGroups } from '../exercises/renamed-groups.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { listGroupPoints } from '../grader/verdict/rules/group-points.ts';
-import { pointsBefore } from '../grader/verdict/rules/points-before.ts';
+import { legacyPoints } from '../grader/verdict/rules/points-before.ts';
 import { lineToEdit } from '../learner/definition-line.ts';
 import { parseProgress } from '../learner/progress/progress-format.ts';
 
@@ -31,7 +31,7 @@ it.each(Object.entries(renamedGroups))('%s maps former titles to current ones', 
     expect(current).toContain(title);
     expect(lower).not.toContain(former.toLowerCase());
     // Otherwise, two groups of an old result would become one.
-    expect(Object.keys(pointsBefore[id] ?? {})).not.toContain(title);
+    expect(Object.keys(legacyPoints[id] ?? {})).not.toContain(title);
   }
 });
 

@@ -1,5 +1,10 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { findTypeErrors, type Grader, type ResultRecord, stepsOf } from '../../grader/index.ts';
+import {
+  findTypeErrors,
+  type Grader,
+  getExerciseSteps,
+  type ResultRecord,
+} from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import { keepGrading } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -25,7 +30,7 @@ export async function gradeExercise(
   const { dir, id } = session.workspace;
   const record = await grader.grade({ exercise, root: dir, owner: id, ...options });
   try {
-    keepGrading(session, record, stepsOf(exercise), { asked: true, now: Date.now() });
+    keepGrading(session, record, getExerciseSteps(exercise), { asked: true, now: Date.now() });
   } catch (error) {
     // The verdict is what the learner asked for; that it was not kept is told beside it.
     if (!(error instanceof UsageError)) throw error;

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { formatLinesReport, type Grader, stepsOf } from '../../grader/index.ts';
+import { formatLinesReport, type Grader, getExerciseSteps } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchFile } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
@@ -30,7 +30,7 @@ async function tellLines(grader: Grader, session: LearnerSession, exercise: Exer
   try {
     const types = typeCheckBeside(session, [exercise])(exercise);
     const record = await withTypeErrors(await gradeExercise(grader, session, exercise), types);
-    process.stdout.write(formatLinesReport(record, stepsOf(exercise)));
+    process.stdout.write(formatLinesReport(record, getExerciseSteps(exercise)));
   } catch (error) {
     printText(`Grading failed: ${(error as Error).message}\n`, process.stderr);
   }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { stepsOf } from '../../grader/index.ts';
+import { getExerciseSteps } from '../../grader/index.ts';
 import {
   checkLearnerFile,
   chooseEditor,
@@ -30,7 +30,7 @@ export async function open(id: string, options: OpenOptions): Promise<void> {
     return setCurrent(opened, { kind: 'exercise', id: exercise.id });
   });
   process.stdout.write(`${path}\n`);
-  const step = findOpenStep(progress.read(), exercise.id, stepsOf(exercise));
+  const step = findOpenStep(progress.read(), exercise.id, getExerciseSteps(exercise));
   const line = step && lineToEdit(exercise.id, readFileSync(path, 'utf8'), null, step);
   await openInEditor(editor, path, line ? { line } : undefined);
 }

@@ -4,13 +4,13 @@ import {
   ansiPaint,
   formatStepReport,
   formatTextReport,
+  getExerciseSteps,
   type Paint,
   parseRules,
   plainPaint,
   type ResultRecord,
   type Rule,
   redactForClass,
-  stepsOf,
   translateRules,
 } from '../../grader/index.ts';
 import { type Progress, workedSteps } from '../../learner/index.ts';
@@ -61,7 +61,7 @@ export function recordText(
   options: Pick<GradeCommandOptions, 'view' | 'unfold'>,
   progress: Progress,
 ): string {
-  const steps = stepsOf(exercise);
+  const steps = getExerciseSteps(exercise);
   const passedBefore = workedSteps(progress, exercise.id, steps);
   const rules = listRules(exercise, chooseLanguage(progress.language).language);
   const how = { paint: verdictPaint(), unfold: options.unfold, rules };
@@ -79,7 +79,7 @@ function listRules(exercise: Exercise, language: string): Rule[] {
     readTextFile(exercise, 'brief'),
     readTextFile(exercise, 'brief', language),
   ];
-  const rules = parseRules(original.text, stepsOf(exercise));
+  const rules = parseRules(original.text, getExerciseSteps(exercise));
   if (shown.language === original.language) return rules;
   return translateRules(rules, shown.text).map(({ translation, ...rule }) => ({
     ...rule,

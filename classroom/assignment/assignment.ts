@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
-import { type Count, counts } from '../../grader/index.ts';
+import { type ScoringMode, scoringModes } from '../../grader/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
@@ -62,7 +62,7 @@ const AssignmentSchema = v.strictObject({
    */
   attempts: v.optional(v.picklist(['last', 'best']), 'last'),
   /** The unit that earns points: each test, each completed step, or each passed exercise. */
-  count: v.optional(v.picklist(counts), 'tests'),
+  count: v.optional(v.picklist(scoringModes), 'tests'),
   /** The assignment's weight in the term total. */
   weight: v.optional(nonNegativeSchema, 1),
   /** The ids, names or email addresses of students who get no grade for this assignment. */
@@ -101,7 +101,7 @@ export interface Assignment {
   readonly late: LateRule | null;
   readonly feedback: 'class' | 'practice';
   readonly attempts: 'last' | 'best';
-  readonly count: Count;
+  readonly count: ScoringMode;
   readonly weight: number;
   readonly excused: readonly string[];
 }

@@ -1,4 +1,4 @@
-import type { Count, ResultRecord } from '../../grader/index.ts';
+import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
 import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late-policy.ts';
 import type { Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
@@ -30,7 +30,7 @@ export interface Cell {
   /** Groups of tests whose points were set by hand. */
   readonly groups: readonly GroupOverride[];
   /** What earns points in it; absent: each test. */
-  readonly count?: Exclude<Count, 'tests'>;
+  readonly count?: Exclude<ScoringMode, 'tests'>;
   readonly job: string | null;
   /** Why the teacher should look at it; null when there is no reason. */
   readonly aside: string | null;

@@ -1,5 +1,5 @@
 import type { ResultRecord, TestResult } from '../../grader/index.ts';
-import { isFailure, stepWaitedFor } from '../../grader/index.ts';
+import { getAwaitedStep, isFailure } from '../../grader/index.ts';
 import { isDecided } from './cell.ts';
 import { type Gradebook, hasGrade } from './gradebook.ts';
 import type { GradebookColumn } from './grading-rules.ts';
@@ -59,7 +59,7 @@ export class TestTally {
 }
 
 function whatOf(test: TestResult): 'wrong' | 'timedOut' | 'unwritten' | null {
-  if (stepWaitedFor(test) !== null) return 'unwritten';
+  if (getAwaitedStep(test) !== null) return 'unwritten';
   if (!isFailure(test)) return null;
   return test.status === 'timed-out' ? 'timedOut' : 'wrong';
 }

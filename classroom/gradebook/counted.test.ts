@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { earnPoints } from '../../grader/verdict/rules/group-points.ts';
-import { madeRecord, madeTest } from '../../grader/verdict/testing/made-record.ts';
+import { computeGroupPoints } from '../../grader/verdict/rules/group-points.ts';
+import { createFakeRecord, createFakeTest } from '../../grader/verdict/testing/made-record.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
@@ -48,11 +48,15 @@ function recordOf(attempt: string) {
     .split(' ')
     .flatMap((signs, group) =>
       [...signs].map((sign, n) =>
-        madeTest('ABC'[group]!, `test ${n}`, { status: sign === '+' ? 'passed' : 'failed' }),
+        createFakeTest('ABC'[group]!, `test ${n}`, { status: sign === '+' ? 'passed' : 'failed' }),
       ),
     );
-  const groups = earnPoints(points, tests);
-  return madeRecord({ tests, groups, points: groups.reduce((sum, { earned }) => sum + earned, 0) });
+  const groups = computeGroupPoints(points, tests);
+  return createFakeRecord({
+    tests,
+    groups,
+    points: groups.reduce((sum, { earned }) => sum + earned, 0),
+  });
 }
 
 async function cell() {

@@ -1,6 +1,6 @@
 import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
-import { countGroups, listGroupPoints, type Step, stepsOf } from '../../grader/index.ts';
+import { getExerciseSteps, listGroupPoints, type Step, scoreGroups } from '../../grader/index.ts';
 import type { Cell } from './cell.ts';
 import { scalePoints } from './points.ts';
 
@@ -17,7 +17,7 @@ export function countRecord(cell: Cell, exercise: Counted, record: ResultRecord)
   const { count = 'tests', groups: byHand } = cell;
   const counted = listGroupPoints(record, exercise.points).map(({ group }, index) => {
     const others = byHand.filter((given) => given.group !== group);
-    return countGroups(count, exercise, record, others)[index]!;
+    return scoreGroups(count, exercise, record, others)[index]!;
   });
   const scale = (points: number) => scalePoints(points, cell.of);
   const groups = counted.map(({ group, earned, worth }) => ({
@@ -33,10 +33,10 @@ export function countRecord(cell: Cell, exercise: Counted, record: ResultRecord)
 /** The steps in which tests pass, and give nothing because others do not pass. */
 export function listHeldSteps(cell: Cell, exercise: Counted, record: ResultRecord): HeldStep[] {
   const byHand = new Set(cell.groups.map(({ group }) => group));
-  const held = countGroups(cell.count ?? 'tests', exercise, record, cell.groups)
+  const held = scoreGroups(cell.count ?? 'tests', exercise, record, cell.groups)
     .filter(({ group, earned }) => earned === 0 && !byHand.has(group))
     .map(({ group }) => group);
-  return stepsOf(exercise).flatMap((step) => {
+  return getExerciseSteps(exercise).flatMap((step) => {
     const own = record.tests.filter(({ group }) => step.groups.includes(group));
     const passed = own.filter(({ status }) => status === 'passed');
     if (!passed.some(({ group }) => held.includes(group))) return [];

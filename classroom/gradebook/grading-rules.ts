@@ -1,4 +1,4 @@
-import type { Count } from '../../grader/index.ts';
+import type { ScoringMode } from '../../grader/index.ts';
 import type { LateRule } from '../assignment/assignment.ts';
 import type { AttemptRule } from './attempts.ts';
 
@@ -19,7 +19,7 @@ export interface GradingRules {
   readonly late: LateRule | null;
   readonly feedback: 'class' | 'practice';
   readonly attempts?: AttemptRule;
-  readonly count?: Count;
+  readonly count?: ScoringMode;
   /** How much it counts in a term. */
   readonly weight?: number;
   /** Ids of learners whom the assignment excuses. */

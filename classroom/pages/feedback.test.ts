@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { madeExercise as exercise, madeRecord } from '../../grader/verdict/testing/made-record.ts';
+import {
+  createFakeRecord,
+  fakeExercise as exercise,
+} from '../../grader/verdict/testing/made-record.ts';
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { type GradebookFacts, gradebook } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
@@ -49,7 +52,7 @@ const facts: GradebookFacts = {
 const grades = gradebook(rules, facts);
 const pagesOf = (id: string, change: object = {}) => {
   const row = grades.rows.find((one) => one.learner.id === id)!;
-  const part = { exercise, cell: row.cells[0]!, record: id === 'cleo' ? null : madeRecord() };
+  const part = { exercise, cell: row.cells[0]!, record: id === 'cleo' ? null : createFakeRecord() };
   const told = { title: 'Week 1', row, of: grades.of, parts: [{ ...part, ...change }] };
   return [feedbackPage(told).replace(/<style>.*?<\/style>/s, ''), feedbackMarkdown(told)];
 };

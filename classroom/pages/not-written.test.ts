@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import type { ResultRecord } from '../../grader/verdict/record.ts';
-import { madeExercise as exercise, madeRecord } from '../../grader/verdict/testing/made-record.ts';
+import {
+  createFakeRecord,
+  fakeExercise as exercise,
+} from '../../grader/verdict/testing/made-record.ts';
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { gradebook } from '../gradebook/gradebook.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
@@ -8,12 +11,12 @@ import { classPage } from './class-page.ts';
 import { feedbackMarkdown } from './feedback.ts';
 import { feedbackPage } from './feedback-page.ts';
 
-const [good, bad] = madeRecord().tests;
+const [good, bad] = createFakeRecord().tests;
 const received = 'NotImplemented: not implemented yet: step 2: drain';
 const waiting = { ...bad!, id: 'B > three', name: 'three', received };
 const records: Readonly<Record<string, ResultRecord>> = {
-  ada: madeRecord({ tests: [good!, { ...bad!, status: 'passed' }, waiting] }),
-  bob: madeRecord({ tests: [good!, bad!, waiting] }),
+  ada: createFakeRecord({ tests: [good!, { ...bad!, status: 'passed' }, waiting] }),
+  bob: createFakeRecord({ tests: [good!, bad!, waiting] }),
 };
 const grades = gradebook(
   {

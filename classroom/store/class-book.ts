@@ -1,4 +1,4 @@
-import type { Countable } from '../../grader/index.ts';
+import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import type { JobFacts } from '../gradebook/job-change.ts';
 import { ByHand } from './by-hand.ts';
@@ -184,10 +184,10 @@ export class ClassBook {
   }
 
   /** How the tests ended in the present jobs that have points and are not passed, by job. */
-  async partlyPassed(): Promise<Map<string, Countable>> {
+  async partlyPassed(): Promise<Map<string, ScorableRecord>> {
     const sql = `select id, record from jobs
       where status <> 'passed' and points > 0 and record is not null and id in (select job from works)`;
-    const found = new Map<string, Countable>();
+    const found = new Map<string, ScorableRecord>();
     for await (const row of this.#database.iterate(sql))
       found.set(row.id as string, countableOf(row));
     return found;

@@ -1,4 +1,4 @@
-import type { Countable } from '../../grader/index.ts';
+import type { ScorableRecord } from '../../grader/index.ts';
 import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
 import type { Extension } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
@@ -98,7 +98,7 @@ export function summaryOf(row: Row): JobSummary {
 }
 
 /** Of a job's record only what counting needs: those of a whole class are held at once. */
-export function countableOf(row: Row): Countable {
+export function countableOf(row: Row): ScorableRecord {
   const { exercise, tests, groups, problem } = withCurrentGroups(JSON.parse(row.record as string));
   const ended = tests.map(({ group, status }) => ({ group, status }));
   return { exercise, tests: ended, problem, ...(groups && { groups }) };

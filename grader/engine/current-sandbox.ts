@@ -69,7 +69,7 @@ export class CurrentSandbox {
       this.sandbox = sandbox;
       this.wasReused ||= this.pool.isReused(sandbox);
       this.startTimer = setTimeout(() => sandbox.kill(), startTimeoutMs);
-      return sandbox.ends;
+      return sandbox.descriptors;
     } catch (error) {
       return createUnavailableRejection((error as Error).message);
     }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
-import { stepsOf } from '../verdict/rules/steps.ts';
+import { getExerciseSteps } from '../verdict/rules/steps.ts';
 import { formatRuleNumbers, getGroupRules, parseRules } from './brief-rules.ts';
 
 const brief = [
@@ -35,7 +35,7 @@ it('every brief numbers its rules consecutively under known headings', () => {
     expect(rules.length, id).toBe(text.match(/^\d+\. /gm)?.length);
     const knownHeadings = [
       ...Object.keys(exercise.points),
-      ...stepsOf(exercise).map(({ title }) => title),
+      ...getExerciseSteps(exercise).map(({ title }) => title),
     ];
     expect(knownHeadings, id).toEqual(expect.arrayContaining(rules.map(({ groups }) => groups[0])));
   }

@@ -1,6 +1,6 @@
 import { makeVisible } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
-import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep } from '../verdict/rules/judge-tests.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
 import { wording } from './wording.ts';
@@ -36,6 +36,6 @@ export function toExercismResults({ record }: GradedExercise): object {
 }
 
 function formatMessage(test: TestResult): string {
-  const step = stepWaitedFor(test);
+  const step = getAwaitedStep(test);
   return step === null ? formatFailure(test) : wording.notImplemented(step);
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { madeTest } from '../verdict/testing/made-record.ts';
+import { createFakeTest } from '../verdict/testing/made-record.ts';
 import { parseRules } from './brief-rules.ts';
 import { splitFailure } from './failure-parts.ts';
 import { formatFailure } from './format-failure.ts';
 
 const rules = parseRules('**Put**\n1. One.\n2. Two.\n**Get**\n3. Three.\n4. Four.');
 const createFailedTest = (name: string, message: string) =>
-  madeTest('Get', name, { status: 'failed', message, expected: '1', received: '2' });
+  createFakeTest('Get', name, { status: 'failed', message, expected: '1', received: '2' });
 
 it.each([
   ['works (rule 2)', '', [2], ''],

@@ -1,5 +1,5 @@
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep, isFailure } from '../verdict/rules/judge-tests.ts';
 import { escapeMarkdown } from './escape-markdown.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { formatFailure } from './format-failure.ts';
@@ -89,7 +89,7 @@ function getFailureAnnotations(record: ResultRecord): Annotation[] {
 function getStepAnnotations({ tests, submission, exercise }: ResultRecord): Annotation[] {
   const steps = new Map<string, TestResult>();
   for (const test of tests) {
-    const step = stepWaitedFor(test);
+    const step = getAwaitedStep(test);
     if (step !== null && !steps.has(step)) steps.set(step, test);
   }
   return [...steps].map(([step, { at }]) => ({

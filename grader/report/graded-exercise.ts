@@ -1,6 +1,6 @@
 import type { ResultRecord } from '../verdict/record.ts';
 import { type GroupPoints, listGroupPoints } from '../verdict/rules/group-points.ts';
-import { judgeTests, type TestsState } from '../verdict/rules/judge-tests.ts';
+import { getTestsState, type TestsState } from '../verdict/rules/judge-tests.ts';
 
 /** The exercise metadata that a report needs. */
 export interface ReportedExercise {
@@ -28,7 +28,7 @@ export function isGraderFailure({ status }: ResultRecord): boolean {
  * Returns true if everything implemented so far is correct, but some steps aren't implemented yet.
  */
 export function isInProgress({ status, tests }: ResultRecord): boolean {
-  return status === 'failed' && judgeTests(tests) === 'waiting';
+  return status === 'failed' && getTestsState(tests) === 'waiting';
 }
 
 /** A test group's results and points. */
@@ -43,6 +43,6 @@ export function getGroupRows({ exercise, record }: GradedExercise): GroupRow[] {
   return listGroupPoints(record, exercise.points).map((points) => {
     const tests = record.tests.filter(({ group }) => group === points.group);
     const passedCount = tests.filter(({ status }) => status === 'passed').length;
-    return { ...points, state: judgeTests(tests), passedCount, testCount: tests.length };
+    return { ...points, state: getTestsState(tests), passedCount, testCount: tests.length };
   });
 }

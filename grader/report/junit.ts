@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep } from '../verdict/rules/judge-tests.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
 import { wording } from './wording.ts';
@@ -99,7 +99,7 @@ function renderTestCase(test: TestResult): Markup {
 }
 
 function renderFailure(test: TestResult): Markup {
-  const step = stepWaitedFor(test);
+  const step = getAwaitedStep(test);
   if (step !== null)
     return markup`<failure type="not-written-yet" message="${wording.notImplemented(step)}"/>`;
   return markup`<failure type="${test.status}" message="${test.message || wording.status.failed}">${formatFailure(test)}</failure>`;

@@ -1,7 +1,7 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, SourceLocation, TestResult } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
-import { findFailures, judgeSteps, type Step } from '../verdict/rules/steps.ts';
+import { evaluateSteps, findFailures, type Step } from '../verdict/rules/steps.ts';
 import { wording } from './wording.ts';
 
 /**
@@ -11,7 +11,7 @@ import { wording } from './wording.ts';
 export function formatLinesReport(record: ResultRecord, steps?: readonly Step[]): string {
   const { problem, tests, typeErrors, submission } = record;
   const failures = steps
-    ? findFailures(judgeSteps(steps, tests), tests)
+    ? findFailures(evaluateSteps(steps, tests), tests)
     : tests.filter((test) => isFailure(test));
   const fileStart: SourceLocation = { file: submission.file, line: 1, column: 1 };
   const diagnostics = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { redactForClass } from '../verdict/class-view.ts';
-import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, fakeExercise as exercise } from '../verdict/testing/made-record.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
 import { formatGithubAnnotations, formatGithubSummary } from './github.ts';
@@ -8,7 +8,7 @@ import type { GradedExercise } from './graded-exercise.ts';
 import { toGradescopeResults } from './gradescope.ts';
 import { formatJunitXml } from './junit.ts';
 
-const [good, bad] = madeRecord().tests;
+const [good, bad] = createFakeRecord().tests;
 const waiting = ['three', 'four'].map((name) => ({
   ...bad!,
   id: `B > ${name}`,
@@ -19,7 +19,7 @@ const waiting = ['three', 'four'].map((name) => ({
 }));
 const createGraded = (tests: GradedExercise['record']['tests']): GradedExercise => ({
   exercise,
-  record: madeRecord({ tests }),
+  record: createFakeRecord({ tests }),
 });
 /**
  * Three cases: correct so far, with a failing test as well, and the first one in its class view.

@@ -1,15 +1,15 @@
 import type { TestResult } from '../verdict/record.ts';
-import { nextStep, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { findNextStep, getAwaitedStep } from '../verdict/rules/judge-tests.ts';
 import { wording } from './wording.ts';
 
 /**
  * Describes how many tests need unimplemented code, and where to continue. Returns '' if none do.
  */
 export function describeWaitingTests(tests: readonly TestResult[]): string {
-  const waiting = tests.filter(stepWaitedFor);
-  const next = nextStep(tests);
+  const waiting = tests.filter(getAwaitedStep);
+  const next = findNextStep(tests);
   if (next === null) return '';
-  const at = waiting.find((test) => stepWaitedFor(test)?.split(':')[0] === next.split(':')[0])?.at;
+  const at = waiting.find((test) => getAwaitedStep(test)?.split(':')[0] === next.split(':')[0])?.at;
   return wording.waiting(waiting.length, next, at ? ` (${at.file}:${at.line})` : '');
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, fakeExercise as exercise } from '../verdict/testing/made-record.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
 import { formatGithubAnnotations, formatGithubSummary } from './github.ts';
@@ -8,14 +8,14 @@ import { formatJunitXml } from './junit.ts';
 
 const hostile =
   '<script>alert(1)</script>"]]>\n::error::x\n| `````\n[a](http://x) @all &amp; \u001b[2J\u0000';
-const [good, bad] = madeRecord().tests;
-const record = madeRecord({
+const [good, bad] = createFakeRecord().tests;
+const record = createFakeRecord({
   tests: [good!, { ...bad!, message: hostile, output: hostile, received: hostile, did: [hostile] }],
 });
 const graded = { exercise, record };
 const graderFailure = {
   exercise,
-  record: madeRecord({
+  record: createFakeRecord({
     status: 'error' as const,
     points: 0,
     tests: [],

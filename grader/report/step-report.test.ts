@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { stepsOf } from '../verdict/rules/steps.ts';
-import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
+import { getExerciseSteps } from '../verdict/rules/steps.ts';
+import { createFakeRecord, createFakeTest } from '../verdict/testing/made-record.ts';
 import { formatStepReport } from './step-report.ts';
 
-const steps = stepsOf({
+const steps = getExerciseSteps({
   points: { Replay: 60, Live: 30, Stories: 10 },
   steps: { 'Tell the past': ['Replay'], 'Go on live': ['Live', 'Stories'] },
 });
@@ -14,15 +14,15 @@ const notImplemented = {
   at: { file: 'etcd/watch.ts', line: 12, column: 5 },
 } as const;
 
-const report = (tests: ReturnType<typeof madeTest>[], passedBefore: string[] = []) =>
-  formatStepReport(madeRecord({ tests }), { steps, passedBefore });
+const report = (tests: ReturnType<typeof createFakeTest>[], passedBefore: string[] = []) =>
+  formatStepReport(createFakeRecord({ tests }), { steps, passedBefore });
 
 describe('formatStepReport', () => {
   it('shows what passes, then where to continue', () => {
     const text = report([
-      madeTest('Replay', 'a'),
-      madeTest('Live', 'b', notImplemented),
-      madeTest('Stories', 'c', notImplemented),
+      createFakeTest('Replay', 'a'),
+      createFakeTest('Live', 'b', notImplemented),
+      createFakeTest('Stories', 'c', notImplemented),
     ]);
     expect(text).toContain('✓ Step 1 of 2 passes: Tell the past.');
     expect(text).toContain('Next: step 2, Go on live (etcd/watch.ts:12).');
@@ -31,9 +31,9 @@ describe('formatStepReport', () => {
 
   it("shows the current step's first failure and none from later steps", () => {
     const text = report([
-      madeTest('Replay', 'a', failing),
-      madeTest('Replay', 'b', failing),
-      madeTest('Live', 'c', failing),
+      createFakeTest('Replay', 'a', failing),
+      createFakeTest('Replay', 'b', failing),
+      createFakeTest('Live', 'c', failing),
     ]);
     expect(text).toContain('Step 1 of 2: Tell the past.');
     expect(text).toContain('✗ Replay: a');
@@ -42,7 +42,7 @@ describe('formatStepReport', () => {
   });
 
   it('leads with a step that used to pass and now fails', () => {
-    const tests = [madeTest('Replay', 'a', failing), madeTest('Live', 'b', failing)];
+    const tests = [createFakeTest('Replay', 'a', failing), createFakeTest('Live', 'b', failing)];
     const text = report(tests, ['Go on live']);
     expect(text).toContain('✗ Step 2 used to pass but now fails: Go on live.');
     expect(text).toContain('✗ Live: b');
@@ -50,15 +50,15 @@ describe('formatStepReport', () => {
 
   it('explains what prevented the tests from running', () => {
     const problem = { kind: 'timed-out', message: 'an endless loop', at: null } as const;
-    const tests = [madeTest('Replay', 'a', { status: 'not-run' })];
-    const text = formatStepReport(madeRecord({ tests, problem }), { steps });
+    const tests = [createFakeTest('Replay', 'a', { status: 'not-run' })];
+    const text = formatStepReport(createFakeRecord({ tests, problem }), { steps });
     expect(text).toContain(
       'Your file timed out while loading, so no tests ran.\n  an endless loop',
     );
   });
 
   it('reports that all steps pass', () => {
-    const text = report([madeTest('Replay', 'a'), madeTest('Live', 'b')]);
+    const text = report([createFakeTest('Replay', 'a'), createFakeTest('Live', 'b')]);
     expect(text).toContain('All 2 steps pass');
   });
 });

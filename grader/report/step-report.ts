@@ -1,13 +1,13 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
-import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep } from '../verdict/rules/judge-tests.ts';
 import {
+  type EvaluatedStep,
+  evaluateSteps,
   findFailures,
-  type JudgedStep,
-  judgeSteps,
+  getCurrentStep,
   type Step,
-  stepInFront,
 } from '../verdict/rules/steps.ts';
 import { formatFailure } from './format-failure.ts';
 import { type Paint, plainPaint } from './paint.ts';
@@ -30,18 +30,18 @@ export function formatStepReport(
   record: ResultRecord,
   { steps, passedBefore, paint = plainPaint, unfold = false, rules = [] }: StepReportOptions,
 ): string {
-  const judged = judgeSteps(steps, record.tests, passedBefore);
-  const current = stepInFront(judged);
-  const failures = findFailures(judged, record.tests);
+  const evaluated = evaluateSteps(steps, record.tests, passedBefore);
+  const current = getCurrentStep(evaluated);
+  const failures = findFailures(evaluated, record.tests);
   const shown = unfold ? failures : failures.slice(0, 1);
   const blocks = [
     `${paint('strong', record.exercise)}  ${record.points} of ${record.maxPoints} points`,
     shown.length > 0 && !unfold
-      ? formatPassedSteps(judged, paint)
-      : formatStepTable(judged, record, paint),
+      ? formatPassedSteps(evaluated, paint)
+      : formatStepTable(evaluated, record, paint),
     record.problem
       ? paint('bad', wording.problem(record.problem))
-      : formatHeadline(judged, current, failures.length > 0, paint),
+      : formatHeadline(evaluated, current, failures.length > 0, paint),
     ...shown.map((test) => formatFailure(test, { paint, fold: !unfold, rules })),
     failures.length > shown.length ? wording.moreFailures(failures.length - shown.length) : '',
     ...listAdvice(record).map(wording.advice),
@@ -52,17 +52,21 @@ export function formatStepReport(
 }
 
 /** Summarizes the leading passed steps in one line, to be shown above a failure. */
-function formatPassedSteps(steps: readonly JudgedStep[], paint: Paint): string {
-  const count = steps.findIndex(({ standing }) => standing !== 'works');
+function formatPassedSteps(steps: readonly EvaluatedStep[], paint: Paint): string {
+  const count = steps.findIndex(({ state }) => state !== 'works');
   return count > 0 ? paint('good', wording.stepsPass(count)) : '';
 }
 
-function formatStepTable(steps: readonly JudgedStep[], record: ResultRecord, paint: Paint): string {
+function formatStepTable(
+  steps: readonly EvaluatedStep[],
+  record: ResultRecord,
+  paint: Paint,
+): string {
   // A stub may pass some tests of a later step. That needs no explanation until the learner has
   // earned a point.
   const isAhead = (group: string) =>
     record.points === 0 &&
-    steps.some(({ standing, groups }) => standing === 'later' && groups.includes(group));
+    steps.some(({ state, groups }) => state === 'later' && groups.includes(group));
   const notes = findBlockingTests(record.tests.filter(({ group }) => !isAhead(group)))
     .slice(0, 1)
     .map(wording.blockingTest);
@@ -73,18 +77,18 @@ function formatStepTable(steps: readonly JudgedStep[], record: ResultRecord, pai
 }
 
 function formatStepRow(
-  { number, title, groups, standing }: JudgedStep,
+  { number, title, groups, state }: EvaluatedStep,
   record: ResultRecord,
   paint: Paint,
 ) {
   const tests = record.tests.filter(({ group }) => groups.includes(group));
   const passed = tests.filter(({ status }) => status === 'passed').length;
-  const testCounts = standing === 'later' ? '' : `${passed} of ${tests.length} tests`;
+  const testCounts = state === 'later' ? '' : `${passed} of ${tests.length} tests`;
   const counts = `  ${testCounts.padEnd(14)}${formatStepPoints(groups, record)}`.trimEnd();
-  const row = `  ${symbols[standing]} ${String(number).padStart(2)}  ${title.padEnd(30)}`;
-  if (standing === 'later') return paint('quiet', (row + counts).trimEnd());
+  const row = `  ${symbols[state]} ${String(number).padStart(2)}  ${title.padEnd(30)}`;
+  if (state === 'later') return paint('quiet', (row + counts).trimEnd());
   const tone = { works: 'good', broken: 'bad', now: 'strong' } as const;
-  return paint(tone[standing], row) + paint('quiet', counts);
+  return paint(tone[state], row) + paint('quiet', counts);
 }
 
 /**
@@ -101,23 +105,23 @@ function formatStepPoints(groups: readonly string[], record: ResultRecord): stri
 
 /** Leads with what passes, unless a step that used to pass now fails. */
 function formatHeadline(
-  steps: readonly JudgedStep[],
-  current: JudgedStep | undefined,
+  steps: readonly EvaluatedStep[],
+  current: EvaluatedStep | undefined,
   hasFailures: boolean,
   paint: Paint,
 ): string {
   if (!current) return paint('good', wording.allStepsPass(steps.length));
-  if (current.standing === 'broken') return paint('bad', wording.stepRegressed(current));
+  if (current.state === 'broken') return paint('bad', wording.stepRegressed(current));
   const previous = steps[current.number - 2];
   const previousPassed = previous ? paint('good', wording.stepPasses(previous, steps.length)) : '';
   return hasFailures ? paint('strong', wording.stepFails(current, steps.length)) : previousPassed;
 }
 
-function formatNextAction(record: ResultRecord, current: JudgedStep | undefined): string {
+function formatNextAction(record: ResultRecord, current: EvaluatedStep | undefined): string {
   if (!current) return wording.afterPass(record.exercise);
   const { number, title, groups } = current;
   const waiting = record.tests.find(
-    (test) => groups.includes(test.group) && stepWaitedFor(test) !== null,
+    (test) => groups.includes(test.group) && getAwaitedStep(test) !== null,
   );
   const at = waiting?.at ? ` (${waiting.at.file}:${waiting.at.line})` : '';
   return `${wording.nextStep(number, title)}${at}.\n${wording.briefAndHint(record.exercise)}`;

@@ -4,14 +4,14 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, createFakeTest } from '../verdict/testing/made-record.ts';
 import { formatFailure } from './format-failure.ts';
 import { ansiPaint } from './paint.ts';
 import { formatTextReport } from './text.ts';
 
 const exercise = { id: 'etcd/watch', points: { Replay: 60, Live: 40 } } as unknown as Exercise;
 
-const failed = madeTest('Live', 'a watcher misses nothing', {
+const failed = createFakeTest('Live', 'a watcher misses nothing', {
   status: 'failed',
   did: ['new WatchHub()', 'watchHub.drain(1) -> []'],
   expected: '[{ type: "PUT" }]',
@@ -23,9 +23,9 @@ const failed = madeTest('Live', 'a watcher misses nothing', {
 });
 
 const createRecord = (overrides: Partial<ResultRecord>): ResultRecord =>
-  madeRecord({
+  createFakeRecord({
     tests: [
-      madeTest('Replay', 'the past comes first'),
+      createFakeTest('Replay', 'the past comes first'),
       failed,
       ...['b', 'c'].map((name) => ({ ...failed, name, id: `Live > ${name}` })),
     ],
@@ -73,11 +73,14 @@ describe('the text report', () => {
       createRecord({
         status: 'passed',
         points: 100,
-        tests: [madeTest('Replay', 'a'), madeTest('Live', 'b')],
+        tests: [createFakeTest('Replay', 'a'), createFakeTest('Live', 'b')],
       }),
     ],
     ['failed', createRecord({ typeErrors })],
-    ['begun', createRecord({ tests: [madeTest('Replay', 'the past comes first'), ...waiting] })],
+    [
+      'begun',
+      createRecord({ tests: [createFakeTest('Replay', 'the past comes first'), ...waiting] }),
+    ],
     ['half-written', createRecord({ tests: [failed, ...waiting] })],
     [
       'syntax-error',
@@ -116,7 +119,7 @@ describe('the text report', () => {
   });
 
   it("counts tests that didn't run", () => {
-    const tests = [failed, madeTest('Live', 'b', { status: 'not-run' })];
+    const tests = [failed, createFakeTest('Live', 'b', { status: 'not-run' })];
     expect(formatTextReport(createRecord({ tests }), exercise)).toContain(
       '1 test was skipped because',
     );

@@ -1,7 +1,7 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
-import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep, isFailure } from '../verdict/rules/judge-tests.ts';
 import type { Rule } from './brief-rules.ts';
 import { formatFailure } from './format-failure.ts';
 import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';
@@ -42,7 +42,7 @@ export function formatTextReport(
     describeWaitingTests(record.tests),
     record.problem ? '' : describeSkippedTests(record.tests),
     ...listAdvice(record).map(wording.advice),
-    formatNextAction(record, failed[0] ?? record.tests.find(stepWaitedFor), paint),
+    formatNextAction(record, failed[0] ?? record.tests.find(getAwaitedStep), paint),
     formatTypeErrors(record, { paint, unfold }),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;

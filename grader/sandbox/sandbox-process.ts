@@ -25,7 +25,7 @@ import { windowsPlatform } from './windows-sandbox.ts';
 export interface SandboxProcess {
   /** Undefined if the process couldn't be spawned. */
   readonly pid: number | undefined;
-  readonly ends: ChannelDescriptors;
+  readonly descriptors: ChannelDescriptors;
   readonly strength: SandboxStrength;
   /** Resolves when the child has exited. */
   readonly exited: Promise<SandboxExit>;
@@ -67,9 +67,17 @@ export function startSandbox(options: SandboxOptions): SandboxProcess {
     kill();
     channel.close();
   });
-  const { ends } = channel;
+  const { ends: descriptors } = channel;
   const interrupt = () => interruptNode(child);
-  return { pid: child.pid, ends, strength: options.strength, exited, interrupt, kill, close };
+  return {
+    pid: child.pid,
+    descriptors,
+    strength: options.strength,
+    exited,
+    interrupt,
+    kill,
+    close,
+  };
 }
 
 function spawnSandbox(options: SandboxOptions): ChildProcess {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { redactForClass } from './class-view.ts';
-import { stepWaitedFor } from './rules/judge-tests.ts';
-import { madeRecord, madeTest } from './testing/made-record.ts';
+import { getAwaitedStep } from './rules/judge-tests.ts';
+import { createFakeRecord, createFakeTest } from './testing/made-record.ts';
 
-const failed = madeTest('Put', 'the second put makes revision 2', {
+const failed = createFakeTest('Put', 'the second put makes revision 2', {
   status: 'failed',
   did: ['store.put("SECRET")'],
   expected: 'SECRET',
@@ -13,7 +13,7 @@ const failed = madeTest('Put', 'the second put makes revision 2', {
   output: 'what I printed',
   seed: 7,
 });
-const record = madeRecord({
+const record = createFakeRecord({
   tests: [failed, { ...failed, id: 'Get > b', group: 'Get', name: 'b' }],
 });
 
@@ -41,7 +41,7 @@ describe('a record redacted for a class', () => {
       viewFailed(null, ['put("SECRET") -> 1', `range("SECRET") -> threw ${step}`]),
     ]) {
       expect(test).toMatchObject({ did: [], message: '' });
-      expect(stepWaitedFor(test!)).toMatch(/^step 4: #podAdded and range(?:, revision)?$/);
+      expect(getAwaitedStep(test!)).toMatch(/^step 4: #podAdded and range(?:, revision)?$/);
     }
     expect(viewFailed('NotImplemented: not implemented yet: SECRET')).toMatchObject({
       received: 'NotImplemented: not implemented yet: one of your own steps',

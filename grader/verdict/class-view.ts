@@ -1,5 +1,5 @@
 import type { ResultRecord, TestResult } from './record.ts';
-import { stepWaitedFor } from './rules/judge-tests.ts';
+import { getAwaitedStep } from './rules/judge-tests.ts';
 
 /**
  * How much of a group a learner in a class may see. `group`: its name and the numbers of its failed
@@ -54,7 +54,7 @@ const stepNamePattern = /^step \d+: #?[a-z][\w.]*(?:(?:,| and) #?[a-z][\w.]*)*/i
  * from a failing one.
  */
 function formatNotImplemented(test: TestResult): string | null {
-  const step = stepWaitedFor(test);
+  const step = getAwaitedStep(test);
   if (step === null) return null;
   return `NotImplemented: not implemented yet: ${stepNamePattern.exec(step)?.[0] ?? 'one of your own steps'}`;
 }

@@ -1,16 +1,16 @@
 import { formatAsSentence, SandboxLostError } from '../boundary/loss-errors.ts';
 import { isMissingMemberError } from '../boundary/missing-member.ts';
-import { type ToldDifference, tellDifferences } from './difference/tell-differences.ts';
+import { describeDifferences, type PrintedDifference } from './difference/tell-differences.ts';
 import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';
-import { type Answer, tellUnusable } from './tell-unusable.ts';
+import { type CallResult, describeUnusableResult } from './tell-unusable.ts';
 
 /** The learner-facing explanation of a failed test. */
 export interface Explanation {
   readonly expected: string | null;
   readonly received: string | null;
   /** Where the two values differ. Absent if they weren't compared field by field. */
-  readonly differences?: readonly ToldDifference[];
+  readonly differences?: readonly PrintedDifference[];
   readonly message: string;
   readonly timedOut: boolean;
 }
@@ -55,7 +55,7 @@ export interface FailureContext {
   /** The suite object that actually threw it, if the learner's code called one. */
   readonly thrower?: string | undefined;
   /** The last value that the learner's code returned. */
-  readonly lastResult?: Answer | undefined;
+  readonly lastResult?: CallResult | undefined;
   /** The suite's compiled code. */
   readonly suite?: string;
   /** True if the learner's code returned a promise during this test. */
@@ -100,7 +100,7 @@ function explainByType(error: unknown, context: FailureContext): Explanation {
   return {
     ...noValues,
     received: context.lastResult?.value ?? `${error.name}: ${error.message}`,
-    message: tellUnusable(error, context.lastResult, context.suite ?? ''),
+    message: describeUnusableResult(error, context.lastResult, context.suite ?? ''),
   };
 }
 
@@ -164,7 +164,7 @@ function describeBothValues(
   const isPartial = /\bto match object /.test(operator);
   const differences = nonEqualityPattern.test(operator)
     ? []
-    : tellDifferences(expected, actual, isPartial);
+    : describeDifferences(expected, actual, isPartial);
   // Aligned printing omits a field that is undefined in one value and missing in the other. Skip it
   // if that is the difference.
   const isUnsetField = differences.some((each) => [each.expected, each.received].every(isUnset));

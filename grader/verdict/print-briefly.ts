@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { findDistinctItems } from './find-distinct-items.ts';
 import { formatKey, printScalar, printSpecialObject } from './print-value.ts';
-import { type Field, isFields, openApiObject } from './short-form/api-object.ts';
-import { type Form, onOneLine, withLabel } from './short-form/form.ts';
-import { tellAlike } from './short-form/tell-alike.ts';
+import { type Field, flattenApiObject, isPlainObject } from './short-form/api-object.ts';
+import { type Doc, printInline, withLabel } from './short-form/form.ts';
+import { compactItems } from './short-form/tell-alike.ts';
 
 /**
  * The field names and printed values that matter to the reader. They are kept when a value is
@@ -47,16 +47,16 @@ interface AbbreviateOptions {
  * array items that resemble the others.
  */
 export function printBriefly(value: unknown, maxChars = 120, highlights = noHighlights): string {
-  return onOneLine(abbreviate(value, maxChars, { highlights }));
+  return printInline(abbreviate(value, maxChars, { highlights }));
 }
 
 /** Like `printBriefly`, but returns a document that can still be broken into lines. */
-export function abbreviate(value: unknown, maxChars: number, options: AbbreviateOptions): Form {
+export function abbreviate(value: unknown, maxChars: number, options: AbbreviateOptions): Doc {
   const texts: string[] = [];
   for (const depth of depthLimits) {
     const attempt = new Abbreviator(depth, maxChars * readAheadFactor, options);
     const doc = attempt.print(value, 0, options.holder);
-    texts.push(onOneLine(doc));
+    texts.push(printInline(doc));
     if (texts.at(-1)!.length > maxChars || attempt.isFull) continue;
     if (texts.length === 1 || /\w/.test(texts.at(-1)!)) return doc;
     break;
@@ -84,7 +84,7 @@ class Abbreviator {
     return this.charsLeft < 0;
   }
 
-  print(value: unknown, depth: number, holder = ''): Form {
+  print(value: unknown, depth: number, holder = ''): Doc {
     if (this.isFull) return '...';
     if (typeof value === 'string') return this.printString(value, depth);
     if (typeof value !== 'object' || value === null) return this.consume(printScalar(value));
@@ -110,7 +110,7 @@ class Abbreviator {
    * Prints a string. A long JSON string is printed as the object it encodes, which is shorter and
    * can be abbreviated.
    */
-  private printString(text: string, depth: number): Form {
+  private printString(text: string, depth: number): Doc {
     const object = text.length > maxStringChars && tryParseJson(text);
     if (object) return { open: 'JSON.stringify(', parts: [this.print(object, depth)], close: ')' };
     if (this.options.truncateEncoded && encodedPattern.test(text))
@@ -127,11 +127,11 @@ class Abbreviator {
     depth: number,
     holder: string,
     [open, close]: readonly [string, string],
-  ): Form {
+  ): Doc {
     if (items.length > 0 && depth >= this.depth)
       return `${open}${formatItemCount(items.length)}${close}`;
     const distinct = this.showsAll || items.length < 4 ? null : findDistinctItems(items);
-    const shown: Form[] = [];
+    const shown: Doc[] = [];
     let omitted = 0;
     const flushOmitted = () => {
       if (omitted > 0) shown.push(`... ${omitted} more ...`);
@@ -146,36 +146,36 @@ class Abbreviator {
       }
     }
     flushOmitted();
-    return { open, parts: tellAlike(shown), close, isList: true };
+    return { open, parts: compactItems(shown), close, isList: true };
   }
 
-  private printMap(value: ReadonlyMap<unknown, unknown>, depth: number): Form {
-    const parts: Form[] = [];
+  private printMap(value: ReadonlyMap<unknown, unknown>, depth: number): Doc {
+    const parts: Doc[] = [];
     for (const [key, item] of value) {
       if (this.isFull) break;
-      const label = `${onOneLine(this.print(key, depth + 1))} => `;
+      const label = `${printInline(this.print(key, depth + 1))} => `;
       parts.push(withLabel(label, this.print(item, depth + 1)));
     }
     return { open: 'Map { ', parts, close: ' }', isList: true };
   }
 
-  private printObject(value: object, depth: number, holder: string): Form {
-    const opened = openApiObject(value, holder);
-    if (!opened)
+  private printObject(value: object, depth: number, holder: string): Doc {
+    const flattened = flattenApiObject(value, holder);
+    if (!flattened)
       return { open: '{ ', parts: this.printFields(Object.entries(value), depth), close: ' }' };
-    const name = this.consume(opened.title);
+    const name = this.consume(flattened.title);
     if (isDeepStrictEqual(this.options.seenObjects?.get(name), value)) return name;
     this.options.onApiObject?.(name, value);
     const isShown = ([key]: Field) => !this.options.noise?.has(key) || this.highlights.has(key);
     this.apiObjectDepth += 1;
-    const parts = this.printFields(opened.fields.filter(isShown), depth);
+    const parts = this.printFields(flattened.fields.filter(isShown), depth);
     this.apiObjectDepth -= 1;
     return { open: `${name} (`, parts, close: ')', name };
   }
 
-  private printFields(fields: readonly Field[], depth: number): Form[] {
+  private printFields(fields: readonly Field[], depth: number): Doc[] {
     const isDeep = depth >= this.depth;
-    const shown: Form[] = [];
+    const shown: Doc[] = [];
     for (const [key, item] of fields) {
       if (this.isFull) break;
       if (isDeep && !this.highlights.has(key) && !this.containsHighlight(item)) continue;
@@ -188,8 +188,9 @@ class Abbreviator {
    * Prints a field. Inside an API object, a chain of single fields collapses into a path:
    * `resources.requests.cpu: "1"`.
    */
-  private printField(path: string, [key, item]: Field, depth: number): Form {
-    const [only, other] = this.apiObjectDepth > 0 && isFields(item) ? Object.entries(item) : [];
+  private printField(path: string, [key, item]: Field, depth: number): Doc {
+    const [only, other] =
+      this.apiObjectDepth > 0 && isPlainObject(item) ? Object.entries(item) : [];
     const canCollapse =
       only && !other && formatKey(only[0]) === only[0] && path.length < maxPathChars;
     if (canCollapse && !path.startsWith('"'))

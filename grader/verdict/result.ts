@@ -5,7 +5,7 @@ import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
-import { earnPoints } from './rules/group-points.ts';
+import { computeGroupPoints } from './rules/group-points.ts';
 
 /** The inputs of a grading that go into its record, whatever the outcome. */
 export interface GradingInfo {
@@ -74,7 +74,10 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
   );
   const status = getStatus(tests, run.problem);
   const at = submission.locate(run.problem?.stack ?? null);
-  const groups = earnPoints(info.exercise.points, isGraderFailureStatus(status) ? [] : tests);
+  const groups = computeGroupPoints(
+    info.exercise.points,
+    isGraderFailureStatus(status) ? [] : tests,
+  );
   const record = {
     ...base,
     status,
@@ -102,7 +105,7 @@ function createBaseRecord(info: GradingInfo, hash: string): ResultRecord {
     typeErrors: null,
     points: 0,
     maxPoints: Object.values(info.exercise.points).reduce((sum, points) => sum + points, 0),
-    groups: earnPoints(info.exercise.points, []),
+    groups: computeGroupPoints(info.exercise.points, []),
     durationMs: Math.round(info.durationMs),
     boxesEnded: 0,
     tests: [],

@@ -1,4 +1,4 @@
-import { judgeSteps, type ResultRecord, type Step } from '../../grader/index.ts';
+import { evaluateSteps, type ResultRecord, type Step } from '../../grader/index.ts';
 import { isUntouched } from '../given-stub.ts';
 import { recordGrading, setCurrent } from '../progress/progress-state.ts';
 import { keepVerdict, lastVerdict } from '../progress/verdicts.ts';
@@ -25,7 +25,7 @@ export function keepGrading(
   const isAttempt = losesPass || (hasOwn && !(last && sameGrading(last, record)));
   const isWork = asked || (hasOwn && last?.submission.hash !== submission.hash);
   if (!isAttempt && !isWork) return;
-  const works = judgeSteps(steps, record.tests).filter(({ standing }) => standing === 'works');
+  const works = evaluateSteps(steps, record.tests).filter(({ state }) => state === 'works');
   const verdict = { ...record, steps: works.map(({ title }) => title) };
   progress.update((before) => {
     const after = isAttempt ? recordGrading(before, verdict, now) : before;

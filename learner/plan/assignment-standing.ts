@@ -1,5 +1,5 @@
 import { type Assignment, roundPoints } from '../../classroom/index.ts';
-import { countShare, type ResultRecord } from '../../grader/index.ts';
+import { type ResultRecord, scoreFraction } from '../../grader/index.ts';
 import { sum } from '../../platform/index.ts';
 import { durationText, minutesLeft } from '../outline/active-path.ts';
 import { type Assigned, listLeft, type Outline } from '../outline/outline.ts';
@@ -26,7 +26,7 @@ export function scoreAssignment(
   verdictOf: VerdictOf,
 ): Scores {
   const scores = exercises.map(({ exercise, points }): [string, Score] => {
-    const share = countShare(count, exercise, verdictOf(exercise.id));
+    const share = scoreFraction(count, exercise, verdictOf(exercise.id));
     return [exercise.id, { earned: roundPoints(share * points), worth: points }];
   });
   const total = (part: keyof Score) => roundPoints(sum(scores.map(([, score]) => score[part])));

@@ -1,4 +1,4 @@
-import type { Count } from '../../grader/index.ts';
+import type { ScoringMode } from '../../grader/index.ts';
 import type { Week } from './plan.ts';
 
 /** What the teacher chooses for a week. */
@@ -9,7 +9,7 @@ export interface WeekRules {
   /** What a day of lateness costs; absent: nothing. */
   readonly percentPerDay?: number;
   /** Absent: each test, because by steps one mistake often costs several of them. docs/term.md has the figures. */
-  readonly count?: Count | undefined;
+  readonly count?: ScoringMode | undefined;
 }
 
 const minutesPerPoint = 5;

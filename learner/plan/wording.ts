@@ -1,4 +1,4 @@
-import type { Count } from '../../grader/index.ts';
+import type { ScoringMode } from '../../grader/index.ts';
 import { countNoun } from '../../text/words.ts';
 import type { OutlineItem } from '../outline/outline.ts';
 
@@ -25,5 +25,5 @@ export const words = {
     tests: 'Each passing test earns points.',
     steps: 'A step earns points when all its tests pass. One mistake can cost several steps.',
     exercises: 'An exercise earns points when all its tests pass.',
-  } satisfies Record<Count, string>,
+  } satisfies Record<ScoringMode, string>,
 };

@@ -6,7 +6,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { findErrors } from '../../cluster/kubernetes/testing/written.ts';
-import { findKind, isFields } from '../../grader/verdict/short-form/api-object.ts';
+import { inferKind, isPlainObject } from '../../grader/verdict/short-form/api-object.ts';
 
 /** Something in an input that no cluster can have. */
 export interface Fault {
@@ -33,13 +33,13 @@ function findObjects(value: unknown, path: string, above: ReadonlySet<unknown>):
   const inner = (item: unknown, at: string) => findObjects(item, at, new Set([...above, value]));
   if (Array.isArray(value) || value instanceof Map || value instanceof Set)
     return [...value.values()].flatMap((item) => inner(item, `${path}[]`));
-  if (!isFields(value)) return [];
-  const parts = [value.metadata, value.spec, value.status].filter(isFields);
+  if (!isPlainObject(value)) return [];
+  const parts = [value.metadata, value.spec, value.status].filter(isPlainObject);
   if (parts.length === 0)
     return Object.entries(value).flatMap(([key, item]) => inner(item, `${path}.${key}`));
   const keys = [value, ...parts].flatMap(Object.keys);
   const holder = /(\w*)(\[\])*$/.exec(path)![1]!;
-  const kind = String(value.kind ?? findKind(keys, holder) ?? 'object');
+  const kind = String(value.kind ?? inferKind(keys, holder) ?? 'object');
   return [{ object: value as Unstructured, kind, path }];
 }
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import type { LearnerDesk } from '../../bin/index.ts';
 import {
-  holdBackLaterTests,
+  evaluateSteps,
+  getExerciseSteps,
   isFailure,
-  judgeSteps,
+  maskLaterFailures,
   type ResultRecord,
-  stepsOf,
 } from '../../grader/index.ts';
 import { workedSteps } from '../../learner/index.ts';
 
@@ -18,10 +18,10 @@ export interface Failure {
 
 /** The failures of a verdict that have a place, the first for each line. Those of later steps are left out, as on the screen. */
 export function listFailures(record: ResultRecord, desk: LearnerDesk): Failure[] {
-  const steps = stepsOf(desk.exercise(record.exercise));
+  const steps = getExerciseSteps(desk.exercise(record.exercise));
   const worked = workedSteps(desk.sessionNow.progress.read(), record.exercise, steps);
-  const judged = judgeSteps(steps, record.tests, worked);
-  const tests = holdBackLaterTests(judged, record.tests).filter(isFailure);
+  const judged = evaluateSteps(steps, record.tests, worked);
+  const tests = maskLaterFailures(judged, record.tests).filter(isFailure);
   const placed = [...(record.problem ? [record.problem] : []), ...tests].flatMap(
     ({ at, message }) => (at ? [{ path: join(desk.path, at.file), line: at.line, message }] : []),
   );

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readAssignmentFile } from '../../../classroom/index.ts';
 import { readGoals } from '../../../cluster/index.ts';
-import { type Count, courseRoot } from '../../../grader/index.ts';
+import { courseRoot, type ScoringMode } from '../../../grader/index.ts';
 import {
   courseOutline,
   formatAssignment,
@@ -20,7 +20,7 @@ interface PlanOptions {
   readonly skip?: readonly string[];
   readonly timeZone?: string;
   readonly late?: number;
-  readonly count?: Count;
+  readonly count?: ScoringMode;
   readonly out?: string;
   readonly force?: boolean;
 }

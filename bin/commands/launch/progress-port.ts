@@ -1,4 +1,4 @@
-import { stepsOf } from '../../../grader/index.ts';
+import { getExerciseSteps } from '../../../grader/index.ts';
 import {
   answerQuestion,
   keepGrading,
@@ -44,7 +44,7 @@ export function progressPort(desk: LearnerDesk): ProgressPort {
       const { session } = desk;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)
-        keepGrading(session, record, stepsOf(exercise), { asked, now: Date.now() });
+        keepGrading(session, record, getExerciseSteps(exercise), { asked, now: Date.now() });
     },
     lastVerdict: (exercise) =>
       desk.session ? lastVerdict(desk.session.workspace, exercise) : null,

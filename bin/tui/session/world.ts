@@ -1,7 +1,7 @@
 import { storyId } from '../../../cluster/index.ts';
 import type { Setting } from '../../../content/index.ts';
 import { warmUp } from '../../../content/index.ts';
-import { stepsOf } from '../../../grader/index.ts';
+import { getExerciseSteps } from '../../../grader/index.ts';
 import type { VerdictOf } from '../../../learner/index.ts';
 import {
   clusterItems,
@@ -168,7 +168,7 @@ export function totals(items: readonly OutlineItem[], progress: Progress) {
 
 /** How many steps of an exercise have worked, and how many it has. */
 export function countSteps(exercise: ExerciseItem['exercise'], progress: Progress) {
-  const steps = stepsOf(exercise);
+  const steps = getExerciseSteps(exercise);
   const worked = workedSteps(progress, exercise.id, steps);
   return { worked: steps.filter(({ title }) => worked.includes(title)).length, all: steps.length };
 }

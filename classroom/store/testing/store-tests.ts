@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { madeRecord } from '../../../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../../../grader/verdict/testing/made-record.ts';
 import type { ClassStore } from '../class-store.ts';
 import type { JobQueue, NewJob, TryResult } from '../job-queue.ts';
 import type { StoredLearner, StoredWork } from '../read-rows.ts';
@@ -76,10 +76,12 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await queue.claim('x', minute)).toMatchObject([{ id: 'a', tries: 0 }]);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'b' }]);
       expect(await queue.claim('z', minute)).toEqual([]);
-      expect(await queue.record('a', 'y', { record: madeRecord() })).toBe('not-yours');
-      expect(await queue.record('a', 'x', { record: madeRecord() })).toBe('done');
-      expect(await queue.record('a', 'x', { record: madeRecord({ points: 0 }) })).toBe('not-yours');
-      expect(await store.book.recordOf('a')).toEqual(madeRecord());
+      expect(await queue.record('a', 'y', { record: createFakeRecord() })).toBe('not-yours');
+      expect(await queue.record('a', 'x', { record: createFakeRecord() })).toBe('done');
+      expect(await queue.record('a', 'x', { record: createFakeRecord({ points: 0 }) })).toBe(
+        'not-yours',
+      );
+      expect(await store.book.recordOf('a')).toEqual(createFakeRecord());
       expect(await store.book.progress()).toEqual({ all: 2, done: 1 });
     });
 
@@ -102,7 +104,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       await tested.pass(minute * 0.6);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'b' }]);
       expect(await queue.renew(['b'], 'x', minute)).toBe(false);
-      expect(await queue.record('b', 'x', { record: madeRecord() })).toBe('not-yours');
+      expect(await queue.record('b', 'x', { record: createFakeRecord() })).toBe('not-yours');
     });
 
     it('whose lease ran out comes before one that was tried, in the order of all', async () => {
@@ -124,10 +126,10 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
 
     it('survives a store that was closed', async () => {
       await queue.claim('x', minute);
-      await queue.record('a', 'x', { record: madeRecord() });
+      await queue.record('a', 'x', { record: createFakeRecord() });
       await store.close();
       store = await tested.open();
-      expect(await store.book.recordOf('a')).toEqual(madeRecord());
+      expect(await store.book.recordOf('a')).toEqual(createFakeRecord());
     });
 
     it('that nobody hands in any more is not graded', async () => {
@@ -138,7 +140,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
 
     it('put again stays as it is', async () => {
       await queue.claim('x', minute);
-      await queue.record('a', 'x', { record: madeRecord() });
+      await queue.record('a', 'x', { record: createFakeRecord() });
       await queue.put([job('a')]);
       expect(await store.book.summary('a')).toMatchObject({ done: true, points: 60 });
     });
@@ -173,7 +175,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     });
 
     it('keeps the verdict of a submission that ended its own box each time', async () => {
-      expect(await tryThree({ record: madeRecord({ boxesEnded: 1 }) })).toMatchObject({
+      expect(await tryThree({ record: createFakeRecord({ boxesEnded: 1 }) })).toMatchObject({
         status: 'failed',
         points: 60,
         aside: 'it exited or crashed its sandbox (3 times)',
@@ -187,17 +189,17 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       ]);
       await queue.begin(() => true);
       expect(await store.book.summary('a')).toMatchObject({ done: false, aside: null });
-      await tryThree({ record: madeRecord({ boxesEnded: 1 }) });
+      await tryThree({ record: createFakeRecord({ boxesEnded: 1 }) });
       await queue.begin(() => true);
       expect(await store.book.summary('a')).toMatchObject({ done: true });
     });
 
     it('is followed by one that counts', async () => {
       await queue.claim('x', minute);
-      await queue.record('a', 'x', { record: madeRecord({ status: 'error', points: 0 }) });
+      await queue.record('a', 'x', { record: createFakeRecord({ status: 'error', points: 0 }) });
       await enroll([learner('ada')], [work('ada', 'a')]);
       await queue.claim('x', minute);
-      expect(await queue.record('a', 'x', { record: madeRecord() })).toBe('done');
+      expect(await queue.record('a', 'x', { record: createFakeRecord() })).toBe('done');
       expect(await store.book.summary('a')).toMatchObject({
         status: 'failed',
         points: 60,
@@ -259,7 +261,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
         reason: 'one',
       });
       await copy.queue.claim('x', minute);
-      await copy.queue.record('new', 'x', { record: madeRecord() });
+      await copy.queue.record('new', 'x', { record: createFakeRecord() });
       await copy.close();
       expect(await store.book.learners()).toHaveLength(2);
       expect((await store.book.works()).map((one) => one.job)).toEqual(['a', 'b']);
@@ -270,7 +272,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     it('leaves the gradings that count as they are, also where it graded them', async () => {
       const copy = await tested.openCopy();
       await copy.queue.claim('x', minute);
-      await copy.queue.record('a', 'x', { record: madeRecord() });
+      await copy.queue.record('a', 'x', { record: createFakeRecord() });
       await copy.close();
       expect(await store.book.summary('a')).toMatchObject({ done: false });
     });

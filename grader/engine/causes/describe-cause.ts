@@ -53,7 +53,9 @@ function describeMutation(
   glossary: Glossary,
 ): string {
   const candidateLabels = [callee, `it.${callee}`, `new ${callee}`];
-  const parameters = candidateLabels.map((label) => glossary.parametersOf(label)).find(Boolean);
+  const parameters = candidateLabels
+    .map((label) => glossary.getParameterNames(label))
+    .find(Boolean);
   const parameter = parameters?.[argument] || null;
   const argumentName = parameter === null ? `#${argument + 1}` : `\`${parameter}\``;
   const changedPath = parameter === null ? path.replace(/^\./, '') : parameter + path;

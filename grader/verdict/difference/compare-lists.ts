@@ -1,11 +1,14 @@
 import { type Compare, type Difference, missing } from './difference.ts';
-import { pairAlike } from './pair-alike.ts';
-import { tellOrder } from './tell-order.ts';
+import { pairSimilarItems } from './pair-alike.ts';
+import { describeReordering } from './tell-order.ts';
 
-/** With more pairs of items, items are compared one by one as they stand. */
-const mostPairs = 10_000;
+/** Above this many item pairs, arrays are simply compared by index. */
+const maxPairs = 10_000;
 
-/** Which items differ, which are missing and which are too much. Items that only stand in another order are one difference. */
+/**
+ * Yields the items that differ, are missing or are extra. The same items in a different order count
+ * as one difference.
+ */
 export function* compareLists(
   at: string,
   expected: readonly unknown[],
@@ -16,42 +19,42 @@ export function* compareLists(
     yield { at, expected, received };
     return;
   }
-  const isSame = (one: unknown, other: unknown) => isEmpty(compare('', one, other));
-  const first = countAlike(expected, received, isSame);
-  const last = countAlike(
-    expected.slice(first).toReversed(),
-    received.slice(first).toReversed(),
+  const isSame = (a: unknown, b: unknown) => isEmpty(compare('', a, b));
+  const prefixLength = countCommonPrefix(expected, received, isSame);
+  const suffixLength = countCommonPrefix(
+    expected.slice(prefixLength).toReversed(),
+    received.slice(prefixLength).toReversed(),
     isSame,
   );
-  const wanted = expected.slice(first, expected.length - last);
-  const came = received.slice(first, received.length - last);
-  if (isReordered(wanted, came, isSame)) {
-    yield tellOrder(at, expected, received);
+  const expectedMiddle = expected.slice(prefixLength, expected.length - suffixLength);
+  const receivedMiddle = received.slice(prefixLength, received.length - suffixLength);
+  if (isReordered(expectedMiddle, receivedMiddle, isSame)) {
+    yield describeReordering(at, expected, received);
     return;
   }
-  let [wantedAt, cameAt] = [first, first];
-  for (const [some, others] of gapsBetween(wanted, came, isSame)) {
-    for (const [i, j] of pairAlike(some, others))
+  let [expectedIndex, receivedIndex] = [prefixLength, prefixLength];
+  for (const [expectedGap, receivedGap] of findGaps(expectedMiddle, receivedMiddle, isSame)) {
+    for (const [i, j] of pairSimilarItems(expectedGap, receivedGap))
       yield* compare(
-        `${at}[${j === null ? wantedAt + i! : cameAt + j}]`,
-        i === null ? missing : some[i],
-        j === null ? missing : others[j],
+        `${at}[${j === null ? expectedIndex + i! : receivedIndex + j}]`,
+        i === null ? missing : expectedGap[i],
+        j === null ? missing : receivedGap[j],
       );
-    wantedAt += some.length + 1;
-    cameAt += others.length + 1;
+    expectedIndex += expectedGap.length + 1;
+    receivedIndex += receivedGap.length + 1;
   }
 }
 
 type IsSame = (expected: unknown, received: unknown) => boolean;
 
-function isEmpty(found: Iterable<unknown>): boolean {
-  for (const _ of found) return false;
+function isEmpty(differences: Iterable<unknown>): boolean {
+  for (const _ of differences) return false;
   return true;
 }
 
-function countAlike(one: readonly unknown[], other: readonly unknown[], isSame: IsSame): number {
-  const differs = one.findIndex((item, i) => i >= other.length || !isSame(item, other[i]));
-  return differs < 0 ? one.length : differs;
+function countCommonPrefix(a: readonly unknown[], b: readonly unknown[], isSame: IsSame): number {
+  const differs = a.findIndex((item, i) => i >= b.length || !isSame(item, b[i]));
+  return differs < 0 ? a.length : differs;
 }
 
 function isReordered(
@@ -60,28 +63,28 @@ function isReordered(
   isSame: IsSame,
 ): boolean {
   if (expected.length !== received.length || expected.length < 2) return false;
-  if (expected.length ** 2 > mostPairs) return false;
-  const left = [...received];
+  if (expected.length ** 2 > maxPairs) return false;
+  const unmatched = [...received];
   return expected.every((item) => {
-    const place = left.findIndex((other) => isSame(item, other));
-    if (place >= 0) left.splice(place, 1);
-    return place >= 0;
+    const index = unmatched.findIndex((other) => isSame(item, other));
+    if (index >= 0) unmatched.splice(index, 1);
+    return index >= 0;
   });
 }
 
 type Gap = readonly [expected: readonly unknown[], received: readonly unknown[]];
 
-/** What stands between the items that both lists have in the same order; as many of these as can be. */
-function gapsBetween(
+/** Returns the runs of items between those of the arrays' longest common subsequence. */
+function findGaps(
   expected: readonly unknown[],
   received: readonly unknown[],
   isSame: IsSame,
 ): Gap[] {
-  // Lists of the same length are compared item by item: none of them is too much.
-  if (expected.length === received.length || expected.length * received.length > mostPairs)
+  // Arrays of equal length are compared by index, because neither has an extra item.
+  if (expected.length === received.length || expected.length * received.length > maxPairs)
     return [[expected, received]];
   const same = expected.map((item) => received.map((other) => isSame(item, other)));
-  const common = countCommon(same, received.length);
+  const common = buildLcsTable(same, received.length);
   const gaps: Gap[] = [];
   let [i, j, fromI, fromJ] = [0, 0, 0, 0];
   while (i < expected.length && j < received.length) {
@@ -96,8 +99,11 @@ function gapsBetween(
   return [...gaps, [expected.slice(fromI), received.slice(fromJ)]];
 }
 
-/** How many items both lists have in common from each pair of places on. */
-function countCommon(same: readonly (readonly boolean[])[], width: number): number[][] {
+/**
+ * Builds the LCS table: the length of the longest common subsequence from each pair of indexes
+ * onward.
+ */
+function buildLcsTable(same: readonly (readonly boolean[])[], width: number): number[][] {
   const common = Array.from({ length: same.length + 1 }, () => Array<number>(width + 1).fill(0));
   for (let i = same.length - 1; i >= 0; i--)
     for (let j = width - 1; j >= 0; j--)

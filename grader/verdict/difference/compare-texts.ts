@@ -1,33 +1,34 @@
 import { type Compare, type Difference, Excerpt } from './difference.ts';
 
-/** Texts up to this length are shown whole. */
-const short = 60;
-/** At least so many characters of a longer text are shown before the place where it parts from the other one. */
-const before = 15;
+/** Strings up to this length are shown in full. */
+const maxShortChars = 60;
+/** The minimum context shown before the point where two longer strings diverge. */
+const contextChars = 15;
 
-/** Where two texts part: in their JSON, in their lines, or at a character. */
-export function* compareTexts(
+/** Compares two strings as JSON if possible, or else by line or by character. */
+export function* compareStrings(
   at: string,
   expected: string,
   received: string,
   compare: Compare,
 ): Iterable<Difference> {
-  const objects = [expected, received].map(readJson);
+  const objects = [expected, received].map(tryParseJson);
   if (objects.every((each) => each !== undefined)) {
-    const found = [...compare(`JSON.parse(${at || 'text'})`, objects[0], objects[1])];
-    if (found.length > 0) {
-      yield* found;
+    const differences = [...compare(`JSON.parse(${at || 'text'})`, objects[0], objects[1])];
+    if (differences.length > 0) {
+      yield* differences;
       return;
     }
   }
   if (expected.includes('\n') || received.includes('\n'))
     yield* compareLines(at, expected, received, compare);
-  else if (Math.max(expected.length, received.length) <= short) yield { at, expected, received };
-  else yield comparePlace(at, expected, received);
+  else if (Math.max(expected.length, received.length) <= maxShortChars)
+    yield { at, expected, received };
+  else yield compareCharacters(at, expected, received);
 }
 
-/** The object or list that a text holds as JSON; undefined for any other text. */
-function readJson(text: string): object | undefined {
+/** Parses a JSON object or array. Returns undefined for any other string. */
+function tryParseJson(text: string): object | undefined {
   if (!/^\s*[[{]/.test(text)) return undefined;
   try {
     return JSON.parse(text) as object;
@@ -42,51 +43,51 @@ function* compareLines(
   received: string,
   compare: Compare,
 ): Iterable<Difference> {
-  for (const found of compare('', expected.split('\n'), received.split('\n'))) {
-    // `[4]` is line 5.
-    const line = found.at.replace(/^\[(\d+)\]/, (_, index) => `line ${Number(index) + 1}`);
-    yield { ...found, at: at ? `${line} of ${at}` : line };
+  for (const difference of compare('', expected.split('\n'), received.split('\n'))) {
+    // Index `[4]` is line 5.
+    const line = difference.at.replace(/^\[(\d+)\]/, (_, index) => `line ${Number(index) + 1}`);
+    yield { ...difference, at: at ? `${line} of ${at}` : line };
   }
 }
 
-function comparePlace(at: string, expected: string, received: string): Difference {
-  let place = 0;
-  while (place < expected.length && expected[place] === received[place]) place += 1;
-  // They do not part: they are two texts, and each is told for itself.
-  if (place === 0) return { at, expected: beginning(expected), received: beginning(received) };
-  const from = wordStart(expected, place - before);
-  const cut = (text: string) => {
-    const end = wordEnd(text, from + short);
+function compareCharacters(at: string, expected: string, received: string): Difference {
+  let index = 0;
+  while (index < expected.length && expected[index] === received[index]) index += 1;
+  // With no common prefix, just show the start of each string.
+  if (index === 0) return { at, expected: truncate(expected), received: truncate(received) };
+  const from = wordStart(expected, index - contextChars);
+  const excerpt = (text: string) => {
+    const end = wordEnd(text, from + maxShortChars);
     const shown = JSON.stringify(text.slice(from, end));
     return new Excerpt(`${from > 0 ? '... ' : ''}${shown}${end < text.length ? ' ...' : ''}`);
   };
-  const where = `character ${place + 1}`;
+  const where = `character ${index + 1}`;
   return {
     at: at ? `${where} of ${at}` : where,
-    expected: cut(expected),
-    received: cut(received),
+    expected: excerpt(expected),
+    received: excerpt(received),
   };
 }
 
-/** Characters of a text that is told for itself. */
-const longest = 150;
+/** How much is shown of a string that has no prefix in common with the other. */
+const maxPrefixChars = 150;
 
-function beginning(text: string): string | Excerpt {
-  const end = wordEnd(text, longest);
+function truncate(text: string): string | Excerpt {
+  const end = wordEnd(text, maxPrefixChars);
   return end < text.length ? new Excerpt(`${JSON.stringify(text.slice(0, end))} ...`) : text;
 }
 
-/** No word is cut, unless it is a very long one. */
-const longestWord = 30;
+/** Excerpts only cut through words longer than this. */
+const maxWordChars = 30;
 
 function wordStart(text: string, at: number): number {
   if (at <= 0) return 0;
   const space = text.lastIndexOf(' ', at);
-  return at - space > longestWord ? at : space + 1;
+  return at - space > maxWordChars ? at : space + 1;
 }
 
 function wordEnd(text: string, at: number): number {
   const space = text.indexOf(' ', at);
   const end = space < 0 ? text.length : space;
-  return end - at > longestWord ? at : end;
+  return end - at > maxWordChars ? at : end;
 }

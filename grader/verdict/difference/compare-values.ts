@@ -1,36 +1,36 @@
 import { printSpecialObject } from '../print-value.ts';
 import { compareLists } from './compare-lists.ts';
-import { compareTexts } from './compare-texts.ts';
-import { type Compare, type Difference, fieldAt, missing } from './difference.ts';
+import { compareStrings } from './compare-texts.ts';
+import { appendKey, type Compare, type Difference, missing } from './difference.ts';
 
-/** What counts as a difference. */
-export interface Comparison {
-  /** A field that is undefined is not the same as one that is missing. */
+export interface CompareOptions {
+  /** Distinguish a field that is undefined from one that is missing. */
   readonly strict: boolean;
-  /** Only the fields that were expected count. */
-  readonly isPart: boolean;
+  /** Compare only the expected fields, like `toMatchObject`. */
+  readonly isPartial: boolean;
 }
 
-/** So many parts are looked at. What differs further on is not found. */
-const mostParts = 200_000;
+/** Stop after comparing this many nodes. Later differences aren't found. */
+const maxNodes = 200_000;
 
 /**
- * Where `received` is not what was expected, in the order of the expected value. The order of keys does not count.
+ * Yields the differences between two values, in the order of the expected one. Key order is
+ * ignored.
  */
 export function compareValues(
   expected: unknown,
   received: unknown,
-  how: Comparison,
+  options: CompareOptions,
 ): Iterable<Difference> {
-  let parts = 0;
-  const compare: Compare = function* (at, wanted, came) {
-    parts += 1;
-    if (parts > mostParts || Object.is(wanted, came)) return;
-    if (isMatcher(wanted)) yield* compareMatcher(at, wanted, came, compare);
-    else if (typeof wanted === 'string' && typeof came === 'string')
-      yield* compareTexts(at, wanted, came, compare);
-    else if (!isObject(wanted) || !isObject(came)) yield { at, expected: wanted, received: came };
-    else yield* compareObjects(at, wanted, came, compare, how);
+  let visited = 0;
+  const compare: Compare = function* (at, want, got) {
+    visited += 1;
+    if (visited > maxNodes || Object.is(want, got)) return;
+    if (isMatcher(want)) yield* compareMatcher(at, want, got, compare);
+    else if (typeof want === 'string' && typeof got === 'string')
+      yield* compareStrings(at, want, got, compare);
+    else if (!isObject(want) || !isObject(got)) yield { at, expected: want, received: got };
+    else yield* compareObjects(at, want, got, compare, options);
   };
   return compare('', expected, received);
 }
@@ -40,17 +40,20 @@ function* compareObjects(
   expected: object,
   received: object,
   compare: Compare,
-  how: Comparison,
+  options: CompareOptions,
 ): Iterable<Difference> {
-  const [wanted, came] = [partsOf(expected), partsOf(received)];
-  if (Array.isArray(wanted) && Array.isArray(came)) yield* compareLists(at, wanted, came, compare);
-  else if (wanted instanceof Map && came instanceof Map)
-    yield* compareFields(at, wanted, came, compare, how);
-  else if (wanted !== came) yield { at, expected, received };
+  const [want, got] = [decompose(expected), decompose(received)];
+  if (Array.isArray(want) && Array.isArray(got)) yield* compareLists(at, want, got, compare);
+  else if (want instanceof Map && got instanceof Map)
+    yield* compareFields(at, want, got, compare, options);
+  else if (want !== got) yield { at, expected, received };
 }
 
-/** Fields by their names, a list of items, or a text for what has no parts. */
-function partsOf(value: object): ReadonlyMap<string, unknown> | readonly unknown[] | string {
+/**
+ * Normalizes an object to a map of fields, an array of items, or a string if it is compared as a
+ * whole.
+ */
+function decompose(value: object): ReadonlyMap<string, unknown> | readonly unknown[] | string {
   if (Array.isArray(value)) return value;
   if (value instanceof Set) return [...value];
   if (value instanceof Map)
@@ -65,16 +68,16 @@ function* compareFields(
   expected: ReadonlyMap<string, unknown>,
   received: ReadonlyMap<string, unknown>,
   compare: Compare,
-  { strict, isPart }: Comparison,
+  { strict, isPartial }: CompareOptions,
 ): Iterable<Difference> {
   const read = (from: ReadonlyMap<string, unknown>, key: string) =>
     from.has(key) ? from.get(key) : missing;
-  for (const key of new Set([...expected.keys(), ...(isPart ? [] : received.keys())])) {
+  for (const key of new Set([...expected.keys(), ...(isPartial ? [] : received.keys())])) {
     const isUnset = expected.get(key) === undefined && received.get(key) === undefined;
     if (isUnset && !strict) continue;
     // Suites write `undefined` for a field that must not be set.
-    const wanted = expected.get(key) === undefined && !isUnset ? missing : read(expected, key);
-    yield* compare(fieldAt(at, key), wanted, read(received, key));
+    const want = expected.get(key) === undefined && !isUnset ? missing : read(expected, key);
+    yield* compare(appendKey(at, key), want, read(received, key));
   }
 }
 
@@ -90,7 +93,9 @@ function isMatcher(value: unknown): value is Matcher {
   );
 }
 
-/** Of `expect.objectContaining` only the fields that it names count. */
+/**
+ * Compares against a matcher. For `expect.objectContaining`, it descends into the listed fields.
+ */
 function* compareMatcher(
   at: string,
   expected: Matcher,
@@ -99,15 +104,16 @@ function* compareMatcher(
 ): Iterable<Difference> {
   if (received !== missing && expected.asymmetricMatch(received)) return;
   const { sample } = expected;
-  const names = String(expected) === 'ObjectContaining' && isObject(sample) && isObject(received);
-  if (!names) yield { at, expected, received };
+  const isObjectContaining =
+    String(expected) === 'ObjectContaining' && isObject(sample) && isObject(received);
+  if (!isObjectContaining) yield { at, expected, received };
   else
-    for (const [key, wanted] of Object.entries(sample)) {
-      const came = (received as Record<string, unknown>)[key];
+    for (const [key, want] of Object.entries(sample)) {
+      const got = (received as Record<string, unknown>)[key];
       yield* compare(
-        fieldAt(at, key),
-        wanted,
-        came === undefined && !(key in received) ? missing : came,
+        appendKey(at, key),
+        want,
+        got === undefined && !(key in received) ? missing : got,
       );
     }
 }

@@ -1,26 +1,26 @@
-/** Stands for a field or an item that is not there. */
+/** Marks a field or item that is absent. */
 export const missing: unique symbol = Symbol('missing');
 
-/** A place where what came is not what was expected. */
+/** One difference between the expected and the received value. */
 export interface Difference {
-  /** The way to it, as code; empty for the value itself: `[2].metadata.name`. */
+  /** The path to it, such as `[2].metadata.name`. Empty for the value itself. */
   readonly at: string;
   readonly expected: unknown;
   readonly received: unknown;
 }
 
-/** A part of a text that is shown as it is. */
+/** A piece of a string that is already formatted for display. */
 export class Excerpt {
   constructor(readonly text: string) {}
 }
 
 const simpleKey = /^[A-Za-z_$][\w$]*$/;
 
-/** The way to a field of what is at `at`. */
-export function fieldAt(at: string, key: string): string {
+/** Appends a key to a path. */
+export function appendKey(at: string, key: string): string {
   if (!simpleKey.test(key)) return `${at}[${JSON.stringify(key)}]`;
   return at ? `${at}.${key}` : key;
 }
 
-/** Finds where two values differ, and where two texts do that are JSON. */
+/** Recursively compares two values at the path `at`. */
 export type Compare = (at: string, expected: unknown, received: unknown) => Iterable<Difference>;

@@ -3,51 +3,52 @@ import { printValue } from '../print-value.ts';
 import { compareValues } from './compare-values.ts';
 import { type Difference, Excerpt, missing } from './difference.ts';
 
-/** A difference as a record tells it: null stands for a field or an item that is not there, or that must not be there. */
-export interface ToldDifference {
+/**
+ * A difference as stored in a record. Null means that the field or item is absent, or should be.
+ */
+export interface PrintedDifference {
   readonly at: string;
   readonly expected: string | null;
   readonly received: string | null;
 }
 
-/** So many differences are told; the whole values show the others. */
-const most = 6;
-/** Characters of a value. */
-const longest = 200;
+/** The full values show any further differences. */
+const maxDifferences = 6;
+const maxValueChars = 200;
 
 /**
- * Where a value is not what was expected; none where what differs cannot be told by parts. If `isPart`, it may have more fields than
- * were expected.
+ * Returns the first few differences between two values, printed. Empty if the mismatch can't be
+ * traced to a field. With `isPartial`, the received value may have extra fields.
  */
-export function tellDifferences(
+export function describeDifferences(
   expected: unknown,
   received: unknown,
-  isPart = false,
-): ToldDifference[] {
+  isPartial = false,
+): PrintedDifference[] {
   const [found] = [false, true]
-    .map((strict) => takeSome(compareValues(expected, received, { strict, isPart })))
+    .map((strict) => takeFirst(compareValues(expected, received, { strict, isPartial })))
     .filter((differences) => differences.length > 0);
-  return (found ?? []).map(tellDifference);
+  return (found ?? []).map(printDifference);
 }
 
-function takeSome(differences: Iterable<Difference>): Difference[] {
+function takeFirst(differences: Iterable<Difference>): Difference[] {
   const taken: Difference[] = [];
   for (const difference of differences) {
     taken.push(difference);
-    if (taken.length === most) break;
+    if (taken.length === maxDifferences) break;
   }
   return taken;
 }
 
-function tellDifference({ at, expected, received }: Difference): ToldDifference {
-  const told = { at, expected: print(expected), received: print(received) };
-  if (told.expected !== told.received || expected instanceof Excerpt) return told;
-  // They differ in something that the short form leaves out.
-  const inFull = (value: unknown) => printValue(value, { limit: longest });
-  return { at, expected: inFull(expected), received: inFull(received) };
+function printDifference({ at, expected, received }: Difference): PrintedDifference {
+  const printed = { at, expected: print(expected), received: print(received) };
+  if (printed.expected !== printed.received || expected instanceof Excerpt) return printed;
+  // They differ in something that the short form omits.
+  const printInFull = (value: unknown) => printValue(value, { limit: maxValueChars });
+  return { at, expected: printInFull(expected), received: printInFull(received) };
 }
 
 function print(value: unknown): string | null {
   if (value === missing) return null;
-  return value instanceof Excerpt ? value.text : printBriefly(value, longest);
+  return value instanceof Excerpt ? value.text : printBriefly(value, maxValueChars);
 }

@@ -1,57 +1,57 @@
 import { isRecord, printValue } from '../print-value.ts';
-import { type Difference, fieldAt } from './difference.ts';
+import { appendKey, type Difference } from './difference.ts';
 
-/** Longer lists are told by one field of each item. */
-const longest = 200;
-/** So many fields of the first item are tried. */
-const mostFields = 500;
+/** An array that prints longer than this is represented by one field of each item. */
+const maxListChars = 200;
+/** The number of the first item's fields to try. */
+const maxFieldsTried = 500;
 
-/** The difference between two lists that have the same items in another order. */
-export function tellOrder(
+/** Describes two arrays that have the same items in a different order. */
+export function describeReordering(
   at: string,
   expected: readonly unknown[],
   received: readonly unknown[],
 ): Difference {
   const order = at ? `the order of ${at}` : 'the order';
-  const field = isLong(received) ? findTellingField(received) : undefined;
+  const field = isLong(received) ? findDistinguishingField(received) : undefined;
   const read = (item: unknown) => (field ? readField(item, field) : item);
-  const [wanted, came] = [expected.map(read), received.map(read)];
-  // A matcher, such as expect.any(Object), has no such field.
-  if (!field || !came.every((each) => wanted.includes(each)))
+  const [expectedKeys, receivedKeys] = [expected.map(read), received.map(read)];
+  // A matcher such as expect.any(Object) doesn't have the field.
+  if (!field || !receivedKeys.every((each) => expectedKeys.includes(each)))
     return { at: order, expected, received };
   return {
-    at: `${order} (${field.reduce(fieldAt, '')} of each)`,
-    expected: wanted,
-    received: came,
+    at: `${order} (${field.reduce(appendKey, '')} of each)`,
+    expected: expectedKeys,
+    received: receivedKeys,
   };
 }
 
 function isLong(items: readonly unknown[]): boolean {
-  return printValue(items, { limit: longest }).length > longest;
+  return printValue(items, { limit: maxListChars }).length > maxListChars;
 }
 
 type Path = readonly string[];
 
-/** The first field that tells all items apart that are not equal. */
-function findTellingField(items: readonly unknown[]): Path | undefined {
-  const kinds = countKinds(items.map((item) => printValue(item)));
+/** Returns the first field that distinguishes all unequal items. */
+function findDistinguishingField(items: readonly unknown[]): Path | undefined {
+  const distinctCount = countDistinct(items.map((item) => printValue(item)));
   let tried = 0;
-  for (const path of fieldsOf(items.find(isRecord))) {
-    if (countKinds(items.map((item) => readField(item, path))) === kinds) return path;
+  for (const path of leafPaths(items.find(isRecord))) {
+    if (countDistinct(items.map((item) => readField(item, path))) === distinctCount) return path;
     tried += 1;
-    if (tried === mostFields) break;
+    if (tried === maxFieldsTried) break;
   }
   return undefined;
 }
 
-function countKinds(values: readonly unknown[]): number {
+function countDistinct(values: readonly unknown[]): number {
   return new Set(values).size;
 }
 
-/** The ways to all values without parts. */
-function* fieldsOf(value: unknown, path: Path = []): Iterable<Path> {
+/** Yields the paths of all leaf values. */
+function* leafPaths(value: unknown, path: Path = []): Iterable<Path> {
   if (isRecord(value))
-    for (const [key, part] of Object.entries(value)) yield* fieldsOf(part, [...path, key]);
+    for (const [key, part] of Object.entries(value)) yield* leafPaths(part, [...path, key]);
   else if (path.length > 0 && !Array.isArray(value)) yield path;
 }
 

@@ -1,71 +1,86 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
 import { isGroupPassed } from '../group-passed.ts';
-import { earnPoints, type GroupPoints, listGroupPoints } from './group-points.ts';
-import { stepsOf } from './steps.ts';
+import { computeGroupPoints, type GroupPoints, listGroupPoints } from './group-points.ts';
+import { getExerciseSteps } from './steps.ts';
 
-/** What earns points in an assignment: each test, each step whose tests all pass, or each exercise that is passed. */
-export const counts = ['tests', 'steps', 'exercises'] as const;
+/**
+ * The unit that earns points in an assignment: each test, each step whose tests all pass, or each
+ * passed exercise.
+ */
+export const scoringModes = ['tests', 'steps', 'exercises'] as const;
 
-export type Count = (typeof counts)[number];
+export type ScoringMode = (typeof scoringModes)[number];
 
-/** A grading, as far as counting needs it. */
-export interface Countable {
+/** The fields of a result record that scoring needs. */
+export interface ScorableRecord {
   readonly exercise: string;
   readonly tests: readonly { readonly group: string; readonly status: string }[];
   readonly groups?: readonly GroupPoints[];
   readonly problem?: object | null;
 }
 
-/** Points by hand for a group of tests. */
-interface GivenPoints {
+/** Points that a teacher set manually for a test group. */
+interface ManualPoints {
   readonly group: string;
   readonly points: number;
 }
 
-type Counted = Pick<ExerciseMetadata, 'steps' | 'points'>;
+type ScoredExercise = Pick<ExerciseMetadata, 'steps' | 'points'>;
 
-/** The share of an exercise's points that a grading earns, from 0 to 1; 0 without one. See `countGroups`. */
-export function countShare(
-  count: Count,
-  exercise: Counted,
-  record: Countable | null,
-  byHand: readonly GivenPoints[] = [],
+/**
+ * Returns the fraction of an exercise's points that a record earns, or 0 if there is no record. See
+ * `scoreGroups`.
+ */
+export function scoreFraction(
+  mode: ScoringMode,
+  exercise: ScoredExercise,
+  record: ScorableRecord | null,
+  manualPoints: readonly ManualPoints[] = [],
 ): number {
-  const groups = countGroups(count, exercise, record, byHand);
+  const groups = scoreGroups(mode, exercise, record, manualPoints);
   const worth = groups.reduce((sum, group) => sum + group.worth, 0);
   return worth === 0 ? 0 : groups.reduce((sum, { earned }) => sum + earned, 0) / worth;
 }
 
 /**
- * What each group of tests earns. By steps or exercises, it earns nothing until all groups of its step or exercise are whole.
- * Points by hand count as they are given, and full points by hand make a group whole.
+ * Returns the points that each test group earns. When scoring by steps or exercises, a group earns
+ * nothing until every group in its step or exercise is complete. Manual points count as set, and
+ * full manual points make a group complete.
  */
-export function countGroups(
-  count: Count,
-  exercise: Counted,
-  record: Countable | null,
-  byHand: readonly GivenPoints[] = [],
+export function scoreGroups(
+  mode: ScoringMode,
+  exercise: ScoredExercise,
+  record: ScorableRecord | null,
+  manualPoints: readonly ManualPoints[] = [],
 ): GroupPoints[] {
-  const given = new Map(byHand.map(({ group, points }) => [group, points]));
+  const manualByGroup = new Map(manualPoints.map(({ group, points }) => [group, points]));
   const groups = record
     ? listGroupPoints(record, exercise.points)
-    : earnPoints(exercise.points, []);
-  const isStopped = count === 'exercises' && Boolean(record?.problem);
-  const lacking = groups
-    .filter(({ group, worth }) => (given.get(group) ?? -1) < worth)
+    : computeGroupPoints(exercise.points, []);
+  const isStopped = mode === 'exercises' && Boolean(record?.problem);
+  const incomplete = groups
+    .filter(({ group, worth }) => (manualByGroup.get(group) ?? -1) < worth)
     .filter(({ group }) => isStopped || !isGroupPassed(record?.tests ?? [], group))
     .map(({ group }) => group);
   return groups.map(({ group, earned, worth }) => {
-    const isHeld = lacking.some((other) => countTogether(count, exercise, group, other));
-    return { group, earned: given.get(group) ?? (isHeld ? 0 : earned), worth };
+    const isBlocked = incomplete.some((other) => areScoredTogether(mode, exercise, group, other));
+    return { group, earned: manualByGroup.get(group) ?? (isBlocked ? 0 : earned), worth };
   });
 }
 
-/** A group of an old record that is in no step of today is a step of its own. */
-function countTogether(count: Count, exercise: Counted, one: string, other: string): boolean {
-  if (count !== 'steps') return count === 'exercises';
+/**
+ * Returns whether two groups are scored as one unit. A group from an old record that is in no
+ * current step is its own step.
+ */
+function areScoredTogether(
+  mode: ScoringMode,
+  exercise: ScoredExercise,
+  a: string,
+  b: string,
+): boolean {
+  if (mode !== 'steps') return mode === 'exercises';
   return (
-    one === other ||
-    stepsOf(exercise).some(({ groups }) => groups.includes(one) && groups.includes(other))
+    a === b ||
+    getExerciseSteps(exercise).some(({ groups }) => groups.includes(a) && groups.includes(b))
   );
 }

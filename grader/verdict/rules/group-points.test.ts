@@ -1,43 +1,43 @@
 import { describe, expect, it } from 'vitest';
-import { earnPoints, findBlockingTests, listGroupPoints } from './group-points.ts';
+import { computeGroupPoints, findBlockingTests, listGroupPoints } from './group-points.ts';
 
-/** Tests of two groups, told by signs: `earned({ Put: '+-', Get: '+' })`. */
-function made(groups: Record<string, string>) {
-  return Object.entries(groups).flatMap(([group, signs]) =>
-    [...signs].map((sign) => ({ group, status: sign === '+' ? 'passed' : 'failed' })),
+/** Builds tests from patterns of passes and failures: `createTests({ Put: '+-', Get: '+' })`. */
+function createTests(groups: Record<string, string>) {
+  return Object.entries(groups).flatMap(([group, pattern]) =>
+    [...pattern].map((char) => ({ group, status: char === '+' ? 'passed' : 'failed' })),
   );
 }
 
-describe('the points of a group', () => {
-  const earned = (signs: string, worth = 10) =>
-    earnPoints({ Put: worth }, made({ Put: signs }))[0]!.earned;
+describe("a group's points", () => {
+  const earned = (pattern: string, worth = 10) =>
+    computeGroupPoints({ Put: worth }, createTests({ Put: pattern }))[0]!.earned;
 
-  it('are shared among its tests once the first one passes, which is the plain case', () => {
+  it('are shared among its tests once the first one passes', () => {
     expect(earned('++++')).toBe(10);
     expect(earned('+++-')).toBe(7);
     expect(earned('+---')).toBe(2);
   });
 
-  it('are none without the plain case, whatever else passes', () => {
+  it('are zero if the first test fails, whatever else passes', () => {
     expect(earned('-+++')).toBe(0);
   });
 
-  it('are never all with one test failed', () => {
+  it('are never full if a test fails', () => {
     expect(earned(`${'+'.repeat(99)}-`, 1)).toBe(0);
   });
 
-  it('are none where no test ran', () => {
-    expect(earnPoints({ Put: 4 }, [])).toEqual([{ group: 'Put', earned: 0, worth: 4 }]);
+  it('are zero if no test ran', () => {
+    expect(computeGroupPoints({ Put: 4 }, [])).toEqual([{ group: 'Put', earned: 0, worth: 4 }]);
   });
 });
 
-describe('an old record, which says nothing of its groups', () => {
+describe('an old record without group points', () => {
   const record = (exercise: string, groups: Record<string, string>) => ({
     exercise,
-    tests: made(groups),
+    tests: createTests(groups),
   });
 
-  it('keeps what it earned: all of a group or nothing, by the points of then', () => {
+  it('is scored all-or-nothing per group, using the legacy points', () => {
     const old = record('controllers/node-lifecycle', { Monitor: '++', 'Rate limiting': '+-' });
     expect(listGroupPoints(old, { 'Rate limiting': 99 })).toEqual([
       { group: 'Monitor', earned: 20, worth: 20 },
@@ -45,14 +45,14 @@ describe('an old record, which says nothing of its groups', () => {
     ]);
   });
 
-  it('of an exercise that was not there then is told by its points of today', () => {
+  it('uses the current points if the exercise has no legacy points', () => {
     expect(listGroupPoints(record('my/own', { Put: '+' }), { Put: 5 })).toEqual([
       { group: 'Put', earned: 5, worth: 5 },
     ]);
   });
 });
 
-it('a first test blocks the points of its group only where another test of it passes', () => {
+it('reports a first test as blocking only if another test in its group passes', () => {
   const blocking = { group: 'A', status: 'failed' };
   const others = [
     { group: 'A', status: 'passed' },

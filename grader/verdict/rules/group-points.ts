@@ -1,7 +1,7 @@
 import { resolveGroupKeys } from '../../../exercises/index.ts';
-import { pointsBefore } from './points-before.ts';
+import { legacyPoints } from './points-before.ts';
 
-/** What one group of tests earned, of what it is worth. */
+/** The points that a test group earned, out of its maximum (`worth`). */
 export interface GroupPoints {
   readonly group: string;
   readonly earned: number;
@@ -13,8 +13,8 @@ interface GroupedTest {
   readonly status: string;
 }
 
-/** A grading, as far as its points go. `groups` is missing in old records. */
-interface Pointed {
+/** The fields of a result record that determine its points. Old records have no `groups`. */
+interface ScoredRecord {
   readonly exercise: string;
   readonly tests: readonly GroupedTest[];
   readonly groups?: readonly GroupPoints[];
@@ -23,11 +23,11 @@ interface Pointed {
 type Points = Readonly<Record<string, number>>;
 
 /**
- * What each group earns. Its first test is its plain case: without it there is nothing, or code that always gives the same
- * would earn something with each test that expects just that. With it, all tests of the group have an equal share, rounded
- * down to a whole number.
+ * Computes each group's points. A group's first test is its basic case and must pass for any
+ * points, or else code that returns a constant would score on every test that expects that
+ * constant. Once it passes, all tests have an equal share, and the total is rounded down.
  */
-export function earnPoints(points: Points, tests: readonly GroupedTest[]): GroupPoints[] {
+export function computeGroupPoints(points: Points, tests: readonly GroupedTest[]): GroupPoints[] {
   return Object.entries(points).map(([group, worth]) => {
     const passed = tests.filter((test) => test.group === group).map(isPassed);
     const share = passed[0] ? passed.filter(Boolean).length / passed.length : 0;
@@ -35,29 +35,39 @@ export function earnPoints(points: Points, tests: readonly GroupedTest[]): Group
   });
 }
 
-/** What the groups of a grading earned. One from before records said so earned by whole groups, and keeps that. */
+/**
+ * Returns the points that a record's groups earned. Old records without `groups` were scored
+ * all-or-nothing per group, and still are.
+ */
 export function listGroupPoints(
-  { exercise, tests, groups }: Pointed,
+  { exercise, tests, groups }: ScoredRecord,
   points: Points,
 ): GroupPoints[] {
   if (groups) return [...groups];
-  if (tests.length === 0) return earnPoints(points, []);
+  if (tests.length === 0) return computeGroupPoints(points, []);
   const tested = [...new Set(tests.map(({ group }) => group))];
-  const then = resolveGroupKeys(exercise, pointsBefore[exercise] ?? {});
-  const worthOf = tested.every((group) => Object.hasOwn(then, group)) ? then : points;
-  const isOfToday = tested.every((group) => Object.hasOwn(points, group));
-  return (isOfToday ? Object.keys(points) : tested).map((group) => {
-    const own = tests.filter((test) => test.group === group);
-    const worth = worthOf[group] ?? 0;
-    return { group, earned: own.length > 0 && own.every(isPassed) ? worth : 0, worth };
+  const legacy = resolveGroupKeys(exercise, legacyPoints[exercise] ?? {});
+  const maxByGroup = tested.every((group) => Object.hasOwn(legacy, group)) ? legacy : points;
+  const hasCurrentGroups = tested.every((group) => Object.hasOwn(points, group));
+  return (hasCurrentGroups ? Object.keys(points) : tested).map((group) => {
+    const groupTests = tests.filter((test) => test.group === group);
+    const worth = maxByGroup[group] ?? 0;
+    return {
+      group,
+      earned: groupTests.length > 0 && groupTests.every(isPassed) ? worth : 0,
+      worth,
+    };
   });
 }
 
-/** Of each group that earns nothing although some of its tests pass, the first test: it did not pass. */
+/**
+ * Returns the failing first test of each group that earns nothing even though some of its tests
+ * pass.
+ */
 export function findBlockingTests<Test extends GroupedTest>(tests: readonly Test[]): Test[] {
   return [...new Set(tests.map(({ group }) => group))].flatMap((group) => {
-    const own = tests.filter((test) => test.group === group);
-    return own.some(isPassed) && !isPassed(own[0]!) ? [own[0]!] : [];
+    const groupTests = tests.filter((test) => test.group === group);
+    return groupTests.some(isPassed) && !isPassed(groupTests[0]!) ? [groupTests[0]!] : [];
   });
 }
 

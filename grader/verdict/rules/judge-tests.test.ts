@@ -1,47 +1,47 @@
 import { NotImplemented } from 'course/kit';
 import { expect, it } from 'vitest';
-import { isFailure, judgeTests, nextStep, stepWaitedFor } from './judge-tests.ts';
+import { findNextStep, getAwaitedStep, getTestsState, isFailure } from './judge-tests.ts';
 
 const passed = { status: 'passed', did: [], received: null } as const;
 const wrong = { status: 'failed', did: ['put(1) -> 2'], received: '2' } as const;
-const idle = { status: 'not-run', did: [], received: null } as const;
+const notRun = { status: 'not-run', did: [], received: null } as const;
 const failAtStep = (step: string) => {
   const { name, message } = new NotImplemented(step);
   return { status: 'failed', did: [], received: `${name}: ${message}` } as const;
 };
 
-it('a test waits for the step whose error it met, also where another error was expected', () => {
+it('finds the awaited step even if the test expected another error', () => {
   const { received } = failAtStep('step 4: deleteRange');
-  expect(stepWaitedFor({ status: 'failed', did: [], received })).toBe('step 4: deleteRange');
-  for (const told of [
+  expect(getAwaitedStep({ status: 'failed', did: [], received })).toBe('step 4: deleteRange');
+  for (const text of [
     `an error: ${received}`,
     `{ error: ${received} }`,
     `[${received}]`,
     `{\n  error: ${received},\n}`,
   ])
-    expect(stepWaitedFor({ status: 'failed', did: [], received: told })).toBe(
+    expect(getAwaitedStep({ status: 'failed', did: [], received: text })).toBe(
       'step 4: deleteRange',
     );
 });
 
-it('a test also waits where the suite has caught the error of a call', () => {
+it('finds the awaited step even if the suite caught the error', () => {
   const { received } = failAtStep('step 4: filter');
   const did = ['new Store()', `filter([{ name: "a" }]) -> threw ${received}`];
-  expect(stepWaitedFor({ status: 'failed', did, received: null })).toBe('step 4: filter');
-  expect(stepWaitedFor({ status: 'passed', did, received: null })).toBeNull();
+  expect(getAwaitedStep({ status: 'failed', did, received: null })).toBe('step 4: filter');
+  expect(getAwaitedStep({ status: 'passed', did, received: null })).toBeNull();
 });
 
-it('nothing else is taken for it', () => {
+it("doesn't mistake other errors or quoted strings for an awaited step", () => {
   for (const received of [
     null,
     'TypeError: not implemented yet: step 4',
     '"NotImplemented: not implemented yet: step 4"',
   ])
-    expect(stepWaitedFor({ status: 'failed', did: [], received })).toBeNull();
+    expect(getAwaitedStep({ status: 'failed', did: [], received })).toBeNull();
 });
 
-it('only what is written can fail', () => {
-  expect([passed, idle, failAtStep('step 1: put'), wrong].map(isFailure)).toEqual([
+it('counts only implemented code as failing', () => {
+  expect([passed, notRun, failAtStep('step 1: put'), wrong].map(isFailure)).toEqual([
     false,
     false,
     false,
@@ -49,16 +49,16 @@ it('only what is written can fail', () => {
   ]);
 });
 
-it('tests wait as long as nothing that is written is wrong', () => {
-  expect(judgeTests([passed, passed])).toBe('passed');
-  expect(judgeTests([passed, failAtStep('step 1: put')])).toBe('waiting');
-  expect(judgeTests([wrong, failAtStep('step 1: put')])).toBe('wrong');
-  expect(judgeTests([passed, idle])).toBe('wrong');
-  expect(judgeTests([])).toBe('wrong');
+it('reports tests as waiting as long as no implemented code fails', () => {
+  expect(getTestsState([passed, passed])).toBe('passed');
+  expect(getTestsState([passed, failAtStep('step 1: put')])).toBe('waiting');
+  expect(getTestsState([wrong, failAtStep('step 1: put')])).toBe('wrong');
+  expect(getTestsState([passed, notRun])).toBe('wrong');
+  expect(getTestsState([])).toBe('wrong');
 });
 
-it('what is next goes by the numbers of the steps, not by the order of the tests', () => {
+it('picks the next step by step number, not by test order', () => {
   const tests = ['step 10: write', 'step 2: put', 'step 2: range', 'step 2: put'].map(failAtStep);
-  expect(nextStep(tests)).toBe('step 2: put, range');
-  expect(nextStep([passed, wrong])).toBeNull();
+  expect(findNextStep(tests)).toBe('step 2: put, range');
+  expect(findNextStep([passed, wrong])).toBeNull();
 });

@@ -1,47 +1,64 @@
-/** What is asked of a test: how it ended, what it called, and what came of that. */
-export interface Outcome {
+/** The fields needed to classify a test: its status, its calls and the received value. */
+export interface TestOutcome {
   readonly status: 'passed' | 'failed' | 'timed-out' | 'not-run';
   readonly did: readonly string[];
   readonly received: string | null;
 }
 
-/** `waiting`: what is written does not fail, but something is not written yet. */
+/**
+ * `waiting`: nothing that is implemented fails, but some tests need a step that isn't implemented
+ * yet.
+ */
 export type TestsState = 'passed' | 'waiting' | 'wrong';
 
-/** As a record tells it: thrown, or caught by the suite and held against what was expected; never as a text in quotes. */
-const thrown = /(?<!["\w])NotImplemented: not implemented yet: (.+?)[ ,)\]}]*$/m;
+/**
+ * Matches a NotImplemented error in a record, whether thrown or caught by the suite and compared.
+ * It doesn't match inside a quoted string.
+ */
+const notImplementedPattern = /(?<!["\w])NotImplemented: not implemented yet: (.+?)[ ,)\]}]*$/m;
 
-/** The step of the stub that a test waits for, such as `step 4: deleteRange`; null where the learner's own code decided. */
-export function stepWaitedFor({ status, did, received }: Outcome): string | null {
+/**
+ * Returns the unimplemented stub step that a test ran into, such as `step 4: deleteRange`, or null
+ * if the learner's own code decided the result.
+ */
+export function getAwaitedStep({ status, did, received }: TestOutcome): string | null {
   if (status !== 'failed') return null;
-  const told = [received ?? '', ...did].flatMap((text) => thrown.exec(text)?.[1] ?? []);
-  return told[0] ?? null;
+  const steps = [received ?? '', ...did].flatMap(
+    (text) => notImplementedPattern.exec(text)?.[1] ?? [],
+  );
+  return steps[0] ?? null;
 }
 
-/** Did something go wrong that is written? A test that waits did not, nor one that was not run. */
-export function isFailure(test: Outcome): boolean {
-  return test.status === 'timed-out' || (test.status === 'failed' && stepWaitedFor(test) === null);
+/**
+ * Returns whether implemented code failed. A test that is waiting for a step, or didn't run, isn't
+ * a failure.
+ */
+export function isFailure(test: TestOutcome): boolean {
+  return test.status === 'timed-out' || (test.status === 'failed' && getAwaitedStep(test) === null);
 }
 
-/** How some tests stand, a group or all of them. */
-export function judgeTests(tests: readonly Outcome[]): TestsState {
+/** Returns the combined state of some tests, such as one group or the whole suite. */
+export function getTestsState(tests: readonly TestOutcome[]): TestsState {
   if (tests.length > 0 && tests.every(({ status }) => status === 'passed')) return 'passed';
-  return tests.some(isFailure) || !tests.some(stepWaitedFor) ? 'wrong' : 'waiting';
+  return tests.some(isFailure) || !tests.some(getAwaitedStep) ? 'wrong' : 'waiting';
 }
 
-/** The step to be written next, in the order of the stub's steps, and what of it was met; null when no test waits. */
-export function nextStep(tests: readonly Outcome[]): string | null {
-  const steps = [...new Set(tests.flatMap((test) => stepWaitedFor(test) ?? []))];
-  const lowest = Math.min(...steps.map(numberOf));
-  const [first, ...others] = steps.filter((step) => numberOf(step) === lowest);
-  return first === undefined ? null : [first, ...others.map(nameOf)].join(', ');
+/**
+ * Returns the lowest-numbered unimplemented step and the functions of it that tests ran into.
+ * Returns null if no test is waiting.
+ */
+export function findNextStep(tests: readonly TestOutcome[]): string | null {
+  const steps = [...new Set(tests.flatMap((test) => getAwaitedStep(test) ?? []))];
+  const lowest = Math.min(...steps.map(parseStepNumber));
+  const [first, ...others] = steps.filter((step) => parseStepNumber(step) === lowest);
+  return first === undefined ? null : [first, ...others.map(parseStepName)].join(', ');
 }
 
-/** `step 4: deleteRange` is 4. */
-function numberOf(step: string): number {
+/** Returns 4 for `step 4: deleteRange`. */
+function parseStepNumber(step: string): number {
   return Number(/\d+/.exec(step)?.[0] ?? Number.MAX_SAFE_INTEGER);
 }
 
-function nameOf(step: string): string {
+function parseStepName(step: string): string {
   return step.replace(/^[^:]*: /, '');
 }

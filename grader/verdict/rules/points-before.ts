@@ -1,8 +1,8 @@
 /**
- * What each group of tests was worth in records that do not say so themselves: until each record told what its groups earned,
- * an exercise had these groups. Such records lie in workspaces and class folders, so this table stays as it is.
+ * The test groups and points that each exercise had before records stored their own group points.
+ * Such records still exist in workspaces and class directories, so never change this table.
  */
-export const pointsBefore: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+export const legacyPoints: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   'apiserver/authentication': {
     'A chain': 10,
     'The door': 10,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { findFailures, judgeSteps, stepInFront, stepsOf } from './steps.ts';
+import { evaluateSteps, findFailures, getCurrentStep, getExerciseSteps } from './steps.ts';
 
-const steps = stepsOf({
+const steps = getExerciseSteps({
   points: { put: 1, get: 1, history: 1, stories: 1 },
   steps: { 'Put and get': ['put', 'get'], 'The past': ['history'], Everything: ['stories'] },
 });
@@ -13,50 +13,53 @@ const test = (group: string, status: Status, received: string | null = 'wrong') 
   received,
   did: [],
 });
-const standings = (tests: readonly ReturnType<typeof test>[], worked?: readonly string[]) =>
-  judgeSteps(steps, tests, worked).map(({ standing }) => standing);
+const getStates = (tests: readonly ReturnType<typeof test>[], passedBefore?: readonly string[]) =>
+  evaluateSteps(steps, tests, passedBefore).map(({ state }) => state);
 
-describe('the steps of an exercise', () => {
-  it('are its groups where nobody has named any', () => {
-    expect(stepsOf({ points: { a: 5, b: 5 }, steps: undefined })).toEqual([
+describe("an exercise's steps", () => {
+  it('default to its test groups', () => {
+    expect(getExerciseSteps({ points: { a: 5, b: 5 }, steps: undefined })).toEqual([
       { number: 1, title: 'a', groups: ['a'] },
       { number: 2, title: 'b', groups: ['b'] },
     ]);
   });
 
-  it('work one after the other, and tests of later ones wait', () => {
+  it('are taken in order, ignoring failures in later ones', () => {
     const tests = [
       test('put', 'passed'),
       test('get', 'passed'),
       test('history', 'failed'),
       test('stories', 'failed'),
     ];
-    expect(standings(tests)).toEqual(['works', 'now', 'later']);
-    expect(findFailures(judgeSteps(steps, tests), tests)).toEqual([tests[2]]);
+    expect(getStates(tests)).toEqual(['works', 'now', 'later']);
+    expect(findFailures(evaluateSteps(steps, tests), tests)).toEqual([tests[2]]);
   });
 
-  it('that are done early count, too', () => {
+  it('can be completed early', () => {
     const tests = [test('put', 'failed'), test('get', 'passed'), test('history', 'passed')];
-    expect(standings([...tests, test('stories', 'failed')])).toEqual(['now', 'works', 'later']);
+    expect(getStates([...tests, test('stories', 'failed')])).toEqual(['now', 'works', 'later']);
   });
 
-  it('that worked before and are broken now come first', () => {
+  it('come first if they used to pass and now fail', () => {
     const tests = [
       test('put', 'passed'),
       test('get', 'passed'),
       test('history', 'failed'),
       test('stories', 'failed'),
     ];
-    const judged = judgeSteps(steps, tests, ['Everything']);
-    expect(judged.map(({ standing }) => standing)).toEqual(['works', 'now', 'broken']);
-    expect(stepInFront(judged)?.title).toBe('Everything');
-    expect(findFailures(judged, tests)).toEqual([tests[3], tests[2]]);
+    const evaluated = evaluateSteps(steps, tests, ['Everything']);
+    expect(evaluated.map(({ state }) => state)).toEqual(['works', 'now', 'broken']);
+    expect(getCurrentStep(evaluated)?.title).toBe('Everything');
+    expect(findFailures(evaluated, tests)).toEqual([tests[3], tests[2]]);
   });
 
-  it('that are not written yet are no failures', () => {
+  it("don't count as failures while unimplemented", () => {
     const waiting = test('put', 'failed', 'NotImplemented: not implemented yet: step 1: put');
-    const judged = judgeSteps(steps, [waiting]);
-    expect([stepInFront(judged)?.number, findFailures(judged, [waiting])]).toEqual([1, []]);
-    expect(judgeSteps(steps, [waiting], ['Put and get'])[0]?.standing).toBe('now');
+    const evaluated = evaluateSteps(steps, [waiting]);
+    expect([getCurrentStep(evaluated)?.number, findFailures(evaluated, [waiting])]).toEqual([
+      1,
+      [],
+    ]);
+    expect(evaluateSteps(steps, [waiting], ['Put and get'])[0]?.state).toBe('now');
   });
 });

@@ -1,5 +1,8 @@
-/** An object of the Kubernetes API without its wrappers: `Pod shop/web`, and what `metadata` and `spec` hold. */
-export interface OpenedObject {
+/**
+ * A Kubernetes object flattened for display: a title such as `Pod shop/web`, and the contents of
+ * `metadata` and `spec`.
+ */
+export interface FlatApiObject {
   readonly title: string;
   readonly fields: readonly Field[];
 }
@@ -7,19 +10,22 @@ export interface OpenedObject {
 export type Field = readonly [key: string, value: unknown];
 type Fields = Readonly<Record<string, unknown>>;
 
-/** How a kind is known where an object does not say it, as most objects of suites do not. */
-interface Kind {
-  /** Fields that no other kind has. */
-  readonly signs: readonly string[];
-  /** Fields and parameters that hold such objects. */
-  readonly heldBy?: RegExp;
-  /** The names in its `status` cannot be taken for those of a `spec`. */
-  readonly opensStatus?: boolean;
-  /** A list that its type demands, and that says nothing while it is empty. */
-  readonly filler?: string;
+/** Hints for recognizing a kind, because most objects in suites have no `kind` field. */
+interface KindHints {
+  /** Fields that only this kind has. */
+  readonly uniqueFields: readonly string[];
+  /** Matches the names of fields and parameters that hold such objects. */
+  readonly holderPattern?: RegExp;
+  /**
+   * True if `status` can be flattened too, because its fields can't be confused with those of
+   * `spec`.
+   */
+  readonly flattenStatus?: boolean;
+  /** A required array that is omitted when it is empty. */
+  readonly omitIfEmpty?: string;
 }
 
-const kinds: ReadonlyMap<string, Kind> = new Map(
+const kinds: ReadonlyMap<string, KindHints> = new Map(
   Object.entries({
     Pod: {
       signs: ['containers', 'containerStatuses', 'podIP', 'podIPs'],
@@ -45,40 +51,45 @@ const kinds: ReadonlyMap<string, Kind> = new Map(
 );
 
 /**
- * `holder` is the field or parameter that holds the value. Undefined for all other values, and where the wrappers say
- * something: in a patch, which has neither a name nor a kind, and where two of them have a field of the same name.
+ * Flattens an API object. `holder` is the name of the field or parameter that holds it. Returns
+ * undefined for other values, and when the nesting matters: in a patch, which has neither a name
+ * nor a kind, or when two sections have a field with the same name.
  */
-export function openApiObject(value: object, holder: string): OpenedObject | undefined {
-  const { kind: said, metadata = {}, spec = {}, status = {}, ...rest } = value as Fields;
-  if (!isFields(metadata) || !isFields(spec) || !isFields(status)) return undefined;
-  const { name, namespace, ...about } = metadata;
-  const inside = [metadata, spec, status].flatMap(Object.keys);
-  if (inside.length === 0 || ![said, name, namespace].every(isPlainName)) return undefined;
-  const kind = (said as string | undefined) ?? findKind([...inside, ...Object.keys(rest)], holder);
+export function flattenApiObject(value: object, holder: string): FlatApiObject | undefined {
+  const { kind: declaredKind, metadata = {}, spec = {}, status = {}, ...rest } = value as Fields;
+  if (!isPlainObject(metadata) || !isPlainObject(spec) || !isPlainObject(status)) return undefined;
+  const { name, namespace, ...otherMetadata } = metadata;
+  const nestedKeys = [metadata, spec, status].flatMap(Object.keys);
+  if (nestedKeys.length === 0 || ![declaredKind, name, namespace].every(isPlainName))
+    return undefined;
+  const kind =
+    (declaredKind as string | undefined) ??
+    inferKind([...nestedKeys, ...Object.keys(rest)], holder);
   if (name === undefined && (kind === undefined || namespace !== undefined)) return undefined;
-  const { opensStatus, filler } = kinds.get(kind ?? '') ?? {};
-  const state = opensStatus || !('status' in value) ? status : { status };
-  const fields = [about, spec, rest, state]
+  const { flattenStatus, omitIfEmpty } = kinds.get(kind ?? '') ?? {};
+  const statusFields = flattenStatus || !('status' in value) ? status : { status };
+  const fields = [otherMetadata, spec, rest, statusFields]
     .flatMap(Object.entries)
-    .filter(([key, item]) => !(key === filler && Array.isArray(item) && item.length === 0));
+    .filter(([key, item]) => !(key === omitIfEmpty && Array.isArray(item) && item.length === 0));
   if (new Set(fields.map(([key]) => key)).size < fields.length) return undefined;
   const key = [namespace, name].filter(Boolean).join('/');
   return { title: `${kind ?? 'object'} ${key}`.trimEnd(), fields };
 }
 
-/** The kind of an object that does not say it, by the names of its fields and of what holds it. */
-export function findKind(keys: readonly string[], holder: string): string | undefined {
-  const bySign = [...kinds].find(([, { signs }]) => signs.some((sign) => keys.includes(sign)));
-  return (bySign ?? [...kinds].find(([, { heldBy }]) => heldBy?.test(holder)))?.[0];
+/** Infers an object's kind from its field names, or else from the name of its holder. */
+export function inferKind(keys: readonly string[], holder: string): string | undefined {
+  const byField = [...kinds].find(([, { uniqueFields }]) =>
+    uniqueFields.some((field) => keys.includes(field)),
+  );
+  return (byField ?? [...kinds].find(([, { holderPattern }]) => holderPattern?.test(holder)))?.[0];
 }
 
-/** Not there, or a text that needs no quotes. */
+/** Returns true for undefined, or for a string that needs no quotes. */
 function isPlainName(value: unknown): boolean {
   return value === undefined || (typeof value === 'string' && /^\w[\w.:-]{0,62}$/.test(value));
 }
 
-/** An object that is nothing but its fields. */
-export function isFields(value: unknown): value is Fields {
+export function isPlainObject(value: unknown): value is Fields {
   if (typeof value !== 'object' || value === null) return false;
   return [Object.prototype, null].includes(Object.getPrototypeOf(value));
 }

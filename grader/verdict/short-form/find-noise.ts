@@ -1,5 +1,5 @@
-/** What the apiserver writes into each object. */
-export const bookkeeping: readonly string[] = [
+/** The fields that the apiserver sets on every object. */
+export const bookkeepingFields: readonly string[] = [
   'apiVersion',
   'uid',
   'resourceVersion',
@@ -7,29 +7,29 @@ export const bookkeeping: readonly string[] = [
   'generation',
 ];
 
-/** Parts of a value that are looked at. */
-const mostParts = 5000;
+const maxFieldsScanned = 5000;
 
 /**
- * Of the bookkeeping fields that an exercise never names, those that cannot matter in these values either. A function of the
- * kit can read them unnamed, to find the older object or an owner. So a field stays where objects differ in it. Uids always
- * differ, and stay where an object has an owner.
+ * Returns the bookkeeping fields that can be hidden when printing these values, out of those that
+ * the exercise never mentions. A kit function may still read them, to find the older object or an
+ * owner, so a field stays if objects differ in it. UIDs always differ, so they stay only if an
+ * object has an owner.
  */
-export function findNoise(values: unknown, unnamed: ReadonlySet<string>): ReadonlySet<string> {
+export function findNoise(values: unknown, unmentioned: ReadonlySet<string>): ReadonlySet<string> {
   const fields = listFields(values);
   const valuesOf = (name: string) =>
     new Set(fields.flatMap(([key, value]) => (key === name ? [value] : [])));
   const isNoise = (name: string) =>
     name === 'uid' ? valuesOf('ownerReferences').size === 0 : valuesOf(name).size < 2;
-  return new Set([...unnamed].filter(isNoise));
+  return new Set([...unmentioned].filter(isNoise));
 }
 
-function listFields(value: unknown, into: [string, unknown][] = []): [string, unknown][] {
-  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return into;
+function listFields(value: unknown, fields: [string, unknown][] = []): [string, unknown][] {
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return fields;
   for (const field of Object.entries(value)) {
-    if (into.length >= mostParts) break;
-    into.push(field);
-    listFields(field[1], into);
+    if (fields.length >= maxFieldsScanned) break;
+    fields.push(field);
+    listFields(field[1], fields);
   }
-  return into;
+  return fields;
 }

@@ -1,79 +1,88 @@
-/** A value as it is printed, before it is broken into lines. */
-export type Form = string | Group;
+/** A printed value that hasn't been broken into lines yet, like a Doc in Prettier. */
+export type Doc = string | DocGroup;
 
-/** Parts between two brackets. */
-export interface Group {
+/** Comma-separated parts between two brackets. */
+export interface DocGroup {
   readonly open: string;
-  readonly parts: readonly Form[];
+  readonly parts: readonly Doc[];
   readonly close: string;
-  /** Of a list the parts are items; of an object they are fields. */
+  /** True if the parts are array items rather than object fields. */
   readonly isList?: boolean;
-  /** What stands for an object that has a name, if none of its fields is told. */
+  /** Printed in place of a named object that has no fields to show. */
   readonly name?: string;
 }
 
-/** The columns that the failure screen has for a call on a terminal of 80. */
+/** The columns available for a call on the failure screen of an 80-column terminal. */
 export const callWidth = 60;
 
-/** Items up to this length share a line. */
-const shortItem = 24;
+/** Items up to this length can share a line. */
+const maxInlineItemChars = 24;
 
-/** The form with a text before it, such as the name of its field. */
-export function withLabel(label: string, form: Form): Form {
-  if (typeof form === 'string') return label + form;
-  return { ...form, open: label + form.open, ...(form.name && { name: label + form.name }) };
+/** Prefixes a doc with a label, such as its field name. */
+export function withLabel(label: string, doc: Doc): Doc {
+  if (typeof doc === 'string') return label + doc;
+  return { ...doc, open: label + doc.open, ...(doc.name && { name: label + doc.name }) };
 }
 
-export function onOneLine(form: Form): string {
-  if (typeof form === 'string') return form;
-  const { open, parts, close, name } = form;
+export function printInline(doc: Doc): string {
+  if (typeof doc === 'string') return doc;
+  const { open, parts, close, name } = doc;
   if (parts.length === 0) return name ?? open.trimEnd() + close.trimStart();
-  return open + parts.map(onOneLine).join(', ') + close;
+  return open + parts.map(printInline).join(', ') + close;
 }
 
-/** Few lines that begin `indent` columns in: broken between parts, with each long item of a list on a line of its own. */
-export function breakIntoLines(form: Form, indent: number): string[] {
-  const page = new Page(indent);
-  page.write(form, indent, 0);
-  return page.lines.map((line) => line.trimEnd());
+/**
+ * Lays out a doc in as few lines as possible, indented by `indent`. It breaks between parts, and
+ * puts each long array item on its own line.
+ */
+export function breakIntoLines(doc: Doc, indent: number): string[] {
+  const writer = new LineWriter(indent);
+  writer.write(doc, indent, 0);
+  return writer.lines.map((line) => line.trimEnd());
 }
 
-class Page {
+class LineWriter {
   readonly lines: string[];
 
   constructor(indent: number) {
     this.lines = [' '.repeat(indent)];
   }
 
-  /** `after` is the number of brackets and commas that must follow on the same line. */
-  write(form: Form, indent: number, after: number): void {
-    const text = onOneLine(form);
-    if (typeof form === 'string' || form.parts.length === 0 || this.fits(text.length + after))
+  /** `trailing` is the number of brackets and commas that must follow on the same line. */
+  write(doc: Doc, indent: number, trailing: number): void {
+    const text = printInline(doc);
+    if (typeof doc === 'string' || doc.parts.length === 0 || this.fits(text.length + trailing))
       this.add(text);
-    else this.writeParts(form, indent, after);
+    else this.writeParts(doc, indent, trailing);
   }
 
-  private writeParts({ open, parts, close, isList }: Group, indent: number, after: number): void {
-    const isOneALine =
-      isList && parts.length > 1 && parts.some((part) => onOneLine(part).length > shortItem);
+  private writeParts(
+    { open, parts, close, isList }: DocGroup,
+    indent: number,
+    trailing: number,
+  ): void {
+    const isOnePerLine =
+      isList &&
+      parts.length > 1 &&
+      parts.some((part) => printInline(part).length > maxInlineItemChars);
     this.add(open);
     let wasBroken = false;
     for (const [i, part] of parts.entries()) {
-      const tail = i === parts.length - 1 ? close.length + after : 1;
-      const length = onOneLine(part).length + tail;
-      // A first part that needs several lines anyway begins at once.
-      const isBegun = i === 0 && indent + 2 + length > callWidth && this.fitsBeginning(part);
-      const stays = !isOneALine && !wasBroken && (isBegun || this.fits(length));
-      if (!stays) this.lines.push(' '.repeat(indent + 2));
+      const tail = i === parts.length - 1 ? close.length + trailing : 1;
+      const length = printInline(part).length + tail;
+      // A first part that needs several lines anyway starts on the current one.
+      const startsInline = i === 0 && indent + 2 + length > callWidth && this.fitsOpening(part);
+      const staysOnLine = !isOnePerLine && !wasBroken && (startsInline || this.fits(length));
+      if (!staysOnLine) this.lines.push(' '.repeat(indent + 2));
       const before = this.lines.length;
-      this.write(part, stays && parts.length === 1 ? indent : indent + 2, tail);
+      this.write(part, staysOnLine && parts.length === 1 ? indent : indent + 2, tail);
       wasBroken = this.lines.length > before;
       this.add(i === parts.length - 1 ? close : ', ');
     }
   }
 
-  private fitsBeginning(form: Form): boolean {
-    return typeof form !== 'string' && this.fits(form.open.length);
+  private fitsOpening(doc: Doc): boolean {
+    return typeof doc !== 'string' && this.fits(doc.open.length);
   }
 
   private fits(length: number): boolean {

@@ -1,40 +1,48 @@
-import { bookkeeping } from './find-noise.ts';
+import { bookkeepingFields } from './find-noise.ts';
 
-/** The texts of an exercise that a learner has read. */
+/** The parts of an exercise that the learner has read. */
 export interface ExerciseTexts {
   readonly stub: string;
   readonly brief: string;
 }
 
-/** The words of an exercise, in which its calls are told. */
+/** The names that an exercise uses, so that its calls can be printed in familiar terms. */
 export class Glossary {
-  /** The bookkeeping fields that the brief, the stub and the learner's code never name. */
-  readonly unnamed: ReadonlySet<string>;
+  /** The bookkeeping fields that the brief, the stub and the learner's code never mention. */
+  readonly unmentionedFields: ReadonlySet<string>;
 
   constructor(
     private readonly texts: ExerciseTexts,
     code: string,
   ) {
     const all = [texts.brief, texts.stub, code].join('\n').toLowerCase();
-    this.unnamed = new Set(bookkeeping.filter((field) => !all.includes(field.toLowerCase())));
+    this.unmentionedFields = new Set(
+      bookkeepingFields.filter((field) => !all.includes(field.toLowerCase())),
+    );
   }
 
-  /** The parameters that the stub gives to `parse`, `new Store` or `store.put`; undefined where it has none, or several such. */
-  parametersOf(label: string): readonly string[] | undefined {
+  /**
+   * Returns the stub's parameter names for `parse`, `new Store` or `store.put`. Returns undefined
+   * if the stub has no such signature, or several that conflict.
+   */
+  getParameterNames(label: string): readonly string[] | undefined {
     const [, isNew, owner, name] = /^(new )?(.*\.)?(\w+)$/.exec(label) ?? [];
     if (!name) return undefined;
     const method = owner ? `^  (?:static )?${name}` : `^export function ${name}`;
     const start = isNew ? `^export class ${name}\\b(?:(?!^})[^])*?^  constructor` : method;
     const { stub } = this.texts;
-    const lists = [...stub.matchAll(new RegExp(`${start}(?:<[^(]*>)?\\(`, 'gm'))].map((found) =>
-      readParameters(stub.slice(found.index + found[0].length)),
+    const lists = [...stub.matchAll(new RegExp(`${start}(?:<[^(]*>)?\\(`, 'gm'))].map((match) =>
+      parseParameterNames(stub.slice(match.index + match[0].length)),
     );
     return new Set(lists.map(String)).size === 1 ? lists[0] : undefined;
   }
 }
 
-/** The names in a list of parameters, up to its closing bracket. One that is taken apart has the empty name. */
-function readParameters(code: string): string[] {
+/**
+ * Parses parameter names up to the closing parenthesis. A destructured parameter gets an empty
+ * name.
+ */
+function parseParameterNames(code: string): string[] {
   const parameters = [''];
   let depth = 0;
   for (const char of code.replace(/\/\*[\s\S]*?\*\/|\/\/.*|=>/g, '')) {

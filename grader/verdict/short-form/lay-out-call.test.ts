@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tellDifferences } from '../difference/tell-differences.ts';
+import { describeDifferences } from '../difference/tell-differences.ts';
 import { printBriefly } from '../print-briefly.ts';
 import { Glossary } from './glossary.ts';
 import { layOutCall } from './lay-out-call.ts';
@@ -20,11 +20,11 @@ export class Cache {
   get(name: string): string {}
 }`;
 
-function tell(args: unknown[], { answer = undefined as unknown, brief = '' } = {}): string[] {
+function layOut(args: unknown[], { answer = undefined as unknown, brief = '' } = {}): string[] {
   const call = { prefix: '', label: 'pick', args, ending: '', note: '' };
-  const within = { maxChars: 1600, highlights: new Set<string>(), seenObjects: new Map() };
-  const answered = { ...call, answer: answer === undefined ? undefined : { value: answer } };
-  return layOutCall(answered, within, new Glossary({ stub, brief }, '')).split('\n');
+  const options = { maxChars: 1600, highlights: new Set<string>(), seenObjects: new Map() };
+  const completedCall = { ...call, answer: answer === undefined ? undefined : { value: answer } };
+  return layOutCall(completedCall, options, new Glossary({ stub, brief }, '')).split('\n');
 }
 
 const pod = (name: string, priority: number, metadata = {}) => ({
@@ -49,36 +49,38 @@ describe('an API object', () => {
     [{ metadata: { finalizers: [] } }, '{ metadata: { finalizers: [] } }'],
     [{ metadata: { name: 'a\n::error' } }, '{ metadata: { name: "a\\n::error" } }'],
     [{ metadata: { name: 'a', x: 1 }, x: 2 }, '{ metadata: { name: "a", x: 1 }, x: 2 }'],
-  ])('%j', (value, printed) => {
+  ])('is abbreviated where that is unambiguous: %j', (value, printed) => {
     expect(printBriefly(value)).toBe(printed);
   });
 
-  it('stands whole where it differs from the expected one only in its wrappers', () => {
+  it('is printed in full if it differs from the expected one only in its nesting', () => {
     const expected = { metadata: { name: 'a' }, spec: { x: 1 } };
-    const [told] = tellDifferences([expected], [{ metadata: { name: 'a' }, x: 1 }]);
-    expect(told?.expected).not.toBe(told?.received);
+    const [difference] = describeDifferences([expected], [{ metadata: { name: 'a' }, x: 1 }]);
+    expect(difference?.expected).not.toBe(difference?.received);
   });
 
-  it('shows its bookkeeping where the exercise names it, or where objects differ in it', () => {
-    const born = (name: string, creationTimestamp: string) =>
+  it('shows bookkeeping fields if the exercise mentions them or objects differ in them', () => {
+    const podCreatedAt = (name: string, creationTimestamp: string) =>
       pod(name, 1, { uid: `u-${name}`, creationTimestamp });
-    expect(tell([born('a', '1')])).toEqual(['pick(Pod a (priority: 1))']);
-    expect(tell([born('a', '1')], { brief: 'its UID' })).toEqual([
+    expect(layOut([podCreatedAt('a', '1')])).toEqual(['pick(Pod a (priority: 1))']);
+    expect(layOut([podCreatedAt('a', '1')], { brief: 'its UID' })).toEqual([
       'pick(Pod a (uid: "u-a", priority: 1))',
     ]);
-    expect(tell([[born('a', '1'), born('b', '2')]]).join()).toContain('creationTimestamp: "2"');
+    expect(layOut([[podCreatedAt('a', '1'), podCreatedAt('b', '2')]]).join()).toContain(
+      'creationTimestamp: "2"',
+    );
   });
 });
 
-describe('a list', () => {
-  it('tells once what its items share', () => {
+describe('an array', () => {
+  it('prints shared fields only once', () => {
     const votes = [2, 3, 4].map((to) => ({ type: 'MsgVote', from: 1, to, term: 7 }));
     expect(printBriefly(votes)).toBe(
       '[{ to: 2 }, { to: 3 }, { to: 4 }, each with { type: "MsgVote", from: 1, term: 7 }]',
     );
   });
 
-  it('counts items that are the same', () => {
+  it('counts repeated items', () => {
     expect(printBriefly([...Array(30).fill('ok'), 'late'])).toBe('[30 times "ok", "late"]');
   });
 });
@@ -86,8 +88,8 @@ describe('a list', () => {
 describe('a long call', () => {
   const old = pod('old', 10, { deletionTimestamp: '2026-01-01T10:00:00Z' });
 
-  it('tells its arguments under their names, and only names an object that comes back', () => {
-    expect(tell([[old, pod('db', 500)], function each() {}], { answer: old })).toEqual([
+  it('lists its arguments by name, and shows only the title of a returned argument', () => {
+    expect(layOut([[old, pod('db', 500)], function each() {}], { answer: old })).toEqual([
       'pick(pods, fits) -> Pod old',
       '  pods: [',
       '    Pod old (deletionTimestamp: "2026-01-01T10:00:00Z",',
@@ -96,23 +98,23 @@ describe('a long call', () => {
     ]);
   });
 
-  it('tells an object again if it comes back changed', () => {
-    const [head] = tell([[old, pod('db', 500)]], { answer: pod('db', 501) });
+  it('prints a returned object again if it has changed', () => {
+    const [head] = layOut([[old, pod('db', 500)]], { answer: pod('db', 501) });
     expect(head).toBe('pick(pods) -> Pod db (priority: 501)');
   });
 
-  it('tells only the beginning of a token, but all of a path', () => {
+  it('truncates a token but not a path', () => {
     const path = '/apis/Apps'.repeat(9);
-    expect(tell(['eyJh'.repeat(30)])).toEqual(['pick("eyJheyJheyJheyJh" ...)']);
-    expect(tell([path]).join()).toContain(path);
+    expect(layOut(['eyJh'.repeat(30)])).toEqual(['pick("eyJheyJheyJheyJh" ...)']);
+    expect(layOut([path]).join()).toContain(path);
   });
 
-  it('stays small whatever comes back', () => {
+  it('stays small however large the result is', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 150; i++) deep = { a: deep, b: [[[['x'.repeat(50)]]]] };
     const many = Array.from({ length: 50_000 }, (_, i) => pod(`p${i}`, i));
     for (const answer of [deep, many, 'x'.repeat(1e6)])
-      expect(tell([], { answer }).join('\n').length).toBeLessThan(2000);
+      expect(layOut([], { answer }).join('\n').length).toBeLessThan(2000);
   });
 });
 
@@ -123,7 +125,7 @@ it.each([
   ['new Store', undefined],
   ['cache.get', undefined],
   ['put', undefined],
-])('the stub names the parameters of %s: %s', (label, names) => {
-  const found = new Glossary({ stub, brief: '' }, '').parametersOf(label);
-  expect(found?.join().replace(/,$/, '')).toBe(names);
+])("finds the stub's parameter names for %s: %s", (label, names) => {
+  const parameters = new Glossary({ stub, brief: '' }, '').getParameterNames(label);
+  expect(parameters?.join().replace(/,$/, '')).toBe(names);
 });

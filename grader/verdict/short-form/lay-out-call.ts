@@ -1,12 +1,13 @@
 import type { DecodedCall, LayoutOptions } from '../../boundary/format-logged-call.ts';
 import { abbreviate } from '../print-briefly.ts';
 import { findNoise } from './find-noise.ts';
-import { breakIntoLines, callWidth, type Form, onOneLine, withLabel } from './form.ts';
+import { breakIntoLines, callWidth, type Doc, printInline, withLabel } from './form.ts';
 import type { Glossary } from './glossary.ts';
 
 /**
- * A call for the failure screen, with about `most` characters of each value. One that is too long for a line names its
- * arguments as the stub does, and tells them below, one a line. A long answer stands last, behind its arrow.
+ * Formats a call for the failure screen, with about `maxChars` per value. If it doesn't fit on a
+ * line, long arguments are replaced by the stub's parameter names and printed below, one per line.
+ * A long result comes last, after its arrow.
  */
 export function layOutCall(
   call: DecodedCall,
@@ -14,70 +15,78 @@ export function layOutCall(
   glossary: Glossary,
 ): string {
   const { prefix, label, args, ending, answer, note } = call;
-  const names = prefix === '' ? glossary.parametersOf(label) : undefined;
-  const setting = {
+  const names = prefix === '' ? glossary.getParameterNames(label) : undefined;
+  const options = {
     highlights,
     truncateEncoded: true,
-    noise: findNoise([args, answer], glossary.unnamed),
+    noise: findNoise([args, answer], glossary.unmentionedFields),
   };
-  const ofArguments = prefix === '' ? { onApiObject: learnInto(seenObjects) } : { seenObjects };
-  const given = args?.map((value, i) =>
-    abbreviate(value, maxChars, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
+  const argumentOptions =
+    prefix === '' ? { onApiObject: trackSeenObjects(seenObjects) } : { seenObjects };
+  const argDocs = args?.map((value, i) =>
+    abbreviate(value, maxChars, { ...options, ...argumentOptions, holder: names?.[i] ?? '' }),
   );
-  const [head, below] = splitArguments(label, given, names);
+  const [head, below] = splitArguments(label, argDocs, names);
   const indent = prefix.search(/\S|$/);
   const heading = breakIntoLines(withLabel(prefix.trimStart(), head), indent);
-  const lines = below.flatMap((form) => breakIntoLines(form, indent + 2));
+  const lines = below.flatMap((doc) => breakIntoLines(doc, indent + 2));
   const last = heading.pop()!;
-  const result = answer && abbreviate(answer.value, maxChars, { ...setting, seenObjects });
-  const end = result ? ` -> ${onOneLine(result)}` : ending;
+  const result = answer && abbreviate(answer.value, maxChars, { ...options, seenObjects });
+  const end = result ? ` -> ${printInline(result)}` : ending;
   if (!result || (last + end).length <= callWidth)
     return [...heading, last + end + note, ...lines].join('\n');
-  const answered = breakIntoLines(withLabel('-> ', result), indent + 2);
-  // A bracket alone is not worth a line.
-  return [...heading, last + note, ...lines, ...answered]
+  const resultLines = breakIntoLines(withLabel('-> ', result), indent + 2);
+  // Don't spend a whole line on an opening bracket.
+  return [...heading, last + note, ...lines, ...resultLines]
     .join('\n')
-    .replace(lonelyBracket, '$1 -> [\n');
+    .replace(loneBracketPattern, '$1 -> [\n');
 }
 
-const lonelyBracket = /^(.{1,60}\))\n +-> \[\n/;
+const loneBracketPattern = /^(.{1,60}\))\n +-> \[\n/;
 
-/** Starts afresh with the objects of a test's call. A title that has no name, or that two objects share, tells none of them. */
-function learnInto(known: LayoutOptions['seenObjects']): (title: string, object: object) => void {
-  known.clear();
+/**
+ * Clears `seenObjects` and returns a callback that records the objects in a test's call. A title
+ * without a name, or one that two objects share, identifies none of them.
+ */
+function trackSeenObjects(
+  seenObjects: LayoutOptions['seenObjects'],
+): (title: string, object: object) => void {
+  seenObjects.clear();
   return (title, object) => {
-    const isClear = title.includes(' ') && (!known.has(title) || known.get(title) === object);
-    known.set(title, isClear ? object : null);
+    const isUnambiguous =
+      title.includes(' ') && (!seenObjects.has(title) || seenObjects.get(title) === object);
+    seenObjects.set(title, isUnambiguous ? object : null);
   };
 }
 
-/** Arguments up to this length stay in the call, where they need no line. */
-const shortArgument = 16;
+/** Arguments up to this length stay inline. */
+const maxInlineArgumentChars = 16;
 
-/** Of a function there is no more to tell than its parameter does. */
-function isFunction(form: Form): boolean {
-  return typeof form === 'string' && form.startsWith('function ');
+/** A function argument needs nothing more than its parameter name. */
+function isFunction(doc: Doc): boolean {
+  return typeof doc === 'string' && doc.startsWith('function ');
 }
 
-/** The call itself, and the arguments that stand below it. */
+/** Splits a call into its first line and the arguments printed below it. */
 function splitArguments(
   label: string,
-  given: readonly Form[] | undefined,
+  argDocs: readonly Doc[] | undefined,
   names: readonly string[] = [],
-): [head: Form, below: Form[]] {
-  if (!given) return [label, []];
+): [head: Doc, below: Doc[]] {
+  if (!argDocs) return [label, []];
   const [open, close] = label.endsWith(' =') ? [`${label} `, ''] : [`${label}(`, ')'];
-  const whole = { open, parts: given, close };
-  if (onOneLine(whole).length <= callWidth) return [whole, []];
-  const isLong = (form: Form, i: number) => names[i] && onOneLine(form).length > shortArgument;
-  const parts = given.map((form, i) =>
-    (names[i] && isFunction(form)) || isLong(form, i) ? names[i]! : form,
+  const inline = { open, parts: argDocs, close };
+  if (printInline(inline).length <= callWidth) return [inline, []];
+  const isLong = (doc: Doc, i: number) =>
+    names[i] && printInline(doc).length > maxInlineArgumentChars;
+  const parts = argDocs.map((doc, i) =>
+    (names[i] && isFunction(doc)) || isLong(doc, i) ? names[i]! : doc,
   );
-  // `object web` needs no `object:` before it.
-  const labelOf = (form: Form, name?: string) =>
-    onOneLine(form).startsWith(`${name} `) ? '' : `${name}: `;
-  const below = given.flatMap((form, i) =>
-    isLong(form, i) && !isFunction(form) ? withLabel(labelOf(form, names[i]), form) : [],
+  // `object web` doesn't need an `object:` label.
+  const labelOf = (doc: Doc, name?: string) =>
+    printInline(doc).startsWith(`${name} `) ? '' : `${name}: `;
+  const below = argDocs.flatMap((doc, i) =>
+    isLong(doc, i) && !isFunction(doc) ? withLabel(labelOf(doc, names[i]), doc) : [],
   );
   return [{ open, parts, close }, below];
 }

@@ -1,22 +1,25 @@
-import { type Form, type Group, onOneLine } from './form.ts';
+import { type Doc, type DocGroup, printInline } from './form.ts';
 
-/** Characters that must be saved, or the plain list is easier to read. */
-const worthSaving = 40;
+/** A shortened array must save this many characters, or the plain one is easier to read. */
+const minSavedChars = 40;
 
-/** The items of a list with nothing said twice: `5 times "a"`, and `{ to: 2 }, { to: 3 }, each with { term: 1 }`. */
-export function tellAlike(items: readonly Form[]): readonly Form[] {
-  return [countRepeats, takeOutShared].reduce((told, shorten) => {
-    const shorter = shorten(told);
-    return lengthOf(told) - lengthOf(shorter) >= worthSaving ? shorter : told;
+/**
+ * Removes repetition from an array's items: `5 times "a"`, or `{ to: 2 }, { to: 3 }, each with {
+ * term: 1 }`.
+ */
+export function compactItems(items: readonly Doc[]): readonly Doc[] {
+  return [collapseRepeats, factorOutSharedFields].reduce((current, shorten) => {
+    const shorter = shorten(current);
+    return lengthOf(current) - lengthOf(shorter) >= minSavedChars ? shorter : current;
   }, items);
 }
 
-function lengthOf(items: readonly Form[]): number {
-  return items.map(onOneLine).join(', ').length;
+function lengthOf(items: readonly Doc[]): number {
+  return items.map(printInline).join(', ').length;
 }
 
-function countRepeats(items: readonly Form[]): readonly Form[] {
-  const texts = items.map(onOneLine);
+function collapseRepeats(items: readonly Doc[]): readonly Doc[] {
+  const texts = items.map(printInline);
   return items.flatMap((item, i) => {
     if (texts[i] === texts[i - 1]) return [];
     let count = 1;
@@ -25,14 +28,15 @@ function countRepeats(items: readonly Form[]): readonly Form[] {
   });
 }
 
-function takeOutShared(items: readonly Form[]): readonly Form[] {
+function factorOutSharedFields(items: readonly Doc[]): readonly Doc[] {
   if (items.length < 2 || !items.every(hasFields)) return items;
-  const fields = items.map(({ parts }) => new Set(parts.map(onOneLine)));
-  const isShared = (part: Form) => part !== '...' && fields.every((of) => of.has(onOneLine(part)));
+  const fields = items.map(({ parts }) => new Set(parts.map(printInline)));
+  const isShared = (part: Doc) =>
+    part !== '...' && fields.every((itemFields) => itemFields.has(printInline(part)));
   const rest = items.map((item) => ({ ...item, parts: item.parts.filter((p) => !isShared(p)) }));
   return [...rest, { open: 'each with { ', parts: items[0]!.parts.filter(isShared), close: ' }' }];
 }
 
-function hasFields(form: Form): form is Group {
-  return typeof form !== 'string' && (form.open === '{ ' || form.name !== undefined);
+function hasFields(doc: Doc): doc is DocGroup {
+  return typeof doc !== 'string' && (doc.open === '{ ' || doc.name !== undefined);
 }

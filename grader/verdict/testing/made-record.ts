@@ -1,10 +1,10 @@
 import type { ResultRecord, TestResult } from '../record.ts';
 
-/** A test of a group, passed and without anything to tell; `change` overrides. */
-export function madeTest(
+/** Creates a passed test result, with optional overrides. */
+export function createFakeTest(
   group: string,
   name: string,
-  change: Partial<TestResult> = {},
+  overrides: Partial<TestResult> = {},
 ): TestResult {
   return {
     id: `${group} > ${name}`,
@@ -18,12 +18,15 @@ export function madeTest(
     at: null,
     output: '',
     seed: null,
-    ...change,
+    ...overrides,
   };
 }
 
-/** A result record with a test in each of two groups, A of 60 points and B of 40; `change` overrides. */
-export function madeRecord(change: Partial<ResultRecord> = {}): ResultRecord {
+/**
+ * Creates a result record with two groups of one test each: A passes for 60 points, and B fails for
+ * 40.
+ */
+export function createFakeRecord(overrides: Partial<ResultRecord> = {}): ResultRecord {
   return {
     format: 'course/result/v1',
     exercise: 'etcd/watch',
@@ -39,10 +42,13 @@ export function madeRecord(change: Partial<ResultRecord> = {}): ResultRecord {
     maxPoints: 100,
     durationMs: 40,
     boxesEnded: 0,
-    tests: [madeTest('A', 'one'), madeTest('B', 'two', { status: 'failed', message: 'No event.' })],
-    ...change,
+    tests: [
+      createFakeTest('A', 'one'),
+      createFakeTest('B', 'two', { status: 'failed', message: 'No event.' }),
+    ],
+    ...overrides,
   };
 }
 
-/** The exercise that `madeRecord` is about. */
-export const madeExercise = { id: 'etcd/watch', title: 'Watch', points: { A: 60, B: 40 } };
+/** The exercise that `createFakeRecord` refers to. */
+export const fakeExercise = { id: 'etcd/watch', title: 'Watch', points: { A: 60, B: 40 } };

@@ -7,7 +7,7 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { madeRecord } from '../../../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../../../grader/verdict/testing/made-record.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: lost answers, because PostgreSQL is not installed');
@@ -96,7 +96,7 @@ describe.skipIf(!hasPostgres)('over a network that breaks', () => {
 
     // The first lease has ended when it is asked again.
     expect(await losing(() => queue.claim('x', 100))).toHaveLength(1);
-    await losing(() => queue.record('a', 'x', { record: madeRecord() }));
+    await losing(() => queue.record('a', 'x', { record: createFakeRecord() }));
     expect(await book.progress()).toEqual({ all: 1, done: 1 });
 
     const copy = await losing(() => database.openCopy(id));

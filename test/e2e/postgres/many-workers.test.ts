@@ -13,7 +13,7 @@ import {
 import type { StoredLearner, StoredWork } from '../../../classroom/store/read-rows.ts';
 import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { madeRecord } from '../../../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../../../grader/verdict/testing/made-record.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: many workers, because PostgreSQL is not installed');
@@ -101,7 +101,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
               owner,
             );
           if (fate <= 1) break;
-          const result = fate < 5 ? { trouble: 'the power went' } : { record: madeRecord() };
+          const result = fate < 5 ? { trouble: 'the power went' } : { record: createFakeRecord() };
           await queue.record(job.id, owner, result);
         }
       }
@@ -143,7 +143,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
 
   it('shows each record once while others are made', async () => {
     const { id, store } = await beginClass(1);
-    const record = JSON.stringify(madeRecord()).replaceAll("'", "''");
+    const record = JSON.stringify(createFakeRecord()).replaceAll("'", "''");
     const add = (ids: string) =>
       ask(
         server.address,
@@ -215,7 +215,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     const claimed = (await queue.claim('x', minute)).map((each) => each.id);
     await queue.giveBack(claimed, 'x');
     expect(await queue.claim('x', minute)).toHaveLength(3);
-    expect(await queue.record(claimed[0]!, 'x', { record: madeRecord() })).toBe('done');
+    expect(await queue.record(claimed[0]!, 'x', { record: createFakeRecord() })).toBe('done');
     expect(await queue.record(claimed[1]!, 'x', { trouble: 'the power went' })).toBe('again');
     expect(await submissions!.get('none')).toBeUndefined();
     await expect(own.remove(id)).rejects.toThrow("this user doesn't have permission");

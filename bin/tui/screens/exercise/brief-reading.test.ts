@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { JudgedStep } from '../../../../grader/index.ts';
+import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
 import { worldOf } from '../../session/world-of.ts';
@@ -17,10 +17,10 @@ const context = worldOf(fixturePorts(), {
 const rules = Array.from({ length: 30 }, (_, i) => `${i + 1}. A rule.`).join('\n');
 const brief = `# Store\n\n**Put** (step 1: \`put\`)\n\n${rules}\n\n**Get** (step 2: \`get\`)\n\n${rules}`;
 
-const step = (number: number, title: string, standing: JudgedStep['standing']): JudgedStep => ({
+const step = (number: number, title: string, state: EvaluatedStep['state']): EvaluatedStep => ({
   number,
   title,
-  standing,
+  state,
   groups: [title],
 });
 const first = step(1, 'Put', 'now');

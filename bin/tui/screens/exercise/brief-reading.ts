@@ -1,4 +1,4 @@
-import type { JudgedStep } from '../../../../grader/index.ts';
+import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
@@ -35,7 +35,7 @@ export function actInBrief(
  */
 export function turnToStep(
   state: ExerciseState,
-  before: JudgedStep | undefined,
+  before: EvaluatedStep | undefined,
   context: ScreenContext,
 ): ExerciseState {
   const step = stepAtHand(state);

@@ -1,6 +1,6 @@
 import type { Block } from '../../../../content/index.ts';
 import { parseMarkdown, typeset, withNotice } from '../../../../content/index.ts';
-import { parseRules, stepsOf, translateRules } from '../../../../grader/index.ts';
+import { getExerciseSteps, parseRules, translateRules } from '../../../../grader/index.ts';
 import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
 import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
@@ -77,7 +77,7 @@ function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
 
 const rulesOf = rememberLast(
   ({ brief, originalBrief }: ExerciseText, exercise: ExerciseItem['exercise']) => {
-    const rules = parseRules(originalBrief ?? brief, stepsOf(exercise));
+    const rules = parseRules(originalBrief ?? brief, getExerciseSteps(exercise));
     return originalBrief ? translateRules(rules, brief) : rules;
   },
 );

@@ -196,7 +196,7 @@ function badge(
   const { earned, worth } = scoreRecord(outline, record);
   const points = span(` ${sign} ${earned} of ${worth}`, look);
   if (above === 'Verdict') return [points, span(' points', look)];
-  const work = steps.filter(({ standing }) => standing === 'works').length;
+  const work = steps.filter(({ state }) => state === 'works').length;
   if (work === 0 || work === steps.length) return [points];
   return [points, span(`, ${words.stepsWork(work, steps.length)}`, 'pass')];
 }

@@ -96,7 +96,7 @@ it('tests of later steps wait, and what broke comes first', () => {
     { type: 'graded', exercise, record: failedRecord, turn: true },
     stepped,
   );
-  expect(judged.map(({ standing }) => standing)).toEqual(['works', 'now', 'later']);
+  expect(judged.map(({ state }) => state)).toEqual(['works', 'now', 'later']);
   const failing = record!.tests.filter(isFailure).map(({ group }) => group);
   expect(new Set(failing)).toEqual(new Set(['Ranges']));
 });

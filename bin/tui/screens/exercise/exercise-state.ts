@@ -1,4 +1,4 @@
-import type { JudgedStep } from '../../../../grader/index.ts';
+import type { EvaluatedStep } from '../../../../grader/index.ts';
 import type {
   DiffLine,
   ExerciseText,
@@ -37,7 +37,7 @@ export interface ExerciseState {
   readonly seek: string | null;
   /** The last verdict, in which tests of later steps wait. */
   readonly record: ResultRecord | null;
-  readonly steps: readonly JudgedStep[];
+  readonly steps: readonly EvaluatedStep[];
   /** What the learner's file does in a small cluster, where the exercise shows that; drawn anew after each grading. */
   readonly picture: Pictured | null;
   /** `slow` after a moment: until then the verdict before stays as it is, so that nothing flickers. */

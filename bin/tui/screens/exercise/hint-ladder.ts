@@ -1,4 +1,4 @@
-import { isFailure, stepWaitedFor } from '../../../../grader/index.ts';
+import { getAwaitedStep, isFailure } from '../../../../grader/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { exerciseProgress } from '../../session/world.ts';
@@ -25,7 +25,7 @@ export function findGroupInNeed(state: ExerciseState): string | undefined {
   const selected = selectedGroup(state);
   if (selected !== undefined) return selected;
   const tests = (record?.tests ?? []).filter(({ group }) => rungsOf(text, group).length > 0);
-  const wanted = tests.find(isFailure) ?? tests.find(stepWaitedFor);
+  const wanted = tests.find(isFailure) ?? tests.find(getAwaitedStep);
   return wanted?.group ?? text?.hints[0]?.group;
 }
 

@@ -1,4 +1,4 @@
-import { stepsOf, stepWaitedFor } from '../../../../grader/index.ts';
+import { getAwaitedStep, getExerciseSteps } from '../../../../grader/index.ts';
 import { findOpenStep } from '../../../../learner/index.ts';
 import type { FilePlace, StepRef, TestResult } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
@@ -28,11 +28,15 @@ export function placeToEdit(
     steps.find(({ groups }) => groups.includes(selected[0]?.group ?? '')) ?? stepAtHand(state);
   // A test can wait at the `throw` of another step, or say of a later step only that it waits.
   const isOwn = (test: TestResult) =>
-    !step || (stepWaitedFor(test)?.startsWith(`step ${step.number}:`) ?? true);
-  const known = step?.standing === 'later' ? [] : selected;
+    !step || (getAwaitedStep(test)?.startsWith(`step ${step.number}:`) ?? true);
+  const known = step?.state === 'later' ? [] : selected;
   const at = known.find((test) => test.at && isOwn(test))?.at ?? record?.problem?.at ?? null;
   // Until tests have run, only the stored progress knows the step.
-  const stored = findOpenStep(progress, state.id, stepsOf(lookUpExercise(outline, state.id)!));
+  const stored = findOpenStep(
+    progress,
+    state.id,
+    getExerciseSteps(lookUpExercise(outline, state.id)!),
+  );
   return { at, name: findLastCall(selected[0]), step: step ?? stored };
 }
 

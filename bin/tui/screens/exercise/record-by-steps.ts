@@ -1,8 +1,8 @@
 import {
-  holdBackLaterTests,
-  type JudgedStep,
-  judgeSteps,
-  stepsOf,
+  type EvaluatedStep,
+  evaluateSteps,
+  getExerciseSteps,
+  maskLaterFailures,
 } from '../../../../grader/index.ts';
 import { workedSteps } from '../../../../learner/index.ts';
 import type { ResultRecord } from '../../ports.ts';
@@ -12,7 +12,7 @@ import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 export interface SteppedRecord {
   /** Tests of later steps wait in it. */
   readonly record: ResultRecord | null;
-  readonly steps: readonly JudgedStep[];
+  readonly steps: readonly EvaluatedStep[];
 }
 
 /** Says how each step stands, and lets the tests of later ones wait. */
@@ -22,9 +22,9 @@ export function readBySteps(
 ): SteppedRecord {
   const exercise = record && lookUpExercise(outline, record.exercise);
   if (!exercise || record.tests.length === 0) return { record, steps: [] };
-  const steps = stepsOf(exercise);
+  const steps = getExerciseSteps(exercise);
   // An exercise of one step needs no words about steps.
   if (steps.length < 2) return { record, steps: [] };
-  const judged = judgeSteps(steps, record.tests, workedSteps(progress, exercise.id, steps));
-  return { record: { ...record, tests: holdBackLaterTests(judged, record.tests) }, steps: judged };
+  const judged = evaluateSteps(steps, record.tests, workedSteps(progress, exercise.id, steps));
+  return { record: { ...record, tests: maskLaterFailures(judged, record.tests) }, steps: judged };
 }

@@ -1,4 +1,4 @@
-import { type JudgedStep, stepInFront } from '../../../../grader/index.ts';
+import { type EvaluatedStep, getCurrentStep } from '../../../../grader/index.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { firstFailure } from './verdict/fold-page.ts';
 
@@ -6,9 +6,9 @@ import { firstFailure } from './verdict/fold-page.ts';
 export function stepAtHand({
   record,
   steps,
-}: Pick<ExerciseState, 'record' | 'steps'>): JudgedStep | undefined {
+}: Pick<ExerciseState, 'record' | 'steps'>): EvaluatedStep | undefined {
   const failure = record && firstFailure(record);
   return (
-    steps.find(({ groups }) => failure && groups.includes(failure.group)) ?? stepInFront(steps)
+    steps.find(({ groups }) => failure && groups.includes(failure.group)) ?? getCurrentStep(steps)
   );
 }

@@ -1,4 +1,4 @@
-import { judgeTests, type Step } from '../../../../grader/index.ts';
+import { getTestsState, type Step } from '../../../../grader/index.ts';
 import { countNoun } from '../../../../text/words.ts';
 import type { ResultRecord } from '../../ports.ts';
 
@@ -91,7 +91,7 @@ export function headline(record: ResultRecord): string {
       return 'Passed';
     case 'failed':
       if (record.tests.length === 0) return "Your code can't run yet";
-      if (judgeTests(record.tests) !== 'waiting') return 'Not passing yet';
+      if (getTestsState(record.tests) !== 'waiting') return 'Not passing yet';
       return passedOf(record) > 0 ? 'Passing so far' : 'Just getting started';
     case 'timed-out':
       return 'Timed out';

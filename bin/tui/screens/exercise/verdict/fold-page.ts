@@ -1,4 +1,4 @@
-import { isFailure, stepWaitedFor } from '../../../../../grader/index.ts';
+import { getAwaitedStep, isFailure } from '../../../../../grader/index.ts';
 import { type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { clampTop, type Movement, stepsBy } from '../../../text/page.ts';
@@ -79,7 +79,7 @@ export function firstFailure({ tests }: ResultRecord): TestResult | undefined {
 
 /** The group that is written next: the first one that waits. */
 export function firstWaiting({ tests }: ResultRecord): string | undefined {
-  return tests.find(stepWaitedFor)?.group;
+  return tests.find(getAwaitedStep)?.group;
 }
 
 /** Is there still something wrong in this fold? */

@@ -1,10 +1,10 @@
 import {
+  findNextStep,
   formatRuleNumbers,
   type GroupPoints,
   getGroupRules,
-  judgeTests,
+  getTestsState,
   listGroupPoints,
-  nextStep,
   type TestsState,
 } from '../../../../../grader/index.ts';
 import { widthOf } from '../../../../../text/index.ts';
@@ -41,15 +41,15 @@ export function offersScene({ showing, picture }: VerdictSetting): boolean {
 /** Beside a failure, groups take little room and have no numbers. Those that have passed before it share one note. */
 export function notesBesideFailure(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
   const notes = listGroupPoints(record, setting.points).map(({ group }) => {
-    const standing = judgeTests(record.tests.filter((test) => test.group === group));
+    const standing = getTestsState(record.tests.filter((test) => test.group === group));
     const step = setting.steps.find(({ groups }) => groups.includes(group));
     const title = step ? words.groupOfStep(group, step, setting.steps.length) : group;
-    const broke = standing === 'wrong' && step?.standing === 'broken';
+    const broke = standing === 'wrong' && step?.state === 'broken';
     return { group, standing, title, text: broke ? ` ${words.workedBefore}` : '' };
   });
   const passed = notes.findIndex(({ standing }) => standing !== 'passed');
   if (passed < 1) return notes;
-  const steps = setting.steps.findIndex(({ standing }) => standing !== 'works');
+  const steps = setting.steps.findIndex(({ state }) => state !== 'works');
   const title = steps > 0 ? words.passedSteps(steps) : words.passedParts(passed);
   const text =
     steps > 0 && offersScene(setting)
@@ -63,7 +63,7 @@ export function groupNotes(record: ResultRecord, setting: VerdictSetting): Group
   const groups = listGroupPoints(record, setting.points).map((points) => {
     const { group } = points;
     const tests = record.tests.filter((test) => test.group === group);
-    return { group, standing: judgeTests(tests), facts: factsOf(points, tests, setting) };
+    return { group, standing: getTestsState(tests), facts: factsOf(points, tests, setting) };
   });
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(group)));
   const room = setting.width - marks - titleWidth;
@@ -86,13 +86,13 @@ function factsOf(
   tests: readonly TestResult[],
   { rules, isAssigned }: VerdictSetting,
 ): KeyContext {
-  const standing = judgeTests(tests);
+  const standing = getTestsState(tests);
   const own = getGroupRules(points.group, rules);
   return {
     passed: tests.filter(({ status }) => status === 'passed').length,
     all: tests.length,
     points: isAssigned ? null : points,
-    step: standing === 'waiting' ? (nextStep(tests)?.split(':')[0] ?? null) : null,
+    step: standing === 'waiting' ? (findNextStep(tests)?.split(':')[0] ?? null) : null,
     rules: own.length > 0 ? formatRuleNumbers(own) : null,
   };
 }

@@ -1,4 +1,4 @@
-import { isFailure, splitFailure, stepWaitedFor } from '../../../../../grader/index.ts';
+import { getAwaitedStep, isFailure, splitFailure } from '../../../../../grader/index.ts';
 import { indentLines, type Line, span, wrapLine } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
@@ -63,7 +63,7 @@ function idleTexts(tests: readonly TestResult[]): string[] {
 
 /** `2 tests wait for step 4: deleteRange`, one line a step. */
 function waitingTexts(tests: readonly TestResult[]): string[] {
-  const steps = tests.flatMap((test) => stepWaitedFor(test) ?? []);
+  const steps = tests.flatMap((test) => getAwaitedStep(test) ?? []);
   return [...new Set(steps)].map((step) =>
     words.waiting(steps.filter((other) => other === step).length, step),
   );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeSteps, parseRules, stepsOf } from '../../../../../grader/index.ts';
+import { evaluateSteps, getExerciseSteps, parseRules } from '../../../../../grader/index.ts';
 import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
@@ -55,7 +55,7 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
     rules,
     hasLesson: false,
     hinted: new Set(),
-    steps: judgeSteps(stepsOf({ points }), tests, worked),
+    steps: evaluateSteps(getExerciseSteps({ points }), tests, worked),
     picture: null,
     pathOf: (file) => file,
   });

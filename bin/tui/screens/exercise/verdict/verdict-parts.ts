@@ -1,10 +1,10 @@
 import {
   addLineNumbers,
-  type JudgedStep,
-  judgeTests,
+  type EvaluatedStep,
+  findNextStep,
+  getCurrentStep,
+  getTestsState,
   listAdvice,
-  nextStep,
-  stepInFront,
 } from '../../../../../grader/index.ts';
 import {
   clickable,
@@ -62,7 +62,7 @@ const air: Fold = { id: null, lines: [[]] };
 function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   const { width, showing, isTyping } = setting;
   const passed = record.status === 'passed';
-  const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
+  const next = getTestsState(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
     ...(passed ? [span(sceneWords.passes[showing].works)] : []),
     ...(passed && setting.milestone ? [span(setting.milestone, 'pass', 'strong')] : []),
@@ -102,25 +102,25 @@ function afterPassLines(setting: VerdictSetting): Line[] {
   ];
 }
 
-function nextText({ tests }: ResultRecord, steps: readonly JudgedStep[]): string | null {
-  const front = stepInFront(steps);
+function nextText({ tests }: ResultRecord, steps: readonly EvaluatedStep[]): string | null {
+  const front = getCurrentStep(steps);
   if (front) return words.nextStep(front);
-  const next = nextStep(tests);
+  const next = findNextStep(tests);
   return next && words.nextPart(next);
 }
 
 /** What has just begun to work, or what broke further on. A failure in the step at hand needs no title: the row of its step is one. */
-function titleLines(record: ResultRecord, steps: readonly JudgedStep[]): Line[] {
+function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line[] {
   const whole = (): Line => {
     const [sign, look] = signOfRecord(record);
     return [span(`${sign} `, look), span(headline(record), look, 'strong')];
   };
   const front = stepAtHand({ record, steps });
   if (!front || record.status !== 'failed') return [whole()];
-  if (front.standing === 'broken') return [];
-  const later = steps.find(({ standing }) => standing === 'broken');
+  if (front.state === 'broken') return [];
+  const later = steps.find(({ state }) => state === 'broken');
   if (later) return [line(`✗ ${words.brokeToo(later, front)}`, 'fail')];
-  if (judgeTests(record.tests) !== 'waiting') return [];
+  if (getTestsState(record.tests) !== 'waiting') return [];
   const last = steps[front.number - 2];
   return [last ? line(`✓ ${words.stepWorks(last, steps.length)}`, 'pass', 'strong') : whole()];
 }

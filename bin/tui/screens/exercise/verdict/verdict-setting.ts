@@ -1,4 +1,4 @@
-import type { JudgedStep, Rule } from '../../../../../grader/index.ts';
+import type { EvaluatedStep, Rule } from '../../../../../grader/index.ts';
 import type { Showing } from '../../scene/watch-key.ts';
 import type { Pictured } from '../exercise-state.ts';
 
@@ -28,7 +28,7 @@ export interface VerdictSetting {
   /** Groups that have hints. */
   readonly hinted: ReadonlySet<string>;
   /** How each step stands; empty where no test ran. */
-  readonly steps: readonly JudgedStep[];
+  readonly steps: readonly EvaluatedStep[];
   /** What the learner's file does, where the exercise shows that. */
   readonly picture: Pictured | null;
   /** Absolute path of a file of the workspace. */
