@@ -14,7 +14,7 @@ import { basename, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/course-root.ts';
-import { createFakeRecord } from '../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../grader/verdict/testing/fake-record.ts';
 import { parseAssignment } from './assignment/assignment.ts';
 import { CourseClass } from './class.ts';
 import { findPostgres, TestPostgres } from './store/postgres/testing/start-postgres.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/course-root.ts';
-import { createFakeRecord } from '../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../grader/verdict/testing/fake-record.ts';
 import { parseAssignment } from './assignment/assignment.ts';
 import { CourseClass } from './class.ts';
 import { writeFiles } from './testing/made-archives.ts';

@@ -62,24 +62,17 @@ export {
   withCurrentGroups,
 } from './verdict/record.ts';
 export {
-  type ScorableRecord,
-  type ScoringMode,
-  scoreFraction,
-  scoreGroups,
-  scoringModes,
-} from './verdict/rules/count.ts';
-export {
   findBlockingTests,
   type GroupPoints,
   listGroupPoints,
 } from './verdict/rules/group-points.ts';
 export {
-  findNextStep,
-  getAwaitedStep,
-  getTestsState,
-  isFailure,
-  type TestsState,
-} from './verdict/rules/judge-tests.ts';
+  type ScorableRecord,
+  type ScoringMode,
+  scoreFraction,
+  scoreGroups,
+  scoringModes,
+} from './verdict/rules/scoring.ts';
 export {
   type EvaluatedStep,
   evaluateSteps,
@@ -88,3 +81,10 @@ export {
   maskLaterFailures,
   type Step,
 } from './verdict/rules/steps.ts';
+export {
+  findNextStep,
+  getAwaitedStep,
+  getTestsState,
+  isFailure,
+  type TestsState,
+} from './verdict/rules/test-state.ts';

@@ -10,7 +10,7 @@ import { renamedGroups } from '../exercises/renamed-groups.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { listGroupPoints } from '../grader/verdict/rules/group-points.ts';
-import { legacyPoints } from '../grader/verdict/rules/points-before.ts';
+import { legacyPoints } from '../grader/verdict/rules/legacy-points.ts';
 import { lineToEdit } from '../learner/definition-line.ts';
 import { parseProgress } from '../learner/progress/progress-format.ts';
 

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { computeGroupPoints } from '../../grader/verdict/rules/group-points.ts';
-import { createFakeRecord, createFakeTest } from '../../grader/verdict/testing/made-record.ts';
+import { createFakeRecord, createFakeTest } from '../../grader/verdict/testing/fake-record.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   createFakeRecord,
   fakeExercise as exercise,
-} from '../../grader/verdict/testing/made-record.ts';
+} from '../../grader/verdict/testing/fake-record.ts';
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { type GradebookFacts, gradebook } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';

@@ -3,7 +3,7 @@ import type { ResultRecord } from '../../grader/verdict/record.ts';
 import {
   createFakeRecord,
   fakeExercise as exercise,
-} from '../../grader/verdict/testing/made-record.ts';
+} from '../../grader/verdict/testing/fake-record.ts';
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { gradebook } from '../gradebook/gradebook.ts';
 import type { StoredLearner } from '../store/read-rows.ts';

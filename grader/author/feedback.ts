@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
 import { formatFailure } from '../report/format-failure.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { isFailure } from '../verdict/rules/judge-tests.ts';
+import { isFailure } from '../verdict/rules/test-state.ts';
 
 /**
  * The first failure that a learner would see for each mutant, keyed by mutant name, in the order of

@@ -1,4 +1,4 @@
-import { callWidth } from '../verdict/short-form/form.ts';
+import { callWidth } from '../verdict/short-form/doc.ts';
 
 /** A call to show in a failure, or the number of calls omitted at this position. */
 export type CallEntry = string | number;

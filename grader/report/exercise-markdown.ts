@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../verdict/record.ts';
-import { isFailure } from '../verdict/rules/judge-tests.ts';
+import { isFailure } from '../verdict/rules/test-state.ts';
 import { escapeMarkdown, formatCodeBlock } from './escape-markdown.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, getGroupRows } from './graded-exercise.ts';

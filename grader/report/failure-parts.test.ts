@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createFakeTest } from '../verdict/testing/made-record.ts';
+import { createFakeTest } from '../verdict/testing/fake-record.ts';
 import { parseRules } from './brief-rules.ts';
 import { splitFailure } from './failure-parts.ts';
 import { formatFailure } from './format-failure.ts';

@@ -1,5 +1,5 @@
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { getAwaitedStep, isFailure } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep, isFailure } from '../verdict/rules/test-state.ts';
 import { escapeMarkdown } from './escape-markdown.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { formatFailure } from './format-failure.ts';

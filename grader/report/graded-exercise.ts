@@ -1,6 +1,6 @@
 import type { ResultRecord } from '../verdict/record.ts';
 import { type GroupPoints, listGroupPoints } from '../verdict/rules/group-points.ts';
-import { getTestsState, type TestsState } from '../verdict/rules/judge-tests.ts';
+import { getTestsState, type TestsState } from '../verdict/rules/test-state.ts';
 
 /** The exercise metadata that a report needs. */
 export interface ReportedExercise {

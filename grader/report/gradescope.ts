@@ -1,5 +1,5 @@
 import { makeVisible } from '../../text/index.ts';
-import { isFailure } from '../verdict/rules/judge-tests.ts';
+import { isFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, getGroupRows, isGraderFailure } from './graded-exercise.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';

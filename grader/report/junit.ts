@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { getAwaitedStep } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
 import { wording } from './wording.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createFakeRecord, createFakeTest } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, createFakeTest } from '../verdict/testing/fake-record.ts';
 import { formatLinesReport } from './lines.ts';
 
 it('prints each diagnostic on one line with its location, like a compiler', () => {

@@ -1,7 +1,7 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, SourceLocation, TestResult } from '../verdict/record.ts';
-import { isFailure } from '../verdict/rules/judge-tests.ts';
 import { evaluateSteps, findFailures, type Step } from '../verdict/rules/steps.ts';
+import { isFailure } from '../verdict/rules/test-state.ts';
 import { wording } from './wording.ts';
 
 /**

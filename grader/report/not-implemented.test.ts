@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { redactForClass } from '../verdict/class-view.ts';
-import { createFakeRecord, fakeExercise as exercise } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, fakeExercise as exercise } from '../verdict/testing/fake-record.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
 import { formatGithubAnnotations, formatGithubSummary } from './github.ts';

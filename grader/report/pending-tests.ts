@@ -1,5 +1,5 @@
 import type { TestResult } from '../verdict/record.ts';
-import { findNextStep, getAwaitedStep } from '../verdict/rules/judge-tests.ts';
+import { findNextStep, getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { wording } from './wording.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createFakeRecord, fakeExercise as exercise } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, fakeExercise as exercise } from '../verdict/testing/fake-record.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
 import { formatGithubAnnotations, formatGithubSummary } from './github.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { getExerciseSteps } from '../verdict/rules/steps.ts';
-import { createFakeRecord, createFakeTest } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, createFakeTest } from '../verdict/testing/fake-record.ts';
 import { formatStepReport } from './step-report.ts';
 
 const steps = getExerciseSteps({

@@ -1,7 +1,6 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
-import { getAwaitedStep } from '../verdict/rules/judge-tests.ts';
 import {
   type EvaluatedStep,
   evaluateSteps,
@@ -9,6 +8,7 @@ import {
   getCurrentStep,
   type Step,
 } from '../verdict/rules/steps.ts';
+import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { formatTypeErrors, type TextOptions } from './text.ts';

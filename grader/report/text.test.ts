@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { createFakeRecord, createFakeTest } from '../verdict/testing/made-record.ts';
+import { createFakeRecord, createFakeTest } from '../verdict/testing/fake-record.ts';
 import { formatFailure } from './format-failure.ts';
 import { ansiPaint } from './paint.ts';
 import { formatTextReport } from './text.ts';

@@ -1,7 +1,7 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
-import { getAwaitedStep, isFailure } from '../verdict/rules/judge-tests.ts';
+import { getAwaitedStep, isFailure } from '../verdict/rules/test-state.ts';
 import type { Rule } from './brief-rules.ts';
 import { formatFailure } from './format-failure.ts';
 import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';

@@ -1,7 +1,7 @@
 import { countNoun } from '../../text/words.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import type { TestsState } from '../verdict/rules/judge-tests.ts';
 import type { Step } from '../verdict/rules/steps.ts';
+import type { TestsState } from '../verdict/rules/test-state.ts';
 import { addLineNumbers } from './line-numbers.ts';
 
 /** All the text that reports use to describe a verdict. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { redactForClass } from './class-view.ts';
-import { getAwaitedStep } from './rules/judge-tests.ts';
-import { createFakeRecord, createFakeTest } from './testing/made-record.ts';
+import { getAwaitedStep } from './rules/test-state.ts';
+import { createFakeRecord, createFakeTest } from './testing/fake-record.ts';
 
 const failed = createFakeTest('Put', 'the second put makes revision 2', {
   status: 'failed',

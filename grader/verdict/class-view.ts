@@ -1,5 +1,5 @@
 import type { ResultRecord, TestResult } from './record.ts';
-import { getAwaitedStep } from './rules/judge-tests.ts';
+import { getAwaitedStep } from './rules/test-state.ts';
 
 /**
  * How much of a group a learner in a class may see. `group`: its name and the numbers of its failed

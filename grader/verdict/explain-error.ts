@@ -1,9 +1,9 @@
 import { formatAsSentence, SandboxLostError } from '../boundary/loss-errors.ts';
 import { isMissingMemberError } from '../boundary/missing-member.ts';
-import { describeDifferences, type PrintedDifference } from './difference/tell-differences.ts';
+import { describeDifferences, type PrintedDifference } from './difference/describe-differences.ts';
 import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';
-import { type CallResult, describeUnusableResult } from './tell-unusable.ts';
+import { type CallResult, describeUnusableResult } from './unusable-result.ts';
 
 /** The learner-facing explanation of a failed test. */
 export interface Explanation {

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { findDistinctItems } from './find-distinct-items.ts';
 import { formatKey, printScalar, printSpecialObject } from './print-value.ts';
 import { type Field, flattenApiObject, isPlainObject } from './short-form/api-object.ts';
-import { type Doc, printInline, withLabel } from './short-form/form.ts';
-import { compactItems } from './short-form/tell-alike.ts';
+import { compactItems } from './short-form/compact-items.ts';
+import { type Doc, printInline, withLabel } from './short-form/doc.ts';
 
 /**
  * The field names and printed values that matter to the reader. They are kept when a value is

@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
 import { splitFailure } from '../../report/failure-parts.ts';
 import type { ResultRecord } from '../../verdict/record.ts';
-import { isFailure } from '../../verdict/rules/judge-tests.ts';
+import { isFailure } from '../../verdict/rules/test-state.ts';
 import { type GradeRequest, Grader } from '../grader.ts';
 import { readReferenceSource } from '../testing/exercises.ts';
 import { getStatuses, Workspace } from '../testing/workspace.ts';

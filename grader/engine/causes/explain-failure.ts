@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../../exercises/index.ts';
 import type { WatchMode } from '../../boundary/protocol.ts';
-import { isFailure } from '../../verdict/rules/judge-tests.ts';
+import { isFailure } from '../../verdict/rules/test-state.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
 import { readExerciseTexts } from '../exercise-texts.ts';
 import { readProvidedLines } from '../submission/provided-lines.ts';

@@ -1,4 +1,4 @@
-import { isFailure } from '../../verdict/rules/judge-tests.ts';
+import { isFailure } from '../../verdict/rules/test-state.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
 import { collectSuite, runSuiteCode } from './collect-suite.ts';
 import { describeFailure, describeNotRun, describePass } from './describe-test.ts';

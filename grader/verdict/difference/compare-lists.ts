@@ -1,6 +1,6 @@
+import { describeReordering } from './describe-reordering.ts';
 import { type Compare, type Difference, missing } from './difference.ts';
-import { pairSimilarItems } from './pair-alike.ts';
-import { describeReordering } from './tell-order.ts';
+import { pairSimilarItems } from './pair-similar-items.ts';
 
 /** Above this many item pairs, arrays are simply compared by index. */
 const maxPairs = 10_000;

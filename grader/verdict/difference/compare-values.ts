@@ -1,6 +1,6 @@
 import { printSpecialObject } from '../print-value.ts';
 import { compareLists } from './compare-lists.ts';
-import { compareStrings } from './compare-texts.ts';
+import { compareStrings } from './compare-strings.ts';
 import { appendKey, type Compare, type Difference, missing } from './difference.ts';
 
 export interface CompareOptions {

@@ -1,5 +1,5 @@
 import { resolveGroupKeys } from '../../../exercises/index.ts';
-import { legacyPoints } from './points-before.ts';
+import { legacyPoints } from './legacy-points.ts';
 
 /** The points that a test group earned, out of its maximum (`worth`). */
 export interface GroupPoints {

@@ -1,5 +1,5 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
-import { isFailure, type TestOutcome } from './judge-tests.ts';
+import { isFailure, type TestOutcome } from './test-state.ts';
 
 /**
  * One step of an exercise, about ten minutes of work. Its test groups pass once it is implemented.

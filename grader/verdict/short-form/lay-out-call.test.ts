@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeDifferences } from '../difference/tell-differences.ts';
+import { describeDifferences } from '../difference/describe-differences.ts';
 import { printBriefly } from '../print-briefly.ts';
 import { Glossary } from './glossary.ts';
 import { layOutCall } from './lay-out-call.ts';

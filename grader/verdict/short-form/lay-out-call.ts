@@ -1,7 +1,7 @@
 import type { DecodedCall, LayoutOptions } from '../../boundary/format-logged-call.ts';
 import { abbreviate } from '../print-briefly.ts';
+import { breakIntoLines, callWidth, type Doc, printInline, withLabel } from './doc.ts';
 import { findNoise } from './find-noise.ts';
-import { breakIntoLines, callWidth, type Doc, printInline, withLabel } from './form.ts';
 import type { Glossary } from './glossary.ts';
 
 /**

@@ -7,7 +7,7 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { createFakeRecord } from '../../../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: lost answers, because PostgreSQL is not installed');

@@ -13,7 +13,7 @@ import {
 import type { StoredLearner, StoredWork } from '../../../classroom/store/read-rows.ts';
 import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { createFakeRecord } from '../../../grader/verdict/testing/made-record.ts';
+import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: many workers, because PostgreSQL is not installed');

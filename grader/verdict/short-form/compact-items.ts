@@ -1,4 +1,4 @@
-import { type Doc, type DocGroup, printInline } from './form.ts';
+import { type Doc, type DocGroup, printInline } from './doc.ts';
 
 /** A shortened array must save this many characters, or the plain one is easier to read. */
 const minSavedChars = 40;

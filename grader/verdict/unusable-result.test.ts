@@ -1,6 +1,6 @@
 import { compileFunction } from 'node:vm';
 import { expect, it } from 'vitest';
-import { describeUnusableResult } from './tell-unusable.ts';
+import { describeUnusableResult } from './unusable-result.ts';
 
 /** Runs `suite` against a result and describes the error that it throws. */
 function describeError(suite: string, result: unknown): string {

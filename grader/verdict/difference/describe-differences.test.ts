@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeDifferences } from './tell-differences.ts';
+import { describeDifferences } from './describe-differences.ts';
 
 /** Formats each difference as `at: expected | received`, with `-` for an absent value. */
 const diff = (expected: unknown, received: unknown) =>

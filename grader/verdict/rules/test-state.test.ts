@@ -1,6 +1,6 @@
 import { NotImplemented } from 'course/kit';
 import { expect, it } from 'vitest';
-import { findNextStep, getAwaitedStep, getTestsState, isFailure } from './judge-tests.ts';
+import { findNextStep, getAwaitedStep, getTestsState, isFailure } from './test-state.ts';
 
 const passed = { status: 'passed', did: [], received: null } as const;
 const wrong = { status: 'failed', did: ['put(1) -> 2'], received: '2' } as const;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { type ScoringMode, scoreFraction } from './count.ts';
 import { computeGroupPoints } from './group-points.ts';
+import { type ScoringMode, scoreFraction } from './scoring.ts';
 
 const exercise = { points: { A: 20, B: 30, C: 50 }, steps: { First: ['A', 'B'], Second: ['C'] } };
 
