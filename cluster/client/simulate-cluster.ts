@@ -13,7 +13,7 @@ export const madeUpBeginning: LiveClusterOptions = {
   seed: 1,
   access: testAccess,
   saved: { snapshot: [], log: [] },
-  books: {},
+  runtimeStates: {},
   rebooted: false,
   machine: {
     operatingSystem: 'linux',

@@ -14,7 +14,7 @@ export function beginDiagnosis(now: number): LiveClusterOptions {
     nodes: 3,
     seed: 1,
     saved: { snapshot: [], log: [] },
-    books: {},
+    runtimeStates: {},
     rebooted: false,
     machine: describeComputer(),
     access: {

@@ -5,7 +5,7 @@ import { tellValue } from '../client/surprise.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { EtcdCall, EtcdResults, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
-import { tellCall, tellDial, tellInterference } from '../kubernetes/live/tell-request.ts';
+import { formatDial, formatEtcdCall, formatInterference } from '../kubernetes/live/tell-request.ts';
 import type { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
 
 /** A check that also looks behind the apiserver, and always has a suspect. */
@@ -27,7 +27,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
   async etcd<C extends EtcdCall['call']>(
     call: EtcdCall & { readonly call: C },
   ): Promise<EtcdResults[C] & { readonly refused?: string }> {
-    this.request = tellCall(call);
+    this.request = formatEtcdCall(call);
     const { etcd } = await this.awaitAnswer(this.backend.ask({ etcd: call }, 'etcd'));
     if ('unavailable' in etcd) throw this.fail('a response', etcd.unavailable);
     return ('value' in etcd ? etcd.value : etcd) as EtcdResults[C];
@@ -41,7 +41,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
 
   /** Opens connections. Gives the address at which each arrives, or `refused` or `dropped`. */
   async dial(dial: Dial, times = 1): Promise<string[]> {
-    this.request = tellDial(dial, times);
+    this.request = formatDial(dial, times);
     const requests = Array.from({ length: times }, () => ({ dial }));
     const answers = await this.awaitAnswer(this.backend.askAll(requests, 'dial'));
     return answers.map(({ dial: to }) =>
@@ -63,7 +63,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
   }
 
   async interfere(deed: Interference): Promise<void> {
-    this.request = tellInterference(deed);
+    this.request = formatInterference(deed);
     await this.awaitAnswer(this.backend.exchange([{ deed }], []));
   }
 

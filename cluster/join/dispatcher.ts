@@ -47,9 +47,13 @@ export class Dispatcher {
     const changes: Change[] = [];
     for (const change of this.#given.mirror.takeChanges()) {
       if (change.resource === 'nodes') changes.push(change);
-      else if (change.isGone || change.object.spec?.nodeName || (await this.#takes(change.object)))
+      else if (
+        change.isDeleted ||
+        change.object.spec?.nodeName ||
+        (await this.#takes(change.object))
+      )
         changes.push({ ...change, object: simplifyPod(change.object) });
-      if (change.resource === 'pods' && change.isGone) this.#reporter.forget(change.object);
+      if (change.resource === 'pods' && change.isDeleted) this.#reporter.forget(change.object);
     }
     return changes;
   }

@@ -10,7 +10,9 @@ it('a new list tells only what has changed, and that a Pod with a new uid is ano
   mirror.replace('pods', [pod('same'), pod('gone'), pod('again')]);
   mirror.takeChanges();
   mirror.replace('pods', [pod('same'), pod('again', 'second', '2')]);
-  expect(mirror.takeChanges().map(({ object, isGone }) => [object.metadata?.uid, isGone])).toEqual([
+  expect(
+    mirror.takeChanges().map(({ object, isDeleted }) => [object.metadata?.uid, isDeleted]),
+  ).toEqual([
     ['gone', true],
     ['again', true],
     ['second', false],

@@ -33,7 +33,7 @@ export class Mirror {
   remove(resource: Change['resource'], object: Mirrored): void {
     this.#objects[resource].delete(keyOf(object));
     this.#bound.delete(object.metadata?.uid);
-    this.#changes.push({ resource, object, isGone: true } as Change);
+    this.#changes.push({ resource, object, isDeleted: true } as Change);
   }
 
   /** A scheduler that starts before the watch tells of this binding must not give the room away again. */
@@ -53,7 +53,7 @@ export class Mirror {
   rewind(): void {
     this.#changes = (['nodes', 'pods'] as const).flatMap((resource) =>
       [...this.#objects[resource].values()].map(
-        (object) => ({ resource, object, isGone: false }) as Change,
+        (object) => ({ resource, object, isDeleted: false }) as Change,
       ),
     );
   }
@@ -62,6 +62,6 @@ export class Mirror {
     const nodeName = this.#bound.get(heard.metadata?.uid);
     const object = (nodeName ? { ...heard, spec: { ...heard.spec, nodeName } } : heard) as Mirrored;
     this.#objects[resource].set(keyOf(object), object);
-    this.#changes.push({ resource, object, isGone: false } as Change);
+    this.#changes.push({ resource, object, isDeleted: false } as Change);
   }
 }

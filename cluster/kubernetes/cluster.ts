@@ -19,9 +19,9 @@ import { ClusterEvents } from './events/event-recorder.ts';
 import { type Told, tellWrites } from './events/tell.ts';
 import type { WriteOptions } from './http/api-backend.ts';
 import type { Loaders } from './loaders.ts';
-import { Caches, type Messages } from './manager/caches.ts';
-import { type ManagerSurroundings, startControllers } from './manager/controller-manager.ts';
-import { KnownObjects } from './manager/known-objects.ts';
+import { Caches, type EventDelivery } from './manager/caches.ts';
+import { type ManagerContext, startControllers } from './manager/controller-manager.ts';
+import { ObjectPool } from './manager/known-objects.ts';
 import { OperatorRunner } from './manager/operator-runner.ts';
 import { type Metrics, noMetrics } from './node/metrics/metrics-server.ts';
 import type { ClusterParts } from './parts.ts';
@@ -63,7 +63,7 @@ export interface ClusterSurroundings extends Loaders {
   /** Takes the figures of `/metrics`; absent: there are none. */
   readonly meter?: Meter;
   /** How messages travel to somebody; at once by default. */
-  readonly messagesTo?: (who: string) => Messages;
+  readonly messagesTo?: (who: string) => EventDelivery;
 }
 
 /** A cluster without machines: etcd, the apiserver, the controllers and the scheduler, each made of its part. Nodes join it. */
@@ -74,7 +74,7 @@ export class Cluster {
   readonly #components: readonly ComponentFacts[];
   readonly #nodes: Pick<StartedProgram, 'components' | 'restart'>[] = [];
   readonly #control: readonly StartedProgram[];
-  readonly #known = new KnownObjects();
+  readonly #known = new ObjectPool();
   readonly #measureQueue: MeasureQueue | undefined;
   #tickedAt: number;
 
@@ -182,7 +182,7 @@ export class Cluster {
     ];
   }
 
-  #surround(caches: Caches): ManagerSurroundings {
+  #surround(caches: Caches): ManagerContext {
     const { parts, clock, metrics = noMetrics } = this.#given;
     return {
       parts,

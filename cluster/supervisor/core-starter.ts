@@ -10,7 +10,10 @@ import type { StateFiles } from './store/state-files.ts';
 /** With what a core begins. */
 export interface StartSettings {
   readonly files: StateFiles;
-  readonly beginning: Omit<LiveClusterOptions, 'now' | 'seed' | 'saved' | 'books' | 'rebooted'>;
+  readonly beginning: Omit<
+    LiveClusterOptions,
+    'now' | 'seed' | 'saved' | 'runtimeStates' | 'rebooted'
+  >;
   /** Gives the parts, with these of the learner's. */
   readonly castOf: (own: readonly string[]) => Promise<CoreCast>;
   /** Where debuggers come in, if they may. */
@@ -105,7 +108,7 @@ export class CoreStarter {
       now: clusterNow(),
       seed: randomInt(2 ** 32),
       saved: this.state.read(),
-      books: this.#books,
+      runtimeStates: this.#books,
       rebooted: !this.#hasLived,
     };
     const { door } = this.#settings;

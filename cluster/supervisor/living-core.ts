@@ -3,7 +3,7 @@ import type { MachineEvent } from '#small-cluster';
 import type { ExternalCall } from '../kubernetes/apiserver/admission/external-calls.ts';
 import type { CoreInput, CoreOutput, Interference } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
-import { findAsked, tellRequest } from '../kubernetes/live/tell-request.ts';
+import { formatCoreRequest, getTargetComponent } from '../kubernetes/live/tell-request.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
 import { awaitOutside, type CallOutside } from './await-outside.ts';
 import { Batches, type Work } from './batches.ts';
@@ -260,8 +260,8 @@ export class LivingCore {
   }
 
   #deliver({ waiting, turns }: Batch, output: CoreOutput): void {
-    if (Object.keys(output.books).length > 0)
-      this.#settings.books.keep(Object.assign(this.#books, output.books));
+    if (Object.keys(output.runtimeStates).length > 0)
+      this.#settings.books.keep(Object.assign(this.#books, output.runtimeStates));
     this.#requests.deliver(waiting, output);
     this.#listener.orders(output.commands);
     for (const call of output.calls ?? []) void this.#callFor(call);
@@ -283,11 +283,11 @@ export class LivingCore {
   async #recover(batch: Batch, error: Error): Promise<void> {
     const { waiting, extraTurn, news } = batch;
     const turns = extraTurn ? [extraTurn] : batch.turns;
-    const requests = waiting.map(({ request }) => tellRequest(request));
+    const requests = waiting.map(({ request }) => formatCoreRequest(request));
     const wasKilled = error instanceof CoreLost && error.why === 'killed';
     const culprit = wasKilled ? undefined : this.#suspects.noteLoss({ requests, turns });
     const request = requests[0] === culprit ? culprit : undefined;
-    const asked = request ? findAsked(waiting[0]!.request) : undefined;
+    const asked = request ? getTargetComponent(waiting[0]!.request) : undefined;
     const component = asked ?? (culprit && (homes[culprit] ?? culprit)) ?? 'cluster';
     this.#tellFault(component, error, request);
     this.#takeBack(news);

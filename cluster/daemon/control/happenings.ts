@@ -57,12 +57,12 @@ export class Happenings {
     this.#note([{ ...event, kind: 'event' }]);
   }
 
-  #tell({ at, by, byPerson, verb, resource, key, part }: WriteRecord): Happening {
+  #tell({ at, by, byUser, verb, resource, key, part }: WriteRecord): Happening {
     const [name, subresource] = wireNames[verb] ?? [verb, ''];
     return {
       at,
       kind: 'request',
-      who: byPerson ? personBehind(key) : by,
+      who: byUser ? personBehind(key) : by,
       status: verb === 'create' ? 201 : 200,
       what: `${name} ${resource}${subresource} ${key.split('/').at(-1)}`,
       ...(part && { part }),

@@ -24,7 +24,7 @@ import type { ApiBackend, FinishRequest, WriteOptions } from '../http/api-backen
 import type { WebRequest } from '../http/web-request.ts';
 import type { Loaders } from '../loaders.ts';
 import { Caches } from '../manager/caches.ts';
-import type { KnownObjects } from '../manager/known-objects.ts';
+import type { ObjectPool } from '../manager/known-objects.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { Meter } from '../prometheus/meter.ts';
 import { RequestMetrics } from '../prometheus/request-metrics.ts';
@@ -96,7 +96,7 @@ export interface ApiServerSurroundings
   /** How others come in over the network; absent: not at all. */
   readonly access?: Access;
   /** What the caches of all programs hold. */
-  readonly known?: KnownObjects;
+  readonly known?: ObjectPool;
   /** Whether etcd has room for more; absent: always. */
   readonly hasRoom?: () => boolean;
   readonly meter?: Meter;

@@ -52,11 +52,11 @@ export function makeStage(parts: ClusterParts) {
 
 function applyChange(
   scheduler: Scheduler,
-  { resource, object, isGone }: Change,
+  { resource, object, isDeleted }: Change,
   now: number,
 ): void {
-  if (resource === 'nodes') scheduler[isGone ? 'nodeDeleted' : 'nodeChanged'](object);
-  else if (isGone) scheduler.podDeleted(object);
+  if (resource === 'nodes') scheduler[isDeleted ? 'nodeDeleted' : 'nodeChanged'](object);
+  else if (isDeleted) scheduler.podDeleted(object);
   else scheduler.podChanged(object, now);
 }
 

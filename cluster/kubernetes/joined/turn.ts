@@ -7,7 +7,7 @@ export interface JoinedSchedulerOptions {
 }
 
 /** An object in the real cluster that was added, updated or deleted. */
-export type Change = { readonly isGone: boolean } & (
+export type Change = { readonly isDeleted: boolean } & (
   | { readonly resource: 'nodes'; readonly object: Node }
   | { readonly resource: 'pods'; readonly object: Pod }
 );

@@ -132,7 +132,7 @@ export interface StreamChunk {
 export interface WriteRecord extends Pick<Write, 'by' | 'verb' | 'resource' | 'key' | 'revision'> {
   readonly at: number;
   /** True if the request came from outside the cluster rather than from a component. */
-  readonly byPerson: boolean;
+  readonly byUser: boolean;
   /**
    * The exercise whose code made the request. Absent for users and for components that aren't
    * exercises.
@@ -173,7 +173,7 @@ export interface CoreOutput {
    * The serialized runtime state of each node where it changed, so that the next core can resume
    * from it.
    */
-  readonly books: Readonly<Record<string, string>>;
+  readonly runtimeStates: Readonly<Record<string, string>>;
   readonly writes: readonly WriteRecord[];
   readonly callCounts?: readonly CallCount[];
   readonly failures: readonly ComponentFailure[];

@@ -1,5 +1,5 @@
 import type { Clock, ResourceName, WatchEvent } from 'course/kit';
-import type { Messages } from '../manager/caches.ts';
+import type { EventDelivery } from '../manager/caches.ts';
 
 /** How long watch events take to reach the controllers' caches, in milliseconds by resource. */
 export type Lags = Readonly<Partial<Record<ResourceName, number>>>;
@@ -7,10 +7,10 @@ export type Lags = Readonly<Partial<Record<ResourceName, number>>>;
 /**
  * Delays watch events on their way to the controllers. Other components receive them immediately.
  */
-export function lagMessages(lags: Lags, clock: Clock): (component: string) => Messages {
+export function lagMessages(lags: Lags, clock: Clock): (component: string) => EventDelivery {
   return (component) => ({
     late: () => false,
-    wayOf(resource) {
+    createChannel(resource) {
       const lagMs = (component === 'controllers' && lags[resource]) || 0;
       const inFlight: { readonly event: WatchEvent; readonly due: number }[] = [];
       return (sent) => {

@@ -34,12 +34,12 @@ import { newUuid } from './new-uuid.ts';
 import { OpenStreams } from './open-streams.ts';
 import { RequestRouter } from './request-router.ts';
 import { SettableClock } from './settable-clock.ts';
-import { type Mistake, Switches } from './switches.ts';
+import { ComponentSwitches, type Mistake } from './switches.ts';
 import { CallTap } from './tap/call-tap.ts';
-import { isStirred } from './tap/is-stirred.ts';
-import { tellHealth } from './tell-health.ts';
-import { findAsked, tellRequest } from './tell-request.ts';
-import { WaitingRoom } from './waiting-room.ts';
+import { hasActivity } from './tap/is-stirred.ts';
+import { getControlPlaneHealth } from './tell-health.ts';
+import { formatCoreRequest, getTargetComponent } from './tell-request.ts';
+import { SeatQueue } from './waiting-room.ts';
 import { WriteChecker } from './write-checker.ts';
 
 /** Options for starting a live cluster or resuming a saved one. */
@@ -55,7 +55,7 @@ export interface LiveClusterOptions {
   /** The persisted etcd snapshot and log. */
   readonly saved: SavedLines;
   /** The serialized container runtime state, by node. */
-  readonly books: Readonly<Record<string, string>>;
+  readonly runtimeStates: Readonly<Record<string, string>>;
   /**
    * True if the machines were shut down after the state was saved, so no container is still
    * running.
@@ -92,7 +92,7 @@ export class LiveCluster {
   readonly #backOffs: BackOffs;
   readonly #streams = new OpenStreams();
   readonly #router: RequestRouter;
-  readonly #seatQueue: WaitingRoom;
+  readonly #seatQueue: SeatQueue;
   readonly #failures: ComponentFailure[] = [];
   readonly #metrics: MetricsServer;
   /** The metrics served at `/metrics`. */
@@ -100,12 +100,12 @@ export class LiveCluster {
   readonly #meter: Meter;
   readonly #writeChecker: WriteChecker;
   readonly #tap: CallTap;
-  readonly #switches: Switches;
+  readonly #switches: ComponentSwitches;
   /** The writes of the current exchange. */
   readonly #written: Write[] = [];
 
   constructor(loadedParts: ClusterParts, options: LiveClusterOptions, loaders: Loaders = {}) {
-    const { now, seed, nodes, saved, books, rebooted, access, machine } = options;
+    const { now, seed, nodes, saved, runtimeStates, rebooted, access, machine } = options;
     const addresses = planAddresses(options.network);
     const random = seededRandom(seed);
     const clock = new SettableClock(now);
@@ -114,7 +114,7 @@ export class LiveCluster {
     this.#meter = new Meter(this.#prometheus, now);
     this.#backOffs = new BackOffs(clock);
     this.#tap = new CallTap({ clock, written: () => this.#collectWrites() });
-    this.#switches = new Switches(
+    this.#switches = new ComponentSwitches(
       this.#tap.attach(loadedParts, options.learnerExercises ?? []),
       options.mistake,
     );
@@ -154,7 +154,7 @@ export class LiveCluster {
         addresses,
         mayRenew: (name: string) => this.#seatQueue.mayRenew(name),
       };
-      return new LiveNode({ ...node, rebooted, saved: books[`node-${number}`] });
+      return new LiveNode({ ...node, rebooted, saved: runtimeStates[`node-${number}`] });
     });
     this.#writeChecker = new WriteChecker((name) =>
       reader.list('nodes').items.some(({ metadata }) => metadata.name === name),
@@ -164,7 +164,7 @@ export class LiveCluster {
       scrape: () => this.#prometheus.text(),
       hasUnconfinedPods: options.hasUnconfinedPods ?? false,
       health: () =>
-        tellHealth(
+        getControlPlaneHealth(
           this.#cluster.components.filter((name) => this.#backOffs.isWaiting(name)),
           this.#cluster.etcd.running,
           stopped,
@@ -183,7 +183,7 @@ export class LiveCluster {
         if (this.#failures.length === 0) this.#recordFailure('apiserver', error, 'flow control');
       },
     });
-    this.#seatQueue = new WaitingRoom(dispatcher, front);
+    this.#seatQueue = new SeatQueue(dispatcher, front);
     this.#router = new RequestRouter({
       cluster: this.#cluster,
       front,
@@ -211,13 +211,14 @@ export class LiveCluster {
     this.#meter.set(this.#clock.now());
     for (const node of this.#nodes) node.handleEvents(machineEvents[node.name] ?? []);
     // The metrics server reads Pods, which requires a quorum.
-    if (this.#cluster.etcd.hasQuorum) for (const report of usage ?? []) this.#metrics.hear(report);
-    this.#seatQueue.enter(requests, announced, dispatches);
+    if (this.#cluster.etcd.hasQuorum)
+      for (const report of usage ?? []) this.#metrics.record(report);
+    this.#seatQueue.beginExchange(requests, announced, dispatches);
     const responses = requests.flatMap((request) =>
       this.#seatQueue.serve(request, (caller) => this.#handle(request, caller)),
     );
     if (turns === 'all' || turns.length > 0) this.#runTurns(turns);
-    const { refusals, seated } = this.#seatQueue.close();
+    const { rejections, seated } = this.#seatQueue.endExchange();
     const writes = this.#collectWrites().splice(0);
     const violation = this.#writeChecker.findViolation(writes);
     if (violation) this.#failures.push({ at: this.#clock.now(), ...violation });
@@ -225,7 +226,7 @@ export class LiveCluster {
     const commands = this.#nodes.map((node) => [node.name, node.takeCommands()] as const);
     const nonEmptyCommands = commands.filter(([, each]) => each.length > 0);
     const calls = this.#cluster.apiserver.calls.takeQueuedCalls();
-    const callCounts = this.#tap.takeWork(isStirred(requests, writes));
+    const callCounts = this.#tap.takeCallCounts(hasActivity(requests, writes));
     // A node's runtime state only changes with a command, a machine event or a change to its
     // images.
     const nodesWithNewImages = this.#nodes
@@ -237,14 +238,16 @@ export class LiveCluster {
       ...nodesWithNewImages,
     ]);
     return {
-      responses: [...responses, ...refusals],
+      responses: [...responses, ...rejections],
       ...(seated.length > 0 && { seated }),
       chunks,
       writes: writes.map((write) => toWriteRecord(write, now)),
       failures: this.#failures.splice(0),
       log: this.#cluster.etcd.takeLog(),
       commands: Object.fromEntries(nonEmptyCommands),
-      books: Object.fromEntries([...changed].map((name) => [name, this.#getNode(name).save()])),
+      runtimeStates: Object.fromEntries(
+        [...changed].map((name) => [name, this.#getNode(name).save()]),
+      ),
       busy: writes.length > 0 || requests.some((request) => 'deed' in request),
       ...(callCounts.length > 0 && { callCounts }),
       ...(calls.length > 0 && { calls }),
@@ -259,7 +262,7 @@ export class LiveCluster {
 
   #readStreams(): StreamChunk[] {
     return this.#streams.read((request, error) =>
-      this.#recordFailure(findAsked(request), error, tellRequest(request)),
+      this.#recordFailure(getTargetComponent(request), error, formatCoreRequest(request)),
     );
   }
 
@@ -271,7 +274,7 @@ export class LiveCluster {
     try {
       return this.#router.handle(request, caller);
     } catch (error) {
-      this.#recordFailure(findAsked(request), error, tellRequest(request));
+      this.#recordFailure(getTargetComponent(request), error, formatCoreRequest(request));
       const message = `a cluster component failed: ${(error as Error).message}`;
       return { id: request.id, failed: message };
     }
@@ -330,5 +333,5 @@ function toWriteRecord(write: Write, at: number): WriteRecord {
   const info = findComponent(components, by);
   const part = info?.partOf?.(write) ?? info?.parts[0];
   const byUser = info === undefined;
-  return { at, by, verb, resource, key, revision, byPerson: byUser, ...(part && { part }) };
+  return { at, by, verb, resource, key, revision, byUser, ...(part && { part }) };
 }

@@ -7,7 +7,7 @@ import { clusterSources } from '../components/kubelet/cluster-sources.ts';
 import { Kubelet } from '../components/kubelet/kubelet.ts';
 import type { MachineDescription } from '../components/kubelet/node-description.ts';
 import { findAccounts } from '../components/kubelet/pod-accounts.ts';
-import { OrderingRuntime } from '../node/ordering/ordering-runtime.ts';
+import { RemoteRuntime } from '../node/ordering/ordering-runtime.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { ClusterAddresses } from './addresses.ts';
 
@@ -43,7 +43,7 @@ export interface LiveNodeOptions {
 export class LiveNode {
   readonly name: string;
   readonly #options: LiveNodeOptions;
-  readonly #runtime: OrderingRuntime;
+  readonly #runtime: RemoteRuntime;
   #kubelet!: Kubelet;
   #proxy!: KubeProxy;
   #isCut = false;
@@ -53,7 +53,7 @@ export class LiveNode {
     this.name = `node-${number}`;
     this.#options = options;
     const network = addresses.podsOf(number);
-    this.#runtime = new OrderingRuntime({ clock, random, network, ...(saved && { saved }) });
+    this.#runtime = new RemoteRuntime({ clock, random, network, ...(saved && { saved }) });
     if (options.rebooted) this.#runtime.reboot();
     cluster.joinRestartable(this.name, (caches) => {
       const { parts } = options;
@@ -68,8 +68,8 @@ export class LiveNode {
         client: cluster.clientOf(name),
         events: cluster.eventsOf(name),
         runtime: this.#runtime,
-        books: this.#runtime.books,
-        answers: this.#runtime.answers,
+        books: this.#runtime.state,
+        answers: this.#runtime.runProbe,
         machine: () => this.#describe(),
         sources: clusterSources(
           caches,
@@ -106,15 +106,15 @@ export class LiveNode {
   }
 
   handleEvents(events: readonly MachineEvent[]): void {
-    this.#runtime.hear(events);
+    this.#runtime.handleEvents(events);
   }
 
   takeCommands(): MachineCommand[] {
-    return this.#runtime.takeOrders();
+    return this.#runtime.takeCommands();
   }
 
   get hasUnsavedImages(): boolean {
-    return this.#runtime.books.hasUnsavedImages;
+    return this.#runtime.state.hasUnsavedImages;
   }
 
   /** Serializes the runtime state for the next core. */

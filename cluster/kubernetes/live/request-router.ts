@@ -6,7 +6,7 @@ import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.t
 import { handleEtcdCall } from './handle-etcd-call.ts';
 import type { LiveNode } from './live-node.ts';
 import type { OpenStreams } from './open-streams.ts';
-import type { Switches } from './switches.ts';
+import type { ComponentSwitches } from './switches.ts';
 import type { CallTap } from './tap/call-tap.ts';
 
 export interface RequestRouterOptions {
@@ -14,7 +14,7 @@ export interface RequestRouterOptions {
   readonly front: ApiFront;
   readonly nodes: readonly LiveNode[];
   readonly streams: OpenStreams;
-  readonly switches: Switches;
+  readonly switches: ComponentSwitches;
   readonly tap: CallTap;
   readonly random: Random;
   /** An unused Pod IP on node-1, which is the source address for clients outside the cluster. */

@@ -1,28 +1,31 @@
 import type { ClusterParts } from '../parts.ts';
 
-/** A mistake that a goal plants in one component. */
+/** A bug that a goal injects into one component. */
 export interface Mistake {
   readonly component: string;
-  /** Gives the parts that take the place of good ones. It travels as text, so it can use nothing from outside of itself. */
-  readonly plant: (good: ClusterParts) => Partial<ClusterParts>;
+  /**
+   * Returns the buggy parts that replace the correct ones. It's serialized as source code, so it
+   * can't reference anything outside its own body.
+   */
+  readonly plant: (correctParts: ClusterParts) => Partial<ClusterParts>;
 }
 
-/** Which components are stopped, and the parts from which components start. */
-export class Switches {
+/** Tracks which components are stopped and which parts they start from. */
+export class ComponentSwitches {
   readonly stopped = new Set<string>();
   readonly parts: ClusterParts;
-  readonly #good: ClusterParts;
-  readonly #faulty: string | undefined;
+  readonly #correctParts: ClusterParts;
+  readonly #buggyComponent: string | undefined;
 
-  constructor(good: ClusterParts, mistake?: Mistake) {
-    this.#good = good;
-    this.#faulty = mistake?.component;
-    this.parts = { ...good, ...mistake?.plant(good) };
+  constructor(correctParts: ClusterParts, mistake?: Mistake) {
+    this.#correctParts = correctParts;
+    this.#buggyComponent = mistake?.component;
+    this.parts = { ...correctParts, ...mistake?.plant(correctParts) };
   }
 
-  /** A component with a planted mistake starts without it. */
+  /** Marks a component as running. If it had an injected bug, restores the correct parts. */
   turnOn(component: string): void {
     this.stopped.delete(component);
-    if (component === this.#faulty) Object.assign(this.parts, this.#good);
+    if (component === this.#buggyComponent) Object.assign(this.parts, this.#correctParts);
   }
 }

@@ -6,34 +6,43 @@ import type { ApiFront } from '../http/api-front.ts';
 import type { WebAnswer } from '../http/web-request.ts';
 import type { CoreRequest, CoreResponse, WebCall } from './exchange.ts';
 
-/** These take no seat. Upstream: kubernetes pkg/controlplane/apiserver/config.go, LongRunningFunc. */
+/**
+ * Long-running subresources don't take a seat.
+ * Upstream: kubernetes pkg/controlplane/apiserver/config.go, LongRunningFunc.
+ */
 const longRunning = ['attach', 'exec', 'log', 'portforward', 'proxy'];
 
-/** A request that can run. */
+/** Permission for a request to run. */
 interface Seat {
-  /** Absent if its sender is unknown. */
+  /** Absent if the request couldn't be authenticated. */
   readonly caller?: RequestAttributes | undefined;
-  /** Absent if flow control does not apply to it. */
+  /** Absent if flow control doesn't apply to the request. */
   readonly ticket?: Ticket;
 }
 
 /**
- * Lets requests wait for a seat. It keeps only who asks for what: the daemon keeps the request, and sends it again when it is
- * seated. Seats become free at the end of an exchange, and those that have waited are called one by one. So in a flood, an
- * exchange runs one of its requests, and all others get in between.
+ * Queues requests until API Priority and Fairness gives them a seat (a concurrency slot). Only a
+ * request's attributes are stored here: the daemon holds the request and resends it once it's
+ * seated.
+ * Seats are released at the end of an exchange, and queued requests are called up one at a time.
+ * During a flood, each exchange therefore runs just one of the flood's requests, which lets other
+ * clients in.
  */
-export class WaitingRoom {
+export class SeatQueue {
   readonly #dispatcher: Dispatcher;
   readonly #front: ApiFront;
-  /** These three go by the ids of requests. */
+  /** These three are keyed by request id. */
   readonly #waiting = new Set<number>();
   readonly #seats = new Map<number, Seat>();
-  readonly #untold = new Set<number>();
-  readonly #refusals: CoreResponse[] = [];
-  readonly #ended: Ticket[] = [];
-  /** By node. */
+  readonly #unreported = new Set<number>();
+  readonly #rejections: CoreResponse[] = [];
+  readonly #finished: Ticket[] = [];
+  /** Pending lease renewals, by node. */
   readonly #renewals = new Map<string, 'waits' | 'seated'>();
-  /** What waits for the next turn of flow control, so that an endless loop in it is blamed on nobody else. */
+  /**
+   * Work deferred to flow control's next turn, so that an infinite loop there isn't blamed on
+   * another component.
+   */
   readonly #postponed: (() => void)[] = [];
   #dispatches = true;
 
@@ -42,8 +51,11 @@ export class WaitingRoom {
     this.#front = front;
   }
 
-  /** Begins an exchange, with these fields of the Input. The new requests join the queues. */
-  enter(
+  /**
+   * Starts an exchange by enqueuing its new requests. The parameters are the `CoreInput` fields of
+   * the same names.
+   */
+  beginExchange(
     requests: readonly CoreRequest[],
     announced: readonly WebCall[],
     dispatches: boolean,
@@ -53,81 +65,86 @@ export class WaitingRoom {
     const users = new Map<string, User>();
     for (const request of requests)
       if ('web' in request && !this.#seats.has(request.id))
-        this.#enter(request, this.#front.identify(request.web, users));
+        this.#enqueue(request, this.#front.identify(request.web, users));
     for (const request of announced) {
       const caller = this.#front.identify(request.web, users);
-      this.#doInTurn(() => this.#enter(request, caller));
+      this.#runOrPostpone(() => this.#enqueue(request, caller));
     }
   }
 
-  /** Gives the answer to a request that has entered, or none if it has no seat. */
+  /**
+   * Handles a request if it has a seat. Returns its response, or an empty array if it has to wait.
+   */
   serve(
     request: CoreRequest,
-    answer: (caller?: RequestAttributes) => CoreResponse,
+    handle: (caller?: RequestAttributes) => CoreResponse,
   ): CoreResponse[] {
-    if (!('web' in request)) return [answer()];
+    if (!('web' in request)) return [handle()];
     const seat = this.#seats.get(request.id);
     if (!seat) return [];
     this.#seats.delete(request.id);
-    this.#untold.delete(request.id);
-    if (seat.ticket) this.#ended.push(seat.ticket);
-    const given = answer(seat.caller);
-    if (!('web' in given)) return [given];
-    const headers = { ...given.web.headers, ...seat.ticket?.placement.headers };
-    return [{ ...given, web: { ...given.web, headers } }];
+    this.#unreported.delete(request.id);
+    if (seat.ticket) this.#finished.push(seat.ticket);
+    const response = handle(seat.caller);
+    if (!('web' in response)) return [response];
+    const headers = { ...response.web.headers, ...seat.ticket?.placement.headers };
+    return [{ ...response, web: { ...response.web, headers } }];
   }
 
-  /** Whether a kubelet can renew its lease now. If not, the renewal waits like a request, and the kubelet asks again. */
+  /**
+   * Returns whether a kubelet may renew its lease now. If not, the renewal is queued like any
+   * request, and the kubelet retries.
+   */
   mayRenew(node: string): boolean {
     if (!this.#renewals.has(node)) {
       this.#renewals.set(node, 'waits');
-      const hear: Ticket['onDecision'] = (ticket, retryAfter) => {
+      const onDecision: Ticket['onDecision'] = (ticket, retryAfter) => {
         if (retryAfter) return void this.#renewals.delete(node);
         this.#renewals.set(node, 'seated');
-        this.#ended.push(ticket);
+        this.#finished.push(ticket);
       };
-      this.#doInTurn(() => this.#dispatcher.enter(describeRenewal(node), hear));
+      this.#runOrPostpone(() => this.#dispatcher.enter(getRenewalAttributes(node), onDecision));
     }
     return this.#renewals.get(node) === 'seated' && this.#renewals.delete(node);
   }
 
-  /** Ends an exchange. Gives the refusals, and the requests that have got a seat. */
-  close(): { refusals: CoreResponse[]; seated: number[] } {
+  /** Ends an exchange. Returns the rejections and the ids of the newly seated requests. */
+  endExchange(): { rejections: CoreResponse[]; seated: number[] } {
     if (this.#dispatches || this.#waiting.size === 0)
-      while (this.#ended.length > 0) this.#dispatcher.leave(this.#ended.shift()!);
+      while (this.#finished.length > 0) this.#dispatcher.leave(this.#finished.shift()!);
     const isLimited = (id: number) => this.#seats.get(id)?.ticket?.placement.isExempt === false;
-    const untold = [...this.#untold];
-    const next = untold.find(isLimited);
-    const seated = untold.filter((id) => id === next || !isLimited(id));
-    for (const id of seated) this.#untold.delete(id);
-    return { refusals: this.#refusals.splice(0), seated };
+    const unreported = [...this.#unreported];
+    const next = unreported.find(isLimited);
+    const seated = unreported.filter((id) => id === next || !isLimited(id));
+    for (const id of seated) this.#unreported.delete(id);
+    return { rejections: this.#rejections.splice(0), seated };
   }
 
-  #doInTurn(step: () => void): void {
+  #runOrPostpone(step: () => void): void {
     if (this.#dispatches) step();
     else this.#postponed.push(step);
   }
 
-  #enter({ id, web, isResumed }: WebCall, caller: RequestAttributes | undefined): void {
-    const seat = (given: Seat) => {
-      this.#seats.set(id, given);
-      this.#untold.add(id);
+  #enqueue({ id, web, isResumed }: WebCall, caller: RequestAttributes | undefined): void {
+    const grantSeat = (granted: Seat) => {
+      this.#seats.set(id, granted);
+      this.#unreported.add(id);
     };
     if (!caller || isResumed || longRunning.includes(caller.subresource))
-      return void seat({ caller });
-    const head = { ...web, body: '' };
+      return void grantSeat({ caller });
+    const withoutBody = { ...web, body: '' };
     this.#waiting.add(id);
     this.#dispatcher.enter(caller, (ticket, retryAfter) => {
       this.#waiting.delete(id);
-      if (!retryAfter) return seat({ caller, ticket });
-      const refusal = refuse(ticket, retryAfter);
-      this.#front.countRefusal(head, caller, refusal);
-      this.#refusals.push({ id, web: refusal, streams: false });
+      if (!retryAfter) return grantSeat({ caller, ticket });
+      const rejection = tooManyRequests(ticket, retryAfter);
+      this.#front.countRefusal(withoutBody, caller, rejection);
+      this.#rejections.push({ id, web: rejection, streams: false });
     });
   }
 }
 
-function describeRenewal(node: string): RequestAttributes {
+function getRenewalAttributes(node: string): RequestAttributes {
   const groups = ['system:nodes', 'system:authenticated'];
   const user = { name: `system:node:${node}`, uid: '', groups, extra: {} };
   const namespace = 'kube-node-lease';
@@ -135,8 +152,8 @@ function describeRenewal(node: string): RequestAttributes {
 }
 
 /** Upstream: apiserver pkg/server/filters/priority-and-fairness.go, tooManyRequests. */
-function refuse({ placement }: Ticket, retryAfter: string): WebAnswer {
+function tooManyRequests({ placement }: Ticket, retryAfter: string): WebAnswer {
   const { status, headers, body } = answerText('Too many requests, please try again later.\n', 429);
-  const more = { 'retry-after': retryAfter, 'x-content-type-options': 'nosniff' };
-  return { status, body, headers: { ...headers, ...more, ...placement.headers } };
+  const extraHeaders = { 'retry-after': retryAfter, 'x-content-type-options': 'nosniff' };
+  return { status, body, headers: { ...headers, ...extraHeaders, ...placement.headers } };
 }

@@ -12,164 +12,174 @@ import type {
 } from 'course/kit';
 import type { ClusterParts } from '../parts.ts';
 import { unlessRefused } from '../unless-refused.ts';
-import { KnownObjects } from './known-objects.ts';
+import { ObjectPool } from './known-objects.ts';
 
 type SharedInformer = InstanceType<
   ClusterParts['controllers/informer-workqueue']['SharedInformer']
 >;
 
-/** What is known of messages on their way to a component. */
-export interface Messages {
-  /** Whether an informer hears nothing this time. */
+/** Simulates delays in the delivery of watch events to a component. */
+export interface EventDelivery {
+  /** Returns true if an informer should skip this poll. */
   readonly late: () => boolean;
-  /** The way of one watch: it takes the events that were sent, and gives those that arrive now. */
-  readonly wayOf?: (resource: ResourceName) => (sent: WatchEvent[]) => WatchEvent[];
+  /**
+   * Creates the channel for one watch: a function that takes newly sent events and returns those
+   * that arrive now.
+   */
+  readonly createChannel?: (resource: ResourceName) => (sent: WatchEvent[]) => WatchEvent[];
 }
 
-/** Everything arrives at once. */
-const prompt: Messages = { late: () => false };
+const immediateDelivery: EventDelivery = { late: () => false };
 
-/** The informers of one component. */
+/** The shared informers of one component. */
 export class Caches {
   readonly #informers = new Map<ResourceName, SharedInformer>();
   readonly #part: ClusterParts['controllers/informer-workqueue'];
   readonly #client: Client;
   readonly #clock: Clock;
-  readonly #messages: Messages;
-  readonly #known: KnownObjects;
+  readonly #delivery: EventDelivery;
+  readonly #objectPool: ObjectPool;
   readonly #watches = new Set<Watch>();
 
-  /** `known` is what the caches of other programs hold. */
+  /** `objectPool` is shared with the caches of other components. */
   constructor(
     part: ClusterParts['controllers/informer-workqueue'],
     client: Client,
     clock: Clock,
-    known = new KnownObjects(),
-    messages: Messages = prompt,
+    objectPool = new ObjectPool(),
+    delivery: EventDelivery = immediateDelivery,
   ) {
     this.#part = part;
     this.#client = client;
     this.#clock = clock;
-    this.#known = known;
-    this.#messages = messages;
+    this.#objectPool = objectPool;
+    this.#delivery = delivery;
   }
 
-  /** The one informer of a resource. */
+  /** Returns the shared informer for a resource. */
   of<R extends ResourceName>(resource: R): Informer<ResourceTypes[R]> {
-    return this.#share(resource) as unknown as Informer<ResourceTypes[R]>;
+    return this.#getOrCreateInformer(resource) as unknown as Informer<ResourceTypes[R]>;
   }
 
-  /** The same for questions that come right after a write: it hears the news before each answer. */
+  /**
+   * Returns a lister that polls before every read, for reads that must see a write that just
+   * happened.
+   */
   latest<R extends ResourceName>(resource: R): Lister<ResourceTypes[R]> {
-    const informer = this.#share(resource);
-    const known = this.of(resource);
+    const informer = this.#getOrCreateInformer(resource);
+    const lister = this.of(resource);
     return {
-      get: (...place) => {
-        hearNews(informer);
-        return known.get(...place);
+      get: (...key) => {
+        pollInformer(informer);
+        return lister.get(...key);
       },
       list: (namespace) => {
-        hearNews(informer);
-        return known.list(namespace);
+        pollInformer(informer);
+        return lister.list(namespace);
       },
     };
   }
 
-  /** The informers of these resources hear what happened, out of turn. */
+  /** Polls the informers of these resources outside the regular turn. */
   catchUp(resources: readonly ResourceName[]): void {
-    for (const resource of resources) hearNews(this.#share(resource));
+    for (const resource of resources) pollInformer(this.#getOrCreateInformer(resource));
   }
 
-  /** Informers hear what happened: all of them, or those whose messages are not late. One that is refused tries again next time. */
-  poll(who?: 'all'): void {
+  /**
+   * Polls the informers, skipping delayed ones unless `scope` is 'all'. An informer whose request
+   * is rejected retries on the next poll.
+   */
+  poll(scope?: 'all'): void {
     for (const informer of this.#informers.values()) {
-      if (who !== 'all' && informer.hasSynced() && this.#messages.late()) continue;
-      hearNews(informer);
+      if (scope !== 'all' && informer.hasSynced() && this.#delivery.late()) continue;
+      pollInformer(informer);
     }
   }
 
-  /** Its program has ended: nobody reads its watches any more. */
+  /** Stops all watches, for when the component has exited. */
   close(): void {
     for (const watch of this.#watches) watch.stop();
     this.#informers.clear();
   }
 
-  #share(resource: ResourceName): SharedInformer {
-    const informer = this.#informers.get(resource) ?? this.#makeInformer(resource);
+  #getOrCreateInformer(resource: ResourceName): SharedInformer {
+    const informer = this.#informers.get(resource) ?? this.#createInformer(resource);
     this.#informers.set(resource, informer);
     return informer;
   }
 
-  #makeInformer(resource: ResourceName): SharedInformer {
+  #createInformer(resource: ResourceName): SharedInformer {
     const source = new ListWatch({
       client: this.#client,
       resource,
-      known: this.#known,
-      messages: this.#messages,
+      objectPool: this.#objectPool,
+      delivery: this.#delivery,
       open: this.#watches,
     });
     return new this.#part.SharedInformer(source as never, { clock: this.#clock });
   }
 }
 
-function hearNews(informer: SharedInformer): void {
+function pollInformer(informer: SharedInformer): void {
   unlessRefused(() => informer.poll());
 }
 
-/** What the caches of one resource are filled with. */
-interface SourceSettings {
+interface ListWatchOptions {
   readonly client: Client;
   readonly resource: ResourceName;
-  readonly known: KnownObjects;
-  readonly messages: Messages;
-  /** The watches that somebody reads. */
+  readonly objectPool: ObjectPool;
+  readonly delivery: EventDelivery;
+  /** The watches that are currently open. */
   readonly open: Set<Watch>;
 }
 
-/** All objects of a resource, in all namespaces. A class, so that it can be called from a learner's box. */
+/**
+ * Lists and watches a resource across all namespaces. It's a class so that it can be called from
+ * the learner's sandbox.
+ */
 class ListWatch {
-  readonly #given: SourceSettings;
+  readonly #config: ListWatchOptions;
 
-  constructor(given: SourceSettings) {
-    this.#given = given;
+  constructor(config: ListWatchOptions) {
+    this.#config = config;
   }
 
   list(options?: ListOptions) {
-    const { client, resource, known } = this.#given;
+    const { client, resource, objectPool } = this.#config;
     const list = client.list(resource, '', options);
-    return { ...list, items: known.shareAll(resource, list.items) };
+    return { ...list, items: objectPool.shareAll(resource, list.items) };
   }
 
   watch(options: ResourceWatchOptions): Watch {
-    const { client, resource, open } = this.#given;
+    const { client, resource, open: openWatches } = this.#config;
     const watch: Watch = client.watch(resource, '', options);
-    const noted = new NotedWatch(watch, this.#given, () => open.delete(noted));
-    open.add(noted);
-    return noted;
+    const pooled = new PooledWatch(watch, this.#config, () => openWatches.delete(pooled));
+    openWatches.add(pooled);
+    return pooled;
   }
 }
 
-/** A watch that tells which revisions it has brought. */
-class NotedWatch implements Watch {
+/** A watch that applies the delivery delay and deduplicates its objects through the object pool. */
+class PooledWatch implements Watch {
   readonly #watch: Watch;
-  readonly #given: SourceSettings;
+  readonly #config: ListWatchOptions;
   readonly #onEnd: () => void;
-  readonly #carry: (sent: WatchEvent[]) => WatchEvent[];
+  readonly #deliver: (sent: WatchEvent[]) => WatchEvent[];
 
-  constructor(watch: Watch, given: SourceSettings, onEnd: () => void) {
+  constructor(watch: Watch, config: ListWatchOptions, onEnd: () => void) {
     this.#watch = watch;
-    this.#given = given;
+    this.#config = config;
     this.#onEnd = onEnd;
-    this.#carry = given.messages.wayOf?.(given.resource) ?? ((sent) => sent);
+    this.#deliver = config.delivery.createChannel?.(config.resource) ?? ((sent) => sent);
   }
 
   drain(): WatchEvent[] {
-    return this.#carry(this.#watch.drain()).map((event) => {
+    return this.#deliver(this.#watch.drain()).map((event) => {
       if (event.type === 'BOOKMARK' || event.type === 'ERROR') return event;
-      const { known, resource } = this.#given;
+      const { objectPool, resource } = this.#config;
       if (event.type !== 'DELETED')
-        return { ...event, object: known.share(resource, event.object) };
-      known.forget(resource, event.object);
+        return { ...event, object: objectPool.share(resource, event.object) };
+      objectPool.forget(resource, event.object);
       return event;
     });
   }

@@ -21,10 +21,12 @@ import type { MeasureQueue } from '../prometheus/queue-metrics.ts';
 import type { Caches } from './caches.ts';
 import { Discovery } from './discovery.ts';
 
-/** The exercise that feeds all controllers. */
+/** The exercise that provides the informers and work queues for all controllers. */
 const managerPart = 'controllers/informer-workqueue';
 
-/** The program in which the controllers run. It writes nothing itself, and reads for them all. */
+/**
+ * The component that hosts the controllers. It fills their shared caches and writes nothing itself.
+ */
 export const controllerManager: ComponentFacts = {
   name: 'controllers',
   parts: [managerPart],
@@ -36,14 +38,14 @@ export const controllerManager: ComponentFacts = {
   tells: {},
 };
 
-/** More than any sane controller does in one turn. */
-const mostKeys = 200;
+/** More than any correct controller processes in one turn. */
+const maxKeysPerTurn = 200;
 
-/** What the controller manager is given. */
-export interface ManagerSurroundings {
+/** The controller manager's dependencies. */
+export interface ManagerContext {
   readonly parts: ClusterParts;
   readonly controllers: readonly ControllerFacts[];
-  /** The apiserver, as the controller with this name sees it. */
+  /** Returns an API client with the named controller's identity. */
   readonly clientOf: (controller: string) => Client;
   readonly eventsOf: (controller: string) => EventRecorder;
   /** Shared by all controllers. */
@@ -51,15 +53,19 @@ export interface ManagerSurroundings {
   readonly clock: Clock;
   readonly metrics: Metrics;
   readonly measureQueue?: MeasureQueue | undefined;
-  /** Gives the resources that people have defined. */
+  /** Returns the custom resources that currently exist. */
   readonly discover: () => readonly ApiResource[];
 }
 
-/** kube-controller-manager: the caches, then each controller, as components that have their turns one after the other. */
-export function startControllers(given: ManagerSurroundings): Component[] {
-  const { caches, controllers, discover } = given;
+/**
+ * Starts kube-controller-manager. Returns components that take turns in order: the shared caches
+ * first, then each controller.
+ */
+export function startControllers(context: ManagerContext): Component[] {
+  const { caches, controllers, discover } = context;
   const discovery = new Discovery(discover, caches);
-  // Caches are filled in the order in which they are opened: who hears of a Pod can already look up its node.
+  // Caches are polled in the order they're opened, so a handler for a Pod can already look up its
+  // node.
   for (const resource of ['nodes', 'leases', 'pods'] as const) caches.of(resource);
   return [
     {
@@ -69,11 +75,11 @@ export function startControllers(given: ManagerSurroundings): Component[] {
         caches.poll();
       },
     },
-    ...controllers.map((facts) => new ControllerRunner(facts, given, discovery)),
+    ...controllers.map((definition) => new ControllerRunner(definition, context, discovery)),
   ];
 }
 
-/** Runs one controller: feeds it from its queue until nothing is left to do now, and sends it on patrol. */
+/** Runs one controller: drains its work queue and runs its periodic task when it's due. */
 export class ControllerRunner implements Component {
   readonly name: string;
   readonly #part: ClusterParts[typeof managerPart];
@@ -81,12 +87,12 @@ export class ControllerRunner implements Component {
   readonly #queue: WorkQueue;
   readonly #informers: Pick<Informer, 'hasSynced'>[] = [];
   readonly #running: RunningController;
-  #patrolledAt = Number.NEGATIVE_INFINITY;
-  readonly answer?: (question: unknown) => unknown;
+  #lastPeriodicRunAt = Number.NEGATIVE_INFINITY;
+  readonly answer?: (query: unknown) => unknown;
 
-  constructor(facts: ControllerFacts, given: ManagerSurroundings, discovery: Discovery) {
-    const { name, queueName, start } = facts;
-    const { parts, clientOf, eventsOf, caches, clock, metrics, measureQueue } = given;
+  constructor(definition: ControllerFacts, context: ManagerContext, discovery: Discovery) {
+    const { name, queueName, start } = definition;
+    const { parts, clientOf, eventsOf, caches, clock, metrics, measureQueue } = context;
     const part = parts[managerPart];
     this.name = name;
     this.#part = part;
@@ -112,32 +118,35 @@ export class ControllerRunner implements Component {
       expectations: () => new part.ControllerExpectations(clock),
     });
     const running = this.#running;
-    if (running.answer) this.answer = (question) => running.answer!(question);
+    if (running.answer) this.answer = (query) => running.answer!(query);
   }
 
-  /** Throws a mistake of the controller's own when all keys have had their turn. A refusal of the apiserver is none. */
+  /**
+   * If the controller threw, rethrows the first error after all keys have been processed. API
+   * errors don't count.
+   */
   turn(): void {
-    const mistakes = this.#workOnKeys();
-    this.#goOnPatrol();
-    if (mistakes.length > 0) throw mistakes[0];
+    const errors = this.#processQueue();
+    this.#runPeriodicTask();
+    if (errors.length > 0) throw errors[0];
   }
 
-  #workOnKeys(): unknown[] {
+  #processQueue(): unknown[] {
     const { controller } = this.#running;
     if (!controller) return [];
-    const mistakes: unknown[] = [];
-    for (let done = 0; done < mostKeys; done++) {
+    const errors: unknown[] = [];
+    for (let processed = 0; processed < maxKeysPerTurn; processed++) {
       const result = this.#part.processNextWorkItem(this.#queue, controller, this.#informers);
       if (!result) break;
-      if (result.error && !(result.error instanceof ApiError)) mistakes.push(result.error);
+      if (result.error && !(result.error instanceof ApiError)) errors.push(result.error);
     }
-    return mistakes;
+    return errors;
   }
 
-  #goOnPatrol(): void {
+  #runPeriodicTask(): void {
     const { patrol } = this.#running;
-    if (!patrol || this.#clock.now() - this.#patrolledAt < patrol.everyMs) return;
-    this.#patrolledAt = this.#clock.now();
+    if (!patrol || this.#clock.now() - this.#lastPeriodicRunAt < patrol.everyMs) return;
+    this.#lastPeriodicRunAt = this.#clock.now();
     patrol.go();
   }
 }

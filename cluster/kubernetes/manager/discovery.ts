@@ -2,43 +2,45 @@ import type { ApiResource, Informer, ResourceName } from 'course/kit';
 import { nameDefined } from '../apiserver/catalog/resource-names.ts';
 import type { Caches } from './caches.ts';
 
-/** A resource that people have defined. For a Client its name is `widgets.example.com`. */
-export type DefinedResource = ApiResource<ResourceName>;
+/** A custom resource, under the name that a Client uses for it, such as `widgets.example.com`. */
+export type DiscoveredResource = ApiResource<ResourceName>;
 
-/** Hears of a resource, and gets its cache, which may still be empty. */
-export type TakeResource = (type: DefinedResource, informer: Informer) => void;
+/** Receives a newly discovered resource and its informer, which may not have synced yet. */
+export type ResourceListener = (type: DiscoveredResource, informer: Informer) => void;
 
-/** What controllers know of the resources that people have defined: those that deal with objects of every kind need it. */
+/** Discovers custom resources for the controllers that handle objects of every kind. */
 export class Discovery {
   readonly #find: () => readonly ApiResource[];
   readonly #caches: Caches;
-  readonly #known = new Set<string>();
-  readonly #takers: TakeResource[] = [];
+  readonly #seen = new Set<string>();
+  readonly #listeners: ResourceListener[] = [];
 
-  /** `find` gives those that there are. */
+  /** `find` returns the custom resources that currently exist. */
   constructor(find: () => readonly ApiResource[], caches: Caches) {
     this.#find = find;
     this.#caches = caches;
   }
 
-  /** Those that there are now. */
-  list(): DefinedResource[] {
+  list(): DiscoveredResource[] {
     return this.#find().map((type) => ({ ...type, resource: nameDefined(type) }));
   }
 
-  /** From now on `take` hears of each resource once, and again if it is defined anew in another way. */
-  onResource(take: TakeResource): void {
-    this.#takers.push(take);
+  /**
+   * Registers a listener that's called once for each resource discovered from now on, and again if
+   * a resource is redefined with a different kind or scope.
+   */
+  onResource(listener: ResourceListener): void {
+    this.#listeners.push(listener);
   }
 
-  /** Tells of what is new. */
+  /** Notifies the listeners of new resources. */
   poll(): void {
     for (const type of this.list()) {
       const id = [type.resource, type.kind, type.namespaced].join();
-      if (this.#known.has(id)) continue;
-      this.#known.add(id);
+      if (this.#seen.has(id)) continue;
+      this.#seen.add(id);
       const informer = this.#caches.of(type.resource) as unknown as Informer;
-      for (const take of this.#takers) take(type, informer);
+      for (const listener of this.#listeners) listener(type, informer);
     }
   }
 }

@@ -9,42 +9,47 @@ import {
 import { type ClientRequest, RelayClient } from '#small-cluster';
 import { nameDefined } from '../apiserver/catalog/resource-names.ts';
 import type { Component, ControllerFacts } from '../component.ts';
-import { ControllerRunner, type ManagerSurroundings } from './controller-manager.ts';
+import { ControllerRunner, type ManagerContext } from './controller-manager.ts';
 import { Discovery } from './discovery.ts';
 
-/** A definition and its last objects can go at the same moment. So long an operator then has to clean up after them. */
+/**
+ * A CRD and its last objects can disappear at the same moment, so the operator keeps running this
+ * long to clean up after them.
+ */
 const graceMs = 10_000;
 
-/** Trying again does not help against these. An operator here has no log, so people hear of them in Events. */
-const lastingRefusals = [400, 403, 422];
+/** Retrying doesn't fix these errors. Operators have no log here, so they're reported as Events. */
+const permanentErrorCodes = [400, 403, 422];
 
-const noObjects = { metadata: { resourceVersion: '' }, items: [] };
+const emptyList = { metadata: { resourceVersion: '' }, items: [] };
 
 /**
- * Runs a controller for a resource that people define, as long as this resource is there. It is a program of its own, as a real
- * operator is: it fills its caches with its own rights, and when it crashes, the other controllers go on.
+ * Runs the controller for a custom resource for as long as its CRD exists. Like a real operator,
+ * it's a separate component: it fills its caches with its own permissions, and its crashes don't
+ * affect other controllers.
  */
 export class OperatorRunner implements Component {
   readonly name: string;
-  readonly #facts: ControllerFacts;
+  readonly #definition: ControllerFacts;
   readonly #type: ApiResource;
-  readonly #given: ManagerSurroundings;
+  readonly #context: ManagerContext;
   #running: Component | undefined;
   #wasDefined = false;
   #endsAt = Number.NEGATIVE_INFINITY;
 
-  constructor(facts: ControllerFacts, type: ApiResource, given: ManagerSurroundings) {
-    this.name = facts.name;
-    this.#facts = facts;
+  constructor(definition: ControllerFacts, type: ApiResource, context: ManagerContext) {
+    this.name = definition.name;
+    this.#definition = definition;
     this.#type = type;
-    this.#given = given;
+    this.#context = context;
   }
 
   turn(): void {
-    const { caches, clock } = this.#given;
+    const { caches, clock } = this.#context;
     const isDefined = this.#isDefined();
     if (this.#wasDefined && !isDefined) {
-      // Each design cleans up at its start, also one that otherwise looks only now and then.
+      // Restart the operator, because every implementation cleans up at startup, even one that
+      // otherwise only checks periodically.
       this.#running = undefined;
       this.#endsAt = clock.now() + graceMs;
     }
@@ -60,32 +65,40 @@ export class OperatorRunner implements Component {
   }
 
   #start(): Component {
-    const { discover, caches } = this.#given;
-    const given = { ...this.#given, clientOf: () => this.#makeClient() };
-    return new ControllerRunner(this.#facts, given, new Discovery(discover, caches));
+    const { discover, caches } = this.#context;
+    const context = { ...this.#context, clientOf: () => this.#createClient() };
+    return new ControllerRunner(this.#definition, context, new Discovery(discover, caches));
   }
 
-  #makeClient(): Client {
-    const events = this.#given.eventsOf(this.name);
-    return new RelayClient(this.#given.clientOf(this.name), (request, carryOut) => {
-      if (this.#asksForGone(request)) return noObjects as never;
+  #createClient(): Client {
+    const events = this.#context.eventsOf(this.name);
+    return new RelayClient(this.#context.clientOf(this.name), (request, send) => {
+      if (this.#listsDeletedResource(request)) return emptyList as never;
       try {
-        return carryOut();
+        return send();
       } catch (error) {
-        if (error instanceof ApiError && lastingRefusals.includes(error.code))
-          events.event(this.#describe(request), 'Warning', 'OperatorRefused', error.message);
+        if (error instanceof ApiError && permanentErrorCodes.includes(error.code))
+          events.event(
+            this.#getInvolvedObject(request),
+            'Warning',
+            'OperatorRefused',
+            error.message,
+          );
         throw error;
       }
     });
   }
 
-  /** While the operator cleans up, it hears that there are no objects, and not that their resource is unknown. */
-  #asksForGone({ verb, resource }: ClientRequest): boolean {
+  /**
+   * Detects a list of the deleted resource. During cleanup, the operator gets an empty list for it
+   * rather than an error.
+   */
+  #listsDeletedResource({ verb, resource }: ClientRequest): boolean {
     return verb === 'list' && resource === nameDefined(this.#type) && !this.#isDefined();
   }
 
-  /** A new object can still be without a name. */
-  #describe({ resource, namespace, name }: ClientRequest): KubernetesObject {
+  /** Returns the object to attach an Event to. A new object may not have a name yet. */
+  #getInvolvedObject({ resource, namespace, name }: ClientRequest): KubernetesObject {
     const { apiVersion, kind } = apiResources[resource] ?? this.#type;
     return {
       apiVersion,
@@ -94,8 +107,10 @@ export class OperatorRunner implements Component {
     };
   }
 
-  /** A definition that is being deleted still counts, because its objects can wait for the operator. */
+  /**
+   * A CRD that's being deleted still counts, because its objects may be waiting for the operator.
+   */
   #isDefined(): boolean {
-    return this.#given.discover().some((each) => deepEqual(each, this.#type));
+    return this.#context.discover().some((each) => deepEqual(each, this.#type));
   }
 }

@@ -1,7 +1,7 @@
 import { formatTime } from 'course/kit';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
-import { listMetrics, type PodMetrics } from '../../node/metrics/metrics.ts';
+import { type PodMetrics, toMetricsList } from '../../node/metrics/metrics.ts';
 import { noMetrics } from '../../node/metrics/metrics-server.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
@@ -39,7 +39,7 @@ function measure() {
     const containers = [{ name: 'nginx', usage: { cpu, memory: '10Mi' } }];
     return { metadata, timestamp: formatTime(test.clock.now()), window: '15s', containers };
   });
-  return listMetrics('PodMetrics', items);
+  return toMetricsList('PodMetrics', items);
 }
 
 const replicas = () => test.you.get('deployments', 'default', 'web').spec?.replicas;

@@ -91,7 +91,7 @@ export class Kubelet implements Component {
     const pods = caches.of('pods');
     if (!this.#isCut) caches.poll();
     const own = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
-    const pulls = own.map((pod) => ({ pod, events: this.#images?.notePulls(pod) ?? [] }));
+    const pulls = own.map((pod) => ({ pod, events: this.#images?.recordPulls(pod) ?? [] }));
     this.#images?.collectGarbage();
     // As long as it does not know its Pods, it must not take those that run for unwanted.
     const reports = pods.hasSynced() ? this.#pods.work(own) : [];
@@ -111,7 +111,8 @@ export class Kubelet implements Component {
     if (clock.now() - this.#beatAt < heartbeatMs || this.#given.mayRenew?.() === false) return;
     this.#beatAt = clock.now();
     this.#heartbeat.syncStatus();
-    if (description) describeNode(client, this.name, description(), this.#images?.describe() ?? []);
+    if (description)
+      describeNode(client, this.name, description(), this.#images?.getNodeImages() ?? []);
     this.#heartbeat.renewLease();
   }
 

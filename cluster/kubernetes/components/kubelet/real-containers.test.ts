@@ -4,7 +4,7 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
 import { FakeMachine } from '../../node/ordering/fake-machine.ts';
-import { OrderingRuntime } from '../../node/ordering/ordering-runtime.ts';
+import { RemoteRuntime } from '../../node/ordering/ordering-runtime.ts';
 import { clusterSources } from './cluster-sources.ts';
 import { Kubelet } from './kubelet.ts';
 
@@ -25,7 +25,7 @@ async function startCluster() {
   const people = { you: { name: 'you', groups: ['system:masters'] } };
   const cluster = new Cluster({ parts, clock, seed: 1, people, bindings: [], newUid });
   const machine = new FakeMachine(clock);
-  const runtime = new OrderingRuntime({ clock, random: seededRandom(7), network: '127.244.1' });
+  const runtime = new RemoteRuntime({ clock, random: seededRandom(7), network: '127.244.1' });
   const [client, caches] = [cluster.clientOf(node), cluster.cachesOf(node)];
   const kubelet = new Kubelet({
     parts,
@@ -34,7 +34,7 @@ async function startCluster() {
     caches,
     clock,
     runtime,
-    answers: runtime.answers,
+    answers: runtime.runProbe,
     events: cluster.eventsOf(node),
     machine: () => ({
       capacity,
@@ -48,9 +48,9 @@ async function startCluster() {
   cluster.join([kubelet]);
   const pass = (seconds: number) => {
     for (let second = 0; second < seconds; second++) {
-      runtime.hear(machine.takeEvents());
+      runtime.handleEvents(machine.takeEvents());
       expect(cluster.round()).toEqual([]);
-      machine.carryOut(runtime.takeOrders());
+      machine.carryOut(runtime.takeCommands());
       clock.advance(1000);
     }
   };
@@ -84,7 +84,7 @@ it('a Pod gets its ConfigMap, Secret and Services, and people see what it uses',
   const sources = { nodes: () => you.list('nodes').items, pods: () => you.list('pods').items };
   const metrics = new MetricsServer(sources);
   const containers = { [order!.id]: { cpuSeconds: 1, memoryBytes: 2 ** 20 } };
-  metrics.hear({ node, at: clock.now(), containers });
+  metrics.record({ node, at: clock.now(), containers });
   expect(metrics.pods('default').items).toMatchObject([
     { metadata: { name: 'web' }, containers: [{ name: 'app', usage: { memory: '1024Ki' } }] },
   ]);

@@ -1,5 +1,5 @@
 import { formatTime } from 'course/kit';
-import { listMetrics } from '../../node/metrics/metrics.ts';
+import { toMetricsList } from '../../node/metrics/metrics.ts';
 import type { Metrics } from '../../node/metrics/metrics-server.ts';
 import type { TestCluster } from '../../testing/test-cluster.ts';
 import { ApiFront } from '../api-front.ts';
@@ -16,7 +16,7 @@ export function createFrontWithMetrics({ cluster, you, clock }: TestCluster): Ap
     nodes() {
       const nodes = you.list('nodes').items;
       const items = nodes.map(({ metadata: { name } }) => ({ metadata: { name }, usage }));
-      return listMetrics(
+      return toMetricsList(
         'NodeMetrics',
         items.map((item) => ({ ...item, ...sampleTime() })),
       );
@@ -27,7 +27,7 @@ export function createFrontWithMetrics({ cluster, you, clock }: TestCluster): Ap
         ...sampleTime(),
         containers: spec!.containers.map(({ name }) => ({ name, usage })),
       }));
-      return listMetrics('PodMetrics', items);
+      return toMetricsList('PodMetrics', items);
     },
   };
   return new ApiFront(cluster.apiserver, { metrics });

@@ -14,52 +14,52 @@ class Counter {
 }
 
 const part = { Counter, read: Counter.read, echo: (value: unknown) => value };
-const wish = { calls: { own: ['Counter.add', 'echo'], other: ['echo'] }, about: 'scene' };
+const filter = { calls: { own: ['Counter.add', 'echo'], other: ['echo'] }, about: 'scene' };
 
-function openTap() {
+function createTap() {
   const time = { now: 0 };
   const tap = new CallTap({ clock: { now: () => time.now }, written: () => [] });
   const parts = tap.attach({ own: part, other: part } as unknown as ClusterParts, ['own']);
   const { own, other } = parts as unknown as Record<'own' | 'other', typeof part>;
-  return { tap, time, own, other, heard: () => tap.listen(wish).map((text) => JSON.parse(text)) };
+  return { tap, time, own, other, poll: () => tap.listen(filter).map((text) => JSON.parse(text)) };
 }
 
-it('a scene hears the calls of the learner’s file that are about it, with the arguments as they were', () => {
-  const { own, other, heard } = openTap();
+it("records matching calls to the learner's file, with their arguments before any mutation", () => {
+  const { own, other, poll } = createTap();
   const counter = new own.Counter();
   counter.add(['scene, but too early']);
-  expect(heard()).toEqual([]);
+  expect(poll()).toEqual([]);
   counter.add(['scene']);
   counter.add(['default']);
   other.echo('scene');
-  expect(heard()).toEqual([
+  expect(poll()).toEqual([
     { exercise: 'own', name: 'Counter.add', args: [['scene']], result: 2, wrote: [] },
   ]);
 });
 
-it('a file works as before: with private fields, and with values that are no JSON', () => {
-  const { own, heard } = openTap();
-  heard();
+it("doesn't break private fields or values that can't be serialized", () => {
+  const { own, poll } = createTap();
+  poll();
   expect(own.read(new own.Counter())).toBe(0);
   expect(own.echo(['scene', 1n])).toEqual(['scene', 1n]);
 });
 
-it('the tap closes when a scene was killed', () => {
-  const { tap, time, own, heard } = openTap();
-  heard();
+it('stops recording when the scene stops polling', () => {
+  const { tap, time, own, poll } = createTap();
+  poll();
   time.now = 60_000;
-  tap.takeWork(false);
+  tap.takeCallCounts(false);
   own.echo('scene');
-  expect(heard()).toEqual([]);
+  expect(poll()).toEqual([]);
 });
 
-it('calls are counted while something happens, and not in an idle cluster', () => {
-  const { tap, time, own, other } = openTap();
+it('counts calls only while the cluster is active', () => {
+  const { tap, time, own, other } = createTap();
   own.echo(1);
   own.echo(2);
   other.echo(3);
-  expect(tap.takeWork(true)).toEqual([{ at: 0, exercise: 'own', calls: 2 }]);
+  expect(tap.takeCallCounts(true)).toEqual([{ at: 0, exercise: 'own', calls: 2 }]);
   time.now = 60_000;
   own.echo(4);
-  expect(tap.takeWork(false)).toEqual([]);
+  expect(tap.takeCallCounts(false)).toEqual([]);
 });

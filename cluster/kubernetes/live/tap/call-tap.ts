@@ -4,101 +4,123 @@ import type { ClusterParts } from '../../parts.ts';
 import type { CallCount, TapFilter } from '../exchange.ts';
 import { type Observer, watchCalls } from './watch-calls.ts';
 
-/** A scene that has not asked for so long was killed. */
-const silenceMs = 20_000;
-/** So long after a change, parts still work on what follows from it. */
-const echoMs = 1000;
-/** So many characters of calls wait for a scene at most. */
-const mostCharacters = 4_000_000;
+/** A scene that hasn't polled for this long is assumed to have been killed. */
+const listenerTimeoutMs = 20_000;
+/** How long after a change the components are still expected to be reacting to it. */
+const settleMs = 1000;
+/** Limits the recorded calls that are buffered for a scene. */
+const maxBufferedCharacters = 4_000_000;
 
-/** What a tap is given. */
-export interface TapSettings {
+export interface CallTapOptions {
   readonly clock: kit.Clock;
-  /** What the apiserver has written in this exchange so far. */
+  /** Returns the apiserver's writes so far in this exchange. */
   readonly written: () => readonly Write[];
 }
 
-/** Counts the calls of the learner's files. While a scene listens, it also keeps what they were asked and what they answered. */
+/**
+ * Counts calls to the learner's files. While a scene is listening, also records their arguments and
+ * results.
+ */
 export class CallTap {
-  readonly #given: TapSettings;
-  /** By exercise. */
+  readonly #options: CallTapOptions;
+  /** Call counts, by exercise. */
   readonly #counts = new Map<string, number>();
-  #stirredAt = Number.NEGATIVE_INFINITY;
-  #wish: TapFilter | undefined;
-  #askedAt = 0;
-  #kept: string[] = [];
-  #characters = 0;
+  #lastActiveAt = Number.NEGATIVE_INFINITY;
+  #filter: TapFilter | undefined;
+  #lastPolledAt = 0;
+  #recorded: string[] = [];
+  #bufferedCharacters = 0;
 
-  constructor(given: TapSettings) {
-    this.#given = given;
+  constructor(options: CallTapOptions) {
+    this.#options = options;
   }
 
-  /** The same parts, with the tap on those of the exercises `own`. References never have one. */
-  attach(parts: ClusterParts, own: readonly string[]): ClusterParts {
+  /**
+   * Returns the parts with the learner's files instrumented. Reference solutions are never
+   * instrumented.
+   */
+  attach(parts: ClusterParts, learnerExercises: readonly string[]): ClusterParts {
     const tapped = Object.entries(parts).map(([exercise, part]) => [
       exercise,
-      own.includes(exercise) ? this.#tapPart(exercise, part) : part,
+      learnerExercises.includes(exercise) ? this.#tapPart(exercise, part) : part,
     ]);
     return Object.fromEntries(tapped);
   }
 
-  /** Listens from now on for these calls, or for none. Gives those since the last time, each as the JSON of a Call. */
-  listen(wish: TapFilter | null): string[] {
-    this.#wish = wish ?? undefined;
-    this.#askedAt = this.#given.clock.now();
-    this.#characters = 0;
-    return this.#kept.splice(0);
+  /**
+   * Sets which calls to record, or stops recording with null. Returns the calls recorded since the
+   * last time, each as the JSON of a Call.
+   */
+  listen(filter: TapFilter | null): string[] {
+    this.#filter = filter ?? undefined;
+    this.#lastPolledAt = this.#options.clock.now();
+    this.#bufferedCharacters = 0;
+    return this.#recorded.splice(0);
   }
 
-  /** Which files were called since the last time. Their calls in an idle cluster are not told. */
-  takeWork(isStirred: boolean): CallCount[] {
-    const at = this.#given.clock.now();
-    if (this.#wish && at - this.#askedAt > silenceMs) this.listen(null);
-    if (isStirred) this.#stirredAt = at;
-    const work = [...this.#counts].map(([exercise, calls]) => ({ at, exercise, calls }));
+  /** Returns and resets the call counts. Calls made while the cluster is idle are discarded. */
+  takeCallCounts(isActive: boolean): CallCount[] {
+    const at = this.#options.clock.now();
+    if (this.#filter && at - this.#lastPolledAt > listenerTimeoutMs) this.listen(null);
+    if (isActive) this.#lastActiveAt = at;
+    const callCounts = [...this.#counts].map(([exercise, calls]) => ({ at, exercise, calls }));
     this.#counts.clear();
-    return at - this.#stirredAt <= echoMs ? work : [];
+    return at - this.#lastActiveAt <= settleMs ? callCounts : [];
   }
 
-  /** What a file only hands on from the kit is not the learner's code. */
+  /**
+   * Instruments a file's exports, except re-exports from the kit, which aren't the learner's code.
+   */
   #tapPart(exercise: string, part: object): object {
     const { stoodIn } = part as { stoodIn?: Set<string> };
-    const wanted = () => this.#wish?.calls[exercise];
+    const getSelectedNames = () => this.#filter?.calls[exercise];
     const observerOf =
       (name: string): Observer =>
       (args, run) => {
         this.#counts.set(exercise, (this.#counts.get(exercise) ?? 0) + 1);
-        return wanted()?.includes(name)
-          ? this.#keep({ exercise, name, args }, run, stoodIn)
+        return getSelectedNames()?.includes(name)
+          ? this.#record({ exercise, name, args }, run, stoodIn)
           : run();
       };
     const followsResult = (name: string) =>
-      wanted()?.some((each) => each.startsWith(`${name}.`)) ?? false;
-    const written = Object.entries(part).filter(([name]) => !(name in kit));
-    return { ...part, ...watchCalls(Object.fromEntries(written), { observerOf, followsResult }) };
+      getSelectedNames()?.some((each) => each.startsWith(`${name}.`)) ?? false;
+    const learnerExports = Object.entries(part).filter(([name]) => !(name in kit));
+    return {
+      ...part,
+      ...watchCalls(Object.fromEntries(learnerExports), { observerOf, followsResult }),
+    };
   }
 
-  /** The arguments are written down first, because the call can change them. A call that throws is not kept. In `stoodIn`, a scene's
-   * stand-ins note their names. */
-  #keep(call: object, run: () => unknown, stoodIn?: Set<string>): unknown {
+  /**
+   * Runs a call and records it, unless it throws. The arguments are serialized first, because the
+   * call may mutate them. `stoodIn` collects the names of the scene's replacement functions that
+   * ran.
+   */
+  #record(call: object, run: () => unknown, stoodIn?: Set<string>): unknown {
     stoodIn?.clear();
-    const asked = tryJson(call);
-    const before = this.#given.written().length;
+    const callJson = tryJson(call);
+    const writesBefore = this.#options.written().length;
     const result = run();
-    const writes = this.#given.written().slice(before);
+    const writes = this.#options.written().slice(writesBefore);
     const wrote = writes.map(({ verb, resource, key }) => ({ verb, resource, key }));
-    const answered = tryJson({ result, wrote, stoodIn: stoodIn && [...stoodIn] });
-    if (!asked || !answered) return result;
-    const text = `${asked.slice(0, -1)},${answered.slice(1)}`;
-    if (text.includes(this.#wish!.about) && this.#characters + text.length <= mostCharacters) {
-      this.#kept.push(text);
-      this.#characters += text.length;
+    const resultJson = tryJson({ result, wrote, stoodIn: stoodIn && [...stoodIn] });
+    if (!callJson || !resultJson) return result;
+    const text = `${callJson.slice(0, -1)},${resultJson.slice(1)}`;
+    if (
+      text.includes(this.#filter!.about) &&
+      this.#bufferedCharacters + text.length <= maxBufferedCharacters
+    ) {
+      this.#recorded.push(text);
+      this.#bufferedCharacters += text.length;
     }
     return result;
   }
 }
 
-/** Listening must not break a file whose values are no JSON. */
+/**
+ * Returns undefined for values that can't be serialized, because recording must not break the
+ * learner's code.
+ */
 function tryJson(value: object): string | undefined {
   try {
     return JSON.stringify(value);

@@ -1,15 +1,20 @@
 import type { Write } from '#small-cluster';
 import type { CoreRequest } from '../exchange.ts';
 
-/** Heartbeats and their like are written all the time. */
-const routine = ['leases', 'events', 'nodes'];
+/** Resources that are written constantly, such as for heartbeats. */
+const routineResources = ['leases', 'events', 'nodes'];
 
-/** Whether more happens than in an idle cluster: an object changes, or somebody asks etcd or a Service. */
-export function isStirred(requests: readonly CoreRequest[], writes: readonly Write[]): boolean {
-  return requests.some(stirs) || writes.some(({ resource }) => !routine.includes(resource));
+/**
+ * Returns true if the cluster isn't idle: an object changed, or a client called etcd or a Service.
+ */
+export function hasActivity(requests: readonly CoreRequest[], writes: readonly Write[]): boolean {
+  return (
+    requests.some(isClientActivity) ||
+    writes.some(({ resource }) => !routineResources.includes(resource))
+  );
 }
 
-/** The live screen itself asks etcd for its status. */
-function stirs(request: CoreRequest): boolean {
+/** Status calls don't count, because the live cluster screen polls them. */
+function isClientActivity(request: CoreRequest): boolean {
   return 'etcd' in request ? request.etcd.call !== 'status' : 'dial' in request;
 }

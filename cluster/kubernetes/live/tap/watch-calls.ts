@@ -1,19 +1,28 @@
-/** Stands between a caller and one function of a file. `run` makes the call. */
+/** Intercepts calls to one function. `run` performs the actual call. */
 export type Observer = (args: readonly unknown[], run: () => unknown) => unknown;
 
-/** Who observes the calls of a file. Names are paths: `computePodActions`, `MvccStore.write`, `MvccStore.write.put`. */
+/**
+ * Provides the observers for a file's calls. Names are paths, such as `computePodActions`,
+ * `MvccStore.write` or `MvccStore.write.put`.
+ */
 export interface Observers {
   observerOf(name: string): Observer;
-  /** Whether the methods of what this call gives are wanted, too. */
+  /** Returns whether to also observe the methods of this call's result. */
   followsResult(name: string): boolean;
 }
 
-/** An informer answers by calling the handlers that this method was given. */
-const takesHandler = '.addEventHandler';
+/**
+ * An informer reports its results by calling the handlers passed to this method, so they're
+ * observed too.
+ */
+const addHandlerSuffix = '.addEventHandler';
 
 type Callable = (...args: unknown[]) => unknown;
 
-/** The same exports, of which each call from outside passes an observer. Calls inside the file do not. */
+/**
+ * Wraps a file's exports so that every call from outside goes through an observer. Calls within the
+ * file aren't observed.
+ */
 export function watchCalls(
   exported: Readonly<Record<string, unknown>>,
   observers: Observers,
@@ -26,7 +35,10 @@ export function watchCalls(
 
 class CallWatcher {
   readonly #observers: Observers;
-  /** The file gets its own objects back as they were: private fields do not work through a proxy. */
+  /**
+   * Maps proxies to their targets. The file must get its own objects back unwrapped, because
+   * private fields don't work through a proxy.
+   */
   readonly #originals = new WeakMap<object, object>();
 
   constructor(observers: Observers) {
@@ -45,15 +57,15 @@ class CallWatcher {
 
   #watchFunction(name: string, target: Callable): Callable {
     const observe = this.#observers.observerOf(name);
-    const isHandedIn = name.endsWith(takesHandler);
+    const takesHandler = name.endsWith(addHandlerSuffix);
     return (...args) => {
-      const given = isHandedIn ? [this.#watchObject(name, args[0])] : this.#unwrap(args);
-      const result = observe(args, () => target(...given));
+      const actualArgs = takesHandler ? [this.#watchObject(name, args[0])] : this.#unwrap(args);
+      const result = observe(args, () => target(...actualArgs));
       return this.#observers.followsResult(name) ? this.#watchObject(name, result) : result;
     };
   }
 
-  /** A proxy of a frozen object could only give the methods that the object holds. */
+  /** Frozen objects aren't wrapped, because a proxy isn't allowed to replace their methods. */
   #watchObject(name: string, target: unknown): unknown {
     if (typeof target !== 'object' || target === null || Object.isFrozen(target)) return target;
     const methods = new Map<string, Callable>();
@@ -62,7 +74,7 @@ class CallWatcher {
         const value: unknown = Reflect.get(target, member);
         if (typeof value !== 'function' || typeof member !== 'string' || member === 'constructor')
           return value;
-        // Looked up at each call, because a field can get another function.
+        // Look the method up on every call, because the field may be reassigned.
         const method: Callable = (...args) =>
           Reflect.apply(Reflect.get(target, member), target, args);
         if (!methods.has(member))

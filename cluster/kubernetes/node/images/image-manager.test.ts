@@ -10,13 +10,13 @@ import { isImageName } from './is-image-name.ts';
 const parts = await loadReferences();
 const pods = '/api/v1/namespaces/default/pods';
 
-/** A live cluster of one node, which keeps what a daemon keeps. */
-class OneNode {
-  books: Record<string, string> = {};
+/** A single-node live cluster that saves the same state as the daemon. */
+class SingleNodeCluster {
+  runtimeStates: Record<string, string> = {};
   readonly #log: string[] = [];
   #backend = this.#start(Date.UTC(2026, 0, 1));
 
-  /** As `cluster down` and `cluster up`. */
+  /** Simulates `cluster down` followed by `cluster up`. */
   async restart(): Promise<void> {
     this.#backend = this.#start(this.#backend.now);
     await this.#backend.pass(25);
@@ -51,11 +51,18 @@ class OneNode {
 
   #start(now: number): SimulatedBackend<FakeMachine> {
     const saved = { snapshot: [], log: [...this.#log] };
-    const start = { now, nodes: 1, seed: now, books: this.books, rebooted: true, saved };
+    const start = {
+      now,
+      nodes: 1,
+      seed: now,
+      runtimeStates: this.runtimeStates,
+      rebooted: true,
+      saved,
+    };
     const core = new LiveCluster(parts, { ...madeUpBeginning, ...start });
     const exchange: LiveCluster['exchange'] = (input) => {
       const output = core.exchange(input);
-      Object.assign(this.books, output.books);
+      Object.assign(this.runtimeStates, output.runtimeStates);
       this.#log.push(...output.log);
       return output;
     };
@@ -64,8 +71,8 @@ class OneNode {
   }
 }
 
-it('a pull is told before the start, and the Node and the Pod name the image', async () => {
-  const node = new OneNode();
+it('emits pull Events before the start, and reports the image on the Node and the Pod', async () => {
+  const node = new SingleNodeCluster();
   await node.run('web', {});
   expect(await node.events('web')).toEqual([
     'Pulling: Pulling image "web"',
@@ -80,8 +87,8 @@ it('a pull is told before the start, and the Node and the Pod name the image', a
   ]);
 });
 
-it('with the policy Never, a container waits until another Pod has pulled its image', async () => {
-  const node = new OneNode();
+it('keeps a container with the Never policy waiting until another Pod has pulled its image', async () => {
+  const node = new SingleNodeCluster();
   await node.run('local', { imagePullPolicy: 'Never' });
   expect((await node.status('local')).state!.waiting!.reason).toBe('ErrImageNeverPull');
   expect(await node.events('local')).toEqual([
@@ -92,25 +99,25 @@ it('with the policy Never, a container waits until another Pod has pulled its im
   expect((await node.status('local')).ready).toBe(true);
 });
 
-it('the policy also holds for an ephemeral container', async () => {
-  const node = new OneNode();
+it('applies the pull policy to ephemeral containers', async () => {
+  const node = new SingleNodeCluster();
   await node.run('web', {});
   const ephemeralContainers = [{ name: 'guest', image: 'web:2', imagePullPolicy: 'Never' }];
   await node.send('PATCH', `${pods}/web/ephemeralcontainers`, { spec: { ephemeralContainers } });
-  const [guest] = (await node.get<Pod>(`${pods}/web`)).status!.ephemeralContainerStatuses!;
-  expect(guest!.state!.waiting!.reason).toBe('ErrImageNeverPull');
+  const [ephemeral] = (await node.get<Pod>(`${pods}/web`)).status!.ephemeralContainerStatuses!;
+  expect(ephemeral!.state!.waiting!.reason).toBe('ErrImageNeverPull');
 });
 
-it('an image that does not exist, or has no valid name, is not kept', async () => {
-  const node = new OneNode();
+it("doesn't store an image that doesn't exist or has an invalid name", async () => {
+  const node = new SingleNodeCluster();
   await node.run('typo', { image: 'wbe' });
   await node.run('capital', { image: 'Web' });
   expect((await node.status('capital')).state!.waiting!.reason).toBe('InvalidImageName');
   expect((await node.get<Node>('/api/v1/nodes/node-1')).status!.images ?? []).toEqual([]);
 });
 
-it('a node still has its images after a restart', async () => {
-  const node = new OneNode();
+it("keeps a node's images across a restart", async () => {
+  const node = new SingleNodeCluster();
   await node.run('web', {});
   await node.send('DELETE', `${pods}/web`, {});
   await node.restart();
@@ -120,19 +127,21 @@ it('a node still has its images after a restart', async () => {
   );
 });
 
-it('a Pod with the policy Never runs again if its books are older than the image store', async () => {
-  const node = new OneNode();
+it('restarts a Pod with the Never policy from state that was saved without images', async () => {
+  const node = new SingleNodeCluster();
   await node.run('web', {});
   await node.run('local', { imagePullPolicy: 'Never' });
   await node.send('DELETE', `${pods}/web`, {});
-  const isNew = (key: string) => ['images', 'request', 'imageID'].includes(key);
-  const old = JSON.parse(node.books['node-1']!, (key, value) => (isNew(key) ? undefined : value));
-  node.books = { 'node-1': JSON.stringify(old) };
+  const isImageField = (key: string) => ['images', 'request', 'imageID'].includes(key);
+  const legacyState = JSON.parse(node.runtimeStates['node-1']!, (key, value) =>
+    isImageField(key) ? undefined : value,
+  );
+  node.runtimeStates = { 'node-1': JSON.stringify(legacyState) };
   await node.restart();
   expect(await node.status('local')).toMatchObject({ ready: true, restartCount: 1 });
 });
 
-it('names are valid as registries have them', () => {
+it('validates image names the way registries do', () => {
   const digest = `sha256:${'a'.repeat(64)}`;
   const valid = ['serve_hostname', 'localhost:5000/a/b-c:V1.2_x', `nginx:1.27@${digest}`];
   const invalid = ['', 'Nginx', 'nginx:', 'a//b', 'nginx@sha256:abc', 'http://a/b', 'a:b:c'];

@@ -18,24 +18,26 @@ import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
 
 type ImageStorePart = ClusterParts['kubelet/image-store'];
 
-/** As in a real kubelet: how often it collects, and how much a Node's status lists. */
-const [collectMs, mostImages, mostNames] = [300_000, 50, 5];
+/** The real kubelet's garbage collection interval, and its limits for a Node's `status.images`. */
+const [gcIntervalMs, maxImages, maxNamesPerImage] = [300_000, 50, 5];
 
 /**
- * The images of one node, as `kubelet/image-store` decides. Only the machine knows which images exist, and it says so by starting a
- * container or not. So the part is asked twice: before the start whether it refuses, and after it for what is kept.
+ * Manages a node's images using the `kubelet/image-store` exercise. Only the machine knows which
+ * images exist, and it reveals that by starting a container or failing to. So the exercise is
+ * called twice: before the start to check the pull policy, and after it to update the stored
+ * images.
  */
 export class ImageManager implements ImageGate {
   readonly #part: ImageStorePart;
-  readonly #books: RuntimeState;
+  readonly #state: RuntimeState;
   readonly #clock: Clock;
-  #collectAt: number;
+  #nextGcAt: number;
 
-  constructor(part: ImageStorePart, books: RuntimeState, clock: Clock) {
+  constructor(part: ImageStorePart, state: RuntimeState, clock: Clock) {
     this.#part = part;
-    this.#books = books;
+    this.#state = state;
     this.#clock = clock;
-    this.#collectAt = clock.now() + collectMs;
+    this.#nextGcAt = clock.now() + gcIntervalMs;
   }
 
   findError(container: Container): ImageErrorReason | undefined {
@@ -45,77 +47,86 @@ export class ImageManager implements ImageGate {
     return outcome === 'Present' || outcome === 'Pulled' ? undefined : outcome;
   }
 
-  /** Keeps the images of the Pod's containers that have started since the last call. Gives what people are told of it. */
-  notePulls(pod: Stored<Pod>): PodEvent[] {
-    const { runs = [] } = this.#books.find(pod.metadata.uid) ?? {};
+  /**
+   * Records the images of the Pod's containers that have started since the last call, and returns
+   * the resulting Events.
+   */
+  recordPulls(pod: Stored<Pod>): PodEvent[] {
+    const { runs = [] } = this.#state.find(pod.metadata.uid) ?? {};
     return runs
       .filter(({ startedAt, imageID }) => startedAt !== undefined && imageID === undefined)
       .flatMap((run) => (run.request ? this.#pull(run, run.request) : this.#adopt(run, pod)));
   }
 
-  /** Removes what the part wants to be gone: every five minutes, and after a pull. */
+  /** Removes the images that the exercise selects. Runs every five minutes and after a pull. */
   collectGarbage(): void {
     const now = this.#clock.now();
-    if (now < this.#collectAt) return;
-    this.#collectAt = now + collectMs;
+    if (now < this.#nextGcAt) return;
+    this.#nextGcAt = now + gcIntervalMs;
     const inUse = this.#listInUse();
-    const images = this.#books.images.map((image) =>
+    const images = this.#state.images.map((image) =>
       inUse.includes(image.digest) ? { ...image, lastUsed: now } : image,
     );
     const removed = this.#part.imagesToRemove([...images], inUse, imageDisk);
-    this.#books.setImages(images.filter(({ digest }) => !removed.includes(digest)));
+    this.#state.setImages(images.filter(({ digest }) => !removed.includes(digest)));
   }
 
-  /** A Node's `status.images`: the largest first, and of each its names with a digest first. */
-  describe(): ContainerImage[] {
+  /** Returns a Node's `status.images`: largest image first, with digest names before tags. */
+  getNodeImages(): ContainerImage[] {
     const byDigest = (name: string) => Number(name.includes('@'));
-    return this.#books.images
+    return this.#state.images
       .toSorted((a, b) => sizeOf(b) - sizeOf(a) || a.digest.localeCompare(b.digest))
-      .slice(0, mostImages)
+      .slice(0, maxImages)
       .map((image) => ({
         names: image.names
           .toSorted((a, b) => byDigest(b) - byDigest(a) || a.localeCompare(b))
-          .slice(0, mostNames),
+          .slice(0, maxNamesPerImage),
         sizeBytes: sizeOf(image),
       }));
   }
 
   #ensure(request: ImageRequest): EnsuredImage {
-    return this.#part.ensureImage([...this.#books.images], request, manifestOf, this.#clock.now());
+    return this.#part.ensureImage([...this.#state.images], request, manifestOf, this.#clock.now());
   }
 
-  /** The words are those of kubernetes v1.32: pkg/kubelet/images/image_manager.go. */
+  /** The messages match kubernetes v1.32, pkg/kubelet/images/image_manager.go. */
   #pull({ id }: Run, request: ImageRequest): PodEvent[] {
     const { image } = request;
     const { outcome, digest, images } = this.#ensure(request);
-    this.#books.setImages(images);
+    this.#state.setImages(images);
     const imageID = `${repositoryOf(this.#part.fullName(image))}@${digest}`;
-    this.#books.updateRun(id, { imageID });
+    this.#state.updateRun(id, { imageID });
     if (outcome !== 'Pulled')
-      return [normal('Pulled', `Container image "${image}" already present on machine`)];
-    this.#collectAt = this.#clock.now();
+      return [normalEvent('Pulled', `Container image "${image}" already present on machine`)];
+    this.#nextGcAt = this.#clock.now();
     const size = sizeOf(images.find((each) => each.digest === digest));
-    const done = `in 0s (0s including waiting). Image size: ${size} bytes.`;
+    const summary = `in 0s (0s including waiting). Image size: ${size} bytes.`;
     return [
-      normal('Pulling', `Pulling image "${image}"`),
-      normal('Pulled', `Successfully pulled image "${image}" ${done}`),
+      normalEvent('Pulling', `Pulling image "${image}"`),
+      normalEvent('Pulled', `Successfully pulled image "${image}" ${summary}`),
     ];
   }
 
-  /** Books of older versions name no images. What has run on the node is there, also for the policy `Never`. */
+  /**
+   * Handles a run saved by an older version, which didn't record images. An image that has run on
+   * the node counts as present, even with the `Never` policy.
+   */
   #adopt(run: Run, { spec }: Pod): PodEvent[] {
     const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {};
-    const all = [...containers, ...initContainers, ...ephemeralContainers];
-    // The Pod can name another image by now.
-    const { image = '' } = all.find((each) => hashContainer(each) === run.specHash) ?? {};
+    const allContainers = [...containers, ...initContainers, ...ephemeralContainers];
+    // Match by hash, because the Pod may specify a different image by now.
+    const { image = '' } = allContainers.find((each) => hashContainer(each) === run.specHash) ?? {};
     if (isImageName(image)) this.#pull(run, { image, policy: 'IfNotPresent' });
-    else this.#books.updateRun(run.id, { imageID: '' });
+    else this.#state.updateRun(run.id, { imageID: '' });
     return [];
   }
 
-  /** Containers that have ended count as long as their Pod is there, and so do those that are on their way. */
+  /**
+   * Returns the digests in use. Containers that are still starting count, and so do exited ones as
+   * long as their Pod exists.
+   */
   #listInUse(): string[] {
-    const digests = this.#books.pods
+    const digests = this.#state.pods
       .flatMap(({ runs }) => runs)
       .map(
         ({ imageID, request }) =>
@@ -129,6 +140,6 @@ function sizeOf(image: StoredImage | undefined): number {
   return (image?.layers ?? []).reduce((sum, { size }) => sum + size, 0);
 }
 
-function normal(reason: string, message: string): PodEvent {
+function normalEvent(reason: string, message: string): PodEvent {
   return { type: 'Normal', reason, message };
 }

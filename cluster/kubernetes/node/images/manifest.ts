@@ -2,7 +2,10 @@ import { hex, type ImageDisk, type ImageManifest, sha256 } from 'course/kit';
 
 const megabyte = 1_000_000;
 
-/** The disk on which a node counts its images. It is small, so that people can fill it. The thresholds are a kubelet's defaults. */
+/**
+ * The simulated disk that holds a node's images. It's small so that users can fill it. The
+ * thresholds are the kubelet's defaults.
+ */
 export const imageDisk: ImageDisk = {
   capacity: 1000 * megabyte,
   otherBytes: 0,
@@ -11,8 +14,9 @@ export const imageDisk: ImageDisk = {
 };
 
 /**
- * What a registry would say about a full name. Supplied images are programs and have no layers, so these are made up: one that all
- * images share, one for the repository, and one for the version.
+ * Returns a synthetic manifest for a fully qualified image name. Built-in images are programs
+ * without real layers, so each gets three fake ones: a common base, one for the repository and one
+ * for the version.
  */
 export function manifestOf(name: string): ImageManifest {
   const digest = name.split('@')[1] ?? digestOf(name);
@@ -25,7 +29,7 @@ export function manifestOf(name: string): ImageManifest {
   return { digest, layers };
 }
 
-/** A full name without its tag or digest. */
+/** Strips the tag or digest from a fully qualified image name. */
 export function repositoryOf(name: string): string {
   return name.replace(/@.*|:[^/]*$/, '');
 }

@@ -23,40 +23,40 @@ function startServer(...pods: Stored<Pod>[]): MetricsServer {
   return new MetricsServer({ nodes: () => nodes, pods: () => pods });
 }
 
-const megabytes = (number: number) => number * 2 ** 20;
+const megabytes = (count: number) => count * 2 ** 20;
 
-it('a container uses what it has used since its start, and later since some seconds ago', () => {
+it("averages CPU since the container's start at first, and later over a recent window", () => {
   const server = startServer(podOf('default', 'web', 'a'));
-  const hear = (seconds: number, cpuSeconds: number) => {
+  const report = (seconds: number, cpuSeconds: number) => {
     const containers = { a: { cpuSeconds, memoryBytes: megabytes(5) } };
-    server.hear({ node: 'node-1', at: after(seconds), containers });
+    server.record({ node: 'node-1', at: after(seconds), containers });
     const [pod] = server.pods('').items;
     return [pod!.window, pod!.containers[0]!.usage];
   };
-  expect(hear(10, 5)).toEqual(['10s', { cpu: '500000000n', memory: '5120Ki' }]);
-  expect(hear(20, 5)).toEqual(['20s', { cpu: '250000000n', memory: '5120Ki' }]);
-  expect(hear(40, 25)).toEqual(['20s', { cpu: '1000000000n', memory: '5120Ki' }]);
+  expect(report(10, 5)).toEqual(['10s', { cpu: '500000000n', memory: '5120Ki' }]);
+  expect(report(20, 5)).toEqual(['20s', { cpu: '250000000n', memory: '5120Ki' }]);
+  expect(report(40, 25)).toEqual(['20s', { cpu: '1000000000n', memory: '5120Ki' }]);
 });
 
-it('Pods are listed by namespace, once all of their containers are measured', () => {
+it('lists Pods by namespace once all their containers have been measured', () => {
   const server = startServer(podOf('default', 'web', 'a', 'b'), podOf('shop', 'db', 'c'));
   const usage = { cpuSeconds: 1, memoryBytes: megabytes(1) };
   const names = (namespace: string) =>
     server.pods(namespace).items.map(({ metadata }) => metadata.name);
-  server.hear({ node: 'node-1', at: after(10), containers: { a: usage, c: usage } });
+  server.record({ node: 'node-1', at: after(10), containers: { a: usage, c: usage } });
   expect(names('')).toEqual(['db']);
-  server.hear({ node: 'node-1', at: after(20), containers: { a: usage, b: usage, c: usage } });
+  server.record({ node: 'node-1', at: after(20), containers: { a: usage, b: usage, c: usage } });
   expect([names(''), names('default')]).toEqual([['web', 'db'], ['web']]);
 });
 
-it('a node uses what its containers use; one that has not reported is unknown', () => {
+it("sums a node's containers, and omits a node that hasn't reported", () => {
   const server = startServer(podOf('default', 'web', 'a', 'b'));
   const usage = { cpuSeconds: 1, memoryBytes: megabytes(1) };
-  server.hear({ node: 'node-1', at: after(10), containers: { a: usage, b: usage } });
+  server.record({ node: 'node-1', at: after(10), containers: { a: usage, b: usage } });
   expect(server.nodes()).toMatchObject({
     kind: 'NodeMetricsList',
     items: [{ metadata: { name: 'node-1' }, usage: { cpu: '200000000n', memory: '2048Ki' } }],
   });
-  server.hear({ node: 'node-1', at: after(20), containers: {} });
+  server.record({ node: 'node-1', at: after(20), containers: {} });
   expect(server.nodes().items[0]!.usage).toEqual({ cpu: '0n', memory: '0Ki' });
 });

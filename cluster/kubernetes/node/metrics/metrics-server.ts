@@ -1,123 +1,124 @@
 import { formatTime, type Node, type Pod, parseTime, type Stored } from 'course/kit';
 import {
-  listMetrics,
   type MetricsList,
   type NodeMetrics,
   type PodMetrics,
   type ResourceUsage,
+  toMetricsList,
 } from './metrics.ts';
 import { type Consumption, type Usage, UsageHistory } from './usage-history.ts';
 
-/** What the containers of one node use, by their ids. */
+/** The resource usage of a node's containers, by container id. */
 export interface UsageReport {
   readonly node: string;
-  /** In milliseconds since 1970. */
+  /** In epoch milliseconds. */
   readonly at: number;
   readonly containers: Readonly<Record<string, Usage>>;
 }
 
-/** Which objects there are. */
+/** Lists the cluster's current nodes and Pods. */
 export interface MetricsSources {
   nodes(): readonly Stored<Node>[];
   pods(): readonly Stored<Pod>[];
 }
 
-/** What `metrics.k8s.io` gives. `namespace` '' means all. */
+/** The `metrics.k8s.io` API. An empty `namespace` means all namespaces. */
 export interface Metrics {
   nodes(): MetricsList<NodeMetrics>;
   pods(namespace: string): MetricsList<PodMetrics>;
 }
 
-/** Of a cluster that nobody measures. */
+/** For a cluster without a metrics server. */
 export const noMetrics: Metrics = {
-  nodes: () => listMetrics('NodeMetrics', []),
-  pods: () => listMetrics('PodMetrics', []),
+  nodes: () => toMetricsList('NodeMetrics', []),
+  pods: () => toMetricsList('PodMetrics', []),
 };
 
 /**
- * Tells what nodes and Pods use: `kubectl top` shows it. What a node uses is the sum of its containers.
+ * Reports node and Pod resource usage, as shown by `kubectl top`. A node's usage is the sum of its
+ * containers'.
  * Upstream: github.com/kubernetes-sigs/metrics-server, pkg/storage.
  */
 export class MetricsServer implements Metrics {
   readonly #sources: MetricsSources;
-  /** By node, then by the id of the container. */
+  /** Keyed by node, then by container id. */
   readonly #histories = new Map<string, Map<string, UsageHistory>>();
-  readonly #heardAt = new Map<string, number>();
+  readonly #reportedAt = new Map<string, number>();
 
   constructor(sources: MetricsSources) {
     this.#sources = sources;
   }
 
-  /** New measurements of a node. A container that is not among them has ended. */
-  hear({ node, at, containers }: UsageReport): void {
-    const before = this.#histories.get(node);
-    const starts = this.#starts();
+  /** Records a node's measurements. Containers missing from the report have exited. */
+  record({ node, at, containers }: UsageReport): void {
+    const previous = this.#histories.get(node);
+    const startTimes = this.#getStartTimes();
     const histories = Object.entries(containers).flatMap(([id, usage]) => {
-      const startedAt = starts.get(id);
+      const startedAt = startTimes.get(id);
       const history =
-        before?.get(id) ?? (startedAt === undefined ? undefined : new UsageHistory(startedAt));
+        previous?.get(id) ?? (startedAt === undefined ? undefined : new UsageHistory(startedAt));
       history?.add(usage, at);
       return history ? [[id, history] as const] : [];
     });
     this.#histories.set(node, new Map(histories));
-    this.#heardAt.set(node, at);
+    this.#reportedAt.set(node, at);
   }
 
-  /** Only those that have reported. */
+  /** Lists only the nodes that have reported. */
   nodes(): MetricsList<NodeMetrics> {
     const items = this.#sources.nodes().flatMap(({ metadata }) => {
-      const at = this.#heardAt.get(metadata.name);
+      const at = this.#reportedAt.get(metadata.name);
       if (at === undefined) return [];
       const histories = this.#histories.get(metadata.name) ?? new Map<string, UsageHistory>();
-      const used = [...histories.values()].flatMap(({ consumption }) => consumption ?? []);
-      const all = { cpu: sum(used, 'cpu'), memoryBytes: sum(used, 'memoryBytes') };
-      return [{ ...measured(metadata, used, at), usage: tellUsage(all) }];
+      const usages = [...histories.values()].flatMap(({ consumption }) => consumption ?? []);
+      const total = { cpu: sum(usages, 'cpu'), memoryBytes: sum(usages, 'memoryBytes') };
+      return [{ ...getCommonFields(metadata, usages, at), usage: formatUsage(total) }];
     });
-    return listMetrics('NodeMetrics', items);
+    return toMetricsList('NodeMetrics', items);
   }
 
-  /** Those of a namespace, or of all with ''. A Pod of which a container was not measured yet is left out. */
+  /** Omits Pods with a container that hasn't been measured yet. */
   pods(namespace: string): MetricsList<PodMetrics> {
     const items = this.#sources.pods().flatMap((pod) => {
       if (namespace && pod.metadata.namespace !== namespace) return [];
       const running = runningContainers(pod);
       const histories = this.#histories.get(pod.spec?.nodeName ?? '');
-      const used = running.flatMap(({ id }) => histories?.get(id)?.consumption ?? []);
-      if (used.length === 0 || used.length < running.length) return [];
+      const usages = running.flatMap(({ id }) => histories?.get(id)?.consumption ?? []);
+      if (usages.length === 0 || usages.length < running.length) return [];
       const containers = running.map(({ name }, index) => ({
         name,
-        usage: tellUsage(used[index]!),
+        usage: formatUsage(usages[index]!),
       }));
-      return [{ ...measured(pod.metadata, used, used[0]!.at), containers }];
+      return [{ ...getCommonFields(pod.metadata, usages, usages[0]!.at), containers }];
     });
-    return listMetrics('PodMetrics', items);
+    return toMetricsList('PodMetrics', items);
   }
 
-  /** When the containers that run were started, by id. */
-  #starts(): Map<string, number> {
+  /** Returns the start times of the running containers, by id. */
+  #getStartTimes(): Map<string, number> {
     const running = this.#sources.pods().flatMap(runningContainers);
     return new Map(running.map(({ id, startedAt }) => [id, startedAt]));
   }
 }
 
 function runningContainers({ status }: Pod) {
-  const all = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  return all.flatMap(({ name, containerID: id, state }) => {
+  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  return statuses.flatMap(({ name, containerID: id, state }) => {
     const startedAt = state?.running?.startedAt;
     return id && startedAt ? [{ name, id, startedAt: parseTime(startedAt) }] : [];
   });
 }
 
-function sum(used: readonly Consumption[], what: 'cpu' | 'memoryBytes'): number {
-  return used.reduce((all, each) => all + each[what], 0);
+function sum(usages: readonly Consumption[], field: 'cpu' | 'memoryBytes'): number {
+  return usages.reduce((total, each) => total + each[field], 0);
 }
 
-function measured(
+function getCommonFields(
   { name, namespace, labels, creationTimestamp }: Stored['metadata'],
-  used: readonly Consumption[],
+  usages: readonly Consumption[],
   at: number,
 ) {
-  const windowMs = Math.max(0, ...used.map((each) => each.windowMs));
+  const windowMs = Math.max(0, ...usages.map((each) => each.windowMs));
   return {
     metadata: {
       name,
@@ -130,7 +131,10 @@ function measured(
   };
 }
 
-/** In the units of the real one: billionths of a core, and KiB. */
-function tellUsage({ cpu, memoryBytes }: Pick<Consumption, 'cpu' | 'memoryBytes'>): ResourceUsage {
+/** Uses the same units as the real metrics server: nanocores and KiB. */
+function formatUsage({
+  cpu,
+  memoryBytes,
+}: Pick<Consumption, 'cpu' | 'memoryBytes'>): ResourceUsage {
   return { cpu: `${Math.ceil(cpu * 1e9)}n`, memory: `${Math.ceil(memoryBytes / 1024)}Ki` };
 }

@@ -2,30 +2,30 @@ import type { ListMeta, ObjectMeta, Quantity } from 'course/kit';
 
 const apiVersion = 'metrics.k8s.io/v1beta1';
 
-/** What something uses: `cpu` in cores, `memory` in bytes. */
+/** `cpu` is in cores and `memory` in bytes. */
 export interface ResourceUsage {
   readonly cpu: Quantity;
   readonly memory: Quantity;
 }
 
-interface Measured {
+interface MetricsBase {
   readonly metadata: ObjectMeta;
-  /** When it was measured last. */
+  /** The time of the latest measurement. */
   readonly timestamp: string;
-  /** Over which time before that its CPU was measured: `15s`. */
+  /** The interval over which CPU was averaged, such as `15s`. */
   readonly window: string;
 }
 
 /** Upstream: github.com/kubernetes/metrics, pkg/apis/metrics/v1beta1/types.go. */
-export interface NodeMetrics extends Measured {
+export interface NodeMetrics extends MetricsBase {
   readonly usage: ResourceUsage;
 }
 
-export interface PodMetrics extends Measured {
+export interface PodMetrics extends MetricsBase {
   readonly containers: readonly { readonly name: string; readonly usage: ResourceUsage }[];
 }
 
-/** A list as `metrics.k8s.io` gives it. */
+/** A list response of `metrics.k8s.io`. */
 export interface MetricsList<Item> {
   readonly kind: string;
   readonly apiVersion: string;
@@ -33,7 +33,7 @@ export interface MetricsList<Item> {
   readonly items: readonly Item[];
 }
 
-export function listMetrics<Item>(kind: string, items: readonly Item[]): MetricsList<Item> {
-  const named = items.map((item) => ({ kind, apiVersion, ...item }));
-  return { kind: `${kind}List`, apiVersion, metadata: {}, items: named };
+export function toMetricsList<Item>(kind: string, items: readonly Item[]): MetricsList<Item> {
+  const typedItems = items.map((item) => ({ kind, apiVersion, ...item }));
+  return { kind: `${kind}List`, apiVersion, metadata: {}, items: typedItems };
 }

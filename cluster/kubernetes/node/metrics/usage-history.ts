@@ -1,16 +1,16 @@
-/** What a container uses, as its machine measures it. */
+/** A container's raw resource usage, as measured by its machine. */
 export interface Usage {
-  /** Since its start. */
+  /** Cumulative since the container started. */
   readonly cpuSeconds: number;
   readonly memoryBytes: number;
 }
 
-/** What a container used over a time. */
+/** A container's resource usage over a time window. */
 export interface Consumption {
-  /** Cores: 0.5 is half of one. */
+  /** In cores. */
   readonly cpu: number;
   readonly memoryBytes: number;
-  /** In milliseconds since 1970. */
+  /** In epoch milliseconds. */
   readonly at: number;
   readonly windowMs: number;
 }
@@ -19,22 +19,22 @@ interface Sample extends Usage {
   readonly at: number;
 }
 
-/** CPU is measured over at least so long, because a shorter time says little. */
-const windowMs = 15_000;
+/** The minimum window for CPU, because shorter ones are too noisy. */
+const minWindowMs = 15_000;
 
-/** The latest measurements of one container. */
+/** The most recent measurements of one container. */
 export class UsageHistory {
   #base: Sample;
   #last: Sample | undefined;
 
-  /** Before its start, at `startedAt`, it had used nothing. */
+  /** Starts from zero usage at `startedAt`. */
   constructor(startedAt: number) {
     this.#base = { at: startedAt, cpuSeconds: 0, memoryBytes: 0 };
   }
 
   add(usage: Usage, at: number): void {
     if (this.#last && at <= this.#last.at) return;
-    if (this.#last && this.#last.at - this.#base.at >= windowMs) this.#base = this.#last;
+    if (this.#last && this.#last.at - this.#base.at >= minWindowMs) this.#base = this.#last;
     this.#last = { ...usage, at };
   }
 
@@ -42,8 +42,8 @@ export class UsageHistory {
   get consumption(): Consumption | undefined {
     if (!this.#last || this.#last.at <= this.#base.at) return undefined;
     const { at, cpuSeconds, memoryBytes } = this.#last;
-    const passedMs = at - this.#base.at;
-    const cpu = Math.max(0, cpuSeconds - this.#base.cpuSeconds) / (passedMs / 1000);
-    return { cpu, memoryBytes, at, windowMs: passedMs };
+    const elapsedMs = at - this.#base.at;
+    const cpu = Math.max(0, cpuSeconds - this.#base.cpuSeconds) / (elapsedMs / 1000);
+    return { cpu, memoryBytes, at, windowMs: elapsedMs };
   }
 }

@@ -1,14 +1,14 @@
-const [first, last] = [1, 250];
+const [firstHost, lastHost] = [1, 250];
 
 /**
- * The next free address of a node's network: `127.244.1.1` to `127.244.1.250` of `127.244.1`. It goes round, so that an address
- * rests as long as possible before somebody else has it.
+ * Returns the next free address in a node's network, such as `127.244.1.1` to `127.244.1.250` for
+ * `127.244.1`. Allocation is round-robin, to delay the reuse of an address for as long as possible.
  */
-export function nextAddress(network: string, taken: ReadonlySet<string>, before: string): string {
-  const start = Number(before.split('.')[3] ?? 0);
-  for (let step = 0; step < last; step++) {
-    const address = `${network}.${((start + step) % last) + first}`;
+export function nextAddress(network: string, taken: ReadonlySet<string>, previous: string): string {
+  const start = Number(previous.split('.')[3] ?? 0);
+  for (let step = 0; step < lastHost; step++) {
+    const address = `${network}.${((start + step) % lastHost) + firstHost}`;
     if (!taken.has(address)) return address;
   }
-  throw new RangeError(`all ${last} addresses in the network ${network} are in use`);
+  throw new RangeError(`all ${lastHost} addresses in the network ${network} are in use`);
 }

@@ -1,7 +1,7 @@
 import { manualClock, type Pod, type Stored, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { NotAnsweredYet } from '../../../../exercises/small-cluster/node/probes/probe-response.ts';
-import { OrderingRuntime } from './ordering-runtime.ts';
+import { RemoteRuntime } from './ordering-runtime.ts';
 
 const clock = manualClock(1000);
 const app = { name: 'app', image: 'web', readinessProbe: { tcpSocket: { port: 80 } } };
@@ -14,9 +14,9 @@ function podOf(uid: string): Stored<Pod> {
   };
 }
 
-function startRuntime(saved?: string, seed = 1): OrderingRuntime {
+function startRuntime(saved?: string, seed = 1): RemoteRuntime {
   const network = '127.244.1';
-  return new OrderingRuntime({
+  return new RemoteRuntime({
     clock,
     random: seededRandom(seed),
     network,
@@ -36,23 +36,27 @@ function startWeb() {
 it('a container is Created until the machine has started it, and ends when the machine says so', () => {
   const { runtime, run, stateOf, sandbox } = startWeb();
   expect(run.id).toMatch(/^containerd:\/\/[0-9a-f]{64}$/);
-  expect(runtime.takeOrders()).toMatchObject([
+  expect(runtime.takeCommands()).toMatchObject([
     { do: 'run-sandbox', sandbox: sandbox.id, ip: '127.244.1.1', pod: { name: 'web' } },
     { do: 'start-container', id: run.id, sandbox: sandbox.id, container: app, restartCount: 0 },
   ]);
-  expect(runtime.takeOrders()).toEqual([]);
+  expect(runtime.takeCommands()).toEqual([]);
   expect(stateOf()).toMatchObject({ state: 'Created' });
-  runtime.hear([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
   expect(stateOf()).toMatchObject({ state: 'Running', startedAt: 2000 });
   const ended = { news: 'ended', id: run.id, at: 3000, exitCode: 1, reason: 'Error' } as const;
-  runtime.hear([ended, { ...ended, exitCode: 2 }, { news: 'started', id: run.id, at: 4000 }]);
+  runtime.handleEvents([
+    ended,
+    { ...ended, exitCode: 2 },
+    { news: 'started', id: run.id, at: 4000 },
+  ]);
   expect(stateOf()).toMatchObject({ state: 'Exited', finishedAt: 3000, exitCode: 1 });
 });
 
 it('a container without an image never was there, and the runtime tells why', () => {
   const { runtime, web, run } = startWeb();
   const message = 'there are busybox and web';
-  runtime.hear([{ news: 'no-image', id: run.id, at: 2000, message }]);
+  runtime.handleEvents([{ news: 'no-image', id: run.id, at: 2000, message }]);
   expect(runtime.podStatus('web').containers).toEqual([]);
   expect(runtime.startFailure(run.id)).toBe(message);
   expect(runtime.startContainer(web, app).restartCount).toBe(0);
@@ -61,9 +65,9 @@ it('a container without an image never was there, and the runtime tells why', ()
 
 it('a container is told to end once, and again only to hurry', () => {
   const { runtime, run } = startWeb();
-  runtime.takeOrders();
+  runtime.takeCommands();
   for (const seconds of [30, 30, 60, 0]) runtime.stopContainer(run.id, seconds);
-  expect(runtime.takeOrders()).toEqual([
+  expect(runtime.takeCommands()).toEqual([
     { do: 'stop-container', id: run.id, gracePeriodSeconds: 30 },
     { do: 'stop-container', id: run.id, gracePeriodSeconds: 0 },
   ]);
@@ -83,33 +87,35 @@ it('no two living Pods have the same address, and those of ended ones are used a
 
 it('a probe is asked once, and its answer counts once', () => {
   const { runtime, web, run } = startWeb();
-  runtime.hear([{ news: 'started', id: run.id, at: 2000 }]);
-  runtime.takeOrders();
-  const ask = () => runtime.answers(web, app, 'readiness');
+  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.takeCommands();
+  const ask = () => runtime.runProbe(web, app, 'readiness');
   expect(ask).toThrow(NotAnsweredYet);
   expect(ask).toThrow(NotAnsweredYet);
-  const orders = runtime.takeOrders();
+  const orders = runtime.takeCommands();
   expect(orders).toMatchObject([{ do: 'probe', container: run.id, probe: app.readinessProbe }]);
   const { question } = orders[0] as { question: string };
-  runtime.hear([{ news: 'answered', question, result: 'failure', message: 'connection refused' }]);
+  runtime.handleEvents([
+    { news: 'answered', question, result: 'failure', message: 'connection refused' },
+  ]);
   expect(ask()).toEqual({ failure: 'connection refused' });
   expect(ask).toThrow(NotAnsweredYet);
-  expect(runtime.takeOrders()).toHaveLength(1);
+  expect(runtime.takeCommands()).toHaveLength(1);
 });
 
 it('a runtime that gets its books back knows what runs, and orders nothing again', () => {
   const { runtime, run, sandbox } = startWeb();
-  runtime.hear([{ news: 'started', id: run.id, at: 2000 }]);
-  runtime.takeOrders();
+  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.takeCommands();
   const next = startRuntime(runtime.save(), 2);
-  expect(next.takeOrders()).toEqual([]);
+  expect(next.takeCommands()).toEqual([]);
   expect(next.podStatus('web')).toEqual(runtime.podStatus('web'));
   expect(next.runSandbox(podOf('other'), 0).ip).not.toBe(sandbox.ip);
 });
 
 it('nothing runs any more after a reboot', () => {
   const { runtime, web, run } = startWeb();
-  runtime.hear([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
   runtime.startContainer(web, { name: 'slow' });
   runtime.reboot();
   const { sandboxes, containers } = runtime.podStatus('web');
@@ -123,15 +129,15 @@ it('a preStop hook goes before the order to end, and costs of the grace period',
   runtime.runSandbox(web, 0);
   const preStop = { exec: { command: ['save'] } };
   const { id } = runtime.startContainer(web, { ...app, lifecycle: { preStop } });
-  runtime.hear([{ news: 'started', id, at: clock.now() }]);
-  runtime.takeOrders();
+  runtime.handleEvents([{ news: 'started', id, at: clock.now() }]);
+  runtime.takeCommands();
   runtime.stopContainer(id, 30);
-  const [order, ...others] = runtime.takeOrders();
+  const [order, ...others] = runtime.takeCommands();
   expect([order, others]).toMatchObject([{ do: 'probe', type: 'preStop', probe: preStop }, []]);
   clock.advance(10_000);
   const { question } = order as { question: string };
-  runtime.hear([{ news: 'answered', question, result: 'failure', message: 'no' }]);
-  expect(runtime.takeOrders()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 20 }]);
+  runtime.handleEvents([{ news: 'answered', question, result: 'failure', message: 'no' }]);
+  expect(runtime.takeCommands()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 20 }]);
 });
 
 it('nobody waits for a preStop hook longer than the grace period, or when it has to be quick', () => {
@@ -141,15 +147,15 @@ it('nobody waits for a preStop hook longer than the grace period, or when it has
   const lifecycle = { preStop: { exec: { command: ['hang'] } } };
   const start = (name: string) => runtime.startContainer(web, { name, lifecycle }).id;
   const [slow, hurried] = [start('slow'), start('hurried')];
-  runtime.hear([slow, hurried].map((id) => ({ news: 'started', id, at: clock.now() })));
+  runtime.handleEvents([slow, hurried].map((id) => ({ news: 'started', id, at: clock.now() })));
   for (const id of [slow, hurried]) runtime.stopContainer(id, 5);
-  runtime.takeOrders();
+  runtime.takeCommands();
   runtime.stopContainer(hurried, 0);
-  expect(runtime.takeOrders()).toEqual([
+  expect(runtime.takeCommands()).toEqual([
     { do: 'stop-container', id: hurried, gracePeriodSeconds: 0 },
   ]);
   clock.advance(5000);
-  expect(startRuntime(runtime.save(), 3).takeOrders()).toEqual([
+  expect(startRuntime(runtime.save(), 3).takeCommands()).toEqual([
     { do: 'stop-container', id: slow, gracePeriodSeconds: 2 },
   ]);
 });
@@ -160,14 +166,14 @@ it('a container runs once its postStart hook has done its work, and has to end w
   runtime.runSandbox(web, 0);
   const lifecycle = { postStart: { httpGet: { port: 80 } } };
   const { id } = runtime.startContainer(web, { ...app, lifecycle });
-  runtime.takeOrders();
-  runtime.hear([{ news: 'started', id, at: clock.now() }]);
+  runtime.takeCommands();
+  runtime.handleEvents([{ news: 'started', id, at: clock.now() }]);
   const stateOf = () => runtime.podStatus('web').containers[0];
   expect(stateOf()).toMatchObject({ state: 'Created' });
-  const [order] = runtime.takeOrders();
+  const [order] = runtime.takeCommands();
   const { question } = order as { question: string };
-  runtime.hear([{ news: 'answered', question, result: 'failure', message: 'refused' }]);
-  expect(runtime.takeOrders()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 30 }]);
-  runtime.hear([{ news: 'ended', id, at: clock.now(), exitCode: 143, reason: 'Error' }]);
+  runtime.handleEvents([{ news: 'answered', question, result: 'failure', message: 'refused' }]);
+  expect(runtime.takeCommands()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 30 }]);
+  runtime.handleEvents([{ news: 'ended', id, at: clock.now(), exitCode: 143, reason: 'Error' }]);
   expect(stateOf()).toMatchObject({ message: 'PostStartHook failed: refused' });
 });

@@ -19,7 +19,7 @@ import type {
 } from '#small-cluster';
 import { NotAnsweredYet, type ProbeResponse } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
-import { beginHook, graceAfter, onlyWaits } from './hooks.ts';
+import { getRemainingGraceSeconds, isSleepHook, startHook } from './hooks.ts';
 import {
   closeSandboxes,
   endRun,
@@ -36,105 +36,108 @@ import { ProbeQuestions } from './probe-questions.ts';
 import { RuntimeState } from './runtime-state.ts';
 import { readWishes } from './sandbox-wishes.ts';
 
-/** Of what an OrderingRuntime is made. */
-export interface OrderingRuntimeSettings {
+export interface RemoteRuntimeOptions {
   readonly clock: Clock;
-  /** Ids come from it. It has to differ from one start to the next. */
+  /** The source of ids. It must be seeded differently on every start. */
   readonly random: Random;
-  /** The first three numbers of its Pods' addresses: `127.244.1`. No other node has them. */
+  /** The first three octets of the node's Pod IPs, such as `127.244.1`. Unique to the node. */
   readonly network: string;
-  /** What `save` gave before the kubelet was started again. */
+  /** The result of `save` from before the kubelet restarted. */
   readonly saved?: string;
 }
 
 /**
- * The container runtime of a node whose containers are real and run elsewhere. It keeps the books: what has to be done it gives
- * as orders, and what became of it it hears as news. A container is `Created` until the news of its start.
+ * The container runtime for a node whose containers run in another process, the machine. It tracks
+ * their state, queues commands for the machine and applies the events that come back. A container
+ * stays `Created` until the machine reports that it started.
  */
-export class OrderingRuntime implements ContainerRuntime {
-  readonly #settings: OrderingRuntimeSettings;
-  readonly #books: RuntimeState;
-  readonly #questions = new ProbeQuestions();
-  #orders: MachineCommand[] = [];
+export class RemoteRuntime implements ContainerRuntime {
+  readonly #options: RemoteRuntimeOptions;
+  readonly #state: RuntimeState;
+  readonly #probes = new ProbeQuestions();
+  #commands: MachineCommand[] = [];
 
-  constructor(settings: OrderingRuntimeSettings) {
-    this.#settings = settings;
-    this.#books = new RuntimeState(settings.saved);
+  constructor(options: RemoteRuntimeOptions) {
+    this.#options = options;
+    this.#state = new RuntimeState(options.saved);
   }
 
-  /** For the kubelet's ImageManager, which notes the node's images in them. */
-  get books(): RuntimeState {
-    return this.#books;
+  /** Exposed for the kubelet's ImageManager, which stores the node's images there. */
+  get state(): RuntimeState {
+    return this.#state;
   }
 
-  /** What the machine has to do, in this order. Each order is given once. */
-  takeOrders(): MachineCommand[] {
-    this.#endLateHooks();
-    const orders = this.#orders;
-    this.#orders = [];
-    return orders;
+  /** Returns and clears the commands for the machine, in execution order. */
+  takeCommands(): MachineCommand[] {
+    this.#finishExpiredHooks();
+    const commands = this.#commands;
+    this.#commands = [];
+    return commands;
   }
 
-  /** What the machine has done, and what happened to it. The same news twice change nothing. */
-  hear(news: readonly MachineEvent[]): void {
-    for (const each of news)
-      if (each.news !== 'answered') this.#hearOfRun(each);
-      else if (!this.#hearOfHook(each)) this.#questions.hear(each);
+  /** Applies events from the machine. Duplicate events have no effect. */
+  handleEvents(events: readonly MachineEvent[]): void {
+    for (const event of events)
+      if (event.news !== 'answered') this.#handleRunEvent(event);
+      else if (!this.#handleHookResult(event)) this.#probes.hear(event);
   }
 
-  /** The books as text. They belong to the orders that were taken before: whoever keeps one has to keep the other. */
+  /**
+   * Serializes the state. It assumes that the commands taken so far will be executed, so the caller
+   * must keep both or neither.
+   */
   save(): string {
-    return this.#books.save();
+    return this.#state.save();
   }
 
-  /** The machine was switched off and on: nothing of what was there runs any more. */
+  /** Records that the machine was restarted, so nothing is running anymore. */
   reboot(): void {
-    const now = this.#settings.clock.now();
-    for (const room of this.#books.pods) this.#books.write(rebootRoom(room, now));
+    const now = this.#options.clock.now();
+    for (const record of this.#state.pods) this.#state.write(rebootRoom(record, now));
   }
 
   pods(): string[] {
-    return this.#books.pods.map(({ pod }) => pod.uid);
+    return this.#state.pods.map(({ pod }) => pod.uid);
   }
 
   podStatus(uid: string): DetailedPodStatus {
-    const { sandboxes = [], runs = [] } = this.#books.find(uid) ?? {};
+    const { sandboxes = [], runs = [] } = this.#state.find(uid) ?? {};
     return { sandboxes, containers: runs.filter(({ isGuest }) => !isGuest) };
   }
 
   ephemeralContainers(uid: string): DetailedPodStatus['containers'] {
-    return this.#books.find(uid)?.runs.filter(({ isGuest }) => isGuest) ?? [];
+    return this.#state.find(uid)?.runs.filter(({ isGuest }) => isGuest) ?? [];
   }
 
   runSandbox(pod: Stored<Pod>, attempt: number): RuntimeSandbox {
-    const room = this.#books.getOrEmpty(pod);
-    const inits = (pod.spec?.initContainers ?? []).map(({ name }) => name);
-    const ip = pod.spec?.hostNetwork ? '' : this.#takeAddress();
+    const record = this.#state.getOrEmpty(pod);
+    const initNames = (pod.spec?.initContainers ?? []).map(({ name }) => name);
+    const ip = pod.spec?.hostNetwork ? '' : this.#allocateAddress();
     const sandbox: RuntimeSandbox = { id: this.#newId(), attempt, state: 'Ready', ip };
-    // Sandboxes before the last one tell nobody anything.
-    const sandboxes = [sandbox, ...room.sandboxes.slice(0, 1)];
-    const runs = room.runs.filter(({ name }) => !inits.includes(name));
-    this.#books.write({ ...room, sandboxes, runs, refusals: {} });
-    const wishes = readWishes(pod);
-    this.#orders.push({ do: 'run-sandbox', sandbox: sandbox.id, pod: room.pod, ip, ...wishes });
+    // Keep only the previous sandbox, because older ones are never used.
+    const sandboxes = [sandbox, ...record.sandboxes.slice(0, 1)];
+    const runs = record.runs.filter(({ name }) => !initNames.includes(name));
+    this.#state.write({ ...record, sandboxes, runs, refusals: {} });
+    const config = readWishes(pod);
+    this.#commands.push({ do: 'run-sandbox', sandbox: sandbox.id, pod: record.pod, ip, ...config });
     return sandbox;
   }
 
   startContainer(
     pod: Stored<Pod>,
     container: Container,
-    outfit: Mounts = { files: [], shared: {} },
+    mounts: Mounts = { files: [], shared: {} },
   ): RuntimeContainer {
-    const room = this.#books.getOrEmpty(pod);
+    const record = this.#state.getOrEmpty(pod);
     const { name, lifecycle, ports } = container;
-    const before = room.runs.find((run) => run.name === name);
-    const restartCount = before ? before.restartCount + 1 : 0;
+    const previous = record.runs.find((run) => run.name === name);
+    const restartCount = previous ? previous.restartCount + 1 : 0;
     const run: Run = {
       id: `containerd://${this.#newId()}`,
       name,
       state: 'Created',
       reason: '',
-      createdAt: this.#settings.clock.now(),
+      createdAt: this.#options.clock.now(),
       specHash: hashContainer(container),
       restartCount,
       request: requestImage(container),
@@ -142,128 +145,142 @@ export class OrderingRuntime implements ContainerRuntime {
       ...(lifecycle && { wishes: { lifecycle, ports } }),
       ...(pod.spec?.ephemeralContainers?.some((each) => each.name === name) && { isGuest: true }),
     };
-    const others = room.runs.filter((each) => each.name !== name);
-    const { [name]: _, ...refusals } = room.refusals;
-    const runs = [run, ...(before ? [before] : []), ...others];
-    this.#books.write({ ...room, runs, refusals });
-    this.#orders.push({
+    const others = record.runs.filter((each) => each.name !== name);
+    const { [name]: _, ...refusals } = record.refusals;
+    const runs = [run, ...(previous ? [previous] : []), ...others];
+    this.#state.write({ ...record, runs, refusals });
+    this.#commands.push({
       do: 'start-container',
       id: run.id,
-      sandbox: room.sandboxes[0]!.id,
-      pod: room.pod,
+      sandbox: record.sandboxes[0]!.id,
+      pod: record.pod,
       container,
       restartCount,
-      ...outfit,
+      ...mounts,
     });
     return run;
   }
 
   refreshFiles(id: string, files: ContainerFiles): void {
-    this.#orders.push({ do: 'refresh-files', id, ...files });
+    this.#commands.push({ do: 'refresh-files', id, ...files });
   }
 
   startFailure(id: string): string | undefined {
-    const refusals = this.#books.pods.flatMap((room) => Object.values(room.refusals));
-    return refusals.find((each) => each.id === id)?.message;
+    const failures = this.#state.pods.flatMap((record) => Object.values(record.refusals));
+    return failures.find((each) => each.id === id)?.message;
   }
 
   stopContainer(id: string, gracePeriodSeconds: number): void {
-    const run = this.#books.findRun((each) => each.id === id)?.run;
+    const run = this.#state.findRun((each) => each.id === id)?.run;
     if (!run || !isAlive(run)) return;
-    const isTold = run.graceSeconds !== undefined;
-    // Told again, it can only be hurried.
-    if (isTold && run.graceSeconds <= gracePeriodSeconds) return;
-    this.#books.updateRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
-    const mayHook = !isTold && run.state === 'Running';
-    if (!mayHook || !this.#beginHook(run, 'preStop', gracePeriodSeconds))
-      this.#orders.push({ do: 'stop-container', id, gracePeriodSeconds });
+    const isStopping = run.graceSeconds !== undefined;
+    // A repeated stop can only shorten the grace period.
+    if (isStopping && run.graceSeconds <= gracePeriodSeconds) return;
+    this.#state.updateRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
+    const canRunPreStop = !isStopping && run.state === 'Running';
+    if (!canRunPreStop || !this.#startHook(run, 'preStop', gracePeriodSeconds))
+      this.#commands.push({ do: 'stop-container', id, gracePeriodSeconds });
   }
 
   stopSandboxes(uid: string): void {
-    const room = this.#books.find(uid);
-    if (!room) return;
-    for (const { id, state } of room.sandboxes)
-      if (state === 'Ready') this.#orders.push({ do: 'stop-sandbox', sandbox: id });
-    this.#books.write({ ...room, sandboxes: closeSandboxes(room) });
+    const record = this.#state.find(uid);
+    if (!record) return;
+    for (const { id, state } of record.sandboxes)
+      if (state === 'Ready') this.#commands.push({ do: 'stop-sandbox', sandbox: id });
+    this.#state.write({ ...record, sandboxes: closeSandboxes(record) });
   }
 
   removePod(uid: string): void {
-    if (this.#books.delete(uid)) this.#orders.push({ do: 'remove-pod', uid });
+    if (this.#state.delete(uid)) this.#commands.push({ do: 'remove-pod', uid });
   }
 
-  /** How a container answers a probe. Throws NotAnsweredYet until the machine has asked it; then the answer counts once. */
-  readonly answers = (pod: Stored<Pod>, container: Container, type: ProbeType): ProbeResponse => {
-    const run = this.#books.getOrEmpty(pod).runs.find(({ name }) => name === container.name);
+  /**
+   * Returns a probe's result. Throws NotAnsweredYet until the machine has run the probe. Each
+   * result is returned only once.
+   */
+  readonly runProbe = (pod: Stored<Pod>, container: Container, type: ProbeType): ProbeResponse => {
+    const run = this.#state.getOrEmpty(pod).runs.find(({ name }) => name === container.name);
     if (run?.state !== 'Running') throw new NotAnsweredYet(container.name);
-    const said = this.#questions.ask(run.id, container, type, () => this.#newId());
-    if (said && 'do' in said) this.#orders.push(said);
-    if (!said || 'do' in said) throw new NotAnsweredYet(container.name);
-    return said.result === 'success' ? 'success' : { failure: said.message };
+    const outcome = this.#probes.ask(run.id, container, type, () => this.#newId());
+    if (outcome && 'do' in outcome) this.#commands.push(outcome);
+    if (!outcome || 'do' in outcome) throw new NotAnsweredYet(container.name);
+    return outcome.result === 'success' ? 'success' : { failure: outcome.message };
   };
 
-  #hearOfRun(news: Exclude<MachineEvent, { news: 'answered' }>): void {
-    const found = this.#books.findRun(({ id }) => id === news.id);
+  #handleRunEvent(event: Exclude<MachineEvent, { news: 'answered' }>): void {
+    const found = this.#state.findRun(({ id }) => id === event.id);
     if (!found || !isAlive(found.run)) return;
     const { record, run } = found;
-    if (news.news === 'no-image' || (news.news === 'ended' && lacksVolume(news)))
-      this.#books.write(refuseRun(record, run, news.message ?? ''));
-    else if (news.news === 'ended') {
-      this.#books.updateRun(run.id, endRun(run, news));
-      this.#questions.forget(run.id);
+    if (event.news === 'no-image' || (event.news === 'ended' && lacksVolume(event)))
+      this.#state.write(refuseRun(record, run, event.message ?? ''));
+    else if (event.news === 'ended') {
+      this.#state.updateRun(run.id, endRun(run, event));
+      this.#probes.forget(run.id);
     } else if (run.startedAt === undefined) {
-      this.#books.updateRun(run.id, { startedAt: news.at });
-      const isStopped = run.graceSeconds !== undefined;
-      if (isStopped || !this.#beginHook(run, 'postStart'))
-        this.#books.updateRun(run.id, { state: 'Running' });
+      this.#state.updateRun(run.id, { startedAt: event.at });
+      const isStopping = run.graceSeconds !== undefined;
+      if (isStopping || !this.#startHook(run, 'postStart'))
+        this.#state.updateRun(run.id, { state: 'Running' });
     }
   }
 
-  #beginHook(run: Run, type: RunningHook['type'], seconds?: number): boolean {
-    const begun = beginHook(run, type, this.#settings.clock.now(), this.#newId(), seconds);
-    if (!begun) return false;
-    this.#books.updateRun(run.id, { hook: begun.hook });
-    if (begun.order) this.#orders.push(begun.order);
+  #startHook(run: Run, type: RunningHook['type'], seconds?: number): boolean {
+    const started = startHook(run, type, this.#options.clock.now(), this.#newId(), seconds);
+    if (!started) return false;
+    this.#state.updateRun(run.id, { hook: started.hook });
+    if (started.order) this.#commands.push(started.order);
     return true;
   }
 
-  /** False when the answer is not that of a hook. */
-  #hearOfHook({ question, result, message }: Extract<MachineEvent, { news: 'answered' }>): boolean {
-    const run = this.#books.findRun(({ hook }) => hook?.question === question)?.run;
-    if (run?.hook) this.#endHook(run, run.hook, result === 'success' ? undefined : message);
+  /** Returns false if the result doesn't belong to a hook. */
+  #handleHookResult({
+    question,
+    result,
+    message,
+  }: Extract<MachineEvent, { news: 'answered' }>): boolean {
+    const run = this.#state.findRun(({ hook }) => hook?.question === question)?.run;
+    if (run?.hook) this.#finishHook(run, run.hook, result === 'success' ? undefined : message);
     return run !== undefined;
   }
 
-  #endLateHooks(): void {
-    const now = this.#settings.clock.now();
-    for (const run of this.#books.pods.flatMap(({ runs }) => runs)) {
+  #finishExpiredHooks(): void {
+    const now = this.#options.clock.now();
+    for (const run of this.#state.pods.flatMap(({ runs }) => runs)) {
       if (!run.hook || run.hook.until > now) continue;
-      this.#endHook(run, run.hook, onlyWaits(run, run.hook) ? undefined : 'it timed out');
+      this.#finishHook(run, run.hook, isSleepHook(run, run.hook) ? undefined : 'it timed out');
     }
   }
 
-  /** A container whose postStart hook fails has to end. One that is to end does so whatever became of its preStop hook. */
-  #endHook(run: Run, hook: RunningHook, failure: string | undefined): void {
+  /**
+   * Finishes a hook. A failed postStart hook stops the container. After a preStop hook, the
+   * container is stopped regardless of the result.
+   */
+  #finishHook(run: Run, hook: RunningHook, failure: string | undefined): void {
     const { id, graceSeconds = 30 } = run;
-    this.#books.updateRun(id, { hook: undefined, state: 'Running' });
+    this.#state.updateRun(id, { hook: undefined, state: 'Running' });
     if (hook.type === 'preStop') {
-      const gracePeriodSeconds = graceAfter(hook, graceSeconds, this.#settings.clock.now());
-      this.#orders.push({ do: 'stop-container', id, gracePeriodSeconds });
+      const gracePeriodSeconds = getRemainingGraceSeconds(
+        hook,
+        graceSeconds,
+        this.#options.clock.now(),
+      );
+      this.#commands.push({ do: 'stop-container', id, gracePeriodSeconds });
     } else if (failure !== undefined) {
-      this.#books.updateRun(id, { message: `PostStartHook failed: ${failure}` });
+      this.#state.updateRun(id, { message: `PostStartHook failed: ${failure}` });
       this.stopContainer(id, graceSeconds);
     }
   }
 
-  #takeAddress(): string {
-    const taken = new Set(this.#books.readySandboxes.map(({ ip }) => ip));
-    this.#books.address = nextAddress(this.#settings.network, taken, this.#books.address);
-    return this.#books.address;
+  #allocateAddress(): string {
+    const taken = new Set(this.#state.readySandboxes.map(({ ip }) => ip));
+    this.#state.address = nextAddress(this.#options.network, taken, this.#state.address);
+    return this.#state.address;
   }
 
-  /** 64 hexadecimal digits, as containerd's. */
+  /** Returns 64 hex digits, like containerd's ids. */
   #newId(): string {
     const digits = () =>
-      this.#settings.random
+      this.#options.random
         .intn(2 ** 32)
         .toString(16)
         .padStart(8, '0');

@@ -8,7 +8,7 @@ import { postReports } from '../../../../exercises/small-cluster/node/post-repor
 import { SmallKubelet } from '../../../../exercises/small-cluster/node/small-kubelet.ts';
 import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.ts';
 import { FakeMachine } from './fake-machine.ts';
-import { OrderingRuntime } from './ordering-runtime.ts';
+import { RemoteRuntime } from './ordering-runtime.ts';
 
 /** One node whose containers are started elsewhere, with the Pod `web`. */
 class Node {
@@ -36,10 +36,10 @@ class Node {
   pass(seconds: number): string[] {
     return Array.from({ length: seconds }, () => {
       this.cluster.clock.advance(1000);
-      this.runtime.hear(this.machine.takeEvents());
+      this.runtime.handleEvents(this.machine.takeEvents());
       const reports = this.kubelet.work(this.cluster.server.list('pods').items);
       postReports(this.cluster.server, reports);
-      this.machine.carryOut(this.runtime.takeOrders());
+      this.machine.carryOut(this.runtime.takeCommands());
       const shown = reports.flatMap(({ events }) => events.flatMap((event) => event.apiEvents));
       return shown.map(({ reason, message }) => `${reason}: ${message}`);
     }).flat();
@@ -57,11 +57,11 @@ class Node {
     return waiting?.reason ?? terminated?.reason ?? ready ?? '';
   }
 
-  #startRuntime(saved?: string): OrderingRuntime {
+  #startRuntime(saved?: string): RemoteRuntime {
     const { clock } = this.cluster;
     const random = seededRandom(clock.now());
     const network = '127.244.1';
-    return new OrderingRuntime({ clock, random, network, ...(saved && { saved }) });
+    return new RemoteRuntime({ clock, random, network, ...(saved && { saved }) });
   }
 
   #startKubelet(): SmallKubelet {
@@ -77,7 +77,7 @@ class Node {
     });
     const provisions = { preparer, allocatable, hostIP: '127.0.0.1' };
     const parts = { actions, status, probes };
-    return new SmallKubelet(parts, clock, runtime, runtime.answers, provisions);
+    return new SmallKubelet(parts, clock, runtime, runtime.runProbe, provisions);
   }
 }
 
@@ -176,7 +176,7 @@ it('a container waits until the disk has what its volume wants', () => {
   const { id } = node.machine.ordered('start-container')[0]!;
   const message = 'MountVolume.SetUp failed for volume "data" : /data is not a directory';
   const ended = { news: 'ended', id, at: 0, exitCode: 128, reason: 'StartError', message } as const;
-  node.runtime.hear([ended]);
+  node.runtime.handleEvents([ended]);
   expect(node.pass(1)).toEqual([`FailedMount: ${message}`]);
   expect(node.state).toBe('ContainerCreating');
   node.machine.isStalled = false;
