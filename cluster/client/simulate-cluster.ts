@@ -1,6 +1,6 @@
 import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
+import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { LiveCluster, type LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import type { Mistake } from '../kubernetes/live/switches.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { ClusterClient } from './cluster-client.ts';
 import { testAccess } from './fake-access.ts';

@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Mistake } from '../kubernetes/live/switches.ts';
+import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { saveSnapshot } from '../servers/etcd/snapshot/save-snapshot.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { deleteThrowaway } from './delete-cluster.ts';

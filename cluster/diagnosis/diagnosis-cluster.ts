@@ -5,7 +5,11 @@ import { tellValue } from '../client/surprise.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { EtcdCall, EtcdResults, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
-import { formatDial, formatEtcdCall, formatInterference } from '../kubernetes/live/tell-request.ts';
+import {
+  formatDial,
+  formatEtcdCall,
+  formatInterference,
+} from '../kubernetes/live/format-core-request.ts';
 import type { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
 
 /** A check that also looks behind the apiserver, and always has a suspect. */

@@ -21,7 +21,7 @@ import type { WriteOptions } from './http/api-backend.ts';
 import type { Loaders } from './loaders.ts';
 import { Caches, type EventDelivery } from './manager/caches.ts';
 import { type ManagerContext, startControllers } from './manager/controller-manager.ts';
-import { ObjectPool } from './manager/known-objects.ts';
+import { ObjectPool } from './manager/object-pool.ts';
 import { OperatorRunner } from './manager/operator-runner.ts';
 import { type Metrics, noMetrics } from './node/metrics/metrics-server.ts';
 import type { ClusterParts } from './parts.ts';

@@ -1,5 +1,5 @@
 import type { Client, ReplicaSet, Stored } from 'course/kit';
-import type { Mistake } from '../../kubernetes/live/switches.ts';
+import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 
 /** The ReplicaSet controller makes one Pod too few, and reports one too many. */
 export const mistake: Mistake = {

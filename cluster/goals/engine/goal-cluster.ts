@@ -8,6 +8,7 @@ import {
 } from 'course/kit';
 import type { ContainerPlace } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
+import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 import type { EtcdCall, EtcdResults } from '../../kubernetes/live/etcd-call.ts';
 import type {
   ComponentQuery,
@@ -15,7 +16,6 @@ import type {
   Dial,
   Interference,
 } from '../../kubernetes/live/exchange.ts';
-import type { Mistake } from '../../kubernetes/live/switches.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 
 /** A request to the apiserver. */

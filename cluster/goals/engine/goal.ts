@@ -1,4 +1,4 @@
-import type { Mistake } from '../../kubernetes/live/switches.ts';
+import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
 /** What a computer can lack, and some goals cannot do without. */

@@ -24,7 +24,7 @@ import type { ApiBackend, FinishRequest, WriteOptions } from '../http/api-backen
 import type { WebRequest } from '../http/web-request.ts';
 import type { Loaders } from '../loaders.ts';
 import { Caches } from '../manager/caches.ts';
-import type { ObjectPool } from '../manager/known-objects.ts';
+import type { ObjectPool } from '../manager/object-pool.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { Meter } from '../prometheus/meter.ts';
 import { RequestMetrics } from '../prometheus/request-metrics.ts';

@@ -19,6 +19,8 @@ import { Registry } from '../prometheus/registry.ts';
 import type { Program } from '../started-program.ts';
 import { planAddresses } from './addresses.ts';
 import { BackOffs } from './back-offs.ts';
+import { ComponentSwitches, type Mistake } from './component-switches.ts';
+import { getControlPlaneHealth } from './control-plane-health.ts';
 import type {
   ComponentFailure,
   CoreInput,
@@ -28,18 +30,16 @@ import type {
   StreamChunk,
   WriteRecord,
 } from './exchange.ts';
+import { formatCoreRequest, getTargetComponent } from './format-core-request.ts';
 import { type Lags, lagMessages } from './lag-messages.ts';
 import { LiveNode } from './live-node.ts';
 import { newUuid } from './new-uuid.ts';
 import { OpenStreams } from './open-streams.ts';
 import { RequestRouter } from './request-router.ts';
+import { SeatQueue } from './seat-queue.ts';
 import { SettableClock } from './settable-clock.ts';
-import { ComponentSwitches, type Mistake } from './switches.ts';
 import { CallTap } from './tap/call-tap.ts';
-import { hasActivity } from './tap/is-stirred.ts';
-import { getControlPlaneHealth } from './tell-health.ts';
-import { formatCoreRequest, getTargetComponent } from './tell-request.ts';
-import { SeatQueue } from './waiting-room.ts';
+import { hasActivity } from './tap/has-activity.ts';
 import { WriteChecker } from './write-checker.ts';
 
 /** Options for starting a live cluster or resuming a saved one. */

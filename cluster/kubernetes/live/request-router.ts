@@ -1,12 +1,12 @@
 import type { Random, RequestAttributes } from 'course/kit';
 import type { Cluster } from '../cluster.ts';
 import type { ApiFront } from '../http/api-front.ts';
+import type { ComponentSwitches } from './component-switches.ts';
 import { EtcdStream } from './etcd-stream.ts';
 import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.ts';
 import { handleEtcdCall } from './handle-etcd-call.ts';
 import type { LiveNode } from './live-node.ts';
 import type { OpenStreams } from './open-streams.ts';
-import type { ComponentSwitches } from './switches.ts';
 import type { CallTap } from './tap/call-tap.ts';
 
 export interface RequestRouterOptions {

@@ -1,9 +1,9 @@
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import type { Loaders } from '../loaders.ts';
 import type { ClusterParts } from '../parts.ts';
+import type { Mistake } from './component-switches.ts';
 import type { CoreInput } from './exchange.ts';
 import { LiveCluster, type LiveClusterOptions } from './live-cluster.ts';
-import type { Mistake } from './switches.ts';
 
 export { openRig } from './rigs.ts';
 

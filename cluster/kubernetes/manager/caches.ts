@@ -12,7 +12,7 @@ import type {
 } from 'course/kit';
 import type { ClusterParts } from '../parts.ts';
 import { unlessRefused } from '../unless-refused.ts';
-import { ObjectPool } from './known-objects.ts';
+import { ObjectPool } from './object-pool.ts';
 
 type SharedInformer = InstanceType<
   ClusterParts['controllers/informer-workqueue']['SharedInformer']

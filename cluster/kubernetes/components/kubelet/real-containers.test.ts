@@ -4,7 +4,7 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
 import { FakeMachine } from '../../node/ordering/fake-machine.ts';
-import { RemoteRuntime } from '../../node/ordering/ordering-runtime.ts';
+import { RemoteRuntime } from '../../node/ordering/remote-runtime.ts';
 import { clusterSources } from './cluster-sources.ts';
 import { Kubelet } from './kubelet.ts';
 

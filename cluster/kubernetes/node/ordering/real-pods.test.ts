@@ -8,7 +8,7 @@ import { postReports } from '../../../../exercises/small-cluster/node/post-repor
 import { SmallKubelet } from '../../../../exercises/small-cluster/node/small-kubelet.ts';
 import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.ts';
 import { FakeMachine } from './fake-machine.ts';
-import { RemoteRuntime } from './ordering-runtime.ts';
+import { RemoteRuntime } from './remote-runtime.ts';
 
 /** One node whose containers are started elsewhere, with the Pod `web`. */
 class Node {

@@ -1,7 +1,7 @@
 import { manualClock, type Pod, type Stored, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { NotAnsweredYet } from '../../../../exercises/small-cluster/node/probes/probe-response.ts';
-import { RemoteRuntime } from './ordering-runtime.ts';
+import { RemoteRuntime } from './remote-runtime.ts';
 
 const clock = manualClock(1000);
 const app = { name: 'app', image: 'web', readinessProbe: { tcpSocket: { port: 80 } } };
