@@ -38,7 +38,7 @@ import { createPluginLister } from './admission/plugin-lister.ts';
 import { getSubresourceFields } from './admission/request.ts';
 import { ApiServiceRegistrar } from './api-service-registrar.ts';
 import { Auth } from './auth/auth.ts';
-import { guardGrants } from './auth/guard-grants.ts';
+import { preventEscalation } from './auth/guard-grants.ts';
 import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootstrap-cluster.ts';
 import { definitions } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
@@ -186,7 +186,7 @@ export class ApiServer implements Component, ApiBackend {
     const plugins = createPluginLister({
       book,
       catalog,
-      guards: () => this.guards,
+      auth: () => this.guards,
       findKind: (apiVersion, kind) => catalog.findKind(apiVersion, kind),
       caches: this.#caches,
       client: () => this.#registries.client,
@@ -238,7 +238,7 @@ export class ApiServer implements Component, ApiBackend {
     const { client } = dryRun ? this.#dryRegistries : this.#registries;
     const relay: Relay = (request, carryOut) =>
       callAsRemote(() => {
-        const user = this.guards.check(token, request);
+        const user = this.guards.checkComponentRequest(token, request);
         const { verb, resource, name } = request;
         if (verb === 'create' && !this.#hasRoom())
           throw quotaExceededError(apiResources[resource], name);
@@ -258,7 +258,7 @@ export class ApiServer implements Component, ApiBackend {
     const about = getSubresourceFields(resource, subresource);
     const speaker = { user, dryRun, options, requested: resource, ...about };
     const admitted = admitWrites(roomy, resource, this.admission, speaker);
-    const registry = guardGrants(admitted, resource, grantor);
+    const registry = preventEscalation(admitted, resource, grantor);
     if (dryRun) return createDryRunRegistry(registry);
     return isBuiltIn(resource) || this.catalog.defined.find(resource)
       ? createLoggedRegistry(registry, resource, user.name, this.#log)

@@ -36,7 +36,7 @@ export interface ApiBackend {
   readonly requests: RequestReader;
   /** Which resources there are. */
   readonly catalog: Catalog;
-  readonly guards: Pick<Auth, 'authenticate' | 'authorize' | 'rulesFor' | 'identifyToken'>;
+  readonly guards: Pick<Auth, 'authenticate' | 'authorize' | 'rulesFor' | 'authenticateToken'>;
   /** Merges objects with patches. */
   readonly merges: MergePatches;
   /** Gives a uid that nothing ever had. */

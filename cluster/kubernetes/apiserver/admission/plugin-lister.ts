@@ -11,15 +11,15 @@ import { resourceQuotaPlugin } from './quotas/resource-quota-plugin.ts';
 import type { DetailedRequest } from './request.ts';
 import { podSecurity } from './security/pod-security.ts';
 import {
-  listMutating,
-  listValidating,
-  type WebhookSurroundings,
+  listMutatingPlugins,
+  listValidatingPlugins,
+  type WebhookContext,
 } from './webhooks/webhook-plugins.ts';
 
 /** The cluster state and services that admission plugins depend on. */
 export interface PluginContext
   extends Pick<
-      WebhookSurroundings,
+      WebhookContext,
       'calls' | 'newUid' | 'warn' | 'book' | 'guards' | 'catalog' | 'timeWebhook'
     >,
     Pick<ParamContext, 'findKind'> {
@@ -66,9 +66,9 @@ export function createPluginLister(
   });
   return (request) => {
     const configured = [
-      ...listMutating(mutatingConfigs, request, context),
+      ...listMutatingPlugins(mutatingConfigs, request, context),
       ...(bindings.list().length > 0 ? [policies] : []),
-      ...listValidating(validatingConfigs, context),
+      ...listValidatingPlugins(validatingConfigs, context),
     ];
     if (!request.subresource)
       return [

@@ -8,14 +8,14 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFront } from '../../http/api-front.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import type { ExternalResponse } from './external-calls.ts';
-import { recordedSpace, stories } from './testing/stories.ts';
-import { answerReview, type Server, tellStory } from './testing/story.ts';
+import { recordedPrefix, scenarios } from './testing/stories.ts';
+import { respondToReview, runScenario, type Server } from './testing/story.ts';
 
 const parts = await loadReferences();
 
-for (const [name, scenario] of Object.entries(stories)) {
-  const steps = scenario(recordedSpace, (path) => ({ url: `https://localhost${path}` }));
-  const actual = await tellStory(steps, startServer());
+for (const [name, scenario] of Object.entries(scenarios)) {
+  const steps = scenario(recordedPrefix, (path) => ({ url: `https://localhost${path}` }));
+  const actual = await runScenario(steps, startServer());
   const recording = readFileSync(new URL(`testing/${name}.jsonl`, import.meta.url), 'utf8');
   const expected = Object.fromEntries(
     recording
@@ -49,11 +49,11 @@ function startServer(): Server {
         );
         const { status: code, headers } = result;
         if (pendingCalls.length === 0)
-          return { code, body: result.body, warning: headers.warning ?? '', asked: webhookCalls };
+          return { code, body: result.body, warning: headers.warning ?? '', webhookCalls };
         for (const call of pendingCalls) {
           const { pathname } = new URL(call.url);
           webhookCalls.push([pathname, call.body]);
-          responses.push({ ...call, body: answerReview(pathname, call.body) });
+          responses.push({ ...call, body: respondToReview(pathname, call.body) });
         }
       }
     },

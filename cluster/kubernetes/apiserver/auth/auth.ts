@@ -20,35 +20,37 @@ import { attributesOf } from './request-attributes.ts';
 
 type RbacAuthorizer = InstanceType<ClusterParts['apiserver/rbac-authorizer']['RbacAuthorizer']>;
 
-/** Of what the guards are made. */
-export interface AuthParts {
+export interface AuthOptions {
   readonly authentication: ClusterParts['apiserver/authentication'];
   readonly authorizer: RbacAuthorizer;
   readonly clock: Clock;
-  /** Finds which component or person of this program has a token. */
+  /** Maps a token to one of this process's components or users. */
   readonly findUser: Authenticator<string>;
-  /** How others come in. */
+  /** The authentication settings for external clients. */
   readonly access: Access;
-  /** Looks up whether the owner of a token is still there. */
+  /** Used to check that the objects a token is bound to still exist. */
   readonly client: Client;
 }
 
-/** The two guards before the registries: who are you, and may you? */
+/** Authenticates and authorizes requests before they reach the registries. */
 export class Auth {
-  readonly #parts: AuthParts;
-  readonly #byCertificate: Authenticator;
+  readonly #options: AuthOptions;
+  readonly #certificateAuthenticator: Authenticator;
 
-  constructor(parts: AuthParts) {
-    const { authentication, access } = parts;
-    this.#parts = parts;
-    this.#byCertificate = rememberCertificates((shown, now) =>
-      authentication.authenticateCertificate(access.authorities, shown, now),
+  constructor(options: AuthOptions) {
+    const { authentication, access } = options;
+    this.#options = options;
+    this.#certificateAuthenticator = rememberCertificates((presented, now) =>
+      authentication.authenticateCertificate(access.authorities, presented, now),
     );
   }
 
-  /** Lets a component's request pass, and says who it is. Throws ApiError 401 when nobody is called so, 403 when they may not do this. */
-  check(token: string, request: ClientRequest): User {
-    const user = this.#userOf(token);
+  /**
+   * Authenticates and authorizes a component's request, and returns its user. Throws ApiError 401
+   * for an unknown token, or 403 if the request is denied.
+   */
+  checkComponentRequest(token: string, request: ClientRequest): User {
+    const user = this.#authenticateInternal(token);
     const attributes = attributesOf(user, request);
     const { allowed, reason } = this.authorize(attributes);
     if (!allowed) throw refuseRequest(attributes, reason);
@@ -56,50 +58,54 @@ export class Auth {
   }
 
   /**
-   * Finds out who makes a request from outside, or as whom they want to act. Without any credential it is `system:anonymous`.
-   * Throws ApiError 401, and 403 for somebody who may not act as another.
+   * Returns the user behind an external request, or the user they impersonate. A request without
+   * credentials is `system:anonymous`. Throws ApiError 401, or 403 if the impersonation is denied.
    */
   authenticate(credentials: Credentials): User {
-    const { authentication: part, access, client, clock } = this.#parts;
-    const byToken = listTokenAuthenticators(part, access, client);
+    const { authentication: part, access, client, clock } = this.#options;
+    const tokenAuthenticators = listTokenAuthenticators(part, access, client);
     const authenticators: Authenticator[] = [
-      this.#byCertificate,
-      (shown, now) => part.authenticateBearer(byToken, shown, now),
+      this.#certificateAuthenticator,
+      (presented, now) => part.authenticateBearer(tokenAuthenticators, presented, now),
     ];
     const user = part.authenticate(authenticators, credentials, true, clock.now());
     return impersonate(user, credentials, (attributes) => this.authorize(attributes));
   }
 
-  /** Finds whose token it is, if it is meant for one of the audiences. Throws ApiError 401. */
-  identifyToken(token: string, audiences: readonly string[]): User {
-    const { authentication: part, access, client, clock } = this.#parts;
-    const byToken = listTokenAuthenticators(part, access, client, audiences);
+  /**
+   * Returns the user of a token that's valid for one of the audiences. Throws ApiError 401
+   * otherwise.
+   */
+  authenticateToken(token: string, audiences: readonly string[]): User {
+    const { authentication: part, access, client, clock } = this.#options;
+    const tokenAuthenticators = listTokenAuthenticators(part, access, client, audiences);
     const headers = { authorization: [`Bearer ${token}`] };
-    const judge: Authenticator = (shown, now) => part.authenticateBearer(byToken, shown, now);
-    return part.authenticate([judge], { headers }, false, clock.now());
+    const bearerAuthenticator: Authenticator = (presented, now) =>
+      part.authenticateBearer(tokenAuthenticators, presented, now);
+    return part.authenticate([bearerAuthenticator], { headers }, false, clock.now());
   }
 
   authorize(attributes: RequestAttributes): Decision {
-    // An authorizer of its own stands before RBAC for them: without it, nobody could give the first role.
+    // This group bypasses RBAC, as upstream. Otherwise, no one could grant the first role.
     if (attributes.user.groups.includes('system:masters')) return { allowed: true, reason: '' };
-    return this.#parts.authorizer.authorize(attributes);
+    return this.#options.authorizer.authorize(attributes);
   }
 
-  /** All that somebody may do in a namespace. */
+  /** Lists everything that a user may do in a namespace. */
   rulesFor(user: User, namespace: string): SubjectRulesReviewStatus {
-    return this.#parts.authorizer.rulesFor(user, namespace);
+    return this.#options.authorizer.rulesFor(user, namespace);
   }
 
-  /** What somebody would give away without having it, with a role of these rules. */
+  /** Returns the permissions in `rules` that the user doesn't have, and so may not grant. */
   missingRules(user: User, namespace: string, rules: readonly PolicyRule[]): PolicyRule[] {
-    return this.#parts.authorizer.missingRules(user, namespace, rules);
+    return this.#options.authorizer.missingRules(user, namespace, rules);
   }
 
-  #userOf(token: string): User {
-    const { authentication, findUser, clock } = this.#parts;
+  #authenticateInternal(token: string): User {
+    const { authentication, findUser, clock } = this.#options;
     const headers = { authorization: [`Bearer ${token}`] };
     return authentication.authenticate(
-      [(shown, now) => authentication.authenticateBearer([findUser], shown, now)],
+      [(presented, now) => authentication.authenticateBearer([findUser], presented, now)],
       { headers },
       false,
       clock.now(),

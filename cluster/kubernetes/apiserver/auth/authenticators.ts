@@ -15,50 +15,54 @@ import { tokenIssuer } from './service-account-tokens.ts';
 type Authentication = ClusterParts['apiserver/authentication'];
 
 /**
- * Whose tokens are taken, each kind judged by the part. `client` looks things up, without guards; `audiences` says for whom the
- * token of a ServiceAccount must be meant. Upstream: kubernetes pkg/kubeapiserver/authenticator/config.go.
+ * Returns the authenticators for static, ServiceAccount and bootstrap tokens. `client` looks up
+ * objects without authorization. A ServiceAccount token must be valid for one of `audiences`.
+ * Upstream: kubernetes pkg/kubeapiserver/authenticator/config.go.
  */
 export function listTokenAuthenticators(
-  part: Authentication,
+  authentication: Authentication,
   { tokens, tokenKey }: Access,
   client: Client,
   audiences: readonly string[] = [tokenIssuer],
 ): Authenticator<string>[] {
-  const keys = tokenKey ? [publicPartOf(tokenKey)] : [];
-  const accounts: Parameters<Authentication['authenticateServiceAccount']>[0] = {
+  const keys = tokenKey ? [toPublicKey(tokenKey)] : [];
+  const serviceAccountConfig: Parameters<Authentication['authenticateServiceAccount']>[0] = {
     issuers: [tokenIssuer],
     audiences,
     keys,
-    lookup: (...place) => findObject(client, ...place),
+    lookup: (...args) => findObject(client, ...args),
   };
   return [
-    (token) => findPerson(tokens, token),
+    (token) => findStaticTokenUser(tokens, token),
     (token, now) => {
-      const user = part.authenticateServiceAccount(accounts, token, now);
+      const user = authentication.authenticateServiceAccount(serviceAccountConfig, token, now);
       if (user) requireNode(token, client);
       return user;
     },
     (token, now) =>
-      part.authenticateBootstrapToken(
-        (...place) => findObject(client, 'secrets', ...place),
+      authentication.authenticateBootstrapToken(
+        (...args) => findObject(client, 'secrets', ...args),
         token,
         now,
       ),
   ];
 }
 
-/** A token that names a node and no Pod ends with the node. Upstream: kubernetes pkg/serviceaccount/claims.go, Validate. */
+/**
+ * Rejects a token that's bound to a node, and not to a Pod, once that node is gone.
+ * Upstream: kubernetes pkg/serviceaccount/claims.go, Validate.
+ */
 function requireNode(token: string, client: Client): void {
   const { node, pod } = readToken(token)?.claims['kubernetes.io'] ?? {};
   if (!node || pod || findObject(client, 'nodes', '', node.name)?.metadata.uid === node.uid) return;
   throw new CredentialError(`the token's node ${node.name} no longer exists`);
 }
 
-function publicPartOf({ d: _, ...key }: PrivateJwk): PublicJwk {
+function toPublicKey({ d: _, ...key }: PrivateJwk): PublicJwk {
   return key;
 }
 
-function findPerson(tokens: Access['tokens'], token: string): User | undefined {
-  const known = Object.hasOwn(tokens, token) ? tokens[token] : undefined;
-  return known && { uid: '', extra: {}, ...known };
+function findStaticTokenUser(tokens: Access['tokens'], token: string): User | undefined {
+  const identity = Object.hasOwn(tokens, token) ? tokens[token] : undefined;
+  return identity && { uid: '', extra: {}, ...identity };
 }

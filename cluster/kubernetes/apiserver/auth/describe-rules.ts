@@ -1,29 +1,33 @@
 import type { PolicyRule } from 'course/kit';
 
 /**
- * What somebody would give away, a line for each resource, in the words of the apiserver: `{APIGroups:[""], Resources:["pods"],
- * Verbs:["get" "list"]}`. Each rule must be a single piece: one verb, one group, one resource.
- * Upstream: kubernetes pkg/registry/rbac/validation/policy_compact.go and CompactString in pkg/apis/rbac/v1/evaluation_helpers.go.
+ * Formats rules as the apiserver does, one line per resource: `{APIGroups:[""], Resources:["pods"],
+ * Verbs:["get" "list"]}`. Each rule must have exactly one verb, group and resource.
+ * Upstream: kubernetes pkg/registry/rbac/validation/policy_compact.go and CompactString in
+ * pkg/apis/rbac/v1/evaluation_helpers.go.
  */
-export function describeRules(pieces: readonly PolicyRule[]): string {
-  const verbs = new Map<string, string[]>();
-  for (const piece of pieces) {
-    const what = describeReach(piece);
-    verbs.set(what, [...(verbs.get(what) ?? []), ...piece.verbs]);
+export function formatRules(rules: readonly PolicyRule[]): string {
+  const verbsByTarget = new Map<string, string[]>();
+  for (const rule of rules) {
+    const target = formatTarget(rule);
+    verbsByTarget.set(target, [...(verbsByTarget.get(target) ?? []), ...rule.verbs]);
   }
-  const lines = Array.from(verbs, ([what, list]) => `{${what}, Verbs:${inGo(list)}}`);
+  const lines = Array.from(
+    verbsByTarget,
+    ([target, list]) => `{${target}, Verbs:${formatGoSlice(list)}}`,
+  );
   return lines.sort().join('\n');
 }
 
-function describeReach(rule: PolicyRule): string {
+function formatTarget(rule: PolicyRule): string {
   const { apiGroups, resources, nonResourceURLs, resourceNames } = rule;
-  const parts = { APIGroups: apiGroups, Resources: resources, NonResourceURLs: nonResourceURLs };
-  return Object.entries({ ...parts, ResourceNames: resourceNames })
-    .flatMap(([name, list]) => (list?.length ? [`${name}:${inGo(list)}`] : []))
+  const fields = { APIGroups: apiGroups, Resources: resources, NonResourceURLs: nonResourceURLs };
+  return Object.entries({ ...fields, ResourceNames: resourceNames })
+    .flatMap(([name, list]) => (list?.length ? [`${name}:${formatGoSlice(list)}`] : []))
     .join(', ');
 }
 
-/** A list of texts as Go prints it: `["get" "list"]`. */
-export function inGo(texts: readonly string[]): string {
-  return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`;
+/** Formats strings the way Go prints a slice: `["get" "list"]`. */
+export function formatGoSlice(values: readonly string[]): string {
+  return `[${values.map((text) => JSON.stringify(text)).join(' ')}]`;
 }

@@ -12,37 +12,40 @@ import {
   type User,
 } from 'course/kit';
 import type { Auth } from './auth.ts';
-import { describeRules, inGo } from './describe-rules.ts';
+import { formatGoSlice, formatRules } from './describe-rules.ts';
 
-/** Who wants to write, and what they can do already. */
+/** The user who writes a role or binding, and the means to check their permissions. */
 export interface Grantor {
   readonly user: User;
-  readonly guards: Pick<Auth, 'authorize' | 'rulesFor' | 'missingRules'>;
-  /** Finds the roles that are bound. */
+  readonly auth: Pick<Auth, 'authorize' | 'rulesFor' | 'missingRules'>;
+  /** Used to look up the role that a binding refers to. */
   readonly client: Client;
 }
 
 const group = 'rbac.authorization.k8s.io';
-const roles = ['roles', 'clusterroles'];
-const bindings = ['rolebindings', 'clusterrolebindings'];
+const roleResources = ['roles', 'clusterroles'];
+const bindingResources = ['rolebindings', 'clusterrolebindings'];
 
-/** Everything, which a role with an aggregation rule can gather. */
-const everything: readonly PolicyRule[] = [
+/** Every permission, since a role with an aggregation rule could collect any of them. */
+const fullAuthority: readonly PolicyRule[] = [
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
 
 /**
- * A registry in which people can only give rights that they have themselves. It matters for roles and their bindings.
- * Upstream: kubernetes pkg/registry/rbac/escalation_check.go, and storage.go in the folders policybased beside it.
+ * Wraps the registry of roles or role bindings so that users can only grant permissions that they
+ * already have. Other registries are returned unchanged.
+ * Upstream: kubernetes pkg/registry/rbac/escalation_check.go, and storage.go in the policybased
+ * directories next to it.
  */
-export function guardGrants(
+export function preventEscalation(
   registry: ResourceRegistry,
-  { group: ofResource, resource }: ApiResource,
+  { group: resourceGroup, resource }: ApiResource,
   grantor: Grantor,
 ): ResourceRegistry {
-  if (ofResource !== group || ![...roles, ...bindings].includes(resource)) return registry;
-  const check = roles.includes(resource) ? checkRole : checkBinding;
+  if (resourceGroup !== group || ![...roleResources, ...bindingResources].includes(resource))
+    return registry;
+  const check = roleResources.includes(resource) ? checkRole : checkBinding;
   return {
     get: (...args) => registry.get(...args),
     list: (...args) => registry.list(...args),
@@ -54,7 +57,7 @@ export function guardGrants(
     update(object) {
       const { namespace = '', name = '' } = object.metadata ?? {};
       const old = registry.get(namespace, name);
-      if (!isOnlyCleaned(old, object)) check(grantor, resource, object, old);
+      if (!isOnlyMutatingGcFields(old, object)) check(grantor, resource, object, old);
       return registry.update(object);
     },
     updateStatus: (object) => registry.updateStatus(object),
@@ -70,11 +73,11 @@ function checkRole(
 ): void {
   const { rules = [], metadata } = object as ClusterRole;
   const { namespace = '', name = '' } = metadata ?? {};
-  // The URL of a new role does not say its name.
+  // A create request has no name in its URL, so `escalate` is checked without one.
   if (isAllowed(grantor, 'escalate', resource, namespace, old ? name : '')) return;
-  confirmRights(grantor, resource, object, rules);
-  if (!gathersRules(object) && !gathersRules(old)) return;
-  if (grantor.guards.missingRules(grantor.user, namespace, everything).length > 0)
+  confirmNoEscalation(grantor, resource, object, rules);
+  if (!hasAggregationRule(object) && !hasAggregationRule(old)) return;
+  if (grantor.auth.missingRules(grantor.user, namespace, fullAuthority).length > 0)
     throw forbidden(
       { group, resource },
       name,
@@ -85,14 +88,14 @@ function checkRole(
 function checkBinding(grantor: Grantor, resource: string, object: Unstructured): void {
   const { roleRef, metadata } = object as unknown as RoleBinding;
   const { namespace = '' } = metadata ?? {};
-  const bound = { ClusterRole: 'clusterroles', Role: 'roles' }[roleRef?.kind ?? ''];
-  // The registry refuses it.
-  if (!bound || !roleRef.name) return;
-  if (isAllowed(grantor, 'bind', bound, namespace, roleRef.name)) return;
-  confirmRights(grantor, resource, object, findRules(grantor.client, roleRef, namespace));
+  const roleResource = { ClusterRole: 'clusterroles', Role: 'roles' }[roleRef?.kind ?? ''];
+  // Validation in the registry rejects this.
+  if (!roleResource || !roleRef.name) return;
+  if (isAllowed(grantor, 'bind', roleResource, namespace, roleRef.name)) return;
+  confirmNoEscalation(grantor, resource, object, findRules(grantor.client, roleRef, namespace));
 }
 
-/** Throws ApiError 404 if there is no such role. */
+/** Returns the rules of the referenced role. Throws ApiError 404 if it doesn't exist. */
 function findRules(client: Client, { kind, name }: RoleRef, namespace: string): PolicyRule[] {
   const role =
     kind === 'Role' ? client.get('roles', namespace, name) : client.get('clusterroles', '', name);
@@ -100,46 +103,59 @@ function findRules(client: Client, { kind, name }: RoleRef, namespace: string): 
 }
 
 function isAllowed(
-  { user, guards }: Grantor,
+  { user, auth }: Grantor,
   verb: string,
   resource: string,
   namespace: string,
   name: string,
 ): boolean {
-  const place = { apiPrefix: 'apis', apiGroup: group, apiVersion: '*', path: '', subresource: '' };
-  const wish = { user, verb, resource, namespace, name, isResourceRequest: true };
-  return guards.authorize({ ...place, ...wish }).allowed;
+  const apiAttributes = {
+    apiPrefix: 'apis',
+    apiGroup: group,
+    apiVersion: '*',
+    path: '',
+    subresource: '',
+  };
+  const requestAttributes = { user, verb, resource, namespace, name, isResourceRequest: true };
+  return auth.authorize({ ...apiAttributes, ...requestAttributes }).allowed;
 }
 
-/** Throws ApiError 403 with the rights that the user lacks. Upstream: ConfirmNoEscalation in validation/rule.go. */
-function confirmRights(
-  { user, guards }: Grantor,
+/**
+ * Throws ApiError 403 listing any permissions that the user lacks.
+ * Upstream: ConfirmNoEscalation in validation/rule.go.
+ */
+function confirmNoEscalation(
+  { user, auth }: Grantor,
   resource: string,
   { metadata }: Unstructured,
   rules: readonly PolicyRule[],
 ): void {
   const { namespace = '', name = '' } = metadata ?? {};
-  const missing = guards.missingRules(user, namespace, rules);
+  const missing = auth.missingRules(user, namespace, rules);
   if (missing.length === 0) return;
-  // Roles that the user's own bindings name and that are gone.
-  const problem = guards
+  // Reports roles that the user's own bindings refer to but that no longer exist.
+  const resolutionError = auth
     .rulesFor(user, namespace)
     .evaluationError?.replaceAll('role.rbac', 'roles.rbac');
   throw forbidden(
     { group, resource },
     name,
-    `user ${JSON.stringify(user.name)} (groups=${inGo(user.groups)}) is attempting to grant RBAC permissions not currently held:\n` +
-      `${describeRules(missing)}${problem ? `; resolution errors: [${problem}]` : ''}`,
+    `user ${JSON.stringify(user.name)} (groups=${formatGoSlice(user.groups)}) is attempting to grant RBAC permissions not currently held:\n` +
+      `${formatRules(missing)}${resolutionError ? `; resolution errors: [${resolutionError}]` : ''}`,
   );
 }
 
-function gathersRules(role: Unstructured | undefined): boolean {
+function hasAggregationRule(role: Unstructured | undefined): boolean {
   const { aggregationRule } = (role ?? {}) as ClusterRole;
   return (aggregationRule?.clusterRoleSelectors ?? []).length > 0;
 }
 
-/** Whether only those fields differ that the garbage collector writes before it deletes something. Upstream: pkg/registry/rbac/helpers.go. */
-function isOnlyCleaned(old: Unstructured, object: Unstructured): boolean {
+/**
+ * Returns true if an update only changes fields that the garbage collector writes before a
+ * deletion.
+ * Upstream: pkg/registry/rbac/helpers.go.
+ */
+function isOnlyMutatingGcFields(old: Unstructured, object: Unstructured): boolean {
   const { ownerReferences, finalizers, managedFields } = old.metadata ?? {};
   const { kind, apiVersion } = old;
   const metadata = { ...object.metadata, ownerReferences, finalizers, managedFields };

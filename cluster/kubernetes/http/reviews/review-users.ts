@@ -42,7 +42,7 @@ function authenticateToken(
   audiences: string[],
 ): TokenReview['status'] {
   try {
-    const user = door.guards.identifyToken(token, audiences);
+    const user = door.guards.authenticateToken(token, audiences);
     const tokenAudiences = [readToken(token)?.claims.aud ?? audiences].flat();
     const shared = audiences.filter((each) => tokenAudiences.includes(each));
     return { authenticated: true, user: toUserInfo(user), audiences: shared };

@@ -2,12 +2,12 @@ import type { AdmissionRequest, Lister, Namespace, RequestAttributes, User } fro
 import type { Auth } from '../../auth/auth.ts';
 import type { AskedAccess, Budget, Values, VariableTypes } from '../../cel/cel.ts';
 import { isNamespace } from '../request.ts';
-import { describeReview } from '../webhooks/admission-review.ts';
+import { buildReviewRequest } from '../webhooks/admission-review.ts';
 
 /** The cluster state that admission expressions need. */
 export interface ExpressionContext {
   readonly namespaces: Lister<Namespace>;
-  readonly guards: () => Pick<Auth, 'authorize'>;
+  readonly auth: () => Pick<Auth, 'authorize'>;
 }
 
 /**
@@ -38,7 +38,7 @@ export const requestVariables: VariableTypes = {
 /** Builds the values of `requestVariables` for a request. */
 export function buildRequestValues(
   admissionRequest: AdmissionRequest,
-  { namespaces, guards }: ExpressionContext,
+  { namespaces, auth }: ExpressionContext,
   budget: Budget,
 ): Values {
   const {
@@ -50,7 +50,7 @@ export function buildRequestValues(
     name,
     subresource,
   } = admissionRequest;
-  const { object: _, oldObject: __, ...request } = describeReview(admissionRequest);
+  const { object: _, oldObject: __, ...request } = buildReviewRequest(admissionRequest);
   const namespaceObject = isNamespace(resource) ? undefined : namespaces.get('', namespace);
   const { group } = resource;
   return {
@@ -61,7 +61,7 @@ export function buildRequestValues(
       namespaceObject: namespaceObject ?? null,
       authorizer: { group, resource: resource.resource, subresource, namespace, name },
     },
-    authorize: (access) => guards().authorize(toRequestAttributes(access, user)),
+    authorize: (access) => auth().authorize(toRequestAttributes(access, user)),
     budget,
   };
 }

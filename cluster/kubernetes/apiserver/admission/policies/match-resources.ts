@@ -1,8 +1,8 @@
 import type { ApiResource, MatchResources } from 'course/kit';
 import type { DetailedRequest } from '../request.ts';
 import {
-  type Matching,
-  type MatchSurroundings,
+  type MatchContext,
+  type MatchCriteria,
   matchWebhook,
 } from '../webhooks/matches-webhook.ts';
 
@@ -14,14 +14,14 @@ import {
 export function matchResources(
   { resourceRules = [], excludeResourceRules = [], ...selectors }: MatchResources,
   request: DetailedRequest,
-  context: MatchSurroundings,
+  context: MatchContext,
 ): ApiResource | undefined {
   const match = (candidates: MatchResources['resourceRules'] = []) => {
     const rules = candidates.filter(
       ({ resourceNames = [] }) =>
         resourceNames.length === 0 || resourceNames.includes(request.name),
     );
-    return matchWebhook({ ...selectors, rules } as Matching, request, context);
+    return matchWebhook({ ...selectors, rules } as MatchCriteria, request, context);
   };
   if (excludeResourceRules.length > 0 && match(excludeResourceRules)) return undefined;
   return match(resourceRules.length > 0 ? resourceRules : [matchAllRule]);

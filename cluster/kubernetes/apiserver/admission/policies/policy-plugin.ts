@@ -10,13 +10,13 @@ import {
 } from 'course/kit';
 import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { buildRequestValues, type ExpressionContext } from '../cel/request-values.ts';
-import { inVersion, type VersionSurroundings } from '../webhooks/versions.ts';
+import { type ConversionContext, convertRequest } from '../webhooks/versions.ts';
 import { collectParams, type ParamContext, PolicyConfigError } from './collect-params.ts';
 import { evaluatePolicy, type PolicyViolation } from './evaluate-policy.ts';
 import { matchResources } from './match-resources.ts';
 
 /** The dependencies for evaluating ValidatingAdmissionPolicies. */
-export interface PolicyContext extends ExpressionContext, ParamContext, VersionSurroundings {
+export interface PolicyContext extends ExpressionContext, ParamContext, ConversionContext {
   readonly compiler: ExpressionCompiler;
   readonly policies: Lister<ValidatingAdmissionPolicy>;
   readonly bindings: Lister<ValidatingAdmissionPolicyBinding>;
@@ -71,7 +71,7 @@ function findPolicyDenials(
       matchResources(bindingSpec?.matchResources ?? {}, request, context),
     )
     .flatMap((binding) =>
-      findBindingDenials(policy, binding, inVersion(request, version, context), context),
+      findBindingDenials(policy, binding, convertRequest(request, version, context), context),
     );
 }
 

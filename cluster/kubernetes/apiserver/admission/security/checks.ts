@@ -1,27 +1,30 @@
 import type { PodSpec, Volume } from 'course/kit';
 import {
-  type Context,
-  findSetters,
-  findUnset,
+  describeContainerViolations,
+  describeMissingField,
+  describePodViolations,
+  type FullSecurityContext,
   listContainers,
-  many,
+  pluralize,
   quoteAll,
-  tellContainers,
 } from './setters.ts';
 
-/** A rule of the Pod Security Standards. */
+/** One check of the Pod Security Standards. */
 export interface SecurityCheck {
-  /** A check of `baseline` alone is one that a stricter check replaces. */
+  /**
+   * The levels that run this check. A check listed only under `baseline` is superseded by a
+   * stricter one in `restricted`.
+   */
   readonly levels: readonly string[];
   readonly title: string;
-  /** What is wrong with a Pod, in the words of the real server; empty: nothing. */
-  find(spec: PodSpec): string;
+  /** Describes the violation in the real apiserver's wording, or returns '' if the Pod passes. */
+  findViolation(spec: PodSpec): string;
 }
 
 const [both, baseline, restricted] = [['baseline', 'restricted'], ['baseline'], ['restricted']];
 
-/** Capabilities that a container may add below `restricted`. */
-const usualCapabilities = [
+/** Capabilities that a container may add at the `baseline` level. */
+const baselineCapabilities = [
   'AUDIT_WRITE',
   'CHOWN',
   'DAC_OVERRIDE',
@@ -37,7 +40,7 @@ const usualCapabilities = [
   'SYS_CHROOT',
 ];
 
-const harmlessVolumes = [
+const allowedVolumeTypes = [
   'configMap',
   'csi',
   'downwardAPI',
@@ -49,7 +52,7 @@ const harmlessVolumes = [
   'secret',
 ];
 
-const harmlessSysctls = [
+const safeSysctls = [
   'kernel.shm_rmid_forced',
   'net.ipv4.ip_local_port_range',
   'net.ipv4.ip_local_reserved_ports',
@@ -65,24 +68,25 @@ const harmlessSysctls = [
 ];
 
 /**
- * In the order in which the real server tells them. Left out are Windows and the old annotations for AppArmor.
+ * The checks, in the order that the real apiserver reports them. Windows options and the legacy
+ * AppArmor annotations aren't checked.
  * Upstream: pod-security-admission v0.32, policy/.
  */
 export const securityChecks: readonly SecurityCheck[] = [
   {
     levels: both,
     title: 'forbidden AppArmor profile',
-    find: (spec) => findUnconfined(spec, 'appArmorProfile', 'AppArmor profile type'),
+    findViolation: (spec) => findUnconfined(spec, 'appArmorProfile', 'AppArmor profile type'),
   },
   {
     levels: baseline,
     title: 'non-default capabilities',
-    find: (spec) => findAdded(spec, usualCapabilities),
+    findViolation: (spec) => findAddedCapabilities(spec, baselineCapabilities),
   },
   {
     levels: both,
     title: 'host namespaces',
-    find: ({ hostNetwork, hostPID, hostIPC }) =>
+    findViolation: ({ hostNetwork, hostPID, hostIPC }) =>
       Object.entries({ hostNetwork, hostPID, hostIPC })
         .filter(([, value]) => value)
         .map(([name]) => `${name}=true`)
@@ -91,14 +95,14 @@ export const securityChecks: readonly SecurityCheck[] = [
   {
     levels: baseline,
     title: 'hostPath volumes',
-    find: ({ volumes = [] }) => tellVolumes(volumes.filter(({ hostPath }) => hostPath)),
+    findViolation: ({ volumes = [] }) => formatVolumes(volumes.filter(({ hostPath }) => hostPath)),
   },
-  { levels: both, title: 'hostPort', find: findHostPorts },
+  { levels: both, title: 'hostPort', findViolation: findHostPorts },
   {
     levels: both,
     title: 'privileged',
-    find: (spec) =>
-      findSetters(
+    findViolation: (spec) =>
+      describePodViolations(
         spec,
         ({ privileged }) => privileged,
         'must not set securityContext.privileged=true',
@@ -107,29 +111,29 @@ export const securityChecks: readonly SecurityCheck[] = [
   {
     levels: both,
     title: 'procMount',
-    find: (spec) =>
-      findSetters(
+    findViolation: (spec) =>
+      describePodViolations(
         spec,
         ({ procMount }) => procMount === 'Unmasked',
         'must not set securityContext.procMount to "Unmasked"',
       ),
   },
-  { levels: both, title: 'seLinuxOptions', find: findSeLinuxOptions },
-  { levels: baseline, title: 'seccompProfile', find: findUnconfinedCalls },
+  { levels: both, title: 'seLinuxOptions', findViolation: findSeLinuxOptions },
+  { levels: baseline, title: 'seccompProfile', findViolation: findUnconfinedSeccomp },
   {
     levels: both,
     title: 'forbidden sysctls',
-    find: ({ securityContext }) =>
+    findViolation: ({ securityContext }) =>
       (securityContext?.sysctls ?? [])
         .map(({ name }) => name)
-        .filter((name) => !harmlessSysctls.includes(name))
+        .filter((name) => !safeSysctls.includes(name))
         .join(', '),
   },
   {
     levels: restricted,
     title: 'allowPrivilegeEscalation != false',
-    find: (spec) =>
-      tellContainers(
+    findViolation: (spec) =>
+      describeContainerViolations(
         spec,
         (each) => each.allowPrivilegeEscalation !== false,
         'must set securityContext.allowPrivilegeEscalation=false',
@@ -138,41 +142,41 @@ export const securityChecks: readonly SecurityCheck[] = [
   {
     levels: restricted,
     title: 'unrestricted capabilities',
-    find: (spec) =>
+    findViolation: (spec) =>
       [
-        tellContainers(
+        describeContainerViolations(
           spec,
           ({ capabilities }) => !capabilities?.drop?.includes('ALL'),
           'must set securityContext.capabilities.drop=["ALL"]',
         ),
-        findAdded(spec, ['NET_BIND_SERVICE']),
+        findAddedCapabilities(spec, ['NET_BIND_SERVICE']),
       ]
         .filter(Boolean)
         .join('; '),
   },
-  { levels: restricted, title: 'restricted volume types', find: findRestrictedVolumes },
+  { levels: restricted, title: 'restricted volume types', findViolation: findRestrictedVolumes },
   {
     levels: restricted,
     title: 'runAsNonRoot != true',
-    find: (spec) =>
-      findSetters(
+    findViolation: (spec) =>
+      describePodViolations(
         spec,
         ({ runAsNonRoot }) => runAsNonRoot === false,
         'must not set securityContext.runAsNonRoot=false',
-      ) || findUnset(spec, 'runAsNonRoot', 'must set securityContext.runAsNonRoot=true'),
+      ) || describeMissingField(spec, 'runAsNonRoot', 'must set securityContext.runAsNonRoot=true'),
   },
   {
     levels: restricted,
     title: 'runAsUser=0',
-    find: (spec) =>
-      findSetters(spec, ({ runAsUser }) => runAsUser === 0, 'must not set runAsUser=0'),
+    findViolation: (spec) =>
+      describePodViolations(spec, ({ runAsUser }) => runAsUser === 0, 'must not set runAsUser=0'),
   },
   {
     levels: restricted,
     title: 'seccompProfile',
-    find: (spec) =>
-      findUnconfinedCalls(spec) ||
-      findUnset(
+    findViolation: (spec) =>
+      findUnconfinedSeccomp(spec) ||
+      describeMissingField(
         spec,
         'seccompProfile',
         'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"',
@@ -183,80 +187,84 @@ export const securityChecks: readonly SecurityCheck[] = [
 function findUnconfined(
   spec: PodSpec,
   profile: 'appArmorProfile' | 'seccompProfile',
-  what: string,
+  fieldLabel: string,
 ): string {
-  return findSetters(
+  return describePodViolations(
     spec,
     (each) => each[profile]?.type === 'Unconfined',
-    `must not set ${what} to "Unconfined"`,
+    `must not set ${fieldLabel} to "Unconfined"`,
   );
 }
 
-function findUnconfinedCalls(spec: PodSpec): string {
+function findUnconfinedSeccomp(spec: PodSpec): string {
   return findUnconfined(spec, 'seccompProfile', 'securityContext.seccompProfile.type');
 }
 
-function findAdded(spec: PodSpec, allowed: readonly string[]): string {
-  const addedBy = ({ capabilities }: Context) =>
+function findAddedCapabilities(spec: PodSpec, allowed: readonly string[]): string {
+  const addedBy = ({ capabilities }: FullSecurityContext) =>
     (capabilities?.add ?? []).filter((each) => !allowed.includes(each));
-  const added = distinct(
+  const added = sortedUnique(
     listContainers(spec).flatMap(({ securityContext = {} }) => addedBy(securityContext)),
   );
-  const text = `must not include ${quoteAll(added)} in securityContext.capabilities.add`;
-  return tellContainers(spec, (each) => addedBy(each).length > 0, text);
+  const message = `must not include ${quoteAll(added)} in securityContext.capabilities.add`;
+  return describeContainerViolations(spec, (each) => addedBy(each).length > 0, message);
 }
 
 function findHostPorts(spec: PodSpec): string {
-  const users = listContainers(spec).filter(({ ports = [] }) =>
+  const containers = listContainers(spec).filter(({ ports = [] }) =>
     ports.some((each) => each.hostPort),
   );
-  if (users.length === 0) return '';
-  const ports = distinct(
-    users
+  if (containers.length === 0) return '';
+  const ports = sortedUnique(
+    containers
       .flatMap((each) => each.ports ?? [])
       .flatMap(({ hostPort }) => (hostPort ? String(hostPort) : [])),
   );
-  const names = users.map(({ name }) => name);
-  return `${many('container', names)} ${quoteAll(names)} ${names[1] ? 'use' : 'uses'} ${many('hostPort', ports)} ${ports.join(', ')}`;
+  const names = containers.map(({ name }) => name);
+  return `${pluralize('container', names)} ${quoteAll(names)} ${names[1] ? 'use' : 'uses'} ${pluralize('hostPort', ports)} ${ports.join(', ')}`;
 }
 
 function findSeLinuxOptions(spec: PodSpec): string {
   const isForbidden = (type = '') => !/^(container_(init_|kvm_|engine_)?t)?$/.test(type);
-  const all = [spec, ...listContainers(spec)].map(
-    (each) => (each.securityContext as Context)?.seLinuxOptions ?? {},
+  const allOptions = [spec, ...listContainers(spec)].map(
+    (each) => (each.securityContext as FullSecurityContext)?.seLinuxOptions ?? {},
   );
-  const types = distinct(all.flatMap(({ type = '' }) => (isForbidden(type) ? type : [])));
-  const texts = [
-    ...(types.length > 0 ? [`${many('type', types)} ${quoteAll(types)}`] : []),
+  const types = sortedUnique(
+    allOptions.flatMap(({ type = '' }) => (isForbidden(type) ? type : [])),
+  );
+  const details = [
+    ...(types.length > 0 ? [`${pluralize('type', types)} ${quoteAll(types)}`] : []),
     ...(['user', 'role'] as const)
-      .filter((name) => all.some((each) => each[name]))
+      .filter((name) => allOptions.some((each) => each[name]))
       .map((name) => `${name} may not be set`),
   ];
-  const isBad = ({ seLinuxOptions: { type, user, role } = {} }: Context) =>
+  const violates = ({ seLinuxOptions: { type, user, role } = {} }: FullSecurityContext) =>
     isForbidden(type) || user || role;
-  return findSetters(
+  return describePodViolations(
     spec,
-    isBad,
-    `set forbidden securityContext.seLinuxOptions: ${texts.join('; ')}`,
+    violates,
+    `set forbidden securityContext.seLinuxOptions: ${details.join('; ')}`,
   );
 }
 
 function findRestrictedVolumes({ volumes = [] }: PodSpec): string {
-  const bad = volumes.filter((volume) => !harmlessVolumes.includes(typeOf(volume)));
-  if (bad.length === 0) return '';
-  const types = distinct(bad.map(typeOf));
-  return `${tellVolumes(bad)} ${bad[1] ? 'use' : 'uses'} ${many('restricted volume type', types)} ${quoteAll(types)}`;
+  const forbiddenVolumes = volumes.filter(
+    (volume) => !allowedVolumeTypes.includes(getVolumeType(volume)),
+  );
+  if (forbiddenVolumes.length === 0) return '';
+  const types = sortedUnique(forbiddenVolumes.map(getVolumeType));
+  return `${formatVolumes(forbiddenVolumes)} ${forbiddenVolumes[1] ? 'use' : 'uses'} ${pluralize('restricted volume type', types)} ${quoteAll(types)}`;
 }
 
-function tellVolumes(volumes: readonly Volume[]): string {
+function formatVolumes(volumes: readonly Volume[]): string {
   const names = volumes.map(({ name }) => name);
-  return names.length > 0 ? `${many('volume', names)} ${quoteAll(names)}` : '';
+  return names.length > 0 ? `${pluralize('volume', names)} ${quoteAll(names)}` : '';
 }
 
-function typeOf(volume: Volume): string {
+function getVolumeType(volume: Volume): string {
   return Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
 }
 
-function distinct(texts: readonly string[]): string[] {
-  return [...new Set(texts)].sort();
+function sortedUnique(values: readonly string[]): string[] {
+  return [...new Set(values)].sort();
 }

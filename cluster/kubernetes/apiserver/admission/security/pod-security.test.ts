@@ -18,15 +18,16 @@ beforeEach(() => {
   api = new TestApi(test);
 });
 
-const pods = '/api/v1/namespaces/default/pods';
+const podsUrl = '/api/v1/namespaces/default/pods';
 
-function label(labels: Readonly<Record<string, string>>): string {
+/** Sets Pod Security labels on the default namespace and returns the response's warnings. */
+function labelNamespace(labels: Readonly<Record<string, string>>): string {
   test.pass(1);
-  const written = Object.entries(labels).map(([key, value]) => [
+  const entries = Object.entries(labels).map(([key, value]) => [
     `pod-security.kubernetes.io/${key}`,
     value,
   ]);
-  const patch = { metadata: { labels: Object.fromEntries(written) } };
+  const patch = { metadata: { labels: Object.fromEntries(entries) } };
   const url = '/api/v1/namespaces/default';
   const warnings = api.warningsOf(() => api.ask('PATCH', url, patch));
   test.pass(1);
@@ -35,10 +36,10 @@ function label(labels: Readonly<Record<string, string>>): string {
 
 const container = { name: 'nginx', image: 'nginx' };
 
-it('refuses a Pod that does not say how careful it is', () => {
-  label({ enforce: 'restricted' });
+it('restricted rejects a Pod without a hardened security context', () => {
+  labelNamespace({ enforce: 'restricted' });
   const pod = { metadata: { name: 'web' }, spec: { containers: [container] } };
-  expect(api.ask('POST', pods, pod).message).toBe(
+  expect(api.ask('POST', podsUrl, pod).message).toBe(
     'pods "web" is forbidden: violates PodSecurity "restricted:latest": ' +
       'allowPrivilegeEscalation != false (container "nginx" must set securityContext.allowPrivilegeEscalation=false), ' +
       'unrestricted capabilities (container "nginx" must set securityContext.capabilities.drop=["ALL"]), ' +
@@ -51,31 +52,31 @@ it('refuses a Pod that does not say how careful it is', () => {
     runAsNonRoot: true,
     seccompProfile: { type: 'RuntimeDefault' },
   };
-  const careful = { ...pod, spec: { containers: [{ ...container, securityContext }] } };
-  expect(api.ask('POST', pods, careful).code).toBe(201);
+  const hardened = { ...pod, spec: { containers: [{ ...container, securityContext }] } };
+  expect(api.ask('POST', podsUrl, hardened).code).toBe(201);
 });
 
-it('refuses what gives a Pod power over its node', () => {
-  label({ enforce: 'baseline', 'enforce-version': 'v1.32' });
+it('baseline rejects host namespaces, hostPath volumes and privileged containers', () => {
+  labelNamespace({ enforce: 'baseline', 'enforce-version': 'v1.32' });
   const spec = {
     hostNetwork: true,
     containers: [{ ...container, securityContext: { privileged: true } }],
     volumes: [{ name: 'root', hostPath: { path: '/' } }],
   };
-  expect(api.ask('POST', pods, { metadata: { name: 'root' }, spec }).message).toBe(
+  expect(api.ask('POST', podsUrl, { metadata: { name: 'root' }, spec }).message).toBe(
     'pods "root" is forbidden: violates PodSecurity "baseline:v1.32": host namespaces (hostNetwork=true), ' +
       'hostPath volumes (volume "root"), privileged (container "nginx" must not set securityContext.privileged=true)',
   );
-  const usual = { metadata: { name: 'usual' }, spec: { containers: [container] } };
-  expect(api.ask('POST', pods, usual).code).toBe(201);
+  const ordinary = { metadata: { name: 'usual' }, spec: { containers: [container] } };
+  expect(api.ask('POST', podsUrl, ordinary).code).toBe(201);
 });
 
-it('warns of Deployments, and of Pods that are there already', () => {
+it('warns about existing Pods and new Deployments that violate the level', () => {
   test.you.create('pods', {
     metadata: { name: 'old' },
     spec: { containers: [container], hostPID: true },
   });
-  expect(label({ enforce: 'baseline', warn: 'baseline' })).toBe(
+  expect(labelNamespace({ enforce: 'baseline', warn: 'baseline' })).toBe(
     '299 - "existing pods in namespace \\"default\\" violate the new PodSecurity enforce level \\"baseline:latest\\"", ' +
       '299 - "old: host namespaces"',
   );

@@ -14,23 +14,23 @@ import { invalidValue } from '#apimachinery';
 import { findPodSpec, makesPods } from '../../../objects/find-pod-spec.ts';
 import { isNamespace } from '../request.ts';
 import { securityChecks } from './checks.ts';
-import { listContainers, many } from './setters.ts';
+import { listContainers, pluralize } from './setters.ts';
 
-const prefix = 'pod-security.kubernetes.io';
+const labelPrefix = 'pod-security.kubernetes.io';
 const levels = ['privileged', 'baseline', 'restricted'];
 
-/** What the plugin works with. */
-export interface SecuritySurroundings {
+export interface PodSecurityContext {
   readonly namespaces: Lister<Namespace>;
   readonly client: () => Client;
-  readonly warn: (text: string) => void;
+  readonly warn: (message: string) => void;
 }
 
 /**
- * Refuses Pods that are more dangerous than the labels of their namespace allow, or warns of them.
+ * Creates the plugin that rejects or warns about Pods that violate the Pod Security level set by
+ * their namespace's labels.
  * Upstream: pod-security-admission v0.32, admission/admission.go.
  */
-export function podSecurity({ namespaces, client, warn }: SecuritySurroundings): AdmissionPlugin {
+export function podSecurity({ namespaces, client, warn }: PodSecurityContext): AdmissionPlugin {
   return {
     name: 'PodSecurity',
     handles: ({ operation, resource }) =>
@@ -38,15 +38,18 @@ export function podSecurity({ namespaces, client, warn }: SecuritySurroundings):
       (isNamespace(resource) || makesPods(resource.resource)),
     check(request) {
       const { resource, name, object = {}, oldObject } = request;
-      if (isNamespace(resource)) return checkNamespace(request, client(), warn);
+      if (isNamespace(resource)) return validateNamespace(request, client(), warn);
       const labels = namespaces.get('', request.namespace)?.metadata.labels ?? {};
       const { spec } = findPodSpec(resource.resource, object) ?? {};
       const isPod = resource.resource === 'pods';
       if (!spec || (isPod && oldObject && hasSameImages(spec, oldObject.spec as PodSpec))) return;
-      const refused = isPod ? judge(spec, readPolicy(labels, 'enforce')) : '';
-      if (refused) throw forbidden(resource, name, `violates PodSecurity ${refused}`);
-      const warned = judge(spec, readWarnPolicy(labels));
-      if (warned) warn(`would violate PodSecurity ${warned}`);
+      const enforceViolations = isPod
+        ? describeViolations(spec, readPolicy(labels, 'enforce'))
+        : '';
+      if (enforceViolations)
+        throw forbidden(resource, name, `violates PodSecurity ${enforceViolations}`);
+      const warnViolations = describeViolations(spec, readWarnPolicy(labels));
+      if (warnViolations) warn(`would violate PodSecurity ${warnViolations}`);
     },
   };
 }
@@ -57,90 +60,103 @@ interface Policy {
 }
 
 function readPolicy(labels: StringMap, mode: string): Policy {
-  const level = labels[`${prefix}/${mode}`] ?? 'privileged';
-  return { level, version: labels[`${prefix}/${mode}-version`] ?? 'latest' };
+  const level = labels[`${labelPrefix}/${mode}`] ?? 'privileged';
+  return { level, version: labels[`${labelPrefix}/${mode}-version`] ?? 'latest' };
 }
 
-/** A namespace that does not say of what to warn warns of what it refuses. */
+/** Returns the `warn` policy, which defaults to the `enforce` policy. */
 function readWarnPolicy(labels: StringMap): Policy {
-  return readPolicy(labels, `${prefix}/warn` in labels ? 'warn' : 'enforce');
+  return readPolicy(labels, `${labelPrefix}/warn` in labels ? 'warn' : 'enforce');
 }
 
-/** A Pod that was let in is judged again only if it runs something else. */
-function hasSameImages(spec: PodSpec, before: PodSpec): boolean {
+/** A Pod that was already admitted is only checked again if its images change. */
+function hasSameImages(spec: PodSpec, oldSpec: PodSpec): boolean {
   const imagesOf = (each: PodSpec) =>
     listContainers(each)
       .map(({ image }) => image)
       .join();
-  return imagesOf(spec) === imagesOf(before);
+  return imagesOf(spec) === imagesOf(oldSpec);
 }
 
-/** `"restricted:latest": privileged (...), hostPort (...)`; empty if all is well. */
-function judge(spec: PodSpec, { level, version }: Policy): string {
-  const problems = findProblems(spec, level).map(({ title, found }) => `${title} (${found})`);
-  return problems.length > 0 ? `"${level}:${version}": ${problems.join(', ')}` : '';
+/**
+ * Formats the violations as `"restricted:latest": privileged (...), hostPort (...)`, or returns ''
+ * if there are none.
+ */
+function describeViolations(spec: PodSpec, { level, version }: Policy): string {
+  const violations = findViolations(spec, level).map(({ title, found }) => `${title} (${found})`);
+  return violations.length > 0 ? `"${level}:${version}": ${violations.join(', ')}` : '';
 }
 
-function findProblems(spec: PodSpec, level: string): { title: string; found: string }[] {
+function findViolations(spec: PodSpec, level: string): { title: string; found: string }[] {
   return securityChecks
     .filter((check) => check.levels.includes(level))
-    .map(({ title, find }) => ({ title, found: find(spec) }))
+    .map(({ title, findViolation }) => ({ title, found: findViolation(spec) }))
     .filter(({ found }) => found);
 }
 
-/** Pods that run already stay when their namespace becomes stricter. */
-function checkNamespace(
+/**
+ * Validates a Namespace's Pod Security labels. If they became stricter, warns about existing Pods
+ * that violate them; those Pods keep running.
+ */
+function validateNamespace(
   { resource, name, object, oldObject }: AdmissionRequest,
   client: Client,
-  warn: SecuritySurroundings['warn'],
+  warn: PodSecurityContext['warn'],
 ): void {
-  const [labels = {}, before = {}] = [object?.metadata?.labels, oldObject?.metadata.labels];
-  const errors = checkLabels(labels, before);
+  const [labels = {}, oldLabels = {}] = [object?.metadata?.labels, oldObject?.metadata.labels];
+  const errors = validateLabels(labels, oldLabels);
   if (errors.length > 0) throw invalid(resource, name, errors);
-  const [{ level, version }, old] = [readPolicy(labels, 'enforce'), readPolicy(before, 'enforce')];
+  const [{ level, version }, old] = [
+    readPolicy(labels, 'enforce'),
+    readPolicy(oldLabels, 'enforce'),
+  ];
   const isStricter = levels.indexOf(level) > levels.indexOf(old.level) || version !== old.version;
-  const found = oldObject && isStricter ? tellViolators(client, name, level) : [];
-  if (found.length === 0) return;
+  const warnings = oldObject && isStricter ? describeViolatingPods(client, name, level) : [];
+  if (warnings.length === 0) return;
   warn(
     `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${level}:${version}"`,
   );
-  for (const text of found) warn(text);
+  for (const message of warnings) warn(message);
 }
 
-/** Only of those that have changed. */
-function checkLabels(labels: StringMap, before: StringMap): FieldError[] {
-  const check = (key: string, form: RegExp, text: string) => {
+/** Validates only the labels that changed. */
+function validateLabels(labels: StringMap, oldLabels: StringMap): FieldError[] {
+  const check = (key: string, pattern: RegExp, message: string) => {
     const value = labels[key];
-    if (value === undefined || value === before[key] || form.test(value)) return [];
-    return [invalidValue(`metadata.labels[${key}]`, value, text)];
+    if (value === undefined || value === oldLabels[key] || pattern.test(value)) return [];
+    return [invalidValue(`metadata.labels[${key}]`, value, message)];
   };
   return ['enforce', 'audit', 'warn'].flatMap((mode) => [
     ...check(
-      `${prefix}/${mode}`,
+      `${labelPrefix}/${mode}`,
       new RegExp(`^(${levels.join('|')})$`),
       `must be one of ${levels.join(', ')}`,
     ),
     ...check(
-      `${prefix}/${mode}-version`,
+      `${labelPrefix}/${mode}-version`,
       /^(latest|v1\.(0|[1-9]\d*))$/,
       'must be "latest" or "v1.x"',
     ),
   ]);
 }
 
-/** `web (and 2 other pods): privileged, hostPort`, for each group of Pods with the same problems. */
-function tellViolators(client: Client, namespace: string, level: string): string[] {
+/**
+ * Returns one warning per group of Pods with the same violations: `web (and 2 other pods):
+ * privileged, hostPort`.
+ */
+function describeViolatingPods(client: Client, namespace: string, level: string): string[] {
   const groups = new Map<string, string[]>();
   for (const { metadata, spec } of client.list('pods', namespace).items) {
     const titles =
       spec &&
-      findProblems(spec, level)
+      findViolations(spec, level)
         .map(({ title }) => title)
         .join(', ');
     if (titles) groups.set(titles, [...(groups.get(titles) ?? []), metadata.name]);
   }
   return [...groups].map(([titles, [first, ...others]]) => {
-    const more = others.length > 0 ? ` (and ${others.length} other ${many('pod', others)})` : '';
-    return `${first}${more}: ${titles}`;
+    const suffix =
+      others.length > 0 ? ` (and ${others.length} other ${pluralize('pod', others)})` : '';
+    return `${first}${suffix}: ${titles}`;
   });
 }

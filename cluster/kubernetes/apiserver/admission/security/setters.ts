@@ -1,7 +1,10 @@
 import type { Container, PodSpec, SecurityContext } from 'course/kit';
 
-/** The security context of a Pod or a container, with the fields that only the standards read. */
-export type Context = SecurityContext & {
+/**
+ * The security context of a Pod or container, plus the fields that only the Pod Security checks
+ * read.
+ */
+export type FullSecurityContext = SecurityContext & {
   readonly appArmorProfile?: { readonly type: string };
   readonly seLinuxOptions?: {
     readonly type?: string;
@@ -11,46 +14,61 @@ export type Context = SecurityContext & {
   readonly procMount?: string;
 };
 
-type Judge = (context: Context) => unknown;
+type ViolationTest = (context: FullSecurityContext) => unknown;
 
-/** All containers of a Pod, in the order in which they start. */
+/** Returns all of a Pod's containers, in startup order. */
 export function listContainers(spec: PodSpec): Container[] {
   const { initContainers = [], containers = [], ephemeralContainers = [] } = spec;
   return [...initContainers, ...containers, ...ephemeralContainers];
 }
 
-/** `containers "a", "b" must ...`; empty if none is bad. */
-export function tellContainers(spec: PodSpec, isBad: Judge, text: string): string {
+/**
+ * Returns a message like `containers "a", "b" must ...`, or '' if no container violates the rule.
+ */
+export function describeContainerViolations(
+  spec: PodSpec,
+  violates: ViolationTest,
+  message: string,
+): string {
   const names = listContainers(spec)
-    .filter(({ securityContext = {} }) => isBad(securityContext))
+    .filter(({ securityContext = {} }) => violates(securityContext))
     .map(({ name }) => name);
-  return names.length > 0 ? `${many('container', names)} ${quoteAll(names)} ${text}` : '';
+  return names.length > 0 ? `${pluralize('container', names)} ${quoteAll(names)} ${message}` : '';
 }
 
-/** `pod and container "a" must not ...`; empty if neither the Pod nor a container is bad. */
-export function findSetters(spec: PodSpec, isBad: Judge, text: string): string {
-  const ofContainers = tellContainers(spec, isBad, text);
-  if (!isBad((spec.securityContext ?? {}) as Context)) return ofContainers;
-  return ofContainers ? `pod and ${ofContainers}` : `pod ${text}`;
+/**
+ * Returns a message like `pod and container "a" must not ...`, or '' if neither the Pod nor a
+ * container violates the rule.
+ */
+export function describePodViolations(
+  spec: PodSpec,
+  violates: ViolationTest,
+  message: string,
+): string {
+  const containerMessage = describeContainerViolations(spec, violates, message);
+  if (!violates((spec.securityContext ?? {}) as FullSecurityContext)) return containerMessage;
+  return containerMessage ? `pod and ${containerMessage}` : `pod ${message}`;
 }
 
-/** `pod or container "a" must ...`, for a field that the Pod or each container must have. */
-export function findUnset(
+/**
+ * Returns a message like `pod or container "a" must ...` if a required field is set neither on the
+ * Pod nor on every container.
+ */
+export function describeMissingField(
   spec: PodSpec,
   field: 'runAsNonRoot' | 'seccompProfile',
-  text: string,
+  message: string,
 ): string {
   if (spec.securityContext?.[field]) return '';
-  const ofContainers = tellContainers(spec, (context) => !context[field], text);
-  return ofContainers && `pod or ${ofContainers}`;
+  const containerMessage = describeContainerViolations(spec, (context) => !context[field], message);
+  return containerMessage && `pod or ${containerMessage}`;
 }
 
-/** The noun in the plural if there are several. */
-export function many(noun: string, names: readonly string[]): string {
+export function pluralize(noun: string, names: readonly string[]): string {
   return names.length > 1 ? `${noun}s` : noun;
 }
 
-/** `"a", "b"` */
+/** Formats names as `"a", "b"`. */
 export function quoteAll(names: readonly string[]): string {
   return names.map((name) => JSON.stringify(name)).join(', ');
 }

@@ -1,25 +1,30 @@
 import type { Step } from './story.ts';
 
-/** Creates a namespace with the account that no controller makes beside the real apiserver. */
-export function makeNamespace(name: string, labels: object = {}): Step[] {
+/**
+ * Returns the steps that create a namespace and its default ServiceAccount. No controller does
+ * that, because the real apiserver is recorded without controllers.
+ */
+export function namespaceSteps(name: string, labels: object = {}): Step[] {
   return [
     { request: 'POST /api/v1/namespaces', body: { metadata: { name, labels } } },
     { request: `POST /api/v1/namespaces/${name}/serviceaccounts`, body: named('default') },
   ];
 }
 
-/** An object with a name. */
-export function named(name: string, more: object = {}): object {
-  return { metadata: { name }, ...more };
+export function named(name: string, fields: object = {}): object {
+  return { metadata: { name }, ...fields };
 }
 
-/** The spec of a Pod that no scheduler takes, with more for it and for its container. */
-export function podSpec(more: object = {}, ofContainer: object = {}): object {
-  const containers = [{ name: 'main', image: 'nginx', ...ofContainer }];
-  return { schedulerName: 'none', containers, ...more };
+/**
+ * Builds the spec of a Pod that no scheduler picks up, with optional extra fields for the spec and
+ * its container.
+ */
+export function podSpec(fields: object = {}, containerFields: object = {}): object {
+  const containers = [{ name: 'main', image: 'nginx', ...containerFields }];
+  return { schedulerName: 'none', containers, ...fields };
 }
 
-/** A Deployment that makes no Pods. */
+/** Builds a paused Deployment, which creates no Pods. */
 export function deployment(name: string, spec: object = podSpec()): object {
   const labels = { app: name };
   const template = { metadata: { labels }, spec };

@@ -1,34 +1,42 @@
-import { deployment, makeNamespace, named, podSpec } from './objects.ts';
+import { deployment, named, namespaceSteps, podSpec } from './objects.ts';
 import type { Step } from './story.ts';
 
-const security = 'pod-security.kubernetes.io';
+const labelPrefix = 'pod-security.kubernetes.io';
 
-/** The requests about the built-in plugins, in namespaces whose names begin like this. */
-export function pluginStory(space: string): Step[] {
+/**
+ * Returns the requests that exercise the built-in admission plugins, in namespaces whose names
+ * start with `prefix`.
+ */
+export function pluginScenario(prefix: string): Step[] {
   return [
-    ...securitySteps(space),
-    ...limitSteps(`${space}-limits`),
-    ...otherSteps(`${space}-other`),
+    ...securitySteps(prefix),
+    ...limitSteps(`${prefix}-limits`),
+    ...otherSteps(`${prefix}-other`),
   ];
 }
 
-function pod(space: string, title: string, spec: object, ...shows: string[]): Step {
-  const request = `POST /api/v1/namespaces/${space}/pods?dryRun=All`;
-  return { title, request, body: { metadata: { generateName: 'drawn-' }, spec }, shows };
+function dryRunPod(
+  namespace: string,
+  title: string,
+  spec: object,
+  ...comparedFields: string[]
+): Step {
+  const request = `POST /api/v1/namespaces/${namespace}/pods?dryRun=All`;
+  return { title, request, body: { metadata: { generateName: 'drawn-' }, spec }, comparedFields };
 }
 
-function securitySteps(space: string): Step[] {
+function securitySteps(prefix: string): Step[] {
   const [baseline, restricted, open] = [
-    `${space}-baseline`,
-    `${space}-restricted`,
-    `${space}-open`,
+    `${prefix}-baseline`,
+    `${prefix}-restricted`,
+    `${prefix}-open`,
   ];
-  const context = (securityContext: object, name = 'main') => ({
+  const container = (securityContext: object, name = 'main') => ({
     name,
     image: 'nginx',
     securityContext,
   });
-  const wild = {
+  const insecureContext = {
     privileged: true,
     runAsUser: 0,
     runAsNonRoot: false,
@@ -38,9 +46,9 @@ function securitySteps(space: string): Step[] {
     seLinuxOptions: { type: 'spc_t', user: 'root' },
   };
   const ports = [90, 100].map((port) => ({ containerPort: port, hostPort: port }));
-  const worst = podSpec({
-    initContainers: [context({ capabilities: { add: ['NET_ADMIN'], drop: ['ALL'] } }, 'first')],
-    containers: [{ ...context(wild), ports }],
+  const insecurePod = podSpec({
+    initContainers: [container({ capabilities: { add: ['NET_ADMIN'], drop: ['ALL'] } }, 'first')],
+    containers: [{ ...container(insecureContext), ports }],
     securityContext: {
       runAsUser: 0,
       seccompProfile: { type: 'Unconfined' },
@@ -51,27 +59,31 @@ function securitySteps(space: string): Step[] {
       { name: 'share', nfs: { server: 'far', path: '/' } },
     ],
   });
-  const label = (title: string, name: string, labels: object): Step => ({
+  const labelNamespace = (title: string, name: string, labels: object): Step => ({
     title,
     request: `PATCH /api/v1/namespaces/${name}`,
     body: { metadata: { labels } },
   });
-  const create = (where: string, name: string, spec = podSpec()) => ({
-    request: `POST /api/v1/namespaces/${where}/pods`,
+  const createPod = (namespace: string, name: string, spec = podSpec()) => ({
+    request: `POST /api/v1/namespaces/${namespace}/pods`,
     body: named(name, { spec }),
   });
-  const debug = { spec: { ephemeralContainers: [context({ privileged: true }, 'debug')] } };
+  const debug = { spec: { ephemeralContainers: [container({ privileged: true }, 'debug')] } };
   return [
-    ...makeNamespace(baseline, { [`${security}/enforce`]: 'baseline' }),
-    ...makeNamespace(restricted, { [`${security}/enforce`]: 'restricted' }),
-    ...makeNamespace(open),
-    ...['a', 'b', 'c'].map((name) => create(open, name)),
-    create(open, 'd', podSpec({ hostPID: true })),
-    { ...create(baseline, 'usual'), settles: 1 },
-    pod(baseline, 'baseline', worst),
-    pod(restricted, 'restricted', worst),
-    pod(restricted, 'restricted and silent', podSpec()),
-    pod(restricted, 'root for the Pod', podSpec({ securityContext: { runAsNonRoot: false } })),
+    ...namespaceSteps(baseline, { [`${labelPrefix}/enforce`]: 'baseline' }),
+    ...namespaceSteps(restricted, { [`${labelPrefix}/enforce`]: 'restricted' }),
+    ...namespaceSteps(open),
+    ...['a', 'b', 'c'].map((name) => createPod(open, name)),
+    createPod(open, 'd', podSpec({ hostPID: true })),
+    { ...createPod(baseline, 'usual'), waitSeconds: 1 },
+    dryRunPod(baseline, 'baseline', insecurePod),
+    dryRunPod(restricted, 'restricted', insecurePod),
+    dryRunPod(restricted, 'restricted and silent', podSpec()),
+    dryRunPod(
+      restricted,
+      'root for the Pod',
+      podSpec({ securityContext: { runAsNonRoot: false } }),
+    ),
     {
       title: 'enforce warns of a Deployment',
       request: `POST /apis/apps/v1/namespaces/${restricted}/deployments`,
@@ -82,11 +94,11 @@ function securitySteps(space: string): Step[] {
       request: `PATCH /api/v1/namespaces/${baseline}/pods/usual/ephemeralcontainers`,
       body: debug,
     },
-    label('an unknown level', open, { [`${security}/enforce`]: 'strict' }),
-    label('an unknown version', open, { [`${security}/warn-version`]: '1.32' }),
+    labelNamespace('an unknown level', open, { [`${labelPrefix}/enforce`]: 'strict' }),
+    labelNamespace('an unknown version', open, { [`${labelPrefix}/warn-version`]: '1.32' }),
     {
-      ...label('Pods that are there', open, { [`${security}/enforce`]: 'restricted' }),
-      settles: 1,
+      ...labelNamespace('Pods that are there', open, { [`${labelPrefix}/enforce`]: 'restricted' }),
+      waitSeconds: 1,
     },
     {
       title: 'a new label for such a Pod',
@@ -96,14 +108,14 @@ function securitySteps(space: string): Step[] {
     {
       title: 'a new container for such a Pod',
       request: `PATCH /api/v1/namespaces/${open}/pods/a/ephemeralcontainers`,
-      body: { spec: { ephemeralContainers: [context({}, 'debug')] } },
+      body: { spec: { ephemeralContainers: [container({}, 'debug')] } },
     },
-    label('a lower level', open, { [`${security}/enforce`]: 'baseline' }),
+    labelNamespace('a lower level', open, { [`${labelPrefix}/enforce`]: 'baseline' }),
   ];
 }
 
-function limitSteps(space: string): Step[] {
-  const core = `/api/v1/namespaces/${space}`;
+function limitSteps(namespace: string): Step[] {
+  const baseUrl = `/api/v1/namespaces/${namespace}`;
   const limits = [
     { type: 'Container', min: { cpu: '100m' }, max: { cpu: '1' }, default: { cpu: '500m' } },
     { type: 'Pod', max: { memory: '1Gi' } },
@@ -111,75 +123,83 @@ function limitSteps(space: string): Step[] {
   ];
   const hard = { 'requests.cpu': '600m', 'requests.memory': '2Gi', configmaps: '0' };
   const used = { 'requests.cpu': '0', 'requests.memory': '0', configmaps: '0' };
-  const sized = (size: object, more: object = {}) => podSpec(more, { resources: { limits: size } });
-  const first = { name: 'first', image: 'nginx', resources: { limits: { memory: '2Gi' } } };
-  const claim = (title: string, storage: string): Step => ({
+  const withLimits = (resourceLimits: object, fields: object = {}) =>
+    podSpec(fields, { resources: { limits: resourceLimits } });
+  const initContainer = { name: 'first', image: 'nginx', resources: { limits: { memory: '2Gi' } } };
+  const createClaim = (title: string, storage: string): Step => ({
     title,
-    request: `POST ${core}/persistentvolumeclaims`,
+    request: `POST ${baseUrl}/persistentvolumeclaims`,
     body: named('claim', {
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
     }),
   });
   return [
-    ...makeNamespace(space),
-    { request: `POST ${core}/limitranges`, body: named('limits', { spec: { limits } }) },
-    { request: `POST ${core}/resourcequotas`, body: named('quota', { spec: { hard } }) },
+    ...namespaceSteps(namespace),
+    { request: `POST ${baseUrl}/limitranges`, body: named('limits', { spec: { limits } }) },
+    { request: `POST ${baseUrl}/resourcequotas`, body: named('quota', { spec: { hard } }) },
     {
-      request: `PATCH ${core}/resourcequotas/quota/status`,
+      request: `PATCH ${baseUrl}/resourcequotas/quota/status`,
       body: { status: { hard, used } },
-      settles: 1,
+      waitSeconds: 1,
     },
-    pod(
-      space,
+    dryRunPod(
+      namespace,
       'usual sizes',
-      sized({ memory: '1Gi' }),
+      withLimits({ memory: '1Gi' }),
       'metadata.annotations',
       'spec.containers.0.resources',
       'status.qosClass',
     ),
-    pod(space, 'too large', sized({ cpu: '2', memory: '2Gi' })),
-    pod(space, 'too small', sized({ cpu: '10m', memory: '1Gi' })),
-    pod(space, 'no limit', podSpec()),
-    pod(space, 'a large init container', sized({ memory: '1Gi' }, { initContainers: [first] })),
-    pod(
-      space,
+    dryRunPod(namespace, 'too large', withLimits({ cpu: '2', memory: '2Gi' })),
+    dryRunPod(namespace, 'too small', withLimits({ cpu: '10m', memory: '1Gi' })),
+    dryRunPod(namespace, 'no limit', podSpec()),
+    dryRunPod(
+      namespace,
+      'a large init container',
+      withLimits({ memory: '1Gi' }, { initContainers: [initContainer] }),
+    ),
+    dryRunPod(
+      namespace,
       'a large sidecar',
-      sized({ memory: '1Gi' }, { initContainers: [{ ...first, restartPolicy: 'Always' }] }),
+      withLimits(
+        { memory: '1Gi' },
+        { initContainers: [{ ...initContainer, restartPolicy: 'Always' }] },
+      ),
     ),
-    pod(
-      space,
+    dryRunPod(
+      namespace,
       'a container that the quota cannot count',
-      sized({ memory: '1Gi' }, { initContainers: [{ ...first, resources: {} }] }),
+      withLimits({ memory: '1Gi' }, { initContainers: [{ ...initContainer, resources: {} }] }),
     ),
-    pod(space, 'beyond the quota', sized({ cpu: '700m', memory: '1Gi' })),
-    claim('a large claim', '3Gi'),
-    claim('a small claim', '1Mi'),
+    dryRunPod(namespace, 'beyond the quota', withLimits({ cpu: '700m', memory: '1Gi' })),
+    createClaim('a large claim', '3Gi'),
+    createClaim('a small claim', '1Mi'),
   ];
 }
 
-function otherSteps(space: string): Step[] {
-  const core = `/api/v1/namespaces/${space}`;
+function otherSteps(namespace: string): Step[] {
+  const baseUrl = `/api/v1/namespaces/${namespace}`;
   const account = named('puller', { imagePullSecrets: [{ name: 'registry' }] });
   return [
-    ...makeNamespace(space),
-    { request: `POST ${core}/serviceaccounts`, body: account, settles: 1 },
-    pod(space, 'a missing account', podSpec({ serviceAccountName: 'missing' })),
-    pod(
-      space,
+    ...namespaceSteps(namespace),
+    { request: `POST ${baseUrl}/serviceaccounts`, body: account, waitSeconds: 1 },
+    dryRunPod(namespace, 'a missing account', podSpec({ serviceAccountName: 'missing' })),
+    dryRunPod(
+      namespace,
       'pull secrets of the account',
       podSpec({ serviceAccountName: 'puller' }),
       'spec.imagePullSecrets',
     ),
-    pod(space, 'a missing priority class', podSpec({ priorityClassName: 'missing' })),
-    pod(space, 'a priority of its own', podSpec({ priority: 5 })),
-    pod(space, 'a preemption policy of its own', podSpec({ preemptionPolicy: 'Never' })),
-    pod(`${space}-missing`, 'a missing namespace', podSpec()),
+    dryRunPod(namespace, 'a missing priority class', podSpec({ priorityClassName: 'missing' })),
+    dryRunPod(namespace, 'a priority of its own', podSpec({ priority: 5 })),
+    dryRunPod(namespace, 'a preemption policy of its own', podSpec({ preemptionPolicy: 'Never' })),
+    dryRunPod(`${namespace}-missing`, 'a missing namespace', podSpec()),
     {
       title: 'a namespace that must stay',
       request: 'DELETE /api/v1/namespaces/kube-public?dryRun=All',
     },
-    { request: `PATCH ${core}`, body: { metadata: { finalizers: ['example.com/hold'] } } },
-    { request: `DELETE ${core}`, settles: 1 },
-    pod(space, 'a namespace that ends', podSpec()),
+    { request: `PATCH ${baseUrl}`, body: { metadata: { finalizers: ['example.com/hold'] } } },
+    { request: `DELETE ${baseUrl}`, waitSeconds: 1 },
+    dryRunPod(namespace, 'a namespace that ends', podSpec()),
   ];
 }

@@ -1,12 +1,15 @@
-import { pluginStory } from './plugin-story.ts';
+import { pluginScenario } from './plugin-story.ts';
 import type { Step } from './story.ts';
-import { tokenStory } from './token-story.ts';
-import { webhookStory } from './webhook-story.ts';
+import { tokenScenario } from './token-story.ts';
+import { webhookScenario } from './webhook-story.ts';
 
-/** The stories by the names of their recordings. Each makes objects whose names begin with `space`. */
-export const stories: Readonly<
-  Record<string, (space: string, clientConfig: (path: string) => object) => Step[]>
-> = { webhooks: webhookStory, tokens: tokenStory, plugins: pluginStory };
+/**
+ * The scenarios, keyed by the name of their recording. Each creates objects whose names start with
+ * `prefix`.
+ */
+export const scenarios: Readonly<
+  Record<string, (prefix: string, clientConfig: (path: string) => object) => Step[]>
+> = { webhooks: webhookScenario, tokens: tokenScenario, plugins: pluginScenario };
 
-/** What stands for `space` in the recordings. */
-export const recordedSpace = 'story';
+/** The placeholder that replaces `prefix` in the recordings. */
+export const recordedPrefix = 'story';

@@ -1,68 +1,73 @@
-/** A request of a story. One without a title only prepares others, and its answer is not compared. */
+/**
+ * One request in a scenario. A step without a title is only setup, and its response isn't compared.
+ */
 export interface Step {
   readonly title?: string;
-  /** `POST /api/v1/namespaces` */
+  /** The method and URL, such as `POST /api/v1/namespaces`. */
   readonly request: string;
-  /** `$token` in it stands for the token that was made last. */
+  /** `$token` in the body is replaced with the most recently issued token. */
   readonly body?: object;
-  /** The paths in the answer that are compared, besides code, message and warnings. */
-  readonly shows?: readonly string[];
-  /** So many seconds pass after it, in which caches hear of it. */
-  readonly settles?: number;
+  /** The response fields to compare, in addition to the code, message and warnings. */
+  readonly comparedFields?: readonly string[];
+  /** How long to wait after the request, so that caches catch up. */
+  readonly waitSeconds?: number;
 }
 
-/** An apiserver, the real one or ours, whose webhooks are `answerReview`. */
+/** An apiserver, real or ours, whose webhooks are served by `respondToReview`. */
 export interface Server {
   send(method: string, url: string, body: string | undefined): Promise<Reply>;
   pass(seconds: number): Promise<void>;
 }
 
-/** What came of a request. */
+/** The outcome of a request. */
 export interface Reply {
   readonly code: number;
   readonly body: string;
   readonly warning: string;
-  /** The path of each webhook that was asked, and what it got. */
-  readonly asked: readonly (readonly [path: string, review: string])[];
+  /** The path of each webhook that was called, and the review that it received. */
+  readonly webhookCalls: readonly (readonly [path: string, review: string])[];
 }
 
-/** Sends the steps, and gives what came of each by its title, without what differs from run to run. */
-export async function tellStory(
+/** Sends the steps and returns their outcomes by title, masking values that differ between runs. */
+export async function runScenario(
   steps: readonly Step[],
   server: Server,
 ): Promise<Record<string, unknown>> {
-  const told: Record<string, unknown> = {};
+  const results: Record<string, unknown> = {};
   let token = '';
-  for (const { title, request, body, shows = [], settles } of steps) {
+  for (const { title, request, body, comparedFields = [], waitSeconds } of steps) {
     const [method = '', url = ''] = request.split(' ');
-    const sent = body && JSON.stringify(body).replace('$token', token);
-    const reply = await server.send(method, url, sent);
+    const payload = body && JSON.stringify(body).replace('$token', token);
+    const reply = await server.send(method, url, payload);
     token = JSON.parse(reply.body).status?.token ?? token;
-    if (title) told[title] = JSON.parse(hideChance(JSON.stringify(summarize(reply, shows))));
-    if (settles) await server.pass(settles);
+    if (title)
+      results[title] = JSON.parse(
+        maskVolatileValues(JSON.stringify(summarize(reply, comparedFields))),
+      );
+    if (waitSeconds) await server.pass(waitSeconds);
   }
-  return told;
+  return results;
 }
 
-function summarize({ code, body, warning, asked }: Reply, shows: readonly string[]): object {
-  const answer = JSON.parse(body);
+function summarize({ code, body, warning, webhookCalls }: Reply, shows: readonly string[]): object {
+  const parsed = JSON.parse(body);
   const reviews = Object.fromEntries(
-    asked.map(([path, review]) => [path, summarizeReview(review)]),
+    webhookCalls.map(([path, review]) => [path, summarizeReview(review)]),
   );
   return {
-    ...(code < 300 ? pick(answer, shows) : { code, ...pick(answer, ['reason', 'message']) }),
-    // Webhooks that are asked at once answer in any order.
+    ...(code < 300 ? pick(parsed, shows) : { code, ...pick(parsed, ['reason', 'message']) }),
+    // Webhooks that are called in parallel respond in any order.
     ...(warning && {
       warnings: warning
         .split(/(?:^|, )299 - /)
         .slice(1)
         .sort(),
     }),
-    ...(asked.length > 0 && { calls: asked.length, asked: reviews }),
+    ...(webhookCalls.length > 0 && { calls: webhookCalls.length, asked: reviews }),
   };
 }
 
-const ofObjects = [
+const reviewedObjectFields = [
   ...['apiVersion', 'kind', 'target', 'spec.replicas', 'status.replicas', 'spec.audiences'],
   ...['spec.expirationSeconds', 'spec.targetCPUUtilizationPercentage', 'spec.metrics'],
   ...['name', 'namespace', 'uid', 'creationTimestamp', 'labels'].map((each) => `metadata.${each}`),
@@ -71,17 +76,20 @@ const ofObjects = [
 function summarizeReview(review: string): object {
   const { apiVersion, request } = JSON.parse(review);
   const { uid: _, userInfo: __, object, oldObject, ...rest } = request;
-  const objects = { object: pick(object, ofObjects), oldObject: pick(oldObject, ofObjects) };
+  const objects = {
+    object: pick(object, reviewedObjectFields),
+    oldObject: pick(oldObject, reviewedObjectFields),
+  };
   return { apiVersion, ...rest, ...objects };
 }
 
 function pick(value: unknown, paths: readonly string[]): Record<string, unknown> {
   const read = (path: string) =>
-    path.split('.').reduce((at, key) => (at as Record<string, unknown>)?.[key], value);
+    path.split('.').reduce((parent, key) => (parent as Record<string, unknown>)?.[key], value);
   return Object.fromEntries(paths.map((path) => [path, read(path) ?? undefined]));
 }
 
-function hideChance(text: string): string {
+function maskVolatileValues(text: string): string {
   return text
     .replace(/[0-9a-f]{8}-[0-9a-f-]{27}|uid-\d+/g, '<uid>')
     .replace(/\d{4}-\d\d-\d\dT[\d:]{8}Z/g, '<time>')
@@ -94,7 +102,7 @@ const patchOf = (path: string, value: unknown) => ({
   patch: btoa(JSON.stringify([{ op: 'add', path, value }])),
 });
 
-/** What webhooks answer besides `allowed: true`, by the first part of their path. */
+/** The fields that each webhook adds to `allowed: true`, keyed by the first segment of its path. */
 const responses: Readonly<Record<string, object>> = {
   deny: { allowed: false, status: { code: 403, message: 'not today' }, warnings: ['denied'] },
   mute: { allowed: false },
@@ -107,11 +115,11 @@ const responses: Readonly<Record<string, object>> = {
   otheruid: { uid: 'other' },
 };
 
-/** The body that the webhook at this path answers. */
-export function answerReview(path: string, review: string): string {
+/** Returns the response body of the fake webhook at this path. */
+export function respondToReview(path: string, review: string): string {
   const { apiVersion, kind, request } = JSON.parse(review);
-  const [, way = ''] = path.split('/');
-  const response = { uid: request.uid, allowed: true, ...responses[way] };
-  if (way === 'empty') return JSON.stringify({ apiVersion, kind });
-  return JSON.stringify(way === 'bare' ? { response } : { apiVersion, kind, response });
+  const [, behavior = ''] = path.split('/');
+  const response = { uid: request.uid, allowed: true, ...responses[behavior] };
+  if (behavior === 'empty') return JSON.stringify({ apiVersion, kind });
+  return JSON.stringify(behavior === 'bare' ? { response } : { apiVersion, kind, response });
 }

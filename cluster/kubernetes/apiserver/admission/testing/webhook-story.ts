@@ -1,61 +1,74 @@
-import { deployment, makeNamespace, named, podSpec } from './objects.ts';
+import { deployment, named, namespaceSteps, podSpec } from './objects.ts';
 import type { Step } from './story.ts';
 
 const registration = '/apis/admissionregistration.k8s.io/v1';
 
-/** The requests about webhooks and policies, in a namespace of this name. `clientConfig` says where the webhook of a path is. */
-export function webhookStory(space: string, clientConfig: (path: string) => object): Step[] {
-  const at = (api: string) => `${api}/namespaces/${space}`;
-  const [core, apps] = [at('/api/v1'), at('/apis/apps/v1')];
-  const scalers = (version: string) =>
-    `${at(`/apis/autoscaling/${version}`)}/horizontalpodautoscalers`;
-  const widgets = (version: string) => `${at(`/apis/${space}.example.com/${version}`)}/widgets`;
-  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': space } };
-  const hook = (path: string, rules: object[], more: object = {}) => ({
+/**
+ * Returns the requests that exercise webhooks and policies in a namespace. `clientConfig` returns
+ * the config that reaches the webhook at a path.
+ */
+export function webhookScenario(namespace: string, clientConfig: (path: string) => object): Step[] {
+  const namespacedUrl = (api: string) => `${api}/namespaces/${namespace}`;
+  const [core, apps] = [namespacedUrl('/api/v1'), namespacedUrl('/apis/apps/v1')];
+  const autoscalersUrl = (version: string) =>
+    `${namespacedUrl(`/apis/autoscaling/${version}`)}/horizontalpodautoscalers`;
+  const widgetsUrl = (version: string) =>
+    `${namespacedUrl(`/apis/${namespace}.example.com/${version}`)}/widgets`;
+  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': namespace } };
+  const hook = (path: string, rules: object[], fields: object = {}) => ({
     name: `${path.replaceAll('/', '-')}.example.com`,
     clientConfig: clientConfig(`/${path}`),
-    ...{ rules, namespaceSelector, sideEffects: 'None', admissionReviewVersions: ['v1'], ...more },
+    ...{
+      rules,
+      namespaceSelector,
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+      ...fields,
+    },
   });
-  /** A webhook for the Secrets that have the label `ask` with this value. */
-  const onDemand = (path: string, ask: string, more: object = {}) =>
-    hook(path, [rule(['secrets'])], { objectSelector: { matchLabels: { ask } }, ...more });
-  const ask = (title: string, label: string): Step => ({
+  /** Builds a webhook that only matches Secrets whose `ask` label has this value. */
+  const labeledHook = (path: string, labelValue: string, fields: object = {}) =>
+    hook(path, [rule(['secrets'])], {
+      objectSelector: { matchLabels: { ask: labelValue } },
+      ...fields,
+    });
+  const createSecret = (title: string, label: string): Step => ({
     title,
     request: `POST ${core}/secrets`,
     body: { metadata: { name: label, labels: { ask: label } } },
-    shows: ['metadata.labels'],
+    comparedFields: ['metadata.labels'],
   });
-  const seen = [
+  const observedRules = [
     rule(['configmaps', 'deployments', 'deployments/status', 'replicasets/scale', 'bindings']),
     rule(['pods/eviction', 'pods/binding', 'pods/ephemeralcontainers', 'serviceaccounts/token']),
     rule(['pods'], ['UPDATE', 'DELETE']),
     rule(['namespaces'], ['UPDATE']),
     { ...rule(['widgets', 'widgets/scale']), apiVersions: ['v2'] },
   ];
-  const inV1 = [{ ...rule(['horizontalpodautoscalers']), apiVersions: ['v1'] }];
+  const autoscalerV1Rules = [{ ...rule(['horizontalpodautoscalers']), apiVersions: ['v1'] }];
   const beta = { admissionReviewVersions: ['v9', 'v1beta1', 'v1'] };
   const mutating = [
-    hook('allow/mutating', seen),
+    hook('allow/mutating', observedRules),
     hook('three', [rule(['replicasets/scale'])]),
-    hook('half', inV1),
-    onDemand('label', 'label'),
-    onDemand('untyped', 'untyped'),
-    onDemand('typeonly', 'typeonly'),
-    onDemand('untyped/beta', 'beta', beta),
+    hook('half', autoscalerV1Rules),
+    labeledHook('label', 'label'),
+    labeledHook('untyped', 'untyped'),
+    labeledHook('typeonly', 'typeonly'),
+    labeledHook('untyped/beta', 'beta', beta),
   ];
   const validating = [
-    hook('allow/validating', seen),
-    hook('allow/exact', inV1, { matchPolicy: 'Exact' }),
-    ...['bare', 'empty', 'mute', 'otheruid'].map((each) => onDemand(each, each)),
-    onDemand('bare/beta', 'beta', beta),
-    onDemand('label/validating', 'patching'),
-    onDemand('deny', 'both'),
-    onDemand('warn', 'both'),
+    hook('allow/validating', observedRules),
+    hook('allow/exact', autoscalerV1Rules, { matchPolicy: 'Exact' }),
+    ...['bare', 'empty', 'mute', 'otheruid'].map((each) => labeledHook(each, each)),
+    labeledHook('bare/beta', 'beta', beta),
+    labeledHook('label/validating', 'patching'),
+    labeledHook('deny', 'both'),
+    labeledHook('warn', 'both'),
   ];
   const policy = (name: string, resourceRule: object, expression: string): Step[] => [
     {
       request: `POST ${registration}/validatingadmissionpolicies`,
-      body: named(`${space}-${name}`, {
+      body: named(`${namespace}-${name}`, {
         spec: {
           matchConstraints: { namespaceSelector, resourceRules: [resourceRule] },
           validations: [{ expression }],
@@ -64,8 +77,8 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
     },
     {
       request: `POST ${registration}/validatingadmissionpolicybindings`,
-      body: named(`${space}-${name}`, {
-        spec: { policyName: `${space}-${name}`, validationActions: ['Deny'] },
+      body: named(`${namespace}-${name}`, {
+        spec: { policyName: `${namespace}-${name}`, validationActions: ['Deny'] },
       }),
     },
   ];
@@ -75,48 +88,53 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
   });
   const binding = (name: string) => named(name, { target: { kind: 'Node', name: 'far' } });
   const eviction = (name: string) => named(name, { apiVersion: 'policy/v1', kind: 'Eviction' });
-  const step = (title: string, request: string, body?: object, ...shows: string[]): Step => ({
-    ...{ title, request, shows },
+  const step = (
+    title: string,
+    request: string,
+    body?: object,
+    ...comparedFields: string[]
+  ): Step => ({
+    ...{ title, request, comparedFields },
     ...(body && { body }),
   });
-  const size = (replicas: number) => ({ spec: { replicas } });
-  const scaler = (name: string, maxReplicas = 2) =>
+  const withReplicas = (replicas: number) => ({ spec: { replicas } });
+  const autoscaler = (name: string, maxReplicas = 2) =>
     named(name, {
       spec: { maxReplicas, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name } },
     });
   const { spec: workload } = deployment('set') as { spec: object };
-  const set = named('set', { spec: { ...workload, paused: undefined } });
+  const replicaSet = named('set', { spec: { ...workload, paused: undefined } });
   const debug = { spec: { ephemeralContainers: [{ name: 'debug', image: 'busybox' }] } };
   const widget = named('one', {
-    apiVersion: `${space}.example.com/v1`,
+    apiVersion: `${namespace}.example.com/v1`,
     kind: 'Widget',
-    ...size(1),
+    ...withReplicas(1),
   });
   return [
-    ...makeNamespace(space),
+    ...namespaceSteps(namespace),
     {
       request: 'POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions',
-      body: define(space),
+      body: widgetCrd(namespace),
     },
     ...['evicted', 'kept', 'bound', 'posted'].map(pod),
     { request: `POST ${apps}/deployments`, body: deployment('web') },
-    { request: `POST ${apps}/replicasets`, body: set },
+    { request: `POST ${apps}/replicasets`, body: replicaSet },
     ...policy('size', rule(['deployments/scale']), 'object.spec.replicas < 5'),
     ...policy('stay', rule(['pods/eviction']), "request.name != 'kept'"),
     ...policy(
       'version',
-      inV1[0]!,
+      autoscalerV1Rules[0]!,
       "object.apiVersion == 'autoscaling/v1' && object.spec.maxReplicas < 5",
     ),
     ...policy('options', rule(['secrets'], ['DELETE']), '!has(request.options.gracePeriodSeconds)'),
     {
       request: `POST ${registration}/mutatingwebhookconfigurations`,
-      body: named(space, { webhooks: mutating }),
+      body: named(namespace, { webhooks: mutating }),
     },
     {
       request: `POST ${registration}/validatingwebhookconfigurations`,
-      body: named(space, { webhooks: validating }),
-      settles: 4,
+      body: named(namespace, { webhooks: validating }),
+      waitSeconds: 4,
     },
     step('create', `POST ${core}/configmaps?fieldManager=me&fieldValidation=Strict`, named('one')),
     step('generated name', `POST ${core}/configmaps`, { metadata: { generateName: 'drawn-' } }),
@@ -127,13 +145,17 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
     step('patch', `PATCH ${core}/configmaps/one?fieldManager=me`, { data: { a: 'b' } }),
     step('delete', `DELETE ${core}/configmaps/one`, { propagationPolicy: 'Background' }),
     step('namespace', `PATCH ${core}`, { metadata: { labels: { a: 'b' } } }),
-    step('scale is no update of the Deployment', `PATCH ${apps}/deployments/web/scale`, size(2)),
-    step('scale against a policy', `PATCH ${apps}/deployments/web/scale`, size(5)),
+    step(
+      'scale is no update of the Deployment',
+      `PATCH ${apps}/deployments/web/scale`,
+      withReplicas(2),
+    ),
+    step('scale against a policy', `PATCH ${apps}/deployments/web/scale`, withReplicas(5)),
     step('status', `PATCH ${apps}/deployments/web/status`, { status: { replicas: 7 } }),
     step(
       'scale that a webhook changes',
       `PATCH ${apps}/replicasets/set/scale`,
-      size(2),
+      withReplicas(2),
       'spec.replicas',
     ),
     step('eviction', `POST ${core}/pods/evicted/eviction`, eviction('evicted')),
@@ -142,31 +164,35 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
     step('binding', `POST ${core}/pods/bound/binding`, binding('bound')),
     step('bindings', `POST ${core}/bindings`, binding('posted')),
     step('token', `POST ${core}/serviceaccounts/default/token`, { spec: {} }),
-    step('equivalent version', `POST ${scalers('v2')}`, scaler('two'), 'spec.metrics'),
+    step('equivalent version', `POST ${autoscalersUrl('v2')}`, autoscaler('two'), 'spec.metrics'),
     step(
       'exact version',
-      `POST ${scalers('v1')}`,
-      scaler('one'),
+      `POST ${autoscalersUrl('v1')}`,
+      autoscaler('one'),
       'spec.targetCPUUtilizationPercentage',
     ),
-    step('equivalent version against a policy', `POST ${scalers('v2')}`, scaler('large', 5)),
-    step('equivalent custom version', `POST ${widgets('v1')}`, widget, 'apiVersion'),
-    step('custom scale', `PATCH ${widgets('v1')}/one/scale`, size(2), 'spec.replicas'),
-    ask('a patch', 'label'),
+    step(
+      'equivalent version against a policy',
+      `POST ${autoscalersUrl('v2')}`,
+      autoscaler('large', 5),
+    ),
+    step('equivalent custom version', `POST ${widgetsUrl('v1')}`, widget, 'apiVersion'),
+    step('custom scale', `PATCH ${widgetsUrl('v1')}/one/scale`, withReplicas(2), 'spec.replicas'),
+    createSecret('a patch', 'label'),
     step('a patch for a deletion', `DELETE ${core}/secrets/label`),
-    ask('a patch without a type', 'untyped'),
-    ask('a type without a patch', 'typeonly'),
-    ask('a patch of a validating webhook', 'patching'),
-    ask('an answer without apiVersion and kind', 'bare'),
-    ask('an answer without a response', 'empty'),
-    ask('an answer with another uid', 'otheruid'),
-    ask('a refusal without a reason', 'mute'),
-    ask('v1beta1 is lenient', 'beta'),
-    ask('all are asked although one refuses', 'both'),
-    ask('no webhook', 'none'),
+    createSecret('a patch without a type', 'untyped'),
+    createSecret('a type without a patch', 'typeonly'),
+    createSecret('a patch of a validating webhook', 'patching'),
+    createSecret('an answer without apiVersion and kind', 'bare'),
+    createSecret('an answer without a response', 'empty'),
+    createSecret('an answer with another uid', 'otheruid'),
+    createSecret('a refusal without a reason', 'mute'),
+    createSecret('v1beta1 is lenient', 'beta'),
+    createSecret('all are asked although one refuses', 'both'),
+    createSecret('no webhook', 'none'),
     step('options against a policy', `DELETE ${core}/secrets/none`, { gracePeriodSeconds: 1 }),
     ...['mutating', 'validating'].map((each) => ({
-      request: `DELETE ${registration}/${each}webhookconfigurations/${space}`,
+      request: `DELETE ${registration}/${each}webhookconfigurations/${namespace}`,
     })),
   ];
 }
@@ -175,8 +201,8 @@ function rule(resources: string[], operations = ['*']) {
   return { operations, apiGroups: ['*'], apiVersions: ['*'], resources };
 }
 
-function define(space: string): object {
-  const group = `${space}.example.com`;
+function widgetCrd(namespace: string): object {
+  const group = `${namespace}.example.com`;
   const scale = { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' };
   const openAPIV3Schema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
   const versions = ['v1', 'v2'].map((name) => ({

@@ -13,38 +13,41 @@ import {
 import { applyJsonPatch } from '#apimachinery';
 import type { DetailedRequest } from '../request.ts';
 
-/** What a webhook answers. */
+/** The `response` field of the AdmissionReview that a webhook returns. */
 export interface ReviewResponse {
   readonly uid: string;
   readonly allowed: boolean;
   readonly status?: ApiStatus;
-  /** A JSON patch in base64. */
+  /** A base64-encoded JSON patch. */
   readonly patch?: string;
   readonly patchType?: string;
   readonly warnings?: readonly string[];
 }
 
-/** The versions of AdmissionReview that the apiserver speaks. */
+/** The AdmissionReview versions that the apiserver supports. */
 export const reviewVersions: readonly string[] = ['v1', 'v1beta1'];
 
 const optionKinds = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
 
-/** The request for a webhook, without its uid. Upstream: apiserver pkg/admission/plugin/webhook/request/admissionreview.go. */
-export function describeReview(request: DetailedRequest): Readonly<Record<string, unknown>> {
+/**
+ * Builds the `request` field of an AdmissionReview, without its uid.
+ * Upstream: apiserver pkg/admission/plugin/webhook/request/admissionreview.go.
+ */
+export function buildReviewRequest(request: DetailedRequest): Readonly<Record<string, unknown>> {
   const { resource, requested = resource, subresource: subResource, user } = request;
   const { namespace, name, operation, object = null, oldObject = null, dryRun } = request;
   const kindOf = ({ group, version, kind }: ApiResource) =>
     request.kind ?? { group, version, kind };
-  const nameOf = (type: ApiResource) => ({
+  const resourceOf = (type: ApiResource) => ({
     group: type.group,
     version: type.version,
     resource: type.resource,
   });
   return {
     kind: kindOf(resource),
-    resource: nameOf(resource),
+    resource: resourceOf(resource),
     requestKind: kindOf(requested),
-    requestResource: nameOf(requested),
+    requestResource: resourceOf(requested),
     ...(subResource && { subResource, requestSubResource: subResource }),
     ...(name && { name }),
     ...(namespace && { namespace }),
@@ -60,35 +63,41 @@ export function describeReview(request: DetailedRequest): Readonly<Record<string
   };
 }
 
-/** A new object as mutating webhooks see it: the real apiserver fills in these fields after them. */
-export function asSent(request: DetailedRequest): DetailedRequest {
+/**
+ * Strips the generated metadata from a new object. Mutating webhooks don't see it, because the real
+ * apiserver only sets it after they've run.
+ */
+export function withoutGeneratedMetadata(request: DetailedRequest): DetailedRequest {
   const { operation, object, name: sentName } = request;
   if (operation !== 'CREATE' || !object?.metadata?.uid) return request;
-  const { uid: _, creationTimestamp: __, generation: ___, name, ...others } = object.metadata;
-  const metadata = { ...(sentName && name && { name }), ...others, creationTimestamp: null };
+  const { uid: _, creationTimestamp: __, generation: ___, name, ...rest } = object.metadata;
+  const metadata = { ...(sentName && name && { name }), ...rest, creationTimestamp: null };
   return { ...request, object: { ...object, metadata } as unknown as Unstructured };
 }
 
 /**
- * The same for the same question to the same webhook. A request that is carried out again has other times, and a component's new
- * object has another uid and generated name, so these do not count.
+ * Returns a key that's identical for identical reviews sent to the same webhook. Timestamps are
+ * ignored, because they change when a request is replayed. Callers also apply `omitGeneratedIds`,
+ * because a component's new object gets a different uid and generated name on each retry.
  */
-export function keyOfReview(url: string, review: object): string {
-  return hex(sha256(`${url}\n${JSON.stringify(review).replace(times, '')}`));
+export function getReviewKey(url: string, review: object): string {
+  return hex(sha256(`${url}\n${JSON.stringify(review).replace(timestampPattern, '')}`));
 }
 
-const times = /"\d{4}-\d\d-\d\dT[\d:.]+Z"/g;
+const timestampPattern = /"\d{4}-\d\d-\d\dT[\d:.]+Z"/g;
 
-/** `value` without each mention of the uid and the generated name of these objects. */
-export function withoutChance(value: object, objects: readonly Unstructured[]): object {
-  const drawn = new Set<unknown>(
+/** Returns a copy of `value` without any occurrence of these objects' uids and generated names. */
+export function omitGeneratedIds(value: object, objects: readonly Unstructured[]): object {
+  const generatedIds = new Set<unknown>(
     objects.flatMap(({ metadata = {} }) => [metadata.uid, metadata.generateName && metadata.name]),
   );
-  return JSON.parse(JSON.stringify(value, (_, each) => (drawn.has(each) ? undefined : each)));
+  return JSON.parse(
+    JSON.stringify(value, (_, each) => (generatedIds.has(each) ? undefined : each)),
+  );
 }
 
-/** What the answer of a webhook must fit. */
-export interface Expected {
+/** The values that a webhook's response is verified against. */
+export interface ExpectedResponse {
   readonly uid: string;
   readonly apiVersion: string;
   readonly isMutating: boolean;
@@ -100,15 +109,19 @@ interface Review {
   readonly response?: ReviewResponse;
 }
 
-/** Throws NoAnswerError for an answer that is none. Upstream: admissionreview.go, VerifyAdmissionResponse. */
-export function readReview(body: string, expected: Expected): ReviewResponse {
+/**
+ * Parses and verifies a webhook's response. Throws NoAnswerError if it's invalid.
+ * Upstream: admissionreview.go, VerifyAdmissionResponse.
+ */
+export function parseReviewResponse(body: string, expected: ExpectedResponse): ReviewResponse {
   const { response, ...type } = parseReview(body);
-  const refuse = (why: string) => new NoAnswerError(`received invalid webhook response: ${why}`);
-  if (!response) throw refuse('webhook response was absent');
-  // Nothing else was checked in v1beta1, and its webhooks rely on that.
+  const invalidResponse = (reason: string) =>
+    new NoAnswerError(`received invalid webhook response: ${reason}`);
+  if (!response) throw invalidResponse('webhook response was absent');
+  // v1beta1 had no further checks, and its webhooks rely on that.
   if (expected.apiVersion.endsWith('beta1')) return { ...response, patchType: 'JSONPatch' };
-  const mistake = findMistake(type, response, expected);
-  if (mistake) throw refuse(mistake);
+  const problem = findResponseProblem(type, response, expected);
+  if (problem) throw invalidResponse(problem);
   return response;
 }
 
@@ -120,33 +133,42 @@ function parseReview(body: string): Review {
   }
 }
 
-function findMistake(
+function findResponseProblem(
   { apiVersion = '/', kind = '' }: Review,
   { uid = '', patch, patchType }: Partial<ReviewResponse>,
-  expected: Expected,
+  expected: ExpectedResponse,
 ): string | undefined {
-  const [got, wanted] = [
+  const [actualType, expectedType] = [
     `${apiVersion}, Kind=${kind}`,
     `${expected.apiVersion}, Kind=AdmissionReview`,
   ];
-  const [given, other] = patch ? ['patch', 'patchType'] : ['patchType', 'patch'];
+  const [presentField, missingField] = patch ? ['patch', 'patchType'] : ['patchType', 'patch'];
   const rules: readonly (readonly [isBroken: unknown, text: string])[] = [
     [uid !== expected.uid, `expected response.uid="${expected.uid}", got ${JSON.stringify(uid)}`],
-    [got !== wanted, `expected webhook response of ${wanted}, got ${got}`],
+    [
+      actualType !== expectedType,
+      `expected webhook response of ${expectedType}, got ${actualType}`,
+    ],
     [
       !expected.isMutating && (patch || patchType),
-      `validating webhook may not return response.${given}`,
+      `validating webhook may not return response.${presentField}`,
     ],
-    [!patch !== !patchType, `webhook returned response.${given} but not response.${other}`],
+    [
+      !patch !== !patchType,
+      `webhook returned response.${presentField} but not response.${missingField}`,
+    ],
   ];
   return rules.find(([isBroken]) => isBroken)?.[1];
 }
 
-/** Upstream: apiserver pkg/admission/plugin/webhook/errors/statuserror.go, ToStatusErr. */
-export function refuseForWebhook(name: string, status: ApiStatus = {}): ApiError {
-  const why = status.message || status.reason;
-  const start = `admission webhook ${JSON.stringify(name)} denied the request`;
-  const message = why ? `${start}: ${why}` : `${start} without explanation`;
+/**
+ * Returns the error for a request that a webhook denied.
+ * Upstream: apiserver pkg/admission/plugin/webhook/errors/statuserror.go, ToStatusErr.
+ */
+export function webhookDeniedError(name: string, status: ApiStatus = {}): ApiError {
+  const reason = status.message || status.reason;
+  const prefix = `admission webhook ${JSON.stringify(name)} denied the request`;
+  const message = reason ? `${prefix}: ${reason}` : `${prefix} without explanation`;
   return new ApiError({
     ...status,
     status: 'Failure',
@@ -155,8 +177,11 @@ export function refuseForWebhook(name: string, status: ApiStatus = {}): ApiError
   });
 }
 
-/** The object with the patch of a webhook; undefined if there is nothing in the patch. Throws ApiError 500 if it does not fit. */
-export function applyReview(
+/**
+ * Returns the object with a webhook's patch applied, or undefined if the patch is empty. Throws
+ * ApiError 500 if it can't be applied.
+ */
+export function applyWebhookPatch(
   name: string,
   object: Unstructured | undefined,
   { patch, patchType }: ReviewResponse,

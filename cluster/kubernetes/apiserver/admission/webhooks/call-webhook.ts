@@ -8,49 +8,55 @@ import {
   type Webhook,
 } from 'course/kit';
 import type { ExternalCall, ExternalCalls, ExternalResponse } from '../external-calls.ts';
-import { keyOfReview } from './admission-review.ts';
+import { getReviewKey } from './admission-review.ts';
 
-/** What webhooks are reached with. */
-export interface CallSurroundings {
+/** The dependencies for calling webhooks. */
+export interface WebhookCallContext {
   readonly calls: Pick<ExternalCalls, 'getResponse'>;
   readonly services: Pick<Lister<Service>, 'get'>;
   readonly newUid: () => string;
 }
 
-/** A question to a webhook. `known` is all by which it is told from others: chance and time are not in it. */
-export interface Question {
+/**
+ * A request to a webhook. `keyData` identifies it across replays, so it must not depend on
+ * randomness or the clock.
+ */
+export interface WebhookRequest {
   readonly name: string;
   readonly clientConfig: Webhook['clientConfig'];
   readonly timeoutSeconds: number;
-  readonly known: object;
+  readonly keyData: object;
   readonly body: (uid: string) => object;
-  /** Hears the answer as it came, also that there is none. */
-  readonly hear?: (answer: ExternalResponse) => void;
+  /** Called with the raw result of the call, even if it failed. */
+  readonly onResponse?: (answer: ExternalResponse) => void;
 }
 
-/** The body of a webhook's answer, and the uid that it must repeat. Throws NoAnswerError, and ApiError 504 if it is not there yet. */
+/**
+ * Returns the body of a webhook's response and the uid that it must echo. Throws NoAnswerError if
+ * the call failed, or ApiError 504 if it's still pending.
+ */
 export function callWebhook(
-  { name, clientConfig, timeoutSeconds, known, body, hear }: Question,
-  { calls, services, newUid }: CallSurroundings,
+  { name, clientConfig, timeoutSeconds, keyData, body, onResponse }: WebhookRequest,
+  { calls, services, newUid }: WebhookCallContext,
 ): { readonly uid: string; readonly body: string } {
-  const place = findPlace(clientConfig, services);
+  const endpoint = resolveEndpoint(clientConfig, services);
   const uid = newUid();
   const { caBundle } = clientConfig;
   const call = {
-    key: keyOfReview(`${name} ${place.url}`, known),
+    key: getReviewKey(`${name} ${endpoint.url}`, keyData),
     uid,
-    ...place,
+    ...endpoint,
     ...(caBundle && { authority: utf8(fromBase64(caBundle)) }),
     body: JSON.stringify(body(uid)),
     timeoutMs: timeoutSeconds * 1000,
   };
-  return calls.getResponse(call, hear);
+  return calls.getResponse(call, onResponse);
 }
 
-/** Where the webhook is. Throws NoAnswerError if its Service is not there. */
-function findPlace(
+/** Resolves a webhook's URL and address. Throws NoAnswerError if its Service doesn't exist. */
+function resolveEndpoint(
   { url, service }: Webhook['clientConfig'],
-  services: CallSurroundings['services'],
+  services: WebhookCallContext['services'],
 ): Pick<ExternalCall, 'url' | 'service'> {
   if (!service) {
     if (!url) throw new ApiError({ code: 500, message: 'the webhook has neither url nor service' });
@@ -59,6 +65,9 @@ function findPlace(
   const { namespace, name, path = '', port = 443 } = service;
   const address = services.get(namespace, name)?.spec?.clusterIP;
   if (!address) throw new NoAnswerError(`service ${JSON.stringify(name)} not found`);
-  const start = path.startsWith('/') || path === '' ? path : `/${path}`;
-  return { url: `https://${name}.${namespace}.svc:${port}${start}`, service: { address, port } };
+  const absolutePath = path.startsWith('/') || path === '' ? path : `/${path}`;
+  return {
+    url: `https://${name}.${namespace}.svc:${port}${absolutePath}`,
+    service: { address, port },
+  };
 }

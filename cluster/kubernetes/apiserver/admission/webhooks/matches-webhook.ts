@@ -7,71 +7,77 @@ import {
   type Webhook,
 } from 'course/kit';
 import { type DetailedRequest, isNamespace } from '../request.ts';
-import type { VersionSurroundings } from './versions.ts';
+import type { ConversionContext } from './versions.ts';
 
-const group = 'admissionregistration.k8s.io';
+const registrationGroup = 'admissionregistration.k8s.io';
 
-/** The part of a webhook or policy that says in which requests it has a say. */
-export type Matching = Pick<
+/** The fields of a webhook or policy that select which requests it applies to. */
+export type MatchCriteria = Pick<
   Webhook,
   'rules' | 'matchPolicy' | 'namespaceSelector' | 'objectSelector'
 >;
 
-/** What rules and selectors are held against. */
-export interface MatchSurroundings extends Pick<VersionSurroundings, 'catalog'> {
+/** The cluster state needed to evaluate rules and selectors. */
+export interface MatchContext extends Pick<ConversionContext, 'catalog'> {
   readonly namespaces: Lister<Namespace>;
 }
 
 /**
- * The version of the resource in which a webhook wants to see a request; undefined if it has no say in it. Nobody could ever remove
- * a broken one if it had a say in the configurations of webhooks.
- * Upstream: apiserver pkg/admission/plugin/webhook/generic/webhook.go, ShouldCallHook, and predicates/.
+ * Returns the resource version in which a webhook matches a request, or undefined if it doesn't
+ * match. Requests for webhook configurations never match; otherwise, a broken webhook could block
+ * its own removal.
+ * Upstream: apiserver pkg/admission/plugin/webhook/generic/webhook.go, ShouldCallHook, and
+ * predicates/.
  */
 export function matchWebhook(
-  { rules = [], matchPolicy, ...selectors }: Matching,
+  { rules = [], matchPolicy, ...selectors }: MatchCriteria,
   request: DetailedRequest,
-  { namespaces, catalog }: MatchSurroundings,
+  { namespaces, catalog }: MatchContext,
 ): ApiResource | undefined {
   const { requested = request.resource } = request;
-  if (requested.group === group || !isSelected(selectors, request, namespaces)) return undefined;
-  if (rules.some((rule) => fitsRule(rule, requested, request))) return requested;
+  if (requested.group === registrationGroup || !matchesSelectors(selectors, request, namespaces))
+    return undefined;
+  if (rules.some((rule) => matchesRule(rule, requested, request))) return requested;
   if (matchPolicy === 'Exact') return undefined;
-  const others = catalog.findEquivalents(requested);
-  return rules.flatMap((rule) => others.filter((each) => fitsRule(rule, each, request)))[0];
+  const equivalents = catalog.findEquivalents(requested);
+  return rules.flatMap((rule) => equivalents.filter((each) => matchesRule(rule, each, request)))[0];
 }
 
-function isSelected(
-  { namespaceSelector = {}, objectSelector = {} }: Matching,
+function matchesSelectors(
+  { namespaceSelector = {}, objectSelector = {} }: MatchCriteria,
   { resource, namespace, object, oldObject }: DetailedRequest,
   namespaces: Lister<Namespace>,
 ): boolean {
   const labels = [object, oldObject].flatMap((each) => (each ? [each.metadata?.labels ?? {}] : []));
   if (!labels.some((each) => matchesLabelSelector(objectSelector, each))) return false;
-  // Objects that are in no namespace are never left out. A Namespace counts as its own, with its newest labels.
+  // Cluster-scoped objects always pass the namespace selector, except for a Namespace, which is
+  // matched on its own newest labels.
   if (isNamespace(resource)) return matchesLabelSelector(namespaceSelector, labels[0]);
   if (!resource.namespaced) return true;
-  const around = namespaces.get('', namespace)?.metadata.labels ?? {};
-  return matchesLabelSelector(namespaceSelector, around);
+  const namespaceLabels = namespaces.get('', namespace)?.metadata.labels ?? {};
+  return matchesLabelSelector(namespaceSelector, namespaceLabels);
 }
 
-function fitsRule(
+function matchesRule(
   rule: RuleWithOperations,
   resource: ApiResource,
   { operation, subresource = '' }: DetailedRequest,
 ): boolean {
   const { operations = [], apiGroups = [], apiVersions = [], resources = [], scope = '*' } = rule;
-  const has = (list: readonly string[], wanted: string) =>
-    list.includes('*') || list.includes(wanted);
-  // `pods`, `pods/attach`, `pods/*`, `*/*`.
-  const means = (text: string) => {
-    const [own, below = ''] = text.split('/');
-    return has([own!], resource.resource) && has([below], subresource);
+  const allows = (list: readonly string[], value: string) =>
+    list.includes('*') || list.includes(value);
+  // Matches patterns such as `pods`, `pods/attach` or `pods/*`. The resource can be a wildcard too.
+  const matchesResource = (pattern: string) => {
+    const [resourcePattern, subresourcePattern = ''] = pattern.split('/');
+    return (
+      allows([resourcePattern!], resource.resource) && allows([subresourcePattern], subresource)
+    );
   };
   return (
-    has(operations, operation) &&
-    has(apiGroups, resource.group) &&
-    has(apiVersions, resource.version) &&
-    resources.some(means) &&
+    allows(operations, operation) &&
+    allows(apiGroups, resource.group) &&
+    allows(apiVersions, resource.version) &&
+    resources.some(matchesResource) &&
     (scope === '*' || (scope === 'Namespaced') === resource.namespaced)
   );
 }

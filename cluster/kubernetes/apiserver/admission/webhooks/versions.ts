@@ -4,22 +4,25 @@ import type { Catalog } from '../../catalog/catalog.ts';
 import type { ServedResource } from '../../catalog/served-resource.ts';
 import { convertObjects, isConverted } from '../../crd/conversion/convert-objects.ts';
 import type { DetailedRequest } from '../request.ts';
-import type { CallSurroundings } from './call-webhook.ts';
+import type { WebhookCallContext } from './call-webhook.ts';
 
-/** What objects are brought into other versions with. */
-export interface VersionSurroundings extends CallSurroundings {
+/** The dependencies for converting objects between API versions. */
+export interface ConversionContext extends WebhookCallContext {
   readonly catalog: Pick<Catalog, 'findEquivalents' | 'defined'>;
 }
 
-/** The request for a webhook or policy that has asked for this version. Patches and expressions rely on the empty fields. */
-export function inVersion(
+/**
+ * Converts a request to the version that a webhook or policy matched. Empty fields are written out,
+ * because patches and expressions rely on them.
+ */
+export function convertRequest(
   request: DetailedRequest,
   resource: ApiResource,
-  given: VersionSurroundings,
+  context: ConversionContext,
 ): DetailedRequest {
   const { object, oldObject, requested = request.resource } = request;
   const convert = (each: Unstructured) =>
-    writeEmptyFields(convertObject(each, resource.apiVersion, request, given)) as Unstructured;
+    writeEmptyFields(convertObject(each, resource.apiVersion, request, context)) as Unstructured;
   return {
     ...request,
     resource,
@@ -29,20 +32,23 @@ export function inVersion(
   };
 }
 
-/** An object of a request in another version. A Scale and its like are the same in all. */
+/**
+ * Converts a request's object to another version. Subresource kinds such as Scale are the same in
+ * every version.
+ */
 export function convertObject(
   object: Unstructured,
   apiVersion: string,
   { resource, kind }: DetailedRequest,
-  given: VersionSurroundings,
+  context: ConversionContext,
 ): Unstructured {
   if (kind || object.apiVersion === apiVersion) return object;
-  const definition = given.catalog.defined.find(resource);
+  const definition = context.catalog.defined.find(resource);
   if (definition && isConverted(definition))
-    return convertObjects([object], apiVersion, definition, given)[0]!;
-  const versions = given.catalog.findEquivalents(resource);
-  const find = (wanted?: string): ServedResource['otherVersion'] =>
-    versions.find((each) => each.apiVersion === wanted)?.otherVersion;
-  const stored = find(object.apiVersion)?.write(object) ?? object;
-  return find(apiVersion)?.read(stored) ?? { ...stored, apiVersion };
+    return convertObjects([object], apiVersion, definition, context)[0]!;
+  const versions = context.catalog.findEquivalents(resource);
+  const findConverter = (version?: string): ServedResource['otherVersion'] =>
+    versions.find((each) => each.apiVersion === version)?.otherVersion;
+  const stored = findConverter(object.apiVersion)?.write(object) ?? object;
+  return findConverter(apiVersion)?.read(stored) ?? { ...stored, apiVersion };
 }

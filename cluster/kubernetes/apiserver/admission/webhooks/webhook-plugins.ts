@@ -21,114 +21,133 @@ import {
 import { type ExternalResponse, isWebhookPending } from '../external-calls.ts';
 import type { DetailedRequest } from '../request.ts';
 import {
-  applyReview,
-  asSent,
-  describeReview,
+  applyWebhookPatch,
+  buildReviewRequest,
+  omitGeneratedIds,
+  parseReviewResponse,
   type ReviewResponse,
-  readReview,
-  refuseForWebhook,
   reviewVersions,
-  withoutChance,
+  webhookDeniedError,
+  withoutGeneratedMetadata,
 } from './admission-review.ts';
 import { callWebhook } from './call-webhook.ts';
 import { matchWebhook } from './matches-webhook.ts';
-import { convertObject, inVersion, type VersionSurroundings } from './versions.ts';
+import { type ConversionContext, convertObject, convertRequest } from './versions.ts';
 
-/** What webhooks are asked with. */
-export interface WebhookSurroundings extends ExpressionContext, VersionSurroundings {
+/** The dependencies for running admission webhooks. */
+export interface WebhookContext extends ExpressionContext, ConversionContext {
   readonly book: ExpressionCompiler;
-  /** Tells whoever sends the request what the webhook wants them to know. */
-  readonly warn: (text: string) => void;
+  /** Passes a webhook's warning on to the client. */
+  readonly warn: (warning: string) => void;
   readonly timeWebhook?: TimeWebhook | undefined;
 }
 
-/** So much work may all match conditions of a webhook make for a request. */
-const conditionsBudget = 50_000;
+/** The CEL cost budget that all of a webhook's match conditions share for one request. */
+const matchConditionsCostBudget = 50_000;
 
 type Configuration = MutatingWebhookConfiguration | ValidatingWebhookConfiguration;
 
-/** The mutating webhooks as plugins. A deletion has no object that the chain could have changed, so there they only check. */
-export function listMutating(
+/**
+ * Returns a plugin for each mutating webhook. A deletion has no object to mutate, so they run in
+ * the validating phase instead.
+ */
+export function listMutatingPlugins(
   configurations: Lister<Configuration>,
   { object }: DetailedRequest,
-  given: WebhookSurroundings,
+  context: WebhookContext,
 ): AdmissionPlugin[] {
-  return inOrder(configurations).map((webhook) => {
-    const change = (request: DetailedRequest) => mutate(webhook, request, given);
-    return { ...describePlugin(webhook, given), ...(object ? { change } : { check: change }) };
+  return listWebhooksInOrder(configurations).map((webhook) => {
+    const change = (request: DetailedRequest) => mutate(webhook, request, context);
+    return { ...createBasePlugin(webhook, context), ...(object ? { change } : { check: change }) };
   });
 }
 
-/** The validating webhooks as plugins. The chain asks one after the other, so a first plugin sends all their questions at once. */
-export function listValidating(
+/**
+ * Returns a plugin for each validating webhook. The chain runs plugins one at a time, so an extra
+ * plugin at the front starts all the calls in parallel.
+ */
+export function listValidatingPlugins(
   configurations: Lister<Configuration>,
-  given: WebhookSurroundings,
+  context: WebhookContext,
 ): AdmissionPlugin[] {
-  const plugins = inOrder(configurations).map((webhook) => ({
-    ...describePlugin(webhook, given),
+  const plugins = listWebhooksInOrder(configurations).map((webhook) => ({
+    ...createBasePlugin(webhook, context),
     check: (request: DetailedRequest) =>
-      void ask(webhook, findSeen(webhook, request, given)!, false, given),
+      void sendReview(webhook, matchRequest(webhook, request, context)!, false, context),
   }));
   if (plugins.length < 2) return plugins;
-  const check = (request: DetailedRequest) => askAtOnce(plugins, request);
+  const check = (request: DetailedRequest) => callInParallel(plugins, request);
   return [{ name: 'ValidatingAdmissionWebhook', handles: () => true, check }, ...plugins];
 }
 
-/** Throws ApiError 504 until all have answered. What the answers mean is for the chain to say. */
-function askAtOnce(plugins: readonly AdmissionPlugin[], request: DetailedRequest): void {
-  let early: Error | undefined;
+/**
+ * Throws ApiError 504 until every webhook has responded. Interpreting the responses is left to the
+ * chain.
+ */
+function callInParallel(plugins: readonly AdmissionPlugin[], request: DetailedRequest): void {
+  let pendingError: Error | undefined;
   for (const plugin of plugins.filter((each) => each.handles(request)))
     try {
       plugin.check?.(request);
     } catch (error) {
       if (!(error instanceof ApiError || error instanceof NoAnswerError)) throw error;
-      if (isWebhookPending(error.message)) early = error;
+      if (isWebhookPending(error.message)) pendingError = error;
     }
-  if (early) throw early;
+  if (pendingError) throw pendingError;
 }
 
-function inOrder(configurations: Lister<Configuration>): Webhook[] {
+function listWebhooksInOrder(configurations: Lister<Configuration>): Webhook[] {
   return configurations
     .list()
     .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
     .flatMap(({ webhooks = [] }) => webhooks);
 }
 
-function describePlugin(webhook: Webhook, given: WebhookSurroundings): AdmissionPlugin {
+function createBasePlugin(webhook: Webhook, context: WebhookContext): AdmissionPlugin {
   const { name, failurePolicy, sideEffects, reinvocationPolicy } = webhook;
   const settings = { failurePolicy, sideEffects, reinvocationPolicy } as Partial<AdmissionPlugin>;
-  return { name, ...settings, handles: (request) => Boolean(findSeen(webhook, request, given)) };
+  return {
+    name,
+    ...settings,
+    handles: (request) => Boolean(matchRequest(webhook, request, context)),
+  };
 }
 
-/** The request as a webhook sees it; undefined if it has no say in it. */
-function findSeen(webhook: Webhook, request: DetailedRequest, given: WebhookSurroundings) {
-  const version = matchWebhook(webhook, request, given);
-  const seen = version && inVersion(request, version, given);
-  return seen && meets(webhook, seen, given) ? seen : undefined;
+/**
+ * Returns the request in the version that a webhook sees, or undefined if the webhook doesn't match
+ * it.
+ */
+function matchRequest(webhook: Webhook, request: DetailedRequest, context: WebhookContext) {
+  const version = matchWebhook(webhook, request, context);
+  const versioned = version && convertRequest(request, version, context);
+  return versioned && meetsMatchConditions(webhook, versioned, context) ? versioned : undefined;
 }
 
-function mutate(
-  webhook: Webhook,
-  request: DetailedRequest,
-  given: WebhookSurroundings,
-): Unstructured {
+function mutate(webhook: Webhook, request: DetailedRequest, context: WebhookContext): Unstructured {
   const { object = {} } = request;
-  const seen = findSeen(webhook, request, given)!;
-  const patched = applyReview(webhook.name, seen.object, ask(webhook, seen, true, given));
+  const versioned = matchRequest(webhook, request, context)!;
+  const patched = applyWebhookPatch(
+    webhook.name,
+    versioned.object,
+    sendReview(webhook, versioned, true, context),
+  );
   if (!patched) return object;
-  return keepEmptyFields(convertObject(patched, object.apiVersion ?? '', request, given), object);
+  return keepEmptyFields(convertObject(patched, object.apiVersion ?? '', request, context), object);
 }
 
-/** Throws ApiError 403 if nobody can say it, and the webhook must not be left out. */
-function meets(
+/**
+ * Evaluates a webhook's match conditions. Throws ApiError 403 if that fails, unless the failure
+ * policy is `Ignore`.
+ */
+function meetsMatchConditions(
   { matchConditions = [], failurePolicy }: Webhook,
   request: DetailedRequest,
-  given: WebhookSurroundings,
+  context: WebhookContext,
 ): boolean {
   if (matchConditions.length === 0) return true;
-  const values = buildRequestValues(request, given, { left: conditionsBudget });
+  const values = buildRequestValues(request, context, { left: matchConditionsCostBudget });
   try {
-    const { book: compiler } = given;
+    const { book: compiler } = context;
     return meetsConditions(matchConditions, { compiler, variables: requestVariables, values });
   } catch (error) {
     if (failurePolicy === 'Ignore') return false;
@@ -136,37 +155,44 @@ function meets(
   }
 }
 
-/** Throws ApiError if the webhook refuses the request, NoAnswerError if it says nothing. */
-function ask(
+/**
+ * Sends an AdmissionReview to a webhook. Throws ApiError if the webhook denies the request, or
+ * NoAnswerError if the call fails.
+ */
+function sendReview(
   { name, clientConfig, timeoutSeconds = 10, admissionReviewVersions, failurePolicy }: Webhook,
   request: DetailedRequest,
   isMutating: boolean,
-  given: WebhookSurroundings,
+  context: WebhookContext,
 ): ReviewResponse {
   const version = admissionReviewVersions.find((each) => reviewVersions.includes(each)) ?? 'v1';
   const apiVersion = `admission.k8s.io/${version}`;
-  const review = describeReview(isMutating ? asSent(request) : request);
+  const review = buildReviewRequest(isMutating ? withoutGeneratedMetadata(request) : request);
   const body = (uid: string) => ({
     kind: 'AdmissionReview',
     apiVersion,
     request: { uid, ...review },
   });
   const { operation, object = {} } = request;
-  const known = withoutChance({ isMutating, review }, operation === 'CREATE' ? [object] : []);
-  let heard: ExternalResponse | undefined;
+  const keyData = omitGeneratedIds({ isMutating, review }, operation === 'CREATE' ? [object] : []);
+  let received: ExternalResponse | undefined;
   let isRejected = failurePolicy !== 'Ignore';
-  const hear = (answer: ExternalResponse) => {
-    heard = answer;
+  const onResponse = (result: ExternalResponse) => {
+    received = result;
   };
   try {
-    const answer = callWebhook({ name, clientConfig, timeoutSeconds, known, body, hear }, given);
-    const response = readReview(answer.body, { uid: answer.uid, apiVersion, isMutating });
+    const result = callWebhook(
+      { name, clientConfig, timeoutSeconds, keyData, body, onResponse },
+      context,
+    );
+    const response = parseReviewResponse(result.body, { uid: result.uid, apiVersion, isMutating });
     isRejected = !response.allowed;
-    for (const text of response.warnings ?? []) given.warn(text);
-    if (isRejected) throw refuseForWebhook(name, response.status);
+    for (const warning of response.warnings ?? []) context.warn(warning);
+    if (isRejected) throw webhookDeniedError(name, response.status);
     return response;
   } finally {
     const type = isMutating ? 'admit' : 'validating';
-    if (heard) given.timeWebhook?.({ name, type, operation, rejected: String(isRejected) }, heard);
+    if (received)
+      context.timeWebhook?.({ name, type, operation, rejected: String(isRejected) }, received);
   }
 }

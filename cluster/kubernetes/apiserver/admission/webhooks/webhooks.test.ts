@@ -11,10 +11,10 @@ import type { ExternalCall, ExternalResponse } from '../external-calls.ts';
 let parts: ClusterParts;
 let test: TestCluster;
 let front: ApiFront;
-/** What webhooks were asked: `/path OPERATION name`. */
-let asked: string[];
-/** What they answer, by their path. */
-let answers: Record<string, object>;
+/** The calls that webhooks received, as `/path OPERATION name`. */
+let webhookCalls: string[];
+/** Each webhook's response, by URL path. */
+let webhookResponses: Record<string, object>;
 
 beforeAll(async () => {
   parts = await loadReferences();
@@ -23,30 +23,33 @@ beforeAll(async () => {
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);
   front = new ApiFront(test.cluster.apiserver);
-  asked = [];
-  answers = {};
+  webhookCalls = [];
+  webhookResponses = {};
   test.pass(1);
 });
 
-const maps = '/api/v1/namespaces/default/configmaps';
+const configMapsUrl = '/api/v1/namespaces/default/configmaps';
 
-describe('a webhook', () => {
-  it('changes an object, and another one refuses it', () => {
-    configure('mutatingwebhookconfigurations', 'add');
-    configure('validatingwebhookconfigurations', 'check');
+describe('admission webhooks', () => {
+  it('a mutating webhook patches an object, and a validating one denies its deletion', () => {
+    registerWebhook('mutatingwebhookconfigurations', 'add');
+    registerWebhook('validatingwebhookconfigurations', 'check');
     const operations = [{ op: 'add', path: '/data', value: { by: 'hook' } }];
-    answers['/add'] = { patchType: 'JSONPatch', patch: base64(JSON.stringify(operations)) };
-    answers['/check'] = { warnings: ['be careful'] };
-    const made = send('POST', maps, { metadata: { name: 'one' } });
-    expect(JSON.parse(made.body)).toMatchObject({ data: { by: 'hook' } });
-    expect(made.headers.warning).toBe('299 - "be careful"');
-    answers['/add'] = {};
-    answers['/check'] = { allowed: false, status: { code: 403, message: 'not today' } };
-    expect(JSON.parse(send('DELETE', `${maps}/one`).body)).toMatchObject({
+    webhookResponses['/add'] = {
+      patchType: 'JSONPatch',
+      patch: base64(JSON.stringify(operations)),
+    };
+    webhookResponses['/check'] = { warnings: ['be careful'] };
+    const created = send('POST', configMapsUrl, { metadata: { name: 'one' } });
+    expect(JSON.parse(created.body)).toMatchObject({ data: { by: 'hook' } });
+    expect(created.headers.warning).toBe('299 - "be careful"');
+    webhookResponses['/add'] = {};
+    webhookResponses['/check'] = { allowed: false, status: { code: 403, message: 'not today' } };
+    expect(JSON.parse(send('DELETE', `${configMapsUrl}/one`).body)).toMatchObject({
       code: 403,
       message: 'admission webhook "check.example.com" denied the request: not today',
     });
-    expect(asked).toEqual([
+    expect(webhookCalls).toEqual([
       '/add CREATE one',
       '/check CREATE one',
       '/add DELETE one',
@@ -55,23 +58,23 @@ describe('a webhook', () => {
     expect(test.you.get('configmaps', 'default', 'one').data).toEqual({ by: 'hook' });
   });
 
-  it('lets others go on while it thinks', () => {
-    configure('validatingwebhookconfigurations', 'check');
-    const slow = start('POST', maps, { metadata: { name: 'slow' } });
+  it("a slow webhook doesn't block other requests", () => {
+    registerWebhook('validatingwebhookconfigurations', 'check');
+    const slow = attempt('POST', configMapsUrl, { metadata: { name: 'slow' } });
     expect(slow.pendingCalls[0]?.url).toBe('https://localhost/check');
     expect(test.you.list('configmaps').items.map(({ metadata }) => metadata.name)).not.toContain(
       'slow',
     );
     send('POST', '/api/v1/namespaces/default/secrets', { metadata: { name: 'quick' } });
     expect(test.you.get('secrets', 'default', 'quick').metadata.name).toBe('quick');
-    expect(send('POST', maps, { metadata: { name: 'slow' } }).status).toBe(201);
+    expect(send('POST', configMapsUrl, { metadata: { name: 'slow' } }).status).toBe(201);
   });
 
-  it('that validates is asked together with the others, about the object that is stored', () => {
-    configure('validatingwebhookconfigurations', 'first');
-    configure('validatingwebhookconfigurations', 'second');
+  it('validating webhooks are called in parallel and see the object that gets stored', () => {
+    registerWebhook('validatingwebhookconfigurations', 'first');
+    registerWebhook('validatingwebhookconfigurations', 'second');
     const object = { metadata: { generateName: 'one-' } };
-    const { pendingCalls } = start('POST', maps, object);
+    const { pendingCalls } = attempt('POST', configMapsUrl, object);
     expect(pendingCalls.map(({ url }) => url)).toEqual([
       'https://localhost/first',
       'https://localhost/second',
@@ -79,53 +82,64 @@ describe('a webhook', () => {
     test.pass(2);
     const { name, uid, creationTimestamp } = JSON.parse(pendingCalls[0]!.body).request.object
       .metadata;
-    const { body } = start('POST', maps, object, pendingCalls.map(answer)).result;
+    const { body } = attempt('POST', configMapsUrl, object, pendingCalls.map(respond)).result;
     expect(JSON.parse(body).metadata).toMatchObject({ name, uid, creationTimestamp });
   });
 
-  it('for bindings and statuses lets Pods start, although times differ with each try', () => {
-    configure('validatingwebhookconfigurations', 'all', 'pods/*');
+  it('Pods start despite a webhook on bindings and statuses, whose timestamps change on each retry', () => {
+    registerWebhook('validatingwebhookconfigurations', 'all', 'pods/*');
     test.deploy('web', 1);
     for (let second = 0; second < 30; second++) {
       test.pass(1);
       const { calls } = test.cluster.apiserver;
-      for (const call of calls.takeQueuedCalls()) calls.cacheResponse(answer(call));
+      for (const call of calls.takeQueuedCalls()) calls.cacheResponse(respond(call));
     }
     expect(test.pods.map(({ status }) => status?.phase)).toEqual(['Running']);
-    expect(asked.join()).toMatch(/CREATE web-.*CREATE binding web-.*UPDATE status web-/);
+    expect(webhookCalls.join()).toMatch(/CREATE web-.*CREATE binding web-.*UPDATE status web-/);
   });
 
-  it('that is silent refuses, unless its silence means nothing', () => {
-    configure('validatingwebhookconfigurations', 'down');
-    answers['/down'] = { failed: 'connect: connection refused' };
-    expect(JSON.parse(send('POST', maps, { metadata: { name: 'one' } }).body).message).toBe(
+  it('an unreachable webhook rejects the request unless its failurePolicy is Ignore', () => {
+    registerWebhook('validatingwebhookconfigurations', 'down');
+    webhookResponses['/down'] = { failed: 'connect: connection refused' };
+    expect(
+      JSON.parse(send('POST', configMapsUrl, { metadata: { name: 'one' } }).body).message,
+    ).toBe(
       'Internal error occurred: failed calling webhook "down.example.com": connect: connection refused',
     );
     const { items } = test.you.list('validatingwebhookconfigurations');
     const webhooks = items[0]!.webhooks!.map((each) => ({ ...each, failurePolicy: 'Ignore' }));
     test.you.update('validatingwebhookconfigurations', { ...items[0]!, webhooks });
     test.pass(1);
-    expect(send('POST', maps, { metadata: { name: 'one' } }).status).toBe(201);
+    expect(send('POST', configMapsUrl, { metadata: { name: 'one' } }).status).toBe(201);
   });
 
-  it('is asked for components as well, which try again until it has answered', () => {
-    configure('mutatingwebhookconfigurations', 'label', 'pods');
+  it('webhooks also apply to components, which retry until the response arrives', () => {
+    registerWebhook('mutatingwebhookconfigurations', 'label', 'pods');
     const operations = [{ op: 'add', path: '/metadata/labels/hooked', value: 'yes' }];
-    answers['/label'] = { patchType: 'JSONPatch', patch: base64(JSON.stringify(operations)) };
+    webhookResponses['/label'] = {
+      patchType: 'JSONPatch',
+      patch: base64(JSON.stringify(operations)),
+    };
     test.deploy('web', 2);
     for (let second = 0; second < 10; second++) {
       test.pass(1);
       const { calls } = test.cluster.apiserver;
-      for (const call of calls.takeQueuedCalls()) calls.cacheResponse(answer(call));
+      for (const call of calls.takeQueuedCalls()) calls.cacheResponse(respond(call));
     }
     expect(test.pods.map(({ metadata }) => metadata.labels?.hooked)).toEqual(['yes', 'yes']);
     const reasons = test.you.list('events').items.map(({ reason }) => reason);
-    expect(reasons, 'Nobody is told of a moment that passes').not.toContain('FailedCreate');
+    expect(reasons, 'A pending webhook call must not produce an Event').not.toContain(
+      'FailedCreate',
+    );
   });
 });
 
-function configure(resource: keyof typeof apiResources, name: string, of = 'configmaps'): void {
-  const rule = { operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: [of] };
+function registerWebhook(
+  resource: keyof typeof apiResources,
+  name: string,
+  target = 'configmaps',
+): void {
+  const rule = { operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: [target] };
   test.you.create(resource, {
     kind: apiResources[resource].kind,
     metadata: { name },
@@ -142,30 +156,32 @@ function configure(resource: keyof typeof apiResources, name: string, of = 'conf
   test.pass(1);
 }
 
-function start(method: string, url: string, object?: object, heard: ExternalResponse[] = []) {
+function attempt(method: string, url: string, object?: object, responses: ExternalResponse[] = []) {
   const headers = { authorization: ['Bearer you'], 'content-type': ['application/json'] };
   const body = object ? JSON.stringify(object) : '';
   const { calls } = test.cluster.apiserver;
-  return calls.runRequest(heard, () => front.answer({ method, url, headers, body }));
+  return calls.runRequest(responses, () => front.answer({ method, url, headers, body }));
 }
 
-/** As the daemon does it: asks the webhook, and sends the request again. */
+/**
+ * Sends a request the way the daemon does: calls the pending webhooks, then replays the request.
+ */
 function send(method: string, url: string, object?: object): WebAnswer {
-  const heard: ExternalResponse[] = [];
+  const responses: ExternalResponse[] = [];
   for (;;) {
-    const { result: given, pendingCalls } = start(method, url, object, heard);
-    if (pendingCalls.length === 0) return given;
-    heard.push(...pendingCalls.map(answer));
+    const { result: response, pendingCalls } = attempt(method, url, object, responses);
+    if (pendingCalls.length === 0) return response;
+    responses.push(...pendingCalls.map(respond));
   }
 }
 
-function answer({ key, uid, identity, url, body }: ExternalCall): ExternalResponse {
+function respond({ key, uid, identity, url, body }: ExternalCall): ExternalResponse {
   const { request, ...type } = JSON.parse(body);
   const { pathname } = new URL(url);
-  asked.push(
+  webhookCalls.push(
     [pathname, request.operation, request.subResource ?? [], request.name].flat().join(' '),
   );
-  const response = answers[pathname] ?? {};
+  const response = webhookResponses[pathname] ?? {};
   if ('failed' in response) return { key, uid, failed: String(response.failed) };
   return {
     key,

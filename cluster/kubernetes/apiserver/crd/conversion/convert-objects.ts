@@ -1,6 +1,6 @@
 import { ApiError, isObject, NoAnswerError, type Unstructured } from 'course/kit';
-import { withoutChance } from '../../admission/webhooks/admission-review.ts';
-import { type CallSurroundings, callWebhook } from '../../admission/webhooks/call-webhook.ts';
+import { omitGeneratedIds } from '../../admission/webhooks/admission-review.ts';
+import { callWebhook, type WebhookCallContext } from '../../admission/webhooks/call-webhook.ts';
 import type { Definition } from '../definition.ts';
 
 /** True if a webhook makes one version of the objects from another. */
@@ -16,7 +16,7 @@ export function convertObjects(
   objects: readonly Unstructured[],
   apiVersion: string,
   { metadata, spec }: Definition,
-  given: CallSurroundings,
+  given: WebhookCallContext,
 ): Unstructured[] {
   const others = objects.filter((each) => each.apiVersion !== apiVersion);
   const { clientConfig } = spec.conversion?.webhook ?? {};
@@ -26,7 +26,7 @@ export function convertObjects(
     name: metadata?.name ?? '',
     clientConfig,
     timeoutSeconds: 30,
-    known: { apiVersion, objects: others.map((each) => withoutChance(each, [each])) },
+    known: { apiVersion, objects: others.map((each) => omitGeneratedIds(each, [each])) },
     body: (uid: string) => ({
       ...kind,
       request: { uid, desiredAPIVersion: apiVersion, objects: others },
