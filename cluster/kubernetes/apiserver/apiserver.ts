@@ -38,7 +38,7 @@ import { createPluginLister } from './admission/plugin-lister.ts';
 import { getSubresourceFields } from './admission/request.ts';
 import { ApiServiceRegistrar } from './api-service-registrar.ts';
 import { Auth } from './auth/auth.ts';
-import { preventEscalation } from './auth/guard-grants.ts';
+import { preventEscalation } from './auth/prevent-escalation.ts';
 import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootstrap-cluster.ts';
 import { definitions } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';

@@ -8,8 +8,8 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFront } from '../../http/api-front.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import type { ExternalResponse } from './external-calls.ts';
-import { recordedPrefix, scenarios } from './testing/stories.ts';
-import { respondToReview, runScenario, type Server } from './testing/story.ts';
+import { respondToReview, runScenario, type Server } from './testing/run-scenario.ts';
+import { recordedPrefix, scenarios } from './testing/scenarios.ts';
 
 const parts = await loadReferences();
 

@@ -1,10 +1,6 @@
 import type { ApiResource, MatchResources } from 'course/kit';
 import type { DetailedRequest } from '../request.ts';
-import {
-  type MatchContext,
-  type MatchCriteria,
-  matchWebhook,
-} from '../webhooks/matches-webhook.ts';
+import { type MatchContext, type MatchCriteria, matchWebhook } from '../webhooks/match-webhook.ts';
 
 /**
  * Returns the resource version in which a policy or binding matches a request, or undefined if it

@@ -10,7 +10,7 @@ import {
 } from 'course/kit';
 import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { buildRequestValues, type ExpressionContext } from '../cel/request-values.ts';
-import { type ConversionContext, convertRequest } from '../webhooks/versions.ts';
+import { type ConversionContext, convertRequest } from '../webhooks/convert-request.ts';
 import { collectParams, type ParamContext, PolicyConfigError } from './collect-params.ts';
 import { evaluatePolicy, type PolicyViolation } from './evaluate-policy.ts';
 import { matchResources } from './match-resources.ts';

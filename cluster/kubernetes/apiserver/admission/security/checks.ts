@@ -7,7 +7,7 @@ import {
   listContainers,
   pluralize,
   quoteAll,
-} from './setters.ts';
+} from './describe-violations.ts';
 
 /** One check of the Pod Security Standards. */
 export interface SecurityCheck {

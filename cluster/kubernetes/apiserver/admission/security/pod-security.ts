@@ -14,7 +14,7 @@ import { invalidValue } from '#apimachinery';
 import { findPodSpec, makesPods } from '../../../objects/find-pod-spec.ts';
 import { isNamespace } from '../request.ts';
 import { securityChecks } from './checks.ts';
-import { listContainers, pluralize } from './setters.ts';
+import { listContainers, pluralize } from './describe-violations.ts';
 
 const labelPrefix = 'pod-security.kubernetes.io';
 const levels = ['privileged', 'baseline', 'restricted'];

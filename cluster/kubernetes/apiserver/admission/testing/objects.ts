@@ -1,4 +1,4 @@
-import type { Step } from './story.ts';
+import type { Step } from './run-scenario.ts';
 
 /**
  * Returns the steps that create a namespace and its default ServiceAccount. No controller does

@@ -9,8 +9,8 @@ import { createServer, request } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
-import { recordedPrefix, scenarios } from './stories.ts';
-import { type Reply, respondToReview, runScenario } from './story.ts';
+import { type Reply, respondToReview, runScenario } from './run-scenario.ts';
+import { recordedPrefix, scenarios } from './scenarios.ts';
 
 const [kubeconfig = '', ...names] = process.argv.slice(2);
 const { clusters, users } = JSON.parse(readFileSync(kubeconfig, 'utf8'));

@@ -31,8 +31,8 @@ import {
   withoutGeneratedMetadata,
 } from './admission-review.ts';
 import { callWebhook } from './call-webhook.ts';
-import { matchWebhook } from './matches-webhook.ts';
-import { type ConversionContext, convertObject, convertRequest } from './versions.ts';
+import { type ConversionContext, convertObject, convertRequest } from './convert-request.ts';
+import { matchWebhook } from './match-webhook.ts';
 
 /** The dependencies for running admission webhooks. */
 export interface WebhookContext extends ExpressionContext, ConversionContext {

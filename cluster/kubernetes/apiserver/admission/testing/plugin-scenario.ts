@@ -1,5 +1,5 @@
 import { deployment, named, namespaceSteps, podSpec } from './objects.ts';
-import type { Step } from './story.ts';
+import type { Step } from './run-scenario.ts';
 
 const labelPrefix = 'pod-security.kubernetes.io';
 

@@ -7,7 +7,7 @@ import {
   type Webhook,
 } from 'course/kit';
 import { type DetailedRequest, isNamespace } from '../request.ts';
-import type { ConversionContext } from './versions.ts';
+import type { ConversionContext } from './convert-request.ts';
 
 const registrationGroup = 'admissionregistration.k8s.io';
 

@@ -1,5 +1,5 @@
 import { named, namespaceSteps, podSpec } from './objects.ts';
-import type { Step } from './story.ts';
+import type { Step } from './run-scenario.ts';
 
 /**
  * Returns the requests that exercise tokens and access reviews. The namespace and the Node share

@@ -12,7 +12,7 @@ import {
   type User,
 } from 'course/kit';
 import type { Auth } from './auth.ts';
-import { formatGoSlice, formatRules } from './describe-rules.ts';
+import { formatGoSlice, formatRules } from './format-rules.ts';
 
 /** The user who writes a role or binding, and the means to check their permissions. */
 export interface Grantor {

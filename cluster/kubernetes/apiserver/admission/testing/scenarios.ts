@@ -1,7 +1,7 @@
-import { pluginScenario } from './plugin-story.ts';
-import type { Step } from './story.ts';
-import { tokenScenario } from './token-story.ts';
-import { webhookScenario } from './webhook-story.ts';
+import { pluginScenario } from './plugin-scenario.ts';
+import type { Step } from './run-scenario.ts';
+import { tokenScenario } from './token-scenario.ts';
+import { webhookScenario } from './webhook-scenario.ts';
 
 /**
  * The scenarios, keyed by the name of their recording. Each creates objects whose names start with
