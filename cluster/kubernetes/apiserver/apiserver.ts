@@ -184,7 +184,7 @@ export class ApiServer implements Component, ApiBackend {
       given.known,
     );
     const plugins = createPluginLister({
-      book,
+      compiler: book,
       catalog,
       auth: () => this.guards,
       findKind: (apiVersion, kind) => catalog.findKind(apiVersion, kind),
@@ -253,7 +253,7 @@ export class ApiServer implements Component, ApiBackend {
     const { dryRun = false, subresource, options = {} } = how;
     const registries = dryRun ? this.#dryRegistries : this.#registries;
     const { guards } = this;
-    const grantor = { user, guards, client: registries.client };
+    const grantor = { user, auth: guards, client: registries.client };
     const roomy = enforceStorageQuota(registries.inVersion(resource), resource, this.#hasRoom);
     const about = getSubresourceFields(resource, subresource);
     const speaker = { user, dryRun, options, requested: resource, ...about };

@@ -20,7 +20,7 @@ import {
 export interface PluginContext
   extends Pick<
       WebhookContext,
-      'calls' | 'newUid' | 'warn' | 'book' | 'guards' | 'catalog' | 'timeWebhook'
+      'calls' | 'newUid' | 'warn' | 'compiler' | 'auth' | 'catalog' | 'timeWebhook'
     >,
     Pick<ParamContext, 'findKind'> {
   readonly caches: Caches;

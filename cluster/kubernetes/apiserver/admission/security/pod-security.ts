@@ -19,7 +19,7 @@ import { listContainers, pluralize } from './describe-violations.ts';
 const labelPrefix = 'pod-security.kubernetes.io';
 const levels = ['privileged', 'baseline', 'restricted'];
 
-export interface PodSecurityContext {
+export interface PodSecurityOptions {
   readonly namespaces: Lister<Namespace>;
   readonly client: () => Client;
   readonly warn: (message: string) => void;
@@ -30,7 +30,7 @@ export interface PodSecurityContext {
  * their namespace's labels.
  * Upstream: pod-security-admission v0.32, admission/admission.go.
  */
-export function podSecurity({ namespaces, client, warn }: PodSecurityContext): AdmissionPlugin {
+export function podSecurity({ namespaces, client, warn }: PodSecurityOptions): AdmissionPlugin {
   return {
     name: 'PodSecurity',
     handles: ({ operation, resource }) =>
@@ -83,15 +83,15 @@ function hasSameImages(spec: PodSpec, oldSpec: PodSpec): boolean {
  * if there are none.
  */
 function describeViolations(spec: PodSpec, { level, version }: Policy): string {
-  const violations = findViolations(spec, level).map(({ title, found }) => `${title} (${found})`);
+  const violations = findViolations(spec, level).map(({ title, detail }) => `${title} (${detail})`);
   return violations.length > 0 ? `"${level}:${version}": ${violations.join(', ')}` : '';
 }
 
-function findViolations(spec: PodSpec, level: string): { title: string; found: string }[] {
+function findViolations(spec: PodSpec, level: string): { title: string; detail: string }[] {
   return securityChecks
     .filter((check) => check.levels.includes(level))
-    .map(({ title, findViolation }) => ({ title, found: findViolation(spec) }))
-    .filter(({ found }) => found);
+    .map(({ title, findViolation }) => ({ title, detail: findViolation(spec) }))
+    .filter(({ detail }) => detail);
 }
 
 /**
@@ -101,7 +101,7 @@ function findViolations(spec: PodSpec, level: string): { title: string; found: s
 function validateNamespace(
   { resource, name, object, oldObject }: AdmissionRequest,
   client: Client,
-  warn: PodSecurityContext['warn'],
+  warn: PodSecurityOptions['warn'],
 ): void {
   const [labels = {}, oldLabels = {}] = [object?.metadata?.labels, oldObject?.metadata.labels];
   const errors = validateLabels(labels, oldLabels);

@@ -49,13 +49,18 @@ export async function runScenario(
   return results;
 }
 
-function summarize({ code, body, warning, webhookCalls }: Reply, shows: readonly string[]): object {
+function summarize(
+  { code, body, warning, webhookCalls }: Reply,
+  comparedFields: readonly string[],
+): object {
   const parsed = JSON.parse(body);
   const reviews = Object.fromEntries(
     webhookCalls.map(([path, review]) => [path, summarizeReview(review)]),
   );
   return {
-    ...(code < 300 ? pick(parsed, shows) : { code, ...pick(parsed, ['reason', 'message']) }),
+    ...(code < 300
+      ? pick(parsed, comparedFields)
+      : { code, ...pick(parsed, ['reason', 'message']) }),
     // Webhooks that are called in parallel respond in any order.
     ...(warning && {
       warnings: warning

@@ -36,7 +36,7 @@ import { matchWebhook } from './match-webhook.ts';
 
 /** The dependencies for running admission webhooks. */
 export interface WebhookContext extends ExpressionContext, ConversionContext {
-  readonly book: ExpressionCompiler;
+  readonly compiler: ExpressionCompiler;
   /** Passes a webhook's warning on to the client. */
   readonly warn: (warning: string) => void;
   readonly timeWebhook?: TimeWebhook | undefined;
@@ -147,7 +147,7 @@ function meetsMatchConditions(
   if (matchConditions.length === 0) return true;
   const values = buildRequestValues(request, context, { left: matchConditionsCostBudget });
   try {
-    const { book: compiler } = context;
+    const { compiler } = context;
     return meetsConditions(matchConditions, { compiler, variables: requestVariables, values });
   } catch (error) {
     if (failurePolicy === 'Ignore') return false;
