@@ -1,5 +1,5 @@
 import { hasProgram, openFolders, walledFolders } from '../runtime/images/has-program.ts';
-import { installCommand } from '../runtime/images/install-command.ts';
+import { formatInstallCommand } from '../runtime/images/install-command.ts';
 import type { ConformanceArea, ConformanceCheck } from './conformance-check.ts';
 
 /** Programs that checks run in containers, and that not every computer has, with their packages on Debian. */
@@ -40,5 +40,5 @@ function explainLack({ needs = [] }: ConformanceCheck, computer: Computer): stri
     return 'Pods need their own files, users and network, which requires bubblewrap on Linux. Run `npx course doctor` for details.';
   const program = needs.find((each) => each !== 'walls' && !computer.hasProgram(each));
   if (!program || program === 'walls') return undefined;
-  return `Pods need the ${program} command. Install it with: ${installCommand({ apt: packages[program] })}`;
+  return `Pods need the ${program} command. Install it with: ${formatInstallCommand({ apt: packages[program] })}`;
 }

@@ -8,11 +8,11 @@ import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
 import { openMachine } from '../runtime/local-machine.ts';
 import type { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Machine } from '../runtime/machine.ts';
-import { destinationOf, Firewall, thisComputer } from '../runtime/network/firewall.ts';
+import { Firewall, hostClient, toPolicyDestination } from '../runtime/network/firewall.ts';
 import { findHostPort } from '../runtime/network/host-ports.ts';
 import type { NameServer } from '../runtime/network/name-server.ts';
 import { NoPodError } from '../runtime/network/no-pod-error.ts';
-import type { ServicePlace } from '../runtime/network/places.ts';
+import type { NetworkService } from '../runtime/network/places.ts';
 import { type DialService, PodNetwork } from '../runtime/network/pod-network.ts';
 import type { PeerPort } from '../runtime/shim/messages.ts';
 import { Curlrc } from '../servers/services/curlrc.ts';
@@ -53,7 +53,7 @@ export class ClusterMachines {
   readonly #doors: ServiceListeners;
   readonly #curlrc: Curlrc;
   #isClosed = false;
-  #services: readonly ServicePlace[] = [];
+  #services: readonly NetworkService[] = [];
   #apiServerPort: number | undefined;
   /** Where Services and Pods can be reached from this computer. */
   reachable: readonly Reachable[] = [];
@@ -110,7 +110,7 @@ export class ClusterMachines {
     fromPodUid?: string,
   ): Promise<Duplex> {
     if (this.#services.find((each) => each.address === address && isApiServer(each))) {
-      await this.#firewall.admit(client, destinationOf({ address, port }));
+      await this.#firewall.admit(client, toPolicyDestination({ address, port }));
       const stream = connect({ host: '127.0.0.1', port: this.#apiServerPort ?? 0 });
       await once(stream, 'connect');
       return stream;
@@ -151,7 +151,7 @@ export class ClusterMachines {
     );
   }
 
-  setServices(services: readonly ServicePlace[]): void {
+  setServices(services: readonly NetworkService[]): void {
     this.#services = services;
     this.#network.setServices(services);
   }
@@ -175,7 +175,7 @@ export class ClusterMachines {
   }
 
   /** Each node has the NodePorts of all Services. */
-  get #nodePorts(): (ServicePlace & { readonly kind: string })[] {
+  get #nodePorts(): (NetworkService & { readonly kind: string })[] {
     const nodes = Array.from(this.#machines, (_, index) => this.addresses.nodeOf(index + 1));
     return this.#services.flatMap((service) =>
       nodes.map((address) => ({
@@ -212,16 +212,16 @@ export class ClusterMachines {
   /** Services are for everybody. A Pod's own address can be called only from inside a cluster, so only by its owner here. */
   async #dialFromOutside({ address, port }: Target, caller: Socket): Promise<Duplex> {
     const behind = findHostPort(this.#network.pods, { address, port });
-    if (behind) return this.#network.enter(behind, undefined, thisComputer);
+    if (behind) return this.#network.connectToPod(behind, undefined, hostClient);
     const isPod = this.#network.pods.some((pod) => pod.address === address);
-    if (!isPod) return this.dialService(address, port, thisComputer);
+    if (!isPod) return this.dialService(address, port, hostClient);
     if (await isOwnCaller(caller))
-      return this.#network.dialPod(address, port, undefined, thisComputer);
+      return this.#network.dialPod(address, port, undefined, hostClient);
     throw new Error(`another user connected to ${address}:${port}`);
   }
 }
 
 /** It is no Pod, so kube-proxy has nobody behind its address. */
-function isApiServer({ namespace, name }: ServicePlace): boolean {
+function isApiServer({ namespace, name }: NetworkService): boolean {
   return namespace === 'default' && name === 'kubernetes';
 }

@@ -22,7 +22,7 @@ export class PolicyUpdates {
 
   /** A policy has come, changed or gone. */
   turn(hasPolicies: boolean): void {
-    this.#firewall.isOn = hasPolicies;
+    this.#firewall.isEnabled = hasPolicies;
     void this.#update();
   }
 
@@ -31,7 +31,7 @@ export class PolicyUpdates {
   }
 
   refresh(): void {
-    if (this.#firewall.isOn) void this.#update();
+    if (this.#firewall.isEnabled) void this.#update();
   }
 
   close(): void {

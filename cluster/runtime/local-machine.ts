@@ -11,11 +11,11 @@ import type {
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import type { Disk } from './isolation/disk.ts';
 import { findIsolation } from './isolation/find-isolation.ts';
-import { openWorld, walledWorld } from './isolation/pod-world.ts';
+import { createHostEnvironment, createIsolatedEnvironment } from './isolation/pod-world.ts';
 import { LogFolder } from './log/log-folder.ts';
 import { readLog } from './log/read-log.ts';
 import type { Machine, TerminalProcess, Usage } from './machine.ts';
-import { placeOf } from './network/place-of.ts';
+import { toNetworkPod } from './network/place-of.ts';
 import type { PodNetwork } from './network/pod-network.ts';
 import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
@@ -161,12 +161,16 @@ class LocalMachine implements Machine {
       wishes,
       program: this.#program,
       world: this.#walls
-        ? walledWorld(hostname, disk)
-        : openWorld(hostname, { home, ...(disk && { disk: disk.folder }) }, this.#program),
+        ? createIsolatedEnvironment(hostname, disk)
+        : createHostEnvironment(
+            hostname,
+            { home, ...(disk && { disk: disk.folder }) },
+            this.#program,
+          ),
       logs: this.#logs,
       partBytes: () => this.#partBytes(),
-      onCall: (door, stream) => this.#network.answer(pod.uid, door, stream),
-      onDatagrams: (door, socket) => this.#network.answerDatagrams(pod.uid, door, socket),
+      onCall: (door, stream) => this.#network.handleConnection(pod.uid, door, stream),
+      onDatagrams: (door, socket) => this.#network.handleDatagrams(pod.uid, door, socket),
       tell: (news) => this.#tell(news),
     });
     if (before) {
@@ -174,7 +178,7 @@ class LocalMachine implements Machine {
       before.end();
     }
     this.#pods.set(pod.uid, next);
-    this.#network.join(placeOf(next, this.#walls, this.#address));
+    this.#network.join(toNetworkPod(next, this.#walls, this.#address));
   }
 
   #startContainer(order: Order<'start-container'>): void {
@@ -188,7 +192,7 @@ class LocalMachine implements Machine {
     const pod = this.#pods.get(order.pod.uid);
     if (pod) {
       pod.start(order);
-      this.#network.join(placeOf(pod, this.#walls, this.#address));
+      this.#network.join(toNetworkPod(pod, this.#walls, this.#address));
       return;
     }
     this.#tellNoStart(order.id, `the Pod's sandbox ${order.sandbox} isn't running`);

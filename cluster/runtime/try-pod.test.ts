@@ -36,8 +36,8 @@ withWalls('behind walls', () => {
     ];
     vi.spyOn(process.report, 'getReport').mockReturnValueOnce({ sharedObjects });
     vi.resetModules();
-    const { walledPodCommand } = await import('./isolation/pod-command.ts');
-    const command = walledPodCommand('web');
+    const { buildIsolatedShimCommand } = await import('./isolation/pod-command.ts');
+    const command = buildIsolatedShimCommand('web');
     expect(command.join(' ')).toContain(`--ro-bind ${library} ${library} --symlink`);
     const { bound } = JSON.parse(command.at(-1)!).system;
     expect(bound.slice(-2)).toEqual([realpathSync(execPath), library]);

@@ -2,7 +2,7 @@ import type {
   CertificateAnswer,
   RouteAnswer,
 } from '../../kubernetes/components/ingress-router/question.ts';
-import { thisComputer } from '../../runtime/network/firewall.ts';
+import { hostClient } from '../../runtime/network/firewall.ts';
 import type { Addon } from '../addon.ts';
 import { chooseCertificate } from './choose-certificate.ts';
 import { HttpRouter, type HttpRouterOptions } from './http-router.ts';
@@ -19,7 +19,7 @@ export const ingressRouter: Addon = {
   async open({ ask, machines }) {
     const options: HttpRouterOptions = {
       route: async (question) => (await ask('ingress router', question)) as RouteAnswer,
-      dial: (address, port) => machines.dialService(address, port, thisComputer),
+      dial: (address, port) => machines.dialService(address, port, hostClient),
     };
     const tls = chooseCertificate(
       async (serverName) => (await ask('ingress router', { serverName })) as CertificateAnswer,

@@ -58,7 +58,7 @@ function openCollector(): Collector {
 async function print(text: string): Promise<void> {
   const output = new PassThrough();
   output.end(text);
-  await log.take(output, 'stdout');
+  await log.capture(output, 'stdout');
 }
 
 const find = () => Array.from(new LineReader(root, {}).read(), ({ text }) => text);

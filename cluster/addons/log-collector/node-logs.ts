@@ -1,9 +1,9 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { FileText } from '../../kubernetes/components/log-collector/question.ts';
-import type { FoundLog, LogFolder } from '../../runtime/log/log-folder.ts';
+import type { ContainerLogInfo, LogFolder } from '../../runtime/log/log-folder.ts';
 
 /** A log, and the node on which it lies. */
-export interface NodeLog extends FoundLog {
+export interface NodeLog extends ContainerLogInfo {
   /** As the node knows it: `/var/log/pods/...`. */
   readonly path: string;
   readonly node: string;

@@ -1,6 +1,6 @@
 import type { Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
-import { servesAlone } from '../../runtime/images/served-ports.ts';
+import { runsBuiltInServer } from '../../runtime/images/served-ports.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { tellMissingPods } from './missing-pods.ts';
 import { listOwnPods } from './own-pods.ts';
@@ -49,5 +49,7 @@ export async function tellWrongDeployment(
 
 function serves({ spec }: Stored<Pod>, image: string): boolean {
   const containers = spec?.containers ?? [];
-  return containers.some((each) => `/${each.image}`.endsWith(`/${image}`) && servesAlone(each));
+  return containers.some(
+    (each) => `/${each.image}`.endsWith(`/${image}`) && runsBuiltInServer(each),
+  );
 }

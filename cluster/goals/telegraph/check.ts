@@ -1,4 +1,4 @@
-import { servedPorts } from '../../runtime/images/served-ports.ts';
+import { listServedPorts } from '../../runtime/images/served-ports.ts';
 import { tellStopped } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { allowsAny, foreseePod, outside } from '../engine/network/ask-plugin.ts';
@@ -14,7 +14,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (!(await answersUrl(cluster, senders, url, await listOwnPods(cluster, 'receiver'))))
     return `The sender gets no response from the receiver at \`${url}\`.`;
   const newspaper = await listOwnPods(cluster, 'newspaper');
-  const ports = newspaper.flatMap(({ spec }) => spec?.containers.flatMap(servedPorts) ?? []);
+  const ports = newspaper.flatMap(({ spec }) => spec?.containers.flatMap(listServedPorts) ?? []);
   if (await allowsAny(cluster, senders, newspaper, ports))
     return 'Telegrams arrive, but the sender can also reach the newspaper.';
   if (await allowsAny(cluster, senders, [await foreseePod(cluster, 'newspaper')], ports))

@@ -1,5 +1,5 @@
 import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
-import { thisComputer } from '../../runtime/network/firewall.ts';
+import { hostClient } from '../../runtime/network/firewall.ts';
 import { tellStopped } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { answers } from '../engine/network/follow-call.ts';
@@ -18,7 +18,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     const pods = await listOwnPods(cluster, app);
     for (const path of paths) {
       const to = await cluster.ask<RouteAnswer>({ to: 'ingress router', about: { host, path } });
-      if ('status' in to || !(await answers(cluster, thisComputer.ip, to, pods)))
+      if ('status' in to || !(await answers(cluster, hostClient.ip, to, pods)))
         return `A request for \`${host}${path}\` gets no response from \`${app}\`.`;
     }
   }

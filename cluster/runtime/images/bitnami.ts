@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import type { Image } from './image.ts';
-import { versions } from './tags.ts';
+import { versionsUpTo } from './tags.ts';
 import { apachePage, nginxPage } from './web-servers.ts';
 
 /** What the init containers of Bitnami's charts load. */
@@ -19,7 +19,7 @@ export const bitnamiImages: readonly Image[] = [
       ports: [8080],
       portSettings: ['NGINX_HTTP_PORT_NUMBER', 'NGINX_HTTPS_PORT_NUMBER'],
     },
-    hasTag: versions([1, 39]),
+    hasTag: versionsUpTo([1, 39]),
     files: { ...library, '/app/index.html': nginxPage },
   },
   {

@@ -1,4 +1,4 @@
-import { installCommand, type Packages } from './install-command.ts';
+import { formatInstallCommand, type Packages } from './install-command.ts';
 
 const same = (name: string): Packages => ({ apt: name, brew: name });
 const [coreutils, procps] = [same('coreutils'), { apt: 'procps' }];
@@ -41,7 +41,7 @@ const noIcmp =
 export function explainMissingPrograms(has: (program: string) => boolean): Record<string, string> {
   const advice = Object.entries(borrowed).map(([name, packages]) => [
     name,
-    `Pods use the programs on this computer, and ${name} is not installed. Run this outside the Pod: ${installCommand(packages)}`,
+    `Pods use the programs on this computer, and ${name} is not installed. Run this outside the Pod: ${formatInstallCommand(packages)}`,
   ]);
   const all = [...advice, ['ping', noIcmp], ['traceroute', noIcmp]];
   return Object.fromEntries(all.filter(([name]) => !has(name!)));

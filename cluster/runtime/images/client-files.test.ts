@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { clientFiles } from './client-files.ts';
-import { installCommand } from './install-command.ts';
+import { formatInstallCommand } from './install-command.ts';
 
 const filesWithout = (...missing: string[]) =>
   clientFiles('/first', ['client'], (name) => !missing.includes(name));
@@ -23,6 +23,6 @@ it('a program that this computer has gets no advice', () => {
 
 it('a Mac installs with Homebrew', () => {
   const packages = { apt: 'dnsutils', brew: 'bind' };
-  expect(installCommand(packages, 'darwin')).toBe('brew install bind');
-  expect(installCommand(packages, 'linux')).toBe('sudo apt install dnsutils');
+  expect(formatInstallCommand(packages, 'darwin')).toBe('brew install bind');
+  expect(formatInstallCommand(packages, 'linux')).toBe('sudo apt install dnsutils');
 });

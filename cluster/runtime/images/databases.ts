@@ -1,5 +1,5 @@
 import type { Image } from './image.ts';
-import { versions } from './tags.ts';
+import { versionsUpTo } from './tags.ts';
 
 /** Makes a database on the first start, as the official image does it, and serves it. */
 const startPostgres = `
@@ -97,7 +97,7 @@ export const databases: readonly Image[] = [
       ports: [6379],
     },
     shims: redisShims,
-    hasTag: versions([8, 9]),
+    hasTag: versionsUpTo([8, 9]),
   },
   {
     names: ['gb-redis-follower'],
@@ -120,7 +120,7 @@ export const databases: readonly Image[] = [
       ports: [5432],
     },
     shims: postgresShims,
-    hasTag: versions([19, 9]),
+    hasTag: versionsUpTo([19, 9]),
     user: 999,
   },
   {
@@ -133,7 +133,7 @@ export const databases: readonly Image[] = [
       ports: [3306],
     },
     shims: mysqlShims,
-    hasTag: versions([12, 9]),
+    hasTag: versionsUpTo([12, 9]),
     user: 999,
   },
 ];

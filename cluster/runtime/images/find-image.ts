@@ -4,7 +4,7 @@ import { tagOf } from '../shim/web/site.ts';
 import { findMissingPath } from './bitnami.ts';
 import type { Image } from './image.ts';
 import { images } from './images.ts';
-import { installCommand } from './install-command.ts';
+import { formatInstallCommand } from './install-command.ts';
 
 /** The supplied image of this name. Registry and folders seldom matter: `registry.k8s.io/echoserver:1.10` is `echoserver`. */
 export function findImage(reference: string): Image | undefined {
@@ -47,6 +47,6 @@ export function explainMissingImage(
     return `this container can't run here because it needs ${path}. ${explainSupplied(reference)} Use a manifest for the official ${imageName(reference)} image instead.`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !has(needs.program))
-    return `the image "${reference}" needs ${needs.program}, which isn't installed on this computer. Install it, for example with: ${installCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;
+    return `the image "${reference}" needs ${needs.program}, which isn't installed on this computer. Install it, for example with: ${formatInstallCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;
   return undefined;
 }

@@ -8,16 +8,16 @@ import { expandVariables } from './expand-variables.ts';
 import { explainMissingImage, findImage } from './find-image.ts';
 import { hasProgram } from './has-program.ts';
 import { imageFiles, imageFolder } from './image-files.ts';
-import { longPi } from './long-pi.ts';
-import { servedPorts } from './served-ports.ts';
+import { bignumPatch } from './long-pi.ts';
+import { listServedPorts } from './served-ports.ts';
 
-it('an image is found by its last name, whatever its registry, tag or digest', () => {
+it('finds an image by its base name, ignoring the registry, tag and digest', () => {
   expect(findImage('registry.k8s.io/echoserver:1.10')).toBe(findImage('echoserver'));
   expect(findImage('localhost:5000/nginx@sha256:abc')).toBe(findImage('nginx'));
   expect(findImage('nginx-ingress')).toBeUndefined();
 });
 
-it('command replaces all that an image runs, and args only its arguments', () => {
+it('command replaces the entrypoint and arguments, while args replaces only the arguments', () => {
   const busybox = findImage('busybox')!;
   const run = (container: object) =>
     containerCommand({ name: 'app', ...container }, busybox, [], { WHO: 'you' });
@@ -27,7 +27,7 @@ it('command replaces all that an image runs, and args only its arguments', () =>
   expect(run({ command: ['cat'] })).toEqual(['cat']);
 });
 
-it('an argument is a command in place of a web server, and a flag is for the server', () => {
+it('args run as a command instead of the web server, unless they start with a flag', () => {
   const run = (...args: string[]) =>
     containerCommand({ name: 'app', args }, findImage('nginx')!, ['serve'], {});
   expect([run(), run('env'), run('-v')]).toEqual([['serve'], ['env'], ['serve', '-v']]);
@@ -35,7 +35,7 @@ it('an argument is a command in place of a web server, and a flag is for the ser
   expect(containerCommand(stress, findImage('stress')!, ['use'], {})).toEqual(stress.args);
 });
 
-it('variables are filled in once, and a doubled dollar is a dollar', () => {
+it('expands variables only once and treats $$ as an escaped dollar sign', () => {
   const env = { A: '$(B)', B: 'b' };
   expect(expandVariables('$(A) $(B) $(C) $$(B) $B 5$', env)).toBe('$(B) b $(C) $(B) $B 5$');
 });
@@ -56,7 +56,7 @@ it.each([
   ['jmalloc/echo-server', {}, [8080]],
   ['whoami', { args: ['--port', '81'] }, [81]],
 ])('%s with %o listens on %o', (image, container, ports) => {
-  expect(servedPorts({ name: 'app', image, ...container })).toEqual(ports);
+  expect(listServedPorts({ name: 'app', image, ...container })).toEqual(ports);
 });
 
 it.each([
@@ -72,35 +72,32 @@ it.each([
   ['perl:5.34.0', undefined],
   ['web:v99', undefined],
   ['no-such-image', 'there is no image "no-such-image"'],
-])('%s can be had, or the reason is told', (reference, why) => {
-  const told = explainMissingImage(reference, () => true);
-  if (why === undefined) expect(told).toBeUndefined();
-  else expect(told).toContain(why);
+])('reports whether %s is available, and why not', (reference, expectedReason) => {
+  const message = explainMissingImage(reference, () => true);
+  if (expectedReason === undefined) expect(message).toBeUndefined();
+  else expect(message).toContain(expectedReason);
 });
 
-it('an image that is a program of this computer says what to install', () => {
+it("names the package to install when the host lacks an image's program", () => {
   expect(explainMissingImage('redis:7', () => false)).toContain('sudo apt install redis-server');
   expect(explainMissingImage('redis:7', () => true)).toBeUndefined();
 });
 
-it('python has both of its names, whatever this computer calls it', () => {
+it('the python image provides `python` as an alias for python3', () => {
   expect(imageFiles(findImage('python:3.12')!, [])).toEqual([
     { path: `${imageFolder}/python`, text: '#!/bin/sh\nexec python3 "$@"\n', mode: 0o755 },
   ]);
 });
 
-it.skipIf(!hasProgram('perl'))(
-  'perl computes more than 1000 digits of pi, whatever its version',
-  () => {
-    const folder = mkdtempSync(join(tmpdir(), 'perl-'));
-    writeFileSync(join(folder, 'bignum.pm'), longPi.replace('/etc/perl', folder));
-    const words = [`-I${folder}`, '-Mbignum=bpi', '-e', 'print length bpi(1001)'];
-    expect(execFileSync('perl', words, { encoding: 'utf8' })).toBe('1002');
-    rmSync(folder, { recursive: true });
-  },
-);
+it.skipIf(!hasProgram('perl'))('perl computes more than 1000 digits of pi on any version', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'perl-'));
+  writeFileSync(join(folder, 'bignum.pm'), bignumPatch.replace('/etc/perl', folder));
+  const args = [`-I${folder}`, '-Mbignum=bpi', '-e', 'print length bpi(1001)'];
+  expect(execFileSync('perl', args, { encoding: 'utf8' })).toBe('1002');
+  rmSync(folder, { recursive: true });
+});
 
-it("settings for Bitnami's real image are not ignored in silence", () => {
+it('rejects a volume mount that only the real Bitnami image would read', () => {
   const volumeMounts = [{ name: 'settings', mountPath: '/opt/bitnami/app/conf' }];
   const explain = (image: string) => explainMissingImage(image, () => true, { volumeMounts });
   expect(explain('bitnami/fluentd')).toContain('it needs /opt/bitnami/app/conf');

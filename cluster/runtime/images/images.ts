@@ -3,8 +3,8 @@ import { databases } from './databases.ts';
 import { demoImages } from './demo-images.ts';
 import { exerciseImages } from './exercise-images.ts';
 import type { Image, ImageProgram } from './image.ts';
-import { longPi } from './long-pi.ts';
-import { versions } from './tags.ts';
+import { bignumPatch } from './long-pi.ts';
+import { versionsUpTo } from './tags.ts';
 import { webServers } from './web-servers.ts';
 
 /** The supplied images. */
@@ -72,7 +72,7 @@ export const images: readonly Image[] = [
     names: ['agnhost'],
     says: 'The helper used in the Kubernetes documentation: netexec, liveness, serve-hostname and more.',
     runs: 'agnhost',
-    hasTag: versions([2, 99]),
+    hasTag: versionsUpTo([2, 99]),
   },
   {
     names: ['stress'],
@@ -114,7 +114,7 @@ export const images: readonly Image[] = [
       args: ['perl', '-de0'],
       needs: { program: 'perl', package: 'perl' },
     },
-    files: { '/etc/perl/bignum.pm': longPi },
+    files: { '/etc/perl/bignum.pm': bignumPatch },
   },
   {
     names: ['python'],

@@ -1,11 +1,11 @@
-/** The package that brings a program, on Debian and Ubuntu, and with Homebrew if macOS can have it. */
+/** The packages that provide a program: on Debian and Ubuntu, and on Homebrew if there is one. */
 export interface Packages {
   readonly apt: string;
   readonly brew?: string;
 }
 
-/** What to type on this computer to get a program. */
-export function installCommand(
+/** Returns the shell command that installs a program on this host. */
+export function formatInstallCommand(
   { apt, brew }: Packages,
   platform: string = process.platform,
 ): string {

@@ -1,8 +1,9 @@
 /**
- * Stands before perl's own `bignum`, where Debian's perl looks first. Version 5.36 fails on more than 1000 digits of pi, because
- * it makes whole numbers of the steps between; the best-known Job of all tutorials wants 2000.
+ * A wrapper for Perl's `bignum` module, installed where Debian's Perl looks first. Perl 5.36 fails
+ * to compute more than 1000 digits of pi because it downgrades intermediate results to integers,
+ * and the best-known tutorial Job asks for 2000.
  */
-export const longPi = `package bignum;
+export const bignumPatch = `package bignum;
 use Math::BigFloat;
 my $bpi = \\&Math::BigFloat::bpi;
 no warnings 'redefine';

@@ -4,40 +4,48 @@ import { namesProgram, replacesServer } from './container-command.ts';
 import { findImage } from './find-image.ts';
 import type { Image } from './image.ts';
 
-/** The TCP ports on which a container listens, as far as they can be known before it runs. */
-export function servedPorts(container: Container): number[] {
+/** Returns the TCP ports that a container listens on, as far as its spec and image reveal them. */
+export function listServedPorts(container: Container): number[] {
   const runs = findImage(container.image ?? '')?.runs;
-  const named = namedPorts(container);
-  if (runs === 'agnhost') return [findAgnhostPort(wordsOf(container)) ?? [], named].flat();
-  if (!runs || !servesAlone(container)) return [...new Set([...(portsOf(runs) ?? []), ...named])];
-  const [main, ...more] = readPortSettings(container, runs);
-  const usual = portsOf(runs) ?? (named.length > 0 ? named : [80, 8080]);
-  return [...new Set([...(main ? [main] : usual), ...more.filter(Boolean)])];
+  const declared = listDeclaredPorts(container);
+  if (runs === 'agnhost')
+    return [findAgnhostPort(getAgnhostArgs(container)) ?? [], declared].flat();
+  if (!runs || !runsBuiltInServer(container))
+    return [...new Set([...(getImagePorts(runs) ?? []), ...declared])];
+  const [main, ...extra] = readPortSettings(container, runs);
+  const defaults = getImagePorts(runs) ?? (declared.length > 0 ? declared : [80, 8080]);
+  return [...new Set([...(main ? [main] : defaults), ...extra.filter(Boolean)])];
 }
 
-/** The UDP ports on which a container hears datagrams, as far as they can be known before it runs. */
-export function servedDatagrams(container: Container): number[] {
+/** Returns the UDP ports that a container listens on, as far as its spec and image reveal them. */
+export function listServedUdpPorts(container: Container): number[] {
   const runs = findImage(container.image ?? '')?.runs;
-  const own = runs === 'agnhost' ? listAgnhostDatagrams(wordsOf(container)) : [];
-  return [...own, ...namedPorts(container, 'UDP')];
+  const agnhostPorts = runs === 'agnhost' ? listAgnhostDatagrams(getAgnhostArgs(container)) : [];
+  return [...agnhostPorts, ...listDeclaredPorts(container, 'UDP')];
 }
 
-/** Our own servers listen on the addresses of their Pod only; other programs mostly on all. */
-export function servesAlone(container: Container): boolean {
+/**
+ * Returns true if the container runs one of our built-in servers. These bind only the Pod's
+ * addresses, whereas most other programs bind all addresses.
+ */
+export function runsBuiltInServer(container: Container): boolean {
   const image = findImage(container.image ?? '');
   const runs = image?.runs;
-  if (runs === 'agnhost') return findAgnhostPort(wordsOf(container)) !== undefined;
+  if (runs === 'agnhost') return findAgnhostPort(getAgnhostArgs(container)) !== undefined;
   const { command, args } = container;
   if (image && namesProgram(command ?? args ?? [], image)) return true;
   const isServer = typeof runs === 'object' && 'site' in runs;
   return isServer && command === undefined && !replacesServer(args);
 }
 
-function portsOf(runs: Image['runs'] | undefined) {
+function getImagePorts(runs: Image['runs'] | undefined) {
   return typeof runs === 'object' ? runs.ports : undefined;
 }
 
-/** The ports that flags or variables name, in the order of the image's `portSettings`: `-listen=:8080`. 0 where none does. */
+/**
+ * Returns the ports set by flags or environment variables, such as `-listen=:8080`, in the order of
+ * the image's `portSettings`. An unset port is 0.
+ */
 function readPortSettings(container: Container, runs: Image['runs']): number[] {
   const { command = [], args = [], env = [] } = container;
   const settings = typeof runs === 'object' && 'site' in runs ? runs.portSettings : undefined;
@@ -47,15 +55,15 @@ function readPortSettings(container: Container, runs: Image['runs']): number[] {
     .map((value) => Number(value?.split(':').at(-1)) || 0);
 }
 
-/** The arguments of agnhost, with or without its name. */
-function wordsOf({ command = [], args = [] }: Container): string[] {
-  const words = [...command, ...args];
-  return /^\/?agnhost$/.test(words[0] ?? '') ? words.slice(1) : words;
+/** Returns agnhost's arguments, without the program name if there is one. */
+function getAgnhostArgs({ command = [], args = [] }: Container): string[] {
+  const argv = [...command, ...args];
+  return /^\/?agnhost$/.test(argv[0] ?? '') ? argv.slice(1) : argv;
 }
 
-/** The ports that a container names. */
-function namedPorts({ ports = [] }: Container, wanted = 'TCP'): number[] {
+/** Returns the ports declared in the container's spec. */
+function listDeclaredPorts({ ports = [] }: Container, wantedProtocol = 'TCP'): number[] {
   return ports
-    .filter(({ protocol = 'TCP' }) => protocol === wanted)
+    .filter(({ protocol = 'TCP' }) => protocol === wantedProtocol)
     .map(({ containerPort }) => containerPort);
 }

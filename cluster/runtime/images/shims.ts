@@ -3,14 +3,15 @@ import { quoteWord } from '../../../platform/index.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './image.ts';
 
-/** This folder of a container is the first of its PATH. */
-export const shimFolder = '/opt/shims';
+/** The directory for wrapper scripts. It comes first in a container's PATH. */
+export const wrapperFolder = '/opt/shims';
 
 /**
- * The scripts that stand before this computer's programs in a container without walls. In them, `$real` is the program itself, and
- * `lease_port 6379` prints a free port of 127.0.0.1, to which the Pod's port 6379 leads from then on.
+ * Creates the image's wrapper scripts, which shadow host programs in a container that isn't
+ * isolated. In a script, `$real` is the wrapped program, and `lease_port 6379` prints a free port
+ * on 127.0.0.1 and maps the Pod's port 6379 to it.
  */
-export function shimFiles(
+export function createWrapperScripts(
   { shims = {} }: Image,
   folders: readonly string[],
   leasePort: readonly string[],
@@ -20,6 +21,6 @@ export function shimFiles(
     if (!real) return [];
     const lease = `lease_port() { ${leasePort.map(quoteWord).join(' ')} "$1"; }`;
     const text = ['#!/bin/sh', 'set -e', `real=${quoteWord(real)}`, lease, script, ''].join('\n');
-    return [{ path: `${shimFolder}/${name}`, text, mode: 0o755 }];
+    return [{ path: `${wrapperFolder}/${name}`, text, mode: 0o755 }];
   });
 }

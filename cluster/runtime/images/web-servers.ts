@@ -1,5 +1,5 @@
 import type { Image } from './image.ts';
-import { versions } from './tags.ts';
+import { versionsUpTo } from './tags.ts';
 
 export const nginxPage = `<!DOCTYPE html>
 <html>
@@ -17,13 +17,13 @@ const nginxFiles = { '/usr/share/nginx/html/index.html': nginxPage };
 export const apachePage = '<html><body><h1>It works!</h1></body></html>\n';
 const apacheFiles = { '/usr/local/apache2/htdocs/index.html': apachePage };
 
-/** Web servers that people know, with files that a container can change. */
+/** The images of well-known web servers. A container can modify their files. */
 export const webServers: readonly Image[] = [
   {
     names: ['nginx', 'nginx-slim'],
     says: 'A web server that serves /usr/share/nginx/html on port 80.',
     runs: { site: 'nginx', ports: [80] },
-    hasTag: versions([1, 39]),
+    hasTag: versionsUpTo([1, 39]),
     files: nginxFiles,
   },
   ...['nautilus', 'kitten'].map(
@@ -45,7 +45,7 @@ export const webServers: readonly Image[] = [
     says: 'A web server that serves /usr/local/apache2/htdocs on port 80.',
     runs: { site: 'apache', ports: [80] },
     commands: ['httpd-foreground'],
-    hasTag: versions([2, 5]),
+    hasTag: versionsUpTo([2, 5]),
     files: apacheFiles,
   },
   {

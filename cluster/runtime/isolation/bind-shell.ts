@@ -3,11 +3,12 @@ import { existsSync, realpathSync } from 'node:fs';
 const bash = '/usr/bin/bash';
 
 /**
- * The shell of busybox, which most images have, knows `[[ ]]` and `echo -e`, and hands on variables that it cannot name, such as
- * `p-data_1`. That of Debian does not, and bash does. So bash lies over the file to which /bin/sh leads.
+ * Returns the bubblewrap arguments that mount bash over the target of /bin/sh. Most images have
+ * busybox's shell, which supports `[[ ]]` and `echo -e` and passes on variables with invalid names
+ * such as `p-data_1`. Bash does too, but Debian's default shell doesn't.
  */
 export function bindShell(): string[] {
   if (!existsSync(bash)) return [];
-  const [own, wanted] = [realpathSync('/bin/sh'), realpathSync(bash)];
-  return own === wanted ? [] : ['--ro-bind', wanted, own];
+  const [shellPath, bashPath] = [realpathSync('/bin/sh'), realpathSync(bash)];
+  return shellPath === bashPath ? [] : ['--ro-bind', bashPath, shellPath];
 }

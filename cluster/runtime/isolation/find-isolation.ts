@@ -1,40 +1,43 @@
 import { execFileSync } from 'node:child_process';
 import { getNamespaceAdvice, getSandboxReport, isRoot } from '../../../grader/hosting.ts';
-import { behindWalls } from './pod-command.ts';
+import { wrapInBubblewrap } from './pod-command.ts';
 
-/** Whether Pods have networks and files of their own here. */
+/** Whether this host can give each Pod its own network and file system. */
 export interface Isolation {
   readonly found: boolean;
-  /** What that means. */
+  /** An explanation for the user. */
   readonly says: string;
-  /** What to do for walls; null if they are there, or cannot be had. */
+  /** How to enable isolation. Null if it already works or isn't possible. */
   readonly advice: string | null;
 }
 
-let known: Isolation | undefined;
+let cached: Isolation | undefined;
 
-/** Tries once whether bubblewrap can hold a Pod and its containers here (about 20 ms). */
+/**
+ * Checks whether bubblewrap can run a Pod and its containers here. The check takes about 20 ms and
+ * is cached.
+ */
 export function findIsolation(): Isolation {
-  known ??= tryIsolation();
-  return known;
+  cached ??= probeIsolation();
+  return cached;
 }
 
-function tryIsolation(): Isolation {
+function probeIsolation(): Isolation {
   const isLinux = process.platform === 'linux';
-  if (isLinux && canStart(behindWalls('probe', ['bwrap', '--dev-bind', '/', '/', 'true']))) {
+  if (isLinux && canStart(wrapInBubblewrap('probe', ['bwrap', '--dev-bind', '/', '/', 'true']))) {
     const says = 'bubblewrap gives each Pod its own network and files.';
     return { found: true, says, advice: null };
   }
-  if (!isLinux) return withoutWalls('bubblewrap needs Linux', null);
+  if (!isLinux) return notIsolated('bubblewrap needs Linux', null);
   const { strength, advice } = getSandboxReport();
   return strength === 'bubblewrap'
-    ? withoutWalls("bubblewrap can't be nested on this computer", getNamespaceAdvice())
-    : withoutWalls("bubblewrap doesn't work here", advice);
+    ? notIsolated("bubblewrap can't be nested on this computer", getNamespaceAdvice())
+    : notIsolated("bubblewrap doesn't work here", advice);
 }
 
-function withoutWalls(why: string, advice: string | null): Isolation {
-  const whose = isRoot() ? 'root processes' : 'ordinary processes';
-  const says = `Pods aren't isolated, because ${why}. They run as ${whose} that share this computer's network and files.`;
+function notIsolated(reason: string, advice: string | null): Isolation {
+  const processKind = isRoot() ? 'root processes' : 'ordinary processes';
+  const says = `Pods aren't isolated, because ${reason}. They run as ${processKind} that share this computer's network and files.`;
   return { found: false, says, advice };
 }
 

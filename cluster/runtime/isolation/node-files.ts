@@ -1,24 +1,27 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 
-/** The program of the Node that runs the cluster. Throws if it is gone. */
-export function findNode(): string {
+/** Returns the path of the running Node.js executable. Throws if it no longer exists. */
+export function findNodeExecutable(): string {
   if (existsSync(process.execPath)) return realpathSync(process.execPath);
   throw new Error(
     `The Node.js executable ${process.execPath} no longer exists, probably because of an upgrade. Restart the cluster: npx course cluster down && npx course cluster up`,
   );
 }
 
-let loaded: readonly string[] | undefined;
+let sharedLibraries: readonly string[] | undefined;
 
-/** The libraries that Node has loaded from outside of these folders: the Node of conda or Linuxbrew brings its own. */
+/**
+ * Lists the shared libraries that Node.js loaded from outside these directories. The conda and
+ * Linuxbrew builds ship their own.
+ */
 export function listNodeLibraries(folders: readonly string[]): string[] {
-  loaded ??= readSharedObjects();
-  return loaded.filter((path) => !folders.some((folder) => path.startsWith(`${folder}/`)));
+  sharedLibraries ??= readSharedObjects();
+  return sharedLibraries.filter((path) => !folders.some((folder) => path.startsWith(`${folder}/`)));
 }
 
 function readSharedObjects(): string[] {
-  // The report would ask a name server for the names of all connections.
+  // Otherwise the report does a DNS lookup for every open connection.
   Object.assign(process.report, { excludeNetwork: true });
   const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
   const libraries = sharedObjects.filter((path) => /^\/.*\.so(\.|$)/.test(path));

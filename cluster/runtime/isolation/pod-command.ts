@@ -2,67 +2,79 @@ import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/h
 import { imageFolder } from '../images/image-files.ts';
 import type { Place } from '../shim/rootfs/place.ts';
 import { bindShell } from './bind-shell.ts';
-import { bindDisk, type Disk, diskInside, showDisk } from './disk.ts';
-import { findNode, listNodeLibraries } from './node-files.ts';
-import { systemFolders } from './system-folders.ts';
+import { bindDisk, type Disk, diskMountPath, prepareDisk } from './disk.ts';
+import { findNodeExecutable, listNodeLibraries } from './node-files.ts';
+import { findSystemFolders } from './system-folders.ts';
 
-/** The descriptor on which node hands over its channel, and the one on which our program comes. */
+/** The file descriptors of Node's IPC channel and of the bundled Pod program. */
 const [channelFd, programFd] = [3, 4];
 
 /**
- * Capabilities inside the Pod's own namespaces. With them its keeper makes the containers' rooms,
- * and a container can listen on any port. The kernel wants SETFCAP for a room with another user.
+ * Capabilities within the Pod's own namespaces. They let the shim create each container's rootfs,
+ * and let containers listen on any port. The kernel requires SETFCAP for a container that runs as
+ * another user.
  */
 const capabilities = ['SYS_ADMIN', 'SYS_CHROOT', 'SETPCAP', 'SETFCAP', 'NET_BIND_SERVICE'];
 
-/** How node runs our program: a small program needs a small heap. */
-export function ourProgram(node: string, program: string, what: string, options: object): string[] {
-  const lean = ['--max-semi-space-size=1', '--max-old-space-size=64', '--no-warnings'];
-  return [node, ...lean, program, what, JSON.stringify(options)];
+/**
+ * Builds the command line that runs the bundled Pod program (`shim/main.ts`) in the given mode,
+ * with a small heap.
+ */
+export function buildNodeCommand(
+  node: string,
+  program: string,
+  mode: string,
+  options: object,
+): string[] {
+  const nodeFlags = ['--max-semi-space-size=1', '--max-old-space-size=64', '--no-warnings'];
+  return [node, ...nodeFlags, program, mode, JSON.stringify(options)];
 }
 
-/** The command line that starts a Pod's keeper, alone in its network. */
-export function walledPodCommand(hostname: string, disk?: Disk): string[] {
-  const { node, program } = supplied;
-  const { bound, links } = systemFolders();
-  const real = findNode();
+/** Builds the command line that starts a Pod's shim in its own namespaces. */
+export function buildIsolatedShimCommand(hostname: string, disk?: Disk): string[] {
+  const { node, program } = builtInPaths;
+  const { bound, links } = findSystemFolders();
+  const realNode = findNodeExecutable();
   const libraries = listNodeLibraries([...bound, ...Object.keys(links)]);
-  // A Node with libraries of its own finds them by its own path.
-  const ofNode = libraries.length > 0 ? [real, ...libraries] : [];
-  const place: Place = {
+  // A Node.js build with its own libraries locates them relative to its real path.
+  const nodeFiles = libraries.length > 0 ? [realNode, ...libraries] : [];
+  const layout: Place = {
     home: '/pod',
-    system: { bound: [...bound, ...ofNode], links, supplied: supplied.folder },
-    ...(disk && { disk: diskInside }),
+    system: { bound: [...bound, ...nodeFiles], links, supplied: builtInPaths.folder },
+    ...(disk && { disk: diskMountPath }),
   };
-  const command = ourProgram(node, program, 'keep', place);
+  const command = buildNodeCommand(node, program, 'keep', layout);
   const extra = [
     '--setenv',
     'NODE_CHANNEL_FD',
     String(channelFd),
-    ...ofNode.flatMap((path) => ['--ro-bind', path, path]),
-    ofNode.length > 0 ? '--symlink' : '--ro-bind',
-    real,
+    ...nodeFiles.flatMap((path) => ['--ro-bind', path, path]),
+    nodeFiles.length > 0 ? '--symlink' : '--ro-bind',
+    realNode,
     node,
     '--ro-bind-data',
     String(programFd),
     program,
   ];
-  if (!disk) return behindWalls(hostname, command, extra);
-  return showDisk(
+  if (!disk) return wrapInBubblewrap(hostname, command, extra);
+  return prepareDisk(
     disk,
-    behindWalls(hostname, command, [...bindDisk(disk), ...extra], getPersistentUid()),
+    wrapInBubblewrap(hostname, command, [...bindDisk(disk), ...extra], getPersistentUid()),
   );
 }
 
-/** A command in namespaces of its own: it sees this computer's programs, and neither its files nor its network. */
-export function behindWalls(
+/**
+ * Wraps a command in bubblewrap. It can see the host's programs, but not its other files or its
+ * network.
+ */
+export function wrapInBubblewrap(
   hostname: string,
   command: readonly string[],
   extra: readonly string[] = [],
   user = nextSandboxUid(),
 ): string[] {
-  const { bound, links } = systemFolders();
-  const walls = [
+  const { bound, links } = findSystemFolders();
+  const bwrap = [
     'bwrap',
     '--unshare-all',
     '--unshare-user',
@@ -93,20 +105,20 @@ export function behindWalls(
     '--dir',
     '/pod',
     '--dir',
-    supplied.folder,
+    builtInPaths.folder,
     ...extra,
     '--',
     ...command,
   ];
-  return asOtherUser(walls, user);
+  return asOtherUser(bwrap, user);
 }
 
-/** Where containers find what we supply. */
-export const supplied = {
+/** Where containers find Node.js and the bundled Pod program. */
+export const builtInPaths = {
   folder: '/opt/supplied',
   node: '/opt/supplied/node',
   program: '/opt/supplied/program.cjs',
 };
 
-/** Where programs are looked for in a container. */
-export const searchPath = `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:${supplied.folder}:${imageFolder}`;
+/** A container's PATH. */
+export const searchPath = `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:${builtInPaths.folder}:${imageFolder}`;

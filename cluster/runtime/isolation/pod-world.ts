@@ -4,102 +4,124 @@ import type { MountedFile } from '#small-cluster';
 import { hasProgram, openFolders } from '../images/has-program.ts';
 import type { Image, SuppliedTool } from '../images/image.ts';
 import { imageFolder } from '../images/image-files.ts';
-import { ownViewFiles } from '../images/own-views.ts';
-import { shimFiles, shimFolder } from '../images/shims.ts';
+import { createFilterScripts } from '../images/own-views.ts';
+import { createWrapperScripts, wrapperFolder } from '../images/shims.ts';
 import type { Place } from '../shim/rootfs/place.ts';
 import type { WebOptions } from '../shim/web/serve-web.ts';
 import type { Disk } from './disk.ts';
-import { findNode } from './node-files.ts';
-import { ourProgram, searchPath, supplied, walledPodCommand } from './pod-command.ts';
+import { findNodeExecutable } from './node-files.ts';
+import {
+  buildIsolatedShimCommand,
+  buildNodeCommand,
+  builtInPaths,
+  searchPath,
+} from './pod-command.ts';
 
-/** What a supplied program is told, besides its place. */
-export type SuppliedOptions = Pick<WebOptions, 'image'> &
+/** The options of a built-in program that don't depend on where it runs. */
+export type BuiltInOptions = Pick<WebOptions, 'image'> &
   Partial<Omit<WebOptions, 'hosts' | 'sockets' | 'root'>>;
 
-/** Where a supplied program runs. */
-export interface ContainerPlace {
+/** Identifies the container that a built-in program runs in. */
+export interface ContainerContext {
   readonly container: string;
-  /** The Pod's address; '' if it uses that of its node. */
+  /** The Pod's IP address, or '' if it uses the host network. */
   readonly ip: string;
 }
 
-/** What differs between a Pod behind walls and one that is made of plain processes. */
-export interface PodWorld {
-  /** Starts the Pod's keeper. */
-  readonly keeper: readonly string[];
-  /** Where our curl and its kind lie: behind those of this computer, or before them where only ours know Services. */
+/**
+ * Hides the differences between a Pod isolated by bubblewrap and a Pod made of plain host
+ * processes.
+ */
+export interface PodEnvironment {
+  /** The command line that starts the Pod's shim. */
+  readonly shimCommand: readonly string[];
+  /**
+   * Where our built-in curl and similar clients are installed. They come after the host's in PATH,
+   * or before them if only ours can reach Services.
+   */
   readonly clientFolder: string;
-  /** Whether its containers find a program of this computer. */
+  /** Returns true if containers can find this host program. */
   hasProgram(name: string): boolean;
-  /** What a container needs here besides the files of its image. */
-  shims(image: Image, ip: string): MountedFile[];
-  /** The variables of a container's processes. */
-  environment(container: string, own: readonly EnvVar[]): Record<string, string>;
-  /** The command line of a supplied program. It listens on the Pod's own addresses. */
-  suppliedCommand(
+  /** Returns the wrapper scripts that a container needs in addition to its image's files. */
+  createWrappers(image: Image, ip: string): MountedFile[];
+  /** Returns the environment variables of a container's processes. */
+  getEnv(container: string, containerEnv: readonly EnvVar[]): Record<string, string>;
+  /** Builds the command line of a built-in program, which listens on the Pod's own addresses. */
+  getBuiltInCommand(
     program: 'web' | 'client' | SuppliedTool,
-    options: SuppliedOptions,
-    place: ContainerPlace,
+    options: BuiltInOptions,
+    context: ContainerContext,
   ): string[];
 }
 
-/** A Pod with its own network and files. */
-export function walledWorld(hostname: string, disk?: Disk): PodWorld {
+/** Creates the environment of a Pod with its own network and file system. */
+export function createIsolatedEnvironment(hostname: string, disk?: Disk): PodEnvironment {
   return {
     clientFolder: imageFolder,
-    keeper: walledPodCommand(hostname, disk),
+    shimCommand: buildIsolatedShimCommand(hostname, disk),
     hasProgram: (name) => hasProgram(name),
-    shims: (_, ip) => ownViewFiles(ip, (name) => hasProgram(name)),
-    environment: (_, own) => ({
-      PATH: `${shimFolder}:${searchPath}`,
+    createWrappers: (_, ip) => createFilterScripts(ip, (name) => hasProgram(name)),
+    getEnv: (_, containerEnv) => ({
+      PATH: `${wrapperFolder}:${searchPath}`,
       HOSTNAME: hostname,
       HOME: '/root',
-      ...plain(own),
+      ...toEnvRecord(containerEnv),
     }),
-    // Not on all addresses: those of Services are in this network, too, with the same ports.
-    suppliedCommand: (program, options, { ip }) =>
-      ourProgram(supplied.node, supplied.program, program, {
+    // Don't bind all addresses: Service IPs are also in this network and use the same ports.
+    getBuiltInCommand: (program, options, { ip }) =>
+      buildNodeCommand(builtInPaths.node, builtInPaths.program, program, {
         ...options,
         hosts: ['127.0.0.1', ...(ip ? [ip] : [])],
       }),
   };
 }
 
-/** A Pod of plain processes: its folder is below `home`, and web servers listen on socket files, so that many can have a port. */
-export function openWorld(
+/**
+ * Creates the environment of a Pod made of plain processes. Its files live under `home`, and web
+ * servers listen on Unix sockets so that several Pods can use the same port.
+ */
+export function createHostEnvironment(
   hostname: string,
-  place: Omit<Place, 'system'>,
+  layout: Omit<Place, 'system'>,
   program: string,
-): PodWorld {
-  const { home } = place;
+): PodEnvironment {
+  const { home } = layout;
   return {
-    keeper: ourProgram(findNode(), program, 'keep', { ...place, system: null }),
-    clientFolder: shimFolder,
+    shimCommand: buildNodeCommand(findNodeExecutable(), program, 'keep', {
+      ...layout,
+      system: null,
+    }),
+    clientFolder: wrapperFolder,
     hasProgram: (name) => hasProgram(name, openFolders()),
-    shims: (image) =>
-      shimFiles(image, openFolders(), ourProgram(findNode(), program, 'lease-port', {})),
-    environment: (container, own) => {
+    createWrappers: (image) =>
+      createWrapperScripts(
+        image,
+        openFolders(),
+        buildNodeCommand(findNodeExecutable(), program, 'lease-port', {}),
+      ),
+    getEnv: (container, containerEnv) => {
       const folder = join(home, 'rooms', container);
-      const { PATH = openFolders().join(':'), ...given } = plain(own);
+      const { PATH = openFolders().join(':'), ...otherEnv } = toEnvRecord(containerEnv);
       return {
         HOSTNAME: hostname,
         HOME: folder,
         TMPDIR: join(folder, 'tmp'),
-        ...given,
-        PATH: [join(folder, shimFolder), PATH, join(folder, imageFolder)].join(':'),
+        ...otherEnv,
+        PATH: [join(folder, wrapperFolder), PATH, join(folder, imageFolder)].join(':'),
         POD_FILES: folder,
       };
     },
-    suppliedCommand: (what, options, { container }) =>
-      ourProgram(findNode(), program, what, {
+    getBuiltInCommand: (mode, options, { container }) =>
+      buildNodeCommand(findNodeExecutable(), program, mode, {
         ...options,
-        // Relative to the container's folder: the whole path can be too long for a socket.
+        // Relative to the container's directory, because the full path may be too long for a Unix
+        // socket.
         sockets: '../..',
         root: join(home, 'rooms', container),
       }),
   };
 }
 
-function plain(env: readonly EnvVar[]): Record<string, string> {
+function toEnvRecord(env: readonly EnvVar[]): Record<string, string> {
   return Object.fromEntries(env.map(({ name, value = '' }) => [name, value]));
 }

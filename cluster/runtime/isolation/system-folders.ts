@@ -1,10 +1,12 @@
 import { existsSync, lstatSync, readlinkSync } from 'node:fs';
 import type { SystemFolders } from '../shim/rootfs/place.ts';
 
-/** Where programs and their libraries lie, on all kinds of Linux. */
+/** Where Linux distributions keep programs and libraries. */
 const folders = ['/usr', '/bin', '/sbin', '/lib', '/lib32', '/lib64', '/nix/store'];
-/** What programs of these folders read: the tools behind Debian's alternatives, certificates, time zones. */
-const settings = [
+/**
+ * Configuration that those programs read: Debian's alternatives, certificates and the time zone.
+ */
+const configPaths = [
   '/etc/alternatives',
   '/etc/ssl',
   '/etc/pki',
@@ -12,12 +14,14 @@ const settings = [
   '/etc/localtime',
 ];
 
-/** The parts of this computer that containers see, read-only: its programs, and nothing of its people. */
-export function systemFolders(): SystemFolders {
-  const found = [...folders, ...settings].filter((path) => existsSync(path));
-  const links = found.filter((path) => lstatSync(path).isSymbolicLink() && folders.includes(path));
+/** Returns the host paths that containers see, read-only: system programs, but no user data. */
+export function findSystemFolders(): SystemFolders {
+  const existing = [...folders, ...configPaths].filter((path) => existsSync(path));
+  const links = existing.filter(
+    (path) => lstatSync(path).isSymbolicLink() && folders.includes(path),
+  );
   return {
-    bound: found.filter((path) => !links.includes(path)),
+    bound: existing.filter((path) => !links.includes(path)),
     links: Object.fromEntries(links.map((path) => [path, readlinkSync(path)])),
   };
 }

@@ -4,44 +4,44 @@ import type { LogWriter } from './log-writer.ts';
 
 const chunkBytes = 131_072;
 
-/** Reads a log line by line, up to where it is written, and on from there when there is more. */
+/** Reads a log line by line, across rotations. Each read resumes where the previous one stopped. */
 export class LogCursor {
   readonly #log: LogWriter;
   readonly #chunk = Buffer.alloc(chunkBytes);
-  #part: number;
+  #fileIndex: number;
   #position = 0;
 
   constructor(log: LogWriter) {
     this.#log = log;
-    this.#part = Math.max(0, log.part - 1);
+    this.#fileIndex = Math.max(0, log.fileIndex - 1);
   }
 
-  /** The lines that are there now and have not been read. */
+  /** Yields the lines written since the last read. */
   *read(): Generator<LogLine> {
     for (;;) {
       const text = this.#readChunk();
       if (text) yield* text.split('\n').slice(0, -1).map(parseLogLine);
-      else if (this.#part < this.#log.part) this.#turnOver();
+      else if (this.#fileIndex < this.#log.fileIndex) this.#nextFile();
       else return;
     }
   }
 
-  #turnOver(): void {
-    this.#part += 1;
+  #nextFile(): void {
+    this.#fileIndex += 1;
     this.#position = 0;
   }
 
-  /** Whole lines only; a line is much shorter than a chunk. */
+  /** Returns only complete lines. A line is always much shorter than a chunk. */
   #readChunk(): string {
     try {
-      const file = openSync(this.#log.pathOf(this.#part)!, 'r');
+      const file = openSync(this.#log.getPath(this.#fileIndex)!, 'r');
       const size = readSync(file, this.#chunk, 0, chunkBytes, this.#position);
       closeSync(file);
       const end = this.#chunk.subarray(0, size).lastIndexOf(10) + 1;
       this.#position += end;
       return this.#chunk.toString('utf8', 0, end);
     } catch {
-      // A slow reader: this part has been removed.
+      // The reader fell behind, and this file has been deleted.
       return '';
     }
   }

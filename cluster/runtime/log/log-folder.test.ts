@@ -13,46 +13,46 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(path, { recursive: true, force: true }));
 
-/** Prints so much that the log fills three files. */
+/** Writes enough output to fill three files. */
 async function fill(logs: LogFolder): Promise<LogWriter> {
   const options = { partBytes: () => 1000, discard: (file: string) => logs.discard(file) };
   const log = new LogWriter(logs.takeFile(pod, 'app', 0), options);
   for (let i = 0; i < 3; i++) {
     const output = new PassThrough();
     output.end(`${i}${'x'.repeat(i < 2 ? 1000 : 10)}\n`);
-    await log.take(output, 'stdout');
+    await log.capture(output, 'stdout');
   }
   return log;
 }
 
-const sizes = (logs: LogFolder) => logs.list().map(({ files }) => files.length);
+const countFiles = (logs: LogFolder) => logs.list().map(({ files }) => files.length);
 
-it('the files of a log are listed as the kubelet names them, the oldest first', async () => {
+it("lists a log's files oldest first, with the kubelet's file names", async () => {
   const logs = new LogFolder(path, true);
   const log = await fill(logs);
-  const [found] = logs.list();
-  expect(found!.name).toBe('shop_web_u1/app/0.log');
-  const names = found!.files.map((file) => file.path.split('/').at(-1)!.replace(/\d/g, '0'));
+  const [listed] = logs.list();
+  expect(listed!.name).toBe('shop_web_u1/app/0.log');
+  const names = listed!.files.map((file) => file.path.split('/').at(-1)!.replace(/\d/g, '0'));
   expect(names).toEqual([...Array(2).fill('0.log.00000000-000000-000'), '0.log']);
   log.close();
 });
 
-it('a file that the kubelet gives up waits for the collector, also after a restart', async () => {
+it('keeps a discarded file until the collector releases it, even across a restart', async () => {
   const logs = new LogFolder(path, true);
   const log = await fill(logs);
   const [oldest, , current] = logs.list()[0]!.files;
   logs.release(current!.path);
-  expect(sizes(logs), 'the kubelet still needs it').toEqual([3]);
+  expect(countFiles(logs), 'the kubelet still needs it').toEqual([3]);
   logs.release(oldest!.path);
-  expect(sizes(logs)).toEqual([2]);
+  expect(countFiles(logs)).toEqual([2]);
   log.remove();
-  expect(sizes(logs)).toEqual([2]);
+  expect(countFiles(logs)).toEqual([2]);
   const next = new LogFolder(path, true);
   for (const file of next.list()[0]!.files) next.release(file.path);
   expect(existsSync(join(path, 'shop_web_u1'))).toBe(false);
 });
 
-it('a log that is written again is not deleted because an earlier machine had given it up', async () => {
+it("doesn't delete a reused log file that was discarded before a restart", async () => {
   (await fill(new LogFolder(path, true))).close();
   const logs = new LogFolder(path, true);
   const log = await fill(logs);
@@ -61,15 +61,15 @@ it('a log that is written again is not deleted because an earlier machine had gi
   log.close();
 });
 
-it('without a collector, it is deleted at once', async () => {
+it("deletes discarded files immediately when there's no collector", async () => {
   const logs = new LogFolder(path);
   const log = await fill(logs);
-  expect(sizes(logs)).toEqual([2]);
+  expect(countFiles(logs)).toEqual([2]);
   log.remove();
-  expect(sizes(logs)).toEqual([]);
+  expect(countFiles(logs)).toEqual([]);
 });
 
-it('the longest names of Pods fit', () => {
+it('keeps directory names short enough for the longest Pod names', () => {
   const long = { namespace: 'n'.repeat(63), name: 'p'.repeat(253), uid: 'u'.repeat(36) };
   const [folder] = new LogFolder(path)
     .takeFile(long, 'app', 0)

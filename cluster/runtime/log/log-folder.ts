@@ -11,73 +11,73 @@ import {
 import { dirname, join, relative } from 'node:path';
 import type { PodIdentity } from '#small-cluster';
 
-/** A file with a part of a log. */
-export interface FoundFile {
+/** One file of a container log, either rotated or current. */
+export interface LogFileInfo {
   readonly path: string;
-  /** Stays the same when the file gets another name. Another file has another one. */
+  /** Identifies the file, even after it's renamed. */
   readonly id: string;
   readonly size: number;
 }
 
-/** The log of one run of a container. */
-export interface FoundLog {
-  /** Below the folder: `NAMESPACE_POD_UID/CONTAINER/0.log`. */
+/** The log of one container run. */
+export interface ContainerLogInfo {
+  /** Relative to the log directory: `NAMESPACE_POD_UID/CONTAINER/0.log`. */
   readonly name: string;
-  /** The oldest one first. The last one can still grow. */
-  readonly files: readonly FoundFile[];
+  /** Oldest first. The last one may still grow. */
+  readonly files: readonly LogFileInfo[];
 }
 
-/** With a namespace and a uid, the name of a folder has at most 255 characters then. */
-const longestName = 150;
-/** With how many files that the kubelet has given up a collector can be behind, in bytes. */
-const mostLeft = 50_000_000;
+/** Keeps a directory name, which also includes the namespace and UID, within 255 characters. */
+const maxPodNameLength = 150;
+/** How much discarded log data is retained for a collector that has fallen behind. */
+const maxRetainedBytes = 50_000_000;
 
 /**
- * `/var/log/pods` of a node. Files that the kubelet does not need any more are deleted at once, or, if a collector reads them,
- * when it has read them. A real kubelet does not wait: it keeps five files of 10 MiB, and a collector that is slower loses lines.
+ * A node's `/var/log/pods`. Files that the kubelet discards are deleted immediately or, if there's
+ * a log collector, once it has read them. A real kubelet doesn't wait: it keeps five files of 10
+ * MiB, and a slow collector loses lines.
  */
 export class LogFolder {
   readonly path: string;
-  readonly #isCollected: boolean;
-  /** Those that the kubelet has given up, the oldest first. */
-  readonly #left = new Set<string>();
+  readonly #hasCollector: boolean;
+  /** Files that the kubelet has discarded but that still exist, oldest first. */
+  readonly #discarded = new Set<string>();
 
-  constructor(path: string, isCollected = false) {
+  constructor(path: string, hasCollector = false) {
     this.path = path;
-    this.#isCollected = isCollected;
-    if (!isCollected) rmSync(path, { recursive: true, force: true });
+    this.#hasCollector = hasCollector;
+    if (!hasCollector) rmSync(path, { recursive: true, force: true });
     mkdirSync(path, { recursive: true });
-    // What an earlier machine has left: nothing writes there any more.
-    for (const { files } of this.list()) for (const file of files) this.#left.add(file.path);
+    // Nothing writes to files left over from before a restart.
+    for (const { files } of this.list()) for (const file of files) this.#discarded.add(file.path);
   }
 
-  /** The file into which a run of a container writes from now on. */
+  /** Returns the path of the log file for a new container run. */
   takeFile({ namespace, name, uid }: PodIdentity, container: string, restartCount: number): string {
-    const folder = `${namespace}_${name.slice(0, longestName)}_${uid}`;
+    const folder = `${namespace}_${name.slice(0, maxPodNameLength)}_${uid}`;
     const path = join(this.path, folder, container, `${restartCount}.log`);
-    // An earlier machine can have left a file of this name.
-    this.#left.delete(path);
+    // A file with this name may be left over from before a restart.
+    this.#discarded.delete(path);
     return path;
   }
 
-  /** The kubelet does not need this file any more. */
+  /** Marks a file as no longer needed by the kubelet. */
   discard(path: string): void {
-    this.#left.add(path);
-    let bytes = this.#isCollected ? 0 : mostLeft;
-    for (const each of [...this.#left].toReversed()) {
-      bytes += statSync(each, { throwIfNoEntry: false })?.size ?? 0;
-      if (bytes >= mostLeft) this.#delete(each);
+    this.#discarded.add(path);
+    let bytes = this.#hasCollector ? 0 : maxRetainedBytes;
+    for (const file of [...this.#discarded].toReversed()) {
+      bytes += statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+      if (bytes >= maxRetainedBytes) this.#delete(file);
     }
   }
 
-  /** The collector does not need this file any more. It is deleted if the kubelet does not either. */
+  /** Marks a file as read by the collector, and deletes it if the kubelet has discarded it. */
   release(path: string): void {
-    if (this.#left.has(path)) this.#delete(path);
+    if (this.#discarded.has(path)) this.#delete(path);
   }
 
-  /** All logs that are there now. */
-  list(): FoundLog[] {
-    const containers = foldersIn(this.path).flatMap(foldersIn);
+  list(): ContainerLogInfo[] {
+    const containers = listSubdirectories(this.path).flatMap(listSubdirectories);
     return containers.flatMap((container) => {
       const files = readdirSync(container);
       const current = new Set(files.map((file) => file.replace(/\.log.*$/, '.log')));
@@ -92,37 +92,42 @@ export class LogFolder {
   }
 
   #delete(path: string): void {
-    this.#left.delete(path);
+    this.#discarded.delete(path);
     rmSync(path, { force: true });
     try {
-      // Folders that are not empty stay.
+      // Fails harmlessly if the directory isn't empty.
       rmdirSync(dirname(path));
       rmdirSync(dirname(dirname(path)));
     } catch {}
   }
 }
 
-function foldersIn(path: string): string[] {
+function listSubdirectories(path: string): string[] {
   const entries = readdirSync(path, { withFileTypes: true });
   return entries.filter((entry) => entry.isDirectory()).map(({ name }) => join(path, name));
 }
 
-function statAll(folder: string, files: readonly string[]): FoundFile[] {
+function statAll(folder: string, files: readonly string[]): LogFileInfo[] {
   return files.flatMap((file) => {
     const path = join(folder, file);
-    const found = statSync(path, { throwIfNoEntry: false });
-    return found ? [{ path, id: `${found.ino} ${readStart(path)}`.trim(), size: found.size }] : [];
+    const stats = statSync(path, { throwIfNoEntry: false });
+    return stats
+      ? [{ path, id: `${stats.ino} ${readFirstTimestamp(path)}`.trim(), size: stats.size }]
+      : [];
   });
 }
 
-/** As long as the time of a line. */
-const startBytes = 30;
+/** The length of a line's timestamp. */
+const timestampBytes = 30;
 
-/** The time of its first line. The inode alone is not enough, because a new file can get that of a deleted one. */
-function readStart(path: string): string {
-  const start = Buffer.alloc(startBytes);
+/**
+ * Reads the first line's timestamp. The inode alone doesn't identify a file, because inodes are
+ * reused.
+ */
+function readFirstTimestamp(path: string): string {
+  const start = Buffer.alloc(timestampBytes);
   const file = openSync(path, 'r');
-  const length = readSync(file, start, 0, startBytes, 0);
+  const length = readSync(file, start, 0, timestampBytes, 0);
   closeSync(file);
   return start.toString('latin1', 0, length);
 }

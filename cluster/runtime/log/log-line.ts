@@ -1,19 +1,22 @@
-/** A line of a container's log file, in the format that container runtimes write and kubelets read. */
+/** A line of a container's log file, in the CRI log format. */
 export interface LogLine {
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly at: number;
   readonly stream: 'stdout' | 'stderr';
-  /** False if the container has not ended the line here. */
+  /** False for a partial line, which the next entry continues. */
   readonly full: boolean;
   readonly text: string;
 }
 
-/** Upstream: kubernetes pkg/kubelet/kuberuntime/logs/logs.go (parseCRILog): time, stream, `F` or `P`, text. */
+/**
+ * Formats a line as: time, stream, `F` (full) or `P` (partial), text.
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/logs/logs.go (parseCRILog).
+ */
 export function formatLogLine({ at, stream, full, text }: LogLine): string {
   return `${formatLogTime(at)} ${stream} ${full ? 'F' : 'P'} ${text}\n`;
 }
 
-/** Reads what formatLogLine wrote. */
+/** Parses the output of `formatLogLine`. */
 export function parseLogLine(line: string): LogLine {
   const [time = '', stream, tag = ''] = line.split(' ', 3);
   const text = line.slice(time.length + (stream?.length ?? 0) + tag.length + 3);
@@ -21,7 +24,7 @@ export function parseLogLine(line: string): LogLine {
   return { at, stream: stream === 'stderr' ? 'stderr' : 'stdout', full: tag !== 'P', text };
 }
 
-/** With nine digits, as the real ones. */
+/** Formats a timestamp with nine fractional digits, as real runtimes do. */
 export function formatLogTime(at: number): string {
   return new Date(at).toISOString().replace('Z', '000000Z');
 }

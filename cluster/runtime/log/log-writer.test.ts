@@ -11,7 +11,7 @@ vi.mock('../../supervisor/store/append-whole.ts', async (load) => {
   return { appendWhole: vi.fn(real.appendWhole) };
 });
 
-it('while the disk is full, a container loses its lines and goes on', async () => {
+it('drops lines while the disk is full, then resumes writing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'log-writer-'));
   const log = new LogWriter(join(folder, '0.log'), { partBytes: () => 1000 });
   vi.mocked(appendWhole).mockImplementationOnce(() => {
@@ -20,7 +20,7 @@ it('while the disk is full, a container loses its lines and goes on', async () =
   for (const line of ['one\n', 'two\n']) {
     const output = new PassThrough();
     output.end(line);
-    await log.take(output, 'stdout');
+    await log.capture(output, 'stdout');
   }
   expect(readFileSync(log.path, 'utf8')).toMatch(/^\S+ stdout F two\n$/);
   log.close();

@@ -7,98 +7,97 @@ import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { appendWhole } from '../../supervisor/store/append-whole.ts';
 import { formatLogLine, type LogLine } from './log-line.ts';
 
-/** A line that is longer is written in pieces. */
-const longestPiece = 16_384;
-/** So much can a container print in a second; then it has to wait, as for any slow reader. */
-const bytesPerMs = 4_000;
+/** Longer lines are split into partial entries. */
+const maxEntryLength = 16_384;
+/**
+ * Limits a container's output rate. A faster container blocks, as it would with any slow reader.
+ */
+const maxBytesPerMs = 4_000;
 
-/** What a log needs to know. */
 export interface LogWriterOptions {
-  /** How large a file can become. */
+  /** The size at which a file is rotated. */
   readonly partBytes: () => number;
-  /** A file that nobody here needs any more; by default it is deleted. */
+  /** Called with each file that the writer no longer needs. By default, the file is deleted. */
   readonly discard?: (path: string) => void;
 }
 
 /**
- * Writes what one run of a container prints into a file. When it is large, it gets a name with the time, as a kubelet does it,
- * and a new file takes its place. The last two stay.
+ * Writes the output of one container run to a file. Like the kubelet, it rotates a full file by
+ * adding a timestamp to its name. Only the last two files are kept.
  */
 export class LogWriter {
   readonly path: string;
-  readonly #partBytes: () => number;
+  readonly #maxFileBytes: () => number;
   readonly #discard: (path: string) => void;
-  readonly #waiting = new Set<() => void>();
+  readonly #waiters = new Set<() => void>();
   #file: number;
   #bytes = 0;
-  #part = 0;
-  /** The file before the present one. */
-  #before: string | undefined;
+  #fileIndex = 0;
+  /** The most recently rotated file. */
+  #rotatedPath: string | undefined;
   #closed = false;
 
-  constructor(path: string, { partBytes, discard = deleteFile }: LogWriterOptions) {
+  constructor(path: string, { partBytes: maxFileBytes, discard = deleteFile }: LogWriterOptions) {
     this.path = path;
-    this.#partBytes = partBytes;
+    this.#maxFileBytes = maxFileBytes;
     this.#discard = discard;
     mkdirSync(dirname(path), { recursive: true });
-    // A run with the same number, from before the machine was started again.
-    if (existsSync(path)) discard(rename(path));
+    // Left by a run with the same restart count, from before the machine restarted.
+    if (existsSync(path)) discard(renameWithTimestamp(path));
     this.#file = openSync(path, 'a');
   }
 
-  /** The number of the file that is written at present. */
-  get part(): number {
-    return this.#part;
+  /** The index of the current file, which increases with each rotation. */
+  get fileIndex(): number {
+    return this.#fileIndex;
   }
 
-  /** Where a part lies; undefined if it is gone. */
-  pathOf(part: number): string | undefined {
-    if (part === this.#part) return this.path;
-    return part === this.#part - 1 ? this.#before : undefined;
+  /** Returns the path of the file with this index, or undefined if it was discarded. */
+  getPath(fileIndex: number): string | undefined {
+    if (fileIndex === this.#fileIndex) return this.path;
+    return fileIndex === this.#fileIndex - 1 ? this.#rotatedPath : undefined;
   }
 
-  /** True when nothing more comes. */
   get closed(): boolean {
     return this.#closed;
   }
 
-  /** Resolves when there is more to read, or nothing more comes. */
-  grown(): Promise<void> {
+  /** Resolves when more output has been written or the log is closed. */
+  waitForOutput(): Promise<void> {
     return new Promise((resolve) => {
       if (this.#closed) resolve();
-      else this.#waiting.add(resolve);
+      else this.#waiters.add(resolve);
     });
   }
 
-  /** Writes all that a stream brings; resolves at its end. */
-  async take(stream: Readable, name: LogLine['stream']): Promise<void> {
+  /** Copies a stream into the log, and resolves when the stream ends. */
+  async capture(stream: Readable, name: LogLine['stream']): Promise<void> {
     const decoder = new StringDecoder('utf8');
     let rest = '';
     stream.on('data', (chunk: Buffer) => {
       const lines = (rest + decoder.write(chunk)).split('\n');
       rest = lines.pop()!;
-      this.#write(lines.flatMap((line) => inPieces(line)).map((line) => ({ ...line, name })));
-      if (rest.length > longestPiece) {
+      this.#write(lines.flatMap((line) => splitLongLine(line)).map((line) => ({ ...line, name })));
+      if (rest.length > maxEntryLength) {
         this.#write([{ text: rest, full: false, name }]);
         rest = '';
       }
       stream.pause();
-      setTimeout(() => stream.resume(), chunk.length / bytesPerMs);
+      setTimeout(() => stream.resume(), chunk.length / maxBytesPerMs);
     });
-    // It may have ended before this: a quick command has.
+    // The stream of a quick command may have ended already.
     await finished(stream, { writable: false }).catch(() => {});
     if (rest) this.#write([{ text: rest, full: false, name }]);
     stream.destroy();
   }
 
-  /** Gives up its files. */
+  /** Closes the log and discards its files. */
   remove(): void {
     this.close();
-    if (this.#before) this.#discard(this.#before);
+    if (this.#rotatedPath) this.#discard(this.#rotatedPath);
     this.#discard(this.path);
   }
 
-  /** Nothing more comes. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -112,26 +111,26 @@ export class LogWriter {
     const text = lines.map(({ name, ...line }) => formatLogLine({ ...line, at, stream: name }));
     try {
       this.#bytes += appendWhole(this.#file, text.join(''));
-      if (this.#bytes > this.#partBytes()) this.#turnOver();
+      if (this.#bytes > this.#maxFileBytes()) this.#rotate();
     } catch {
-      // The disk is full. These lines are lost, as on a real node, and the cluster goes on.
+      // The disk is full. As on a real node, these lines are lost and the cluster keeps running.
     }
     this.#wake();
   }
 
-  #turnOver(): void {
-    const [full, name] = [this.#file, rename(this.path)];
+  #rotate(): void {
+    const [full, name] = [this.#file, renameWithTimestamp(this.path)];
     this.#file = openSync(this.path, 'a');
     closeSync(full);
-    if (this.#before) this.#discard(this.#before);
-    this.#before = name;
-    this.#part += 1;
+    if (this.#rotatedPath) this.#discard(this.#rotatedPath);
+    this.#rotatedPath = name;
+    this.#fileIndex += 1;
     this.#bytes = 0;
   }
 
   #wake(): void {
-    for (const resolve of this.#waiting) resolve();
-    this.#waiting.clear();
+    for (const resolve of this.#waiters) resolve();
+    this.#waiters.clear();
   }
 }
 
@@ -139,8 +138,11 @@ function deleteFile(path: string): void {
   rmSync(path, { force: true });
 }
 
-/** `0.log` becomes `0.log.20261221-090000-000`. A kubelet writes no milliseconds, because it looks only every 10 s. */
-function rename(path: string): string {
+/**
+ * Renames `0.log` to a name like `0.log.20261221-090000-000`. The kubelet omits the milliseconds
+ * because it only checks every 10 s.
+ */
+function renameWithTimestamp(path: string): string {
   for (let at = Date.now(); ; at += 1) {
     const [day, time, ms] = new Date(at).toISOString().replace(/[-:Z]/g, '').split(/[T.]/);
     const next = `${path}.${day}-${time}-${ms}`;
@@ -150,12 +152,12 @@ function rename(path: string): string {
   }
 }
 
-function inPieces(line: string): { text: string; full: boolean }[] {
+function splitLongLine(line: string): { text: string; full: boolean }[] {
   const pieces = [];
-  for (let from = 0; from === 0 || from < line.length; from += longestPiece)
+  for (let from = 0; from === 0 || from < line.length; from += maxEntryLength)
     pieces.push({
-      text: line.slice(from, from + longestPiece),
-      full: from + longestPiece >= line.length,
+      text: line.slice(from, from + maxEntryLength),
+      full: from + maxEntryLength >= line.length,
     });
   return pieces;
 }

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { LogWriter } from './log-writer.ts';
-import { type LogWish, readLog } from './read-log.ts';
+import { type ReadLogOptions, readLog } from './read-log.ts';
 
 let folder: string;
 let log: LogWriter;
@@ -19,24 +19,24 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Prints as a container would and reads the log with this wish. */
-async function print(...pieces: string[]): Promise<void> {
+/** Writes to the log as a container's stdout would. */
+async function print(...chunks: string[]): Promise<void> {
   const output = new PassThrough();
-  const written = log.take(output, 'stdout');
-  for (const piece of pieces) output.write(piece);
+  const written = log.capture(output, 'stdout');
+  for (const chunk of chunks) output.write(chunk);
   output.end();
   await written;
 }
 
-const read = (wish: Partial<LogWish> = {}) =>
-  text(readLog(log, { follow: false, timestamps: false, ...wish }));
+const read = (options: Partial<ReadLogOptions> = {}) =>
+  text(readLog(log, { follow: false, timestamps: false, ...options }));
 
-it('a log is read as it was printed, also without a last line feed', async () => {
+it('returns the output unchanged, even without a trailing newline', async () => {
   await print('one\ntw', 'o\n\nthr', 'ee');
   expect(await read()).toBe('one\ntwo\n\nthree');
 });
 
-it('the last lines, the first bytes, the time of each line', async () => {
+it('supports tailLines, limitBytes and timestamps', async () => {
   await print('one\ntwo\nthree\n');
   expect(await read({ tailLines: 2 })).toBe('two\nthree\n');
   expect(await read({ tailLines: 0 })).toBe('');
@@ -46,7 +46,7 @@ it('the last lines, the first bytes, the time of each line', async () => {
   );
 });
 
-it('only what was printed since a time', async () => {
+it('returns only the lines written after `since`', async () => {
   await print('old\n');
   await wait(5);
   const since = Date.now();
@@ -54,7 +54,7 @@ it('only what was printed since a time', async () => {
   expect(await read({ since })).toBe('new\n');
 });
 
-it('who follows a log gets what comes later, until the container ends', async () => {
+it('follows new output until the container exits', async () => {
   await print('one\n');
   const followed = read({ follow: true });
   await wait(20);
@@ -65,7 +65,7 @@ it('who follows a log gets what comes later, until the container ends', async ()
   expect(await followed).toBe('one\ntwo\nthree\n');
 });
 
-it('a talkative container fills two files and no more, and a line of any length comes out whole', async () => {
+it('keeps at most two files for a noisy container and reassembles long lines', async () => {
   await print(...Array.from({ length: 60 }, (_, n) => `${n}${'é'.repeat(20_000)}\n`));
   expect(readdirSync(folder)).toHaveLength(2);
   const lines = (await read()).split('\n');

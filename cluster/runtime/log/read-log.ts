@@ -4,43 +4,50 @@ import { LogCursor } from './log-cursor.ts';
 import { formatLogTime, type LogLine } from './log-line.ts';
 import type { LogWriter } from './log-writer.ts';
 
-/** Which lines of a log, and how they are shown. */
-export type LogWish = Pick<
+/** Selects which log lines to return and how to format them. */
+export type ReadLogOptions = Pick<
   LogConnection,
   'follow' | 'timestamps' | 'tailLines' | 'since' | 'limitBytes'
 >;
 
-/** A container's log as it was printed. It ends at once, or with the container if it is followed. */
-export function readLog(log: LogWriter, wish: LogWish): Readable {
-  return Readable.from(limited(printed(log, wish), wish.limitBytes), { objectMode: false });
+/** Streams a container's output. With `follow`, the stream stays open until the container exits. */
+export function readLog(log: LogWriter, options: ReadLogOptions): Readable {
+  return Readable.from(limitBytes(readLines(log, options), options.limitBytes), {
+    objectMode: false,
+  });
 }
 
-async function* printed(log: LogWriter, wish: LogWish): AsyncGenerator<Buffer> {
+async function* readLines(log: LogWriter, options: ReadLogOptions): AsyncGenerator<Buffer> {
   const cursor = new LogCursor(log);
-  let skip = wish.tailLines === undefined ? 0 : count(new LogCursor(log)) - wish.tailLines;
+  let skip =
+    options.tailLines === undefined ? 0 : countLines(new LogCursor(log)) - options.tailLines;
   for (;;) {
     for (const line of cursor.read())
-      if (skip-- <= 0 && line.at >= (wish.since ?? 0)) yield show(line, wish.timestamps);
-    if (!wish.follow || log.closed) return;
-    await log.grown();
+      if (skip-- <= 0 && line.at >= (options.since ?? 0))
+        yield formatLine(line, options.timestamps);
+    if (!options.follow || log.closed) return;
+    await log.waitForOutput();
   }
 }
 
-function count(cursor: LogCursor): number {
+function countLines(cursor: LogCursor): number {
   let lines = 0;
   for (const _ of cursor.read()) lines += 1;
   return lines;
 }
 
-function show({ at, text, full }: LogLine, timestamps: boolean): Buffer {
+function formatLine({ at, text, full }: LogLine, timestamps: boolean): Buffer {
   return Buffer.from(`${timestamps ? `${formatLogTime(at)} ` : ''}${text}${full ? '\n' : ''}`);
 }
 
-async function* limited(pieces: AsyncIterable<Buffer>, bytes = Infinity): AsyncGenerator<Buffer> {
-  let left = bytes;
-  for await (const piece of pieces) {
-    yield piece.subarray(0, left);
-    left -= piece.length;
-    if (left <= 0) return;
+async function* limitBytes(
+  chunks: AsyncIterable<Buffer>,
+  bytes = Infinity,
+): AsyncGenerator<Buffer> {
+  let remaining = bytes;
+  for await (const chunk of chunks) {
+    yield chunk.subarray(0, remaining);
+    remaining -= chunk.length;
+    if (remaining <= 0) return;
   }
 }

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:dgram';
 import type { PeerPort } from '../shim/messages.ts';
-import { nameDoor } from './name-door.ts';
+import { formatPeerPort } from './name-door.ts';
 
 interface OpenSocket {
   readonly pod: string;
@@ -8,21 +8,24 @@ interface OpenSocket {
   readonly socket: Socket;
 }
 
-/** The sockets to which Pods send datagrams for others. A Pod cannot close what it has handed over. */
+/**
+ * Tracks the UDP sockets that receive a Pod's datagrams for its peers. The shim hands them to the
+ * daemon, so it can't close them itself.
+ */
 export class DatagramSockets {
   readonly #open = new Set<OpenSocket>();
 
-  /** `pod` is a uid. */
-  add(pod: string, door: PeerPort, socket: Socket): void {
-    const entry = { pod, door, socket };
+  /** `pod` is the Pod's UID. */
+  add(pod: string, peer: PeerPort, socket: Socket): void {
+    const entry = { pod, door: peer, socket };
     this.#open.add(entry);
     socket.once('close', () => this.#open.delete(entry));
   }
 
-  /** Closes those of a Pod that lead to none of these doors. */
-  keep(pod: string, doors: readonly PeerPort[]): void {
-    const wanted = new Set(doors.filter(({ protocol }) => protocol).map(nameDoor));
+  /** Closes all of a Pod's sockets except those for these peers. */
+  retain(pod: string, peers: readonly PeerPort[]): void {
+    const wanted = new Set(peers.filter(({ protocol }) => protocol).map(formatPeerPort));
     for (const entry of this.#open)
-      if (entry.pod === pod && !wanted.has(nameDoor(entry.door))) entry.socket.close();
+      if (entry.pod === pod && !wanted.has(formatPeerPort(entry.door))) entry.socket.close();
   }
 }

@@ -1,4 +1,4 @@
-/** A NetworkPolicy denies the connection. Its client gets no answer. */
+/** A NetworkPolicy denied the connection. The client gets no response. */
 export class DroppedError extends Error {
   override readonly name = 'DroppedError';
 }

@@ -1,21 +1,21 @@
 import { expect, it, vi } from 'vitest';
 import { DroppedError } from './dropped-error.ts';
-import { destinationOf, Firewall, thisComputer } from './firewall.ts';
+import { Firewall, hostClient, toPolicyDestination } from './firewall.ts';
 
-const door = { address: '127.96.1.1', port: 80 };
-const to = destinationOf(door);
+const peer = { address: '127.96.1.1', port: 80 };
+const to = toPolicyDestination(peer);
 
-it('a cluster without a policy asks no questions', async () => {
-  const ask = vi.fn(async () => [[0]]);
-  const firewall = new Firewall(ask);
-  await firewall.admit(thisComputer, to);
-  await firewall.forecast([], [{ door, to }]);
-  expect(ask).not.toHaveBeenCalled();
+it("doesn't query the plugin while the cluster has no policy", async () => {
+  const queryPlugin = vi.fn(async () => [[0]]);
+  const firewall = new Firewall(queryPlugin);
+  await firewall.admit(hostClient, to);
+  await firewall.forecast([], [{ door: peer, to }]);
+  expect(queryPlugin).not.toHaveBeenCalled();
 });
 
-it('a plugin that fails denies clients, but not the cluster itself', async () => {
+it('denies clients, but not the cluster itself, when the plugin fails', async () => {
   const firewall = new Firewall(() => Promise.reject(new Error('a mistake')));
-  firewall.isOn = true;
-  await expect(firewall.admit(thisComputer, to)).rejects.toThrow(DroppedError);
+  firewall.isEnabled = true;
+  await expect(firewall.admit(hostClient, to)).rejects.toThrow(DroppedError);
   await expect(firewall.admit(undefined, to)).resolves.toBeUndefined();
 });

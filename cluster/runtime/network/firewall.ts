@@ -7,73 +7,100 @@ import type {
 import { findIsolation } from '../isolation/find-isolation.ts';
 import type { PeerPort } from '../shim/messages.ts';
 import { DroppedError } from './dropped-error.ts';
-import { nameDoor } from './name-door.ts';
-import type { PodPlace } from './places.ts';
+import { formatPeerPort } from './name-door.ts';
+import type { NetworkPod } from './places.ts';
 
-/** Whether NetworkPolicies cut traffic on this computer. Without networks of their own, Pods can go around the firewall. */
+/**
+ * Returns true if NetworkPolicies are enforced on this host. Pods without their own network can
+ * bypass the firewall.
+ */
 export function enforcesNetworkPolicies(): boolean {
   return findIsolation().found;
 }
 
-/** What policies see of the person's programs and of the Ingress router: a client outside of the cluster. */
-export const thisComputer: Peer = { ip: '127.0.0.1' };
+/** How policies see the user's programs and the Ingress router: as a client outside the cluster. */
+export const hostClient: Peer = { ip: '127.0.0.1' };
 
-/** A port that Pods can call, and where it leads. */
+/** A port that Pods can connect to, and its actual destination. */
 export interface Route {
   readonly door: PeerPort;
   readonly to: Destination;
 }
 
-/** Drops what the network plugin denies. While it is off, it asks nothing. */
+/**
+ * Drops connections that the network plugin denies. While disabled, it doesn't query the plugin.
+ */
 export class Firewall {
-  /** On while the cluster has a policy. */
-  isOn = false;
-  readonly #ask: (question: PolicyQuestion) => Promise<PolicyAnswer>;
-  /** The names of doors, by the uid of the Pod. */
+  /** True while the cluster has at least one NetworkPolicy. */
+  isEnabled = false;
+  readonly #queryPlugin: (query: PolicyQuestion) => Promise<PolicyAnswer>;
+  /** The blocked `address:port` pairs of each Pod, by UID. */
   #dropped = new Map<string, readonly string[]>();
 
-  constructor(ask: (question: PolicyQuestion) => Promise<PolicyAnswer>) {
-    this.#ask = ask;
+  constructor(queryPlugin: (query: PolicyQuestion) => Promise<PolicyAnswer>) {
+    this.#queryPlugin = queryPlugin;
   }
 
-  /** Rejects with DroppedError if a new connection is denied, or if the plugin fails. Without `from`, the cluster itself calls. */
+  /**
+   * Rejects with DroppedError if a new connection is denied or the plugin fails. Connections
+   * without `from` come from the cluster itself and are always allowed.
+   */
   async admit(from: Peer | undefined, to: Destination): Promise<void> {
-    if (!this.isOn || !from) return;
-    const denied = await this.#ask({ from: [from], to: [to] }).catch(() => null);
+    if (!this.isEnabled || !from) return;
+    const denied = await this.#queryPlugin({ from: [from], to: [to] }).catch(() => null);
     if (denied?.[0]?.length !== 0)
       throw new DroppedError(`${from.ip} cannot connect to ${to.ip}:${to.port}`);
   }
 
-  /** Finds out which doors each Pod will call in vain. Gives the uids of the Pods for which that has changed. */
-  async forecast(pods: readonly PodPlace[], routes: readonly Route[]): Promise<string[]> {
-    const question = { from: pods.map(peerOf), to: routes.map(({ to }) => to), isForecast: true };
-    const denied = this.isOn ? await this.#ask(question).catch(() => null) : [];
+  /**
+   * Precomputes which peers each Pod is blocked from. Returns the UIDs of the Pods whose result
+   * changed.
+   */
+  async forecast(pods: readonly NetworkPod[], routes: readonly Route[]): Promise<string[]> {
+    const query = {
+      from: pods.map(toPolicyPeer),
+      to: routes.map(({ to }) => to),
+      isForecast: true,
+    };
+    const denied = this.isEnabled ? await this.#queryPlugin(query).catch(() => null) : [];
     if (!denied) return [];
-    const before = this.#dropped;
-    const nameAll = (indexes: readonly number[] = []) =>
-      indexes.map((index) => nameDoor(routes[index]!.door));
-    this.#dropped = new Map(pods.map(({ uid }, index) => [uid, nameAll(denied[index])]));
+    const previous = this.#dropped;
+    const formatPeers = (indexes: readonly number[] = []) =>
+      indexes.map((index) => formatPeerPort(routes[index]!.door));
+    this.#dropped = new Map(pods.map(({ uid }, index) => [uid, formatPeers(denied[index])]));
     return [...this.#dropped]
-      .filter(([uid, names]) => names.join() !== (before.get(uid) ?? []).join())
+      .filter(([uid, names]) => names.join() !== (previous.get(uid) ?? []).join())
       .map(([uid]) => uid);
   }
 
-  /** The doors of a Pod, with a mark on those that the last forecast denies. */
-  mark(uid: string, doors: readonly PeerPort[]): readonly PeerPort[] {
+  /** Returns a Pod's peers, with `isDropped` set on those that the last forecast denied. */
+  markDropped(uid: string, peers: readonly PeerPort[]): readonly PeerPort[] {
     const names = new Set(this.#dropped.get(uid));
-    if (names.size === 0) return doors;
-    return doors.map((door) =>
-      !door.protocol && names.has(nameDoor(door)) ? { ...door, isDropped: true } : door,
+    if (names.size === 0) return peers;
+    return peers.map((peer) =>
+      !peer.protocol && names.has(formatPeerPort(peer)) ? { ...peer, isDropped: true } : peer,
     );
   }
 }
 
-/** What policies see of a Pod. One in the network of its node is only the node's address to them. */
-export function peerOf({ address, node = '', namespace, name }: PodPlace): Peer {
+/**
+ * Describes a Pod for policy evaluation. A Pod on the host network appears only as its node's IP.
+ */
+export function toPolicyPeer({ address, node = '', namespace, name }: NetworkPod): Peer {
   return address ? { ip: address, pod: { namespace, name } } : { ip: node };
 }
 
-/** What policies see of a port. Without `pod`, its address belongs to a Service or a node. */
-export function destinationOf({ address, port, protocol }: PeerPort, pod?: PodPlace): Destination {
-  return { ...(pod ? peerOf(pod) : { ip: address }), port, protocol: protocol ? 'UDP' : 'TCP' };
+/**
+ * Describes a port for policy evaluation. Without `pod`, the address belongs to a Service or a
+ * node.
+ */
+export function toPolicyDestination(
+  { address, port, protocol }: PeerPort,
+  pod?: NetworkPod,
+): Destination {
+  return {
+    ...(pod ? toPolicyPeer(pod) : { ip: address }),
+    port,
+    protocol: protocol ? 'UDP' : 'TCP',
+  };
 }

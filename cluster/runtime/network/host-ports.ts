@@ -1,10 +1,10 @@
 import type { Container } from 'course/kit';
 import type { PeerPort } from '../shim/messages.ts';
-import type { HostPort, PodPlace } from './places.ts';
+import type { HostPort, NetworkPod } from './places.ts';
 
-const [anywhere, onlyHere] = ['0.0.0.0', '127.0.0.1'];
+const [anyAddress, loopback] = ['0.0.0.0', '127.0.0.1'];
 
-/** The ports of a node that containers want, at the node's address if they name no other one. */
+/** Lists the containers' host ports. Each binds the node's address unless it sets `hostIP`. */
 export function listHostPorts(containers: readonly Container[], node: string): HostPort[] {
   return containers
     .flatMap(({ ports = [] }) => ports)
@@ -12,7 +12,7 @@ export function listHostPorts(containers: readonly Container[], node: string): H
       hostPort
         ? [
             {
-              address: hostIP && hostIP !== anywhere ? hostIP : node,
+              address: hostIP && hostIP !== anyAddress ? hostIP : node,
               port: hostPort,
               to: containerPort,
               ...(protocol === 'UDP' && { protocol: 'udp' as const }),
@@ -22,33 +22,38 @@ export function listHostPorts(containers: readonly Container[], node: string): H
     );
 }
 
-/** The Pod behind a port of a node, as seen from another Pod or, without one, from this computer. */
+/** Finds the Pod behind a host port, as seen from the Pod `from` or, by default, from the host. */
 export function findHostPort(
-  pods: readonly PodPlace[],
-  door: PeerPort,
-  from?: PodPlace,
-): { readonly pod: PodPlace; readonly port: number } | undefined {
+  pods: readonly NetworkPod[],
+  peer: PeerPort,
+  from?: NetworkPod,
+): { readonly pod: NetworkPod; readonly port: number } | undefined {
   for (const pod of pods)
-    for (const each of pod.hostPorts ?? [])
-      if (isSameDoor(each, door) && canReach(each, pod, from)) return { pod, port: each.to };
+    for (const hostPort of pod.hostPorts ?? [])
+      if (isSamePort(hostPort, peer) && canReach(hostPort, pod, from))
+        return { pod, port: hostPort.to };
   return undefined;
 }
 
-/** All ports of nodes that a Pod can reach, or this computer. */
-export function listReachable(pods: readonly PodPlace[], from?: PodPlace): PeerPort[] {
+/** Lists the host ports reachable from the Pod `from` or, by default, from the host. */
+export function listReachableHostPorts(pods: readonly NetworkPod[], from?: NetworkPod): PeerPort[] {
   return pods.flatMap((pod) =>
     (pod.hostPorts ?? [])
-      .filter((each) => canReach(each, pod, from))
-      .map(({ to: _, ...door }) => door),
+      .filter((hostPort) => canReach(hostPort, pod, from))
+      .map(({ to: _, ...peer }) => peer),
   );
 }
 
-/** What a node has for itself can be reached by Pods that use its network. */
-function canReach({ address }: HostPort, { node }: PodPlace, from: PodPlace | undefined): boolean {
-  return address !== onlyHere || (from?.address === '' && from.node === node);
+/** A host port on loopback is reachable only from host-network Pods on the same node. */
+function canReach(
+  { address }: HostPort,
+  { node }: NetworkPod,
+  from: NetworkPod | undefined,
+): boolean {
+  return address !== loopback || (from?.address === '' && from.node === node);
 }
 
-function isSameDoor(one: PeerPort, other: PeerPort): boolean {
+function isSamePort(one: PeerPort, other: PeerPort): boolean {
   return (
     one.address === other.address && one.port === other.port && one.protocol === other.protocol
   );

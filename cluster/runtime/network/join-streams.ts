@@ -2,43 +2,46 @@ import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { DroppedError } from './dropped-error.ts';
 
-/** So long Linux waits for the answer to a handshake. */
-const longestSilenceMs = 127_000;
+/** How long Linux waits for a reply to a TCP handshake. */
+const handshakeTimeoutMs = 127_000;
 
-/** Connects a caller with whom they called. If that fails, the caller is hung up on, or hears nothing if a policy denies it. Never rejects. */
-export async function joinStreams(caller: Duplex, dialed: Promise<Duplex>): Promise<void> {
-  caller.on('error', () => {});
+/**
+ * Pipes a client and its target together. If dialing fails, the client is disconnected, or gets no
+ * response if a policy denied it. Never rejects.
+ */
+export async function joinStreams(client: Duplex, dialed: Promise<Duplex>): Promise<void> {
+  client.on('error', () => {});
   try {
-    const called = await dialed;
-    called.on('error', () => {});
-    // Its `close` has been, so nothing would end the other side.
-    if (caller.destroyed) return void called.destroy();
-    breakTogether(caller, called);
-    breakTogether(called, caller);
-    caller.pipe(called);
-    called.pipe(caller);
+    const target = await dialed;
+    target.on('error', () => {});
+    // The client's `close` event has already fired, so nothing else would close the target.
+    if (client.destroyed) return void target.destroy();
+    propagateAbort(client, target);
+    propagateAbort(target, client);
+    client.pipe(target);
+    target.pipe(client);
   } catch (error) {
-    if (error instanceof DroppedError) keepSilent(caller);
-    else hangUp(caller);
+    if (error instanceof DroppedError) blackhole(client);
+    else resetConnection(client);
   }
 }
 
-function keepSilent(caller: Duplex): void {
-  if (caller.destroyed) return;
-  const late = setTimeout(() => hangUp(caller), longestSilenceMs).unref();
-  caller.once('close', () => clearTimeout(late)).resume();
+function blackhole(client: Duplex): void {
+  if (client.destroyed) return;
+  const timer = setTimeout(() => resetConnection(client), handshakeTimeoutMs).unref();
+  client.once('close', () => clearTimeout(timer)).resume();
 }
 
-/** One side can end while the other still speaks. But one that breaks in the middle breaks the other. */
-function breakTogether(one: Duplex, other: Duplex): void {
-  one.once('close', () => {
-    if (!one.readableEnded || !one.writableFinished) other.destroy();
+/** Allows a half-close, but destroys the other side if one side closes abnormally. */
+function propagateAbort(source: Duplex, other: Duplex): void {
+  source.once('close', () => {
+    if (!source.readableEnded || !source.writableFinished) other.destroy();
   });
 }
 
-/** With a reset: the caller learns that it failed, and does not take it for an empty answer. */
-function hangUp(caller: Duplex): void {
-  // Only TCP has one, and the caller of a socket file has no address.
-  if (caller instanceof Socket && caller.remoteAddress) caller.resetAndDestroy();
-  else caller.destroy();
+/** Sends a TCP reset, so that the client sees a failure instead of an empty response. */
+function resetConnection(client: Duplex): void {
+  // Only TCP has resets. A Unix socket's client has no address.
+  if (client instanceof Socket && client.remoteAddress) client.resetAndDestroy();
+  else client.destroy();
 }

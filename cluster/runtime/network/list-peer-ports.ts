@@ -1,22 +1,22 @@
 import type { PeerPort } from '../shim/messages.ts';
-import type { ServicePlace } from './places.ts';
+import type { NetworkService } from './places.ts';
 
-/** Somebody whom Pods can reach. */
-export type Reachable = Pick<ServicePlace, 'address' | 'ports' | 'datagrams'>;
+/** An address that Pods can reach, with its TCP and UDP ports. */
+export type ReachableAddress = Pick<NetworkService, 'address' | 'ports' | 'datagrams'>;
 
-/** All ports of somebody, each as a place that can be called. */
-export function listPeerPorts({ address, ports, datagrams = [] }: Reachable): PeerPort[] {
+/** Expands an address into one entry per port. */
+export function listPeerPorts({ address, ports, datagrams = [] }: ReachableAddress): PeerPort[] {
   return [
     ...ports.map((port) => ({ address, port })),
     ...datagrams.map((port) => ({ address, port, protocol: 'udp' as const })),
   ];
 }
 
-/** The NodePorts of all Services, which each node has. */
+/** Lists every Service's NodePorts on every node. */
 export function listNodePorts(
-  services: readonly ServicePlace[],
+  services: readonly NetworkService[],
   nodes: readonly string[],
-): Reachable[] {
+): ReachableAddress[] {
   return services.flatMap(({ nodePorts = [], nodeDatagrams = [] }) =>
     nodes.map((address) => ({ address, ports: nodePorts, datagrams: nodeDatagrams })),
   );

@@ -1,6 +1,6 @@
 import type { PeerPort } from '../shim/messages.ts';
 
-/** `127.96.0.10:53` */
-export function nameDoor({ address, port }: PeerPort): string {
+/** Formats a peer as `127.96.0.10:53`. */
+export function formatPeerPort({ address, port }: PeerPort): string {
   return `${address}:${port}`;
 }

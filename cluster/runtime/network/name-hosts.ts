@@ -1,34 +1,38 @@
-import type { PodPlace, ServicePlace } from './places.ts';
+import type { NetworkPod, NetworkService } from './places.ts';
 
 type HostsOwner = Pick<
-  PodPlace,
+  NetworkPod,
   'hostname' | 'subdomain' | 'namespace' | 'address' | 'hostAliases'
 >;
 
-/** The names that a Pod knows, as /etc/hosts: its own, and those of Services as a cluster's DNS has them. */
-export function nameHosts(
+/**
+ * Builds a Pod's /etc/hosts, with its own names and the cluster DNS names of the given Services.
+ */
+export function formatHostsFile(
   { hostname, subdomain, namespace, address, hostAliases = [] }: HostsOwner,
-  services: readonly ServicePlace[],
+  services: readonly NetworkService[],
 ): string {
-  const long = subdomain && `${hostname}.${subdomain}.${namespace}.svc.cluster.local`;
-  const own = address ? [[address, ...(long ? [long] : []), hostname].join(' ')] : [];
-  const others = services.map((service) => {
-    const long = `${service.name}.${service.namespace}`;
-    const names = [long, `${long}.svc`, `${long}.svc.cluster.local`];
-    // The short name only means a Service of the Pod's own namespace.
+  const qualifiedName = subdomain && `${hostname}.${subdomain}.${namespace}.svc.cluster.local`;
+  const podEntries = address
+    ? [[address, ...(qualifiedName ? [qualifiedName] : []), hostname].join(' ')]
+    : [];
+  const serviceEntries = services.map((service) => {
+    const qualifiedName = `${service.name}.${service.namespace}`;
+    const names = [qualifiedName, `${qualifiedName}.svc`, `${qualifiedName}.svc.cluster.local`];
+    // The short name resolves only within the Pod's own namespace.
     return [service.address, ...(service.namespace === namespace ? [service.name] : []), ...names];
   });
-  const added = hostAliases.map(({ ip, hostnames = [] }) => [ip, ...hostnames]);
+  const aliasEntries = hostAliases.map(({ ip, hostnames = [] }) => [ip, ...hostnames]);
   const lines = [
-    // A Pod in the network of its node has no address of its own.
+    // A Pod on the host network has no address of its own.
     address
       ? '# Kubernetes-managed hosts file.'
       : '# Kubernetes-managed hosts file (host network).',
     '127.0.0.1 localhost',
-    ...own,
-    ...others.map((words) => words.join(' ')),
-    ...(added.length > 0 ? ['', '# Entries added by HostAliases.'] : []),
-    ...added.map((words) => words.join('\t')),
+    ...podEntries,
+    ...serviceEntries.map((fields) => fields.join(' ')),
+    ...(aliasEntries.length > 0 ? ['', '# Entries added by HostAliases.'] : []),
+    ...aliasEntries.map((fields) => fields.join('\t')),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -1,11 +1,14 @@
 import type { Socket as UdpSocket } from 'node:dgram';
 import type { Duplex } from 'node:stream';
 
-/** The name server of a cluster, as Pods reach it. */
+/** The cluster's DNS server, as Pods reach it. */
 export interface NameServer {
   readonly address: string;
-  /** Answers whoever sends something to this socket, which belongs to a Pod's network. If `admit` rejects, the datagram is lost. */
+  /**
+   * Serves DNS queries on a UDP socket in a Pod's network. A datagram is dropped if `admit`
+   * rejects.
+   */
   answerDatagrams(socket: UdpSocket, admit: () => Promise<void>): void;
-  /** Answers all questions of a connection. */
+  /** Serves all DNS queries on a TCP connection. */
   answerStream(stream: Duplex): void;
 }

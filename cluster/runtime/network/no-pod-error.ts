@@ -1,4 +1,4 @@
-/** The rules of kube-proxy lead to no Pod. */
+/** The kube-proxy rules don't route the connection to any Pod. */
 export class NoPodError extends Error {
   override readonly name = 'NoPodError';
 }

@@ -1,27 +1,32 @@
-import { servedDatagrams, servedPorts, servesAlone } from '../images/served-ports.ts';
+import { listServedPorts, listServedUdpPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { LocalPod } from '../pod/local-pod.ts';
 import { listHostPorts } from './host-ports.ts';
-import type { PodPlace } from './places.ts';
+import type { NetworkPod } from './places.ts';
 
-/** How others can reach a Pod. Only with walls can its own programs take the ports of others. */
-export function placeOf(pod: LocalPod, walls: boolean, node = ''): PodPlace {
+/**
+ * Describes a local Pod for the cluster network. Only in an isolated Pod can its programs shadow
+ * the ports of peers.
+ */
+export function toNetworkPod(pod: LocalPod, isIsolated: boolean, node = ''): NetworkPod {
   const { uid, name, namespace } = pod.identity;
-  const { hostname = name, disk: _, ...wishes } = pod.wishes;
+  const { hostname = name, disk: _, ...config } = pod.wishes;
   const containers = pod.runs.map(({ container }) => container);
   return {
     uid,
     name,
-    ...wishes,
+    ...config,
     hostname,
     namespace,
     address: pod.ip,
-    ports: [...new Set(containers.flatMap(servedPorts))],
-    datagrams: [...new Set(containers.flatMap(servedDatagrams))],
+    ports: [...new Set(containers.flatMap(listServedPorts))],
+    datagrams: [...new Set(containers.flatMap(listServedUdpPorts))],
     node,
     hostPorts: listHostPorts(containers, node),
-    taken: containers.filter((each) => walls && !servesAlone(each)).flatMap(servedPorts),
+    wildcardPorts: containers
+      .filter((each) => isIsolated && !runsBuiltInServer(each))
+      .flatMap(listServedPorts),
     dial: (port, caller) => pod.process.dial(port, caller),
     dialDatagrams: (caller) => pod.process.dialDatagrams(caller),
-    know: (surroundings) => pod.process.know(surroundings),
+    updateNetwork: (networkConfig) => pod.process.know(networkConfig),
   };
 }

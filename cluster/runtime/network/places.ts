@@ -3,54 +3,55 @@ import type { Duplex } from 'node:stream';
 import type { HostAlias, PodDNSConfig } from 'course/kit';
 import type { PeerPort, Surroundings } from '../shim/messages.ts';
 
-/** A Service as Pods can reach it. */
-export interface ServicePlace {
+/** A Service's address and ports, as Pods see them. */
+export interface NetworkService {
   readonly name: string;
   readonly namespace: string;
-  /** 127.96.x.y; Services without an address are left out. */
+  /** 127.96.x.y. Services without a cluster IP are left out. */
   readonly address: string;
   readonly ports: readonly number[];
-  /** Those for datagrams. */
+  /** The UDP ports. */
   readonly datagrams?: readonly number[];
-  /** Those by which each node lets callers from outside in. */
+  /** The TCP and UDP ports that every node opens to outside clients. */
   readonly nodePorts?: readonly number[];
   readonly nodeDatagrams?: readonly number[];
 }
 
-/** A Pod as others can reach it. */
-export interface PodPlace {
+/** A running Pod as the cluster network sees it. */
+export interface NetworkPod {
   readonly uid: string;
   readonly name: string;
   readonly namespace: string;
   readonly address: string;
-  /** The TCP ports that its containers name. */
+  /** The TCP ports that its containers declare. */
   readonly ports: readonly number[];
-  /** The UDP ports on which it hears datagrams. */
+  /** The UDP ports that it listens on. */
   readonly datagrams?: readonly number[];
-  /** Ports that programs of people listen on, on all addresses: nobody else's can be reached at them from this Pod. */
-  readonly taken: readonly number[];
-  /** The address of its node, and the ports there that lead to it. */
+  /**
+   * Ports that the user's programs bind on all addresses. This Pod can't reach any peer on these
+   * ports.
+   */
+  readonly wildcardPorts: readonly number[];
+  /** The IP address of its node. */
   readonly node?: string | undefined;
   readonly hostPorts?: readonly HostPort[];
-  /** What it calls itself. */
   readonly hostname: string;
-  /** The name of a group of Pods, which is a part of its long name. */
+  /** Part of the Pod's fully qualified domain name. */
   readonly subdomain?: string | undefined;
-  /** How its programs look up names. */
   readonly dnsPolicy?: string | undefined;
   readonly dnsConfig?: PodDNSConfig | undefined;
-  /** Names that its spec adds. */
+  /** Extra entries for /etc/hosts. */
   readonly hostAliases?: readonly HostAlias[] | undefined;
-  /** Its program sees the address `caller`. */
+  /** Connects to a port in the Pod. The server sees `caller` as the source address. */
   dial(port: number, caller?: string): Promise<Duplex>;
-  /** Gives a socket from which datagrams reach it at 127.0.0.1. */
+  /** Returns a UDP socket that reaches the Pod at 127.0.0.1. */
   dialDatagrams?(caller?: string): Promise<UdpSocket>;
-  /** Tells it whom it can reach. */
-  know?(surroundings: Surroundings): void;
+  /** Sends the Pod its current peers and DNS configuration. */
+  updateNetwork?(config: Surroundings): void;
 }
 
-/** A port of a node that leads to one Pod: a container's `hostPort`. */
+/** A container's `hostPort`: a port on the node that forwards to one Pod. */
 export interface HostPort extends PeerPort {
-  /** The port in the Pod. */
+  /** The container port. */
   readonly to: number;
 }

@@ -3,23 +3,22 @@ import type { Duplex } from 'node:stream';
 import type { Peer } from '../../kubernetes/components/network-policy/question.ts';
 import type { PeerPort } from '../shim/messages.ts';
 import { DatagramSockets } from './datagram-sockets.ts';
-import { destinationOf, Firewall, peerOf, type Route } from './firewall.ts';
-import { findHostPort, listReachable } from './host-ports.ts';
+import { Firewall, type Route, toPolicyDestination, toPolicyPeer } from './firewall.ts';
+import { findHostPort, listReachableHostPorts } from './host-ports.ts';
 import { joinStreams } from './join-streams.ts';
-import { listNodePorts, listPeerPorts, type Reachable } from './list-peer-ports.ts';
-import { nameHosts } from './name-hosts.ts';
+import { listNodePorts, listPeerPorts, type ReachableAddress } from './list-peer-ports.ts';
+import { formatHostsFile } from './name-hosts.ts';
 import type { NameServer } from './name-server.ts';
-import type { PodPlace, ServicePlace } from './places.ts';
+import type { NetworkPod, NetworkService } from './places.ts';
 import { relayDatagrams } from './relay-datagrams.ts';
-import { resolverSettings } from './resolver-settings.ts';
+import { formatResolvConf } from './resolver-settings.ts';
 
-/** A port in a Pod. */
 interface PodPort {
-  readonly pod: PodPlace;
+  readonly pod: NetworkPod;
   readonly port: number;
 }
 
-/** Connects with the Pod behind a Service's address. Rejects when there is none. */
+/** Connects to a Pod behind a Service address. Rejects if there is none. */
 export type DialService = (
   fromPodUid: string,
   address: string,
@@ -27,28 +26,27 @@ export type DialService = (
   client?: Peer,
 ) => Promise<Duplex>;
 
-/** Finds the Pod behind a Service's address for datagrams. Rejects when there is none. */
-export type RouteDatagrams = (fromPodUid: string, door: PeerPort) => Promise<PeerPort>;
+/** Picks a Pod behind a Service address for UDP traffic. Rejects if there is none. */
+export type RouteDatagrams = (fromPodUid: string, peer: PeerPort) => Promise<PeerPort>;
 
-/** What a network can be given besides the way to Services. */
 export interface NetworkOptions {
   readonly routeDatagrams?: RouteDatagrams;
-  /** The addresses of all nodes. */
+  /** The IP addresses of all nodes. */
   readonly nodes?: readonly string[];
-  /** Absent: nothing is dropped. */
+  /** Without a firewall, nothing is dropped. */
   readonly firewall?: Firewall;
 }
 
-/** The network of a cluster: all machines have it in common. */
+/** The cluster's Pod network, shared by all machines. */
 export class PodNetwork {
-  /** Called when somebody has come, gone or changed. */
+  /** Called after a Pod or Service is added, removed or changed. */
   onChange = (): void => {};
   readonly #dialService: DialService;
   readonly #options: NetworkOptions;
   readonly #firewall: Firewall;
-  readonly #pods = new Map<string, PodPlace>();
-  #services: readonly ServicePlace[] = [];
-  #telling: NodeJS.Immediate | undefined;
+  readonly #pods = new Map<string, NetworkPod>();
+  #services: readonly NetworkService[] = [];
+  #pendingUpdate: NodeJS.Immediate | undefined;
   #nameServer: NameServer | undefined;
   readonly #sockets = new DatagramSockets();
 
@@ -58,152 +56,164 @@ export class PodNetwork {
     this.#firewall = options.firewall ?? new Firewall(async () => null);
   }
 
-  /** All Pods that run. */
-  get pods(): readonly PodPlace[] {
+  /** All running Pods. */
+  get pods(): readonly NetworkPod[] {
     return [...this.#pods.values()];
   }
 
-  /** Who knows the names; without one, each Pod has a list of the Services. */
+  /** The cluster's DNS server. Without one, Services are listed in each Pod's /etc/hosts. */
   get nameServer(): NameServer | undefined {
     return this.#nameServer;
   }
 
   setNameServer(server: NameServer): void {
     this.#nameServer = server;
-    this.#change();
+    this.#scheduleUpdate();
   }
 
-  /** All Services that there are now. */
-  setServices(services: readonly ServicePlace[]): void {
+  setServices(services: readonly NetworkService[]): void {
     this.#services = services;
-    this.#change();
+    this.#scheduleUpdate();
   }
 
-  /** A Pod has come, or has other ports. */
-  join(pod: PodPlace): void {
+  /** Adds a Pod or updates its ports. */
+  join(pod: NetworkPod): void {
     this.#pods.set(pod.uid, pod);
-    this.#change();
+    this.#scheduleUpdate();
   }
 
-  /** A Pod has gone. */
   leave(uid: string): void {
-    if (this.#pods.delete(uid)) this.#change();
+    if (this.#pods.delete(uid)) this.#scheduleUpdate();
   }
 
-  /** Connects with a port of the Pod that has this address, for the Pod with the address `caller`. Policies judge it if it has a `client`. */
+  /**
+   * Connects to a port of the Pod with this IP, using `caller` as the source address.
+   * NetworkPolicies apply only if `client` is set.
+   */
   async dialPod(address: string, port: number, caller?: string, client?: Peer): Promise<Duplex> {
     const pod = this.pods.find((each) => each.address === address);
     if (!pod) throw new Error(`there is no Pod with the address ${address}`);
-    return this.enter({ pod, port }, caller, client);
+    return this.connectToPod({ pod, port }, caller, client);
   }
 
-  /** The same for a Pod that is already found. */
-  async enter({ pod, port }: PodPort, caller?: string, client?: Peer): Promise<Duplex> {
-    await this.#firewall.admit(client, destinationOf({ address: pod.address, port }, pod));
+  /** Like `dialPod`, for a Pod that has already been looked up. */
+  async connectToPod({ pod, port }: PodPort, caller?: string, client?: Peer): Promise<Duplex> {
+    await this.#firewall.admit(client, toPolicyDestination({ address: pod.address, port }, pod));
     return pod.dial(port, caller);
   }
 
-  /** Somebody in a Pod has called an address: connects both. */
-  async answer(fromPodUid: string, { address, port }: PeerPort, caller: Duplex): Promise<void> {
+  /** Handles an outgoing connection from a Pod by joining it to its destination. */
+  async handleConnection(
+    fromPodUid: string,
+    { address, port }: PeerPort,
+    caller: Duplex,
+  ): Promise<void> {
     const from = this.#pods.get(fromPodUid);
     if (!from) return void caller.destroy();
     const server = this.#nameServer;
     if (address !== server?.address)
-      return joinStreams(caller, this.dial(fromPodUid, address, port, peerOf(from)));
+      return joinStreams(caller, this.dial(fromPodUid, address, port, toPolicyPeer(from)));
     await this.#admit(fromPodUid, { address, port }).then(
       () => server.answerStream(caller),
       (error) => joinStreams(caller, Promise.reject(error)),
     );
   }
 
-  /** Connects with a Pod, a port of a node or a Service, for somebody near this Pod. Rejects for any other address. */
+  /**
+   * Connects to a Pod, host port or Service on behalf of this Pod. Rejects for any other address.
+   */
   dial(fromPodUid: string, address: string, port: number, client?: Peer): Promise<Duplex> {
-    const found = this.#findPod({ address, port }, fromPodUid);
+    const target = this.#findPod({ address, port }, fromPodUid);
     const caller = this.#pods.get(fromPodUid)?.address;
-    return found
-      ? this.enter(found, caller, client)
+    return target
+      ? this.connectToPod(target, caller, client)
       : this.#dialService(fromPodUid, address, port, client);
   }
 
-  /** To this socket processes of a Pod send datagrams for somebody else: passes them on. */
-  answerDatagrams(fromPodUid: string, door: PeerPort, socket: UdpSocket): void {
-    if (door.address === this.#nameServer?.address) {
-      this.#nameServer.answerDatagrams(socket, () => this.#admit(fromPodUid, door));
+  /** Forwards the datagrams that a Pod's processes send to a peer through this socket. */
+  handleDatagrams(fromPodUid: string, peer: PeerPort, socket: UdpSocket): void {
+    if (peer.address === this.#nameServer?.address) {
+      this.#nameServer.answerDatagrams(socket, () => this.#admit(fromPodUid, peer));
       return;
     }
-    this.#sockets.add(fromPodUid, door, socket);
+    this.#sockets.add(fromPodUid, peer, socket);
     relayDatagrams(socket, async () => {
-      const end = this.#findPod(door, fromPodUid);
-      const place = end ? undefined : await this.#options.routeDatagrams?.(fromPodUid, door);
-      const { pod, port } = end ?? this.#findPod(place ?? door, fromPodUid) ?? {};
-      if (pod && port) await this.#admit(fromPodUid, { ...door, port }, pod);
-      const way = await pod?.dialDatagrams?.(this.#pods.get(fromPodUid)?.address);
-      if (!way || !port) throw new Error(`nothing is listening for datagrams at ${door.address}`);
-      return { socket: way, port };
+      const direct = this.#findPod(peer, fromPodUid);
+      const routed = direct ? undefined : await this.#options.routeDatagrams?.(fromPodUid, peer);
+      const { pod, port } = direct ?? this.#findPod(routed ?? peer, fromPodUid) ?? {};
+      if (pod && port) await this.#admit(fromPodUid, { ...peer, port }, pod);
+      const podSocket = await pod?.dialDatagrams?.(this.#pods.get(fromPodUid)?.address);
+      if (!podSocket || !port)
+        throw new Error(`nothing is listening for datagrams at ${peer.address}`);
+      return { socket: podSocket, port };
     });
   }
 
-  /** Tells each Pod anew which doors the policies close for it. */
+  /** Reevaluates the NetworkPolicies and updates each Pod whose blocked peers changed. */
   async applyPolicies(): Promise<void> {
-    const routes = this.#firewall.isOn ? this.#listRoutes() : [];
+    const routes = this.#firewall.isEnabled ? this.#listRoutes() : [];
     for (const uid of await this.#firewall.forecast(this.pods, routes)) {
       const pod = this.#pods.get(uid);
-      if (pod) this.#tell(pod);
+      if (pod) this.#updatePod(pod);
     }
   }
 
   #listRoutes(): Route[] {
-    const doors = [...this.#listPlaces().flatMap(listPeerPorts), ...listReachable(this.pods)];
-    return doors
+    const peers = [
+      ...this.#listAddresses().flatMap(listPeerPorts),
+      ...listReachableHostPorts(this.pods),
+    ];
+    return peers
       .filter(({ protocol }) => !protocol)
-      .map((door) => {
-        const { pod, port } = this.#findPod(door) ?? { port: door.port };
-        return { door, to: destinationOf({ ...door, port }, pod) };
+      .map((peer) => {
+        const { pod, port } = this.#findPod(peer) ?? { port: peer.port };
+        return { door: peer, to: toPolicyDestination({ ...peer, port }, pod) };
       });
   }
 
-  async #admit(fromPodUid: string, door: PeerPort, pod?: PodPlace): Promise<void> {
+  async #admit(fromPodUid: string, peer: PeerPort, pod?: NetworkPod): Promise<void> {
     const from = this.#pods.get(fromPodUid);
     if (!from) throw new Error('the Pod has stopped');
-    await this.#firewall.admit(peerOf(from), destinationOf(door, pod));
+    await this.#firewall.admit(toPolicyPeer(from), toPolicyDestination(peer, pod));
   }
 
-  /** The Pod at an address of its own, or at a port of its node. */
-  #findPod(door: PeerPort, fromPodUid = ''): PodPort | undefined {
-    const pod = this.pods.find(({ address }) => address === door.address);
-    if (pod) return { pod, port: door.port };
-    return findHostPort(this.pods, door, this.#pods.get(fromPodUid));
+  /** Finds a Pod by its own IP or by one of its host ports. */
+  #findPod(peer: PeerPort, fromPodUid = ''): PodPort | undefined {
+    const pod = this.pods.find(({ address }) => address === peer.address);
+    if (pod) return { pod, port: peer.port };
+    return findHostPort(this.pods, peer, this.#pods.get(fromPodUid));
   }
 
-  /** Many changes come at once, and each Pod is told once. */
-  #change(): void {
-    this.#telling ??= setImmediate(() => {
-      this.#telling = undefined;
-      for (const pod of this.#pods.values()) this.#tell(pod);
+  /** Batches changes, so that each Pod gets a single update. */
+  #scheduleUpdate(): void {
+    this.#pendingUpdate ??= setImmediate(() => {
+      this.#pendingUpdate = undefined;
+      for (const pod of this.#pods.values()) this.#updatePod(pod);
       this.onChange();
     });
   }
 
-  /** All whom Pods can call, but the Pod with this uid. */
-  #listPlaces(but?: string): Reachable[] {
-    const others = this.pods.filter(({ uid, address }) => uid !== but && address !== '');
+  /** Lists everything that Pods can reach, optionally excluding one Pod. */
+  #listAddresses(excludedUid?: string): ReachableAddress[] {
+    const others = this.pods.filter(({ uid, address }) => uid !== excludedUid && address !== '');
     const server = this.#nameServer;
-    const names = server && { address: server.address, ports: [53], datagrams: [53] };
+    const dns = server && { address: server.address, ports: [53], datagrams: [53] };
     const nodePorts = listNodePorts(this.#services, this.#options.nodes ?? []);
-    return [...this.#services, ...nodePorts, ...others, ...(names ? [names] : [])];
+    return [...this.#services, ...nodePorts, ...others, ...(dns ? [dns] : [])];
   }
 
-  #tell(pod: PodPlace): void {
+  #updatePod(pod: NetworkPod): void {
     const server = this.#nameServer;
-    const places = this.#listPlaces(pod.uid);
-    const doors = [...places.flatMap(listPeerPorts), ...listReachable(this.pods, pod)].filter(
-      ({ port }) => !pod.taken.includes(port),
-    );
-    this.#sockets.keep(pod.uid, doors);
-    pod.know?.({
-      doors: this.#firewall.mark(pod.uid, doors),
-      hosts: nameHosts(pod, server ? [] : this.#services),
-      ...(server && { names: resolverSettings(server.address, pod) }),
+    const addresses = this.#listAddresses(pod.uid);
+    const peers = [
+      ...addresses.flatMap(listPeerPorts),
+      ...listReachableHostPorts(this.pods, pod),
+    ].filter(({ port }) => !pod.wildcardPorts.includes(port));
+    this.#sockets.retain(pod.uid, peers);
+    pod.updateNetwork?.({
+      doors: this.#firewall.markDropped(pod.uid, peers),
+      hosts: formatHostsFile(pod, server ? [] : this.#services),
+      ...(server && { names: formatResolvConf(server.address, pod) }),
     });
   }
 }

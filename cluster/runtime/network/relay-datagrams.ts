@@ -1,44 +1,47 @@
 import type { Socket } from 'node:dgram';
 
-/** Where the datagrams of one sender go: a port of 127.0.0.1, as seen from the socket. */
-export interface DatagramWay {
+/** The destination of one sender's datagrams: a port on 127.0.0.1 in the socket's network. */
+export interface DatagramRoute {
   readonly socket: Socket;
   readonly port: number;
 }
 
-/** So long answers can come, as with the kernel's memory of such senders. */
-const patienceMs = 30_000;
+/** How long an idle route stays open for replies, like the kernel's connection tracking. */
+const idleTimeoutMs = 30_000;
 
-/** Passes on what comes at a socket. Each sender has a way of its own, on which answers come back. */
-export function relayDatagrams(outer: Socket, findWay: () => Promise<DatagramWay>): void {
-  const ways = new Map<string, Promise<DatagramWay>>();
-  outer.on('message', async (data, { address, port }) => {
+/**
+ * Forwards the datagrams that arrive on a socket. Each sender gets its own route, which also
+ * carries the replies.
+ */
+export function relayDatagrams(listener: Socket, findRoute: () => Promise<DatagramRoute>): void {
+  const routes = new Map<string, Promise<DatagramRoute>>();
+  listener.on('message', async (data, { address, port }) => {
     const sender = `${address}:${port}`;
-    const way = ways.get(sender) ?? openWay();
-    ways.set(sender, way);
+    const route = routes.get(sender) ?? openRoute();
+    routes.set(sender, route);
     try {
-      const { socket, port: to } = await way;
+      const { socket, port: to } = await route;
       socket.send(data, to, '127.0.0.1');
     } catch {
-      // Nobody is there. A datagram is lost then.
-      ways.delete(sender);
+      // Nothing is listening, so the datagram is lost.
+      routes.delete(sender);
     }
 
-    async function openWay(): Promise<DatagramWay> {
-      const found = await findWay();
-      const idle = setTimeout(() => found.socket.close(), patienceMs).unref();
-      found.socket.on('message', (answer) => {
+    async function openRoute(): Promise<DatagramRoute> {
+      const opened = await findRoute();
+      const idle = setTimeout(() => opened.socket.close(), idleTimeoutMs).unref();
+      opened.socket.on('message', (reply) => {
         idle.refresh();
-        outer.send(answer, port, address);
+        listener.send(reply, port, address);
       });
-      found.socket.once('close', () => {
+      opened.socket.once('close', () => {
         clearTimeout(idle);
-        ways.delete(sender);
+        routes.delete(sender);
       });
-      return found;
+      return opened;
     }
   });
-  outer.once('close', () => {
-    for (const way of ways.values()) way.then(({ socket }) => socket.close()).catch(() => {});
+  listener.once('close', () => {
+    for (const route of routes.values()) route.then(({ socket }) => socket.close()).catch(() => {});
   });
 }

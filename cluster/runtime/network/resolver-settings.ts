@@ -1,39 +1,41 @@
 import type { PodDNSConfig } from 'course/kit';
 
-/** Whose names are looked up, and how its spec wants it. */
-export interface Resolving {
+/** The fields of a Pod that determine its DNS configuration. */
+export interface PodDnsSpec {
   readonly namespace: string;
   readonly dnsPolicy?: string | undefined;
   readonly dnsConfig?: PodDNSConfig | undefined;
 }
 
 /**
- * How programs in a Pod look up names, as /etc/resolv.conf. Short names are first looked for in the Pod's own namespace.
+ * Builds a Pod's /etc/resolv.conf. Short names are searched in the Pod's own namespace first.
  * Upstream: kubernetes pkg/kubelet/network/dns/dns.go, GetPodDNS.
  */
-export function resolverSettings(
+export function formatResolvConf(
   address: string,
-  { namespace, dnsPolicy, dnsConfig = {} }: Resolving,
+  { namespace, dnsPolicy, dnsConfig = {} }: PodDnsSpec,
 ): string {
-  const usual = {
+  const defaults = {
     nameservers: [address],
     searches: [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'],
     options: [['ndots', '5']] as const,
   };
   const { nameservers, searches, options } =
-    dnsPolicy === 'None' ? { nameservers: [], searches: [], options: [] } : usual;
-  const own = (dnsConfig.options ?? []).map(({ name = '', value }) => [name, value] as const);
-  const all = new Map<string, string | undefined>([...options, ...own]);
-  const words = Array.from(all, ([name, value]) => (value ? `${name}:${value}` : name));
+    dnsPolicy === 'None' ? { nameservers: [], searches: [], options: [] } : defaults;
+  const podOptions = (dnsConfig.options ?? []).map(
+    ({ name = '', value }) => [name, value] as const,
+  );
+  const merged = new Map<string, string | undefined>([...options, ...podOptions]);
+  const values = Array.from(merged, ([name, value]) => (value ? `${name}:${value}` : name));
   return [
-    line('search', [...searches, ...(dnsConfig.searches ?? [])]),
+    formatLine('search', [...searches, ...(dnsConfig.searches ?? [])]),
     ...[...new Set([...nameservers, ...(dnsConfig.nameservers ?? [])])].map((each) =>
-      line('nameserver', [each]),
+      formatLine('nameserver', [each]),
     ),
-    line('options', words),
+    formatLine('options', values),
   ].join('');
 }
 
-function line(name: string, words: readonly string[]): string {
-  return words.length > 0 ? `${name} ${[...new Set(words)].join(' ')}\n` : '';
+function formatLine(name: string, values: readonly string[]): string {
+  return values.length > 0 ? `${name} ${[...new Set(values)].join(' ')}\n` : '';
 }

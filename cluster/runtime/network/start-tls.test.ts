@@ -7,13 +7,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { makeCertificates } from '../../servers/certificates/certificates.ts';
 import { startTls } from './start-tls.ts';
 
-/** Sets the flag when it has answered a client's first bytes. */
+/** An HTTPS server that sets the flag once it has replied to the client's first bytes. */
 const server = `const { parentPort, workerData: { cert, key, flag } } = require('worker_threads');
 const server = require('https').createServer({ cert, key }, (_, response) => response.end('hello'));
 server.on('keylog', () => setImmediate(() => { Atomics.store(flag, 0, 1); Atomics.notify(flag, 0); }));
 server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address().port));`;
 
-it('a request gets its answer from a server that is faster than the client', async () => {
+it("completes a request when the server's handshake arrives before the client reads", async () => {
   const { certificate: cert, key } = makeCertificates(Date.now()).admin;
   const flag = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(server, { eval: true, workerData: { cert, key, flag } });

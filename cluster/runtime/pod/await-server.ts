@@ -1,27 +1,27 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Container } from 'course/kit';
-import { servedPorts, servesAlone } from '../images/served-ports.ts';
+import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { PodProcess } from './pod-process.ts';
 
-/** How often it knocks, and after how many times it gives up. */
-const [everyMs, mostKnocks] = [30, 200];
+const [retryIntervalMs, maxAttempts] = [30, 200];
 
 /**
- * Waits until a supplied web server listens. It takes longer for its start than nginx does, and whoever sees that a container
- * runs asks it at once: people as well as readiness probes, which come back after ten seconds only.
+ * Waits until a built-in web server is listening. It starts more slowly than nginx, and both users
+ * and readiness probes connect as soon as the container is running. A failed probe is only retried
+ * after ten seconds.
  */
 export async function awaitServer(
   pod: PodProcess,
   container: Container,
   ended: Promise<number>,
 ): Promise<undefined> {
-  const [port] = servesAlone(container) ? servedPorts(container) : [];
+  const [port] = runsBuiltInServer(container) ? listServedPorts(container) : [];
   if (port === undefined) return;
-  let isOver = false;
-  void ended.then(() => (isOver = true));
-  for (let knocks = 0; knocks < mostKnocks && !isOver; knocks += 1) {
+  let hasExited = false;
+  void ended.then(() => (hasExited = true));
+  for (let attempts = 0; attempts < maxAttempts && !hasExited; attempts += 1) {
     const connection = await pod.dial(port).catch(() => undefined);
     if (connection) return void connection.destroy();
-    await pause(everyMs);
+    await pause(retryIntervalMs);
   }
 }

@@ -97,8 +97,8 @@ export class ContainerRun {
   async #outlive({ stdin, stdout, stderr, exitCode }: RunningCommand): Promise<number> {
     // A shell without anybody to talk to ends, as in a real cluster.
     if (!this.container.stdin && !this.container.tty) stdin.end();
-    const written = [this.log.take(stdout, 'stdout')];
-    if (stderr) written.push(this.log.take(stderr, 'stderr'));
+    const written = [this.log.capture(stdout, 'stdout')];
+    if (stderr) written.push(this.log.capture(stderr, 'stderr'));
     const code = await exitCode;
     await Promise.all(written);
     return code;

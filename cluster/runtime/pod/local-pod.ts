@@ -12,8 +12,8 @@ import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
 import type { Image } from '../images/image.ts';
 import { imageFiles } from '../images/image-files.ts';
-import { servedPorts, servesAlone } from '../images/served-ports.ts';
-import type { PodWorld } from '../isolation/pod-world.ts';
+import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
+import type { PodEnvironment } from '../isolation/pod-world.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
 import { ContainerRun } from './container-run.ts';
@@ -29,7 +29,7 @@ export interface PodOptions {
   readonly pod: PodIdentity;
   readonly ip: string;
   readonly wishes: PodSandboxConfig;
-  readonly world: PodWorld;
+  readonly world: PodEnvironment;
   /** The file with our program that runs in Pods. */
   readonly program: string;
   /** Where its logs lie. */
@@ -51,7 +51,7 @@ export class LocalPod {
   constructor(options: PodOptions) {
     this.#options = options;
     const { world, program, onCall, onDatagrams } = options;
-    this.process = new PodProcess({ command: world.keeper, program, onCall, onDatagrams });
+    this.process = new PodProcess({ command: world.shimCommand, program, onCall, onDatagrams });
   }
 
   /** Who it is. */
@@ -112,13 +112,13 @@ export class LocalPod {
       this.#options.tell({ news: 'no-image', id, at: clusterNow(), message });
       return;
     }
-    const env = this.#options.world.environment(name, container.env ?? []);
+    const env = this.#options.world.getEnv(name, container.env ?? []);
     const supplied = this.#findSupplied(container, image);
     const command = containerCommand(container, image, supplied, env);
     const { files, folders = [] } = given;
     const place = { container: name, ip: this.ip };
     const { world } = this.#options;
-    const client = world.suppliedCommand('client', { image: reference }, place);
+    const client = world.getBuiltInCommand('client', { image: reference }, place);
     const clients = clientFiles(world.clientFolder, client, world.hasProgram);
     const { hostname = this.identity.name } = this.wishes;
     const ofImage = [
@@ -135,7 +135,7 @@ export class LocalPod {
       readOnly,
       demands,
       lastWords,
-      image: [...ofImage, ...this.#options.world.shims(image, this.ip)],
+      image: [...ofImage, ...this.#options.world.createWrappers(image, this.ip)],
     };
     this.process.furnish({ ...room, ...readUser(container, image) });
     const run = this.#newRun(id, container, restartCount);
@@ -152,7 +152,7 @@ export class LocalPod {
     const { name, image = '' } = container;
     const place = { container: name, ip: this.ip };
     const { world } = this.#options;
-    if (typeof runs === 'string') return world.suppliedCommand(runs, { image }, place);
+    if (typeof runs === 'string') return world.getBuiltInCommand(runs, { image }, place);
     if (!('site' in runs)) return [];
     const options = {
       image,
@@ -161,11 +161,11 @@ export class LocalPod {
       ...(runs.greeting && { greeting: runs.greeting }),
       ...(runs.pages && { pages: runs.pages }),
       ...(runs.layout && { layout: runs.layout }),
-      ports: servedPorts(
-        servesAlone(container) ? container : { ...container, command: undefined as never },
+      ports: listServedPorts(
+        runsBuiltInServer(container) ? container : { ...container, command: undefined as never },
       ),
     };
-    return world.suppliedCommand('web', options, place);
+    return world.getBuiltInCommand('web', options, place);
   }
 
   /** Ends all that runs, and its sandbox. */

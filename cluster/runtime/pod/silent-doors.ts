@@ -1,4 +1,4 @@
-import { nameDoor } from '../network/name-door.ts';
+import { formatPeerPort } from '../network/name-door.ts';
 import type { PeerPort } from '../shim/messages.ts';
 
 /** A socket that listens, and from which nobody accepts. */
@@ -13,15 +13,15 @@ export class SilentDoors {
 
   /** False if the door is not dropped any more. The socket is closed then. */
   hold(door: PeerPort, socket: SilentSocket): boolean {
-    const isWanted = this.#wanted.has(nameDoor(door));
-    if (isWanted) this.#held.set(nameDoor(door), socket);
+    const isWanted = this.#wanted.has(formatPeerPort(door));
+    if (isWanted) this.#held.set(formatPeerPort(door), socket);
     else socket.close();
     return isWanted;
   }
 
   /** Closes all sockets but those of the dropped ones among these doors. */
   keep(doors: readonly PeerPort[]): void {
-    this.#wanted = new Set(doors.filter(({ isDropped }) => isDropped).map(nameDoor));
+    this.#wanted = new Set(doors.filter(({ isDropped }) => isDropped).map(formatPeerPort));
     for (const [name, socket] of this.#held)
       if (!this.#wanted.has(name)) {
         socket.close();

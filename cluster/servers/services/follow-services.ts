@@ -1,14 +1,14 @@
 import type { Service, Stored } from 'course/kit';
-import type { ServicePlace } from '../../runtime/network/places.ts';
+import type { NetworkService } from '../../runtime/network/places.ts';
 import type { AdminClient } from '../../supervisor/admin-client.ts';
 
 /** Tells all Services that there are, whenever one has changed. */
 export async function followServices(
   client: AdminClient,
   isClosed: () => boolean,
-  tell: (services: readonly ServicePlace[]) => void,
+  tell: (services: readonly NetworkService[]) => void,
 ): Promise<void> {
-  const services = new Map<string, ServicePlace>();
+  const services = new Map<string, NetworkService>();
   for await (const { type, object } of client.watch<Stored<Service>>(
     '/api/v1/services',
     isClosed,

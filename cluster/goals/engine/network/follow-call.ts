@@ -2,7 +2,7 @@
 import { isIPv4 } from 'node:net';
 import type { Pod, Stored } from 'course/kit';
 import type { NameReply } from '../../../kubernetes/components/cluster-dns/question.ts';
-import { servedPorts } from '../../../runtime/images/served-ports.ts';
+import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { callFrom } from '../trials/inside.ts';
 import { rememberTrial } from '../trials/remember-trial.ts';
@@ -79,7 +79,7 @@ async function listAnswering(
   return Promise.all(
     [...distinct.values()].map(async (end) => {
       const server = findServer(end?.address);
-      if (!end || !server?.spec?.containers.flatMap(servedPorts).includes(end.port))
+      if (!end || !server?.spec?.containers.flatMap(listServedPorts).includes(end.port))
         return undefined;
       return (await allowsAny(cluster, [caller], [server], end.port)) ? server : undefined;
     }),

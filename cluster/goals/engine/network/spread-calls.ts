@@ -1,6 +1,6 @@
 // Asks kube-proxy where it sends the calls of a Service. No socket is opened.
 import { matchesLabelSelector, type Service } from 'course/kit';
-import { servedPorts } from '../../../runtime/images/served-ports.ts';
+import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { listOwnPods } from '../own-pods.ts';
 
@@ -22,7 +22,7 @@ export async function countAnswers(
   deployment: string,
 ): Promise<number> {
   const served = (await listOwnPods(cluster, deployment)).flatMap(({ spec, status }) =>
-    (spec?.containers ?? []).flatMap(servedPorts).map((port) => `${status?.podIP}:${port}`),
+    (spec?.containers ?? []).flatMap(listServedPorts).map((port) => `${status?.podIP}:${port}`),
   );
   const ends = await Promise.all(
     Array.from({ length: spreadCount }, (_, at) =>

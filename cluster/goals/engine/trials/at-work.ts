@@ -1,6 +1,6 @@
 // Whether the application in a ready Pod does its work. A container that only sleeps is ready, too.
 import type { Container, Pod, Stored } from 'course/kit';
-import { servedPorts } from '../../../runtime/images/served-ports.ts';
+import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import type { PodCheck } from '../own-pods.ts';
 import { commandLineOf } from '../pod-template.ts';
@@ -22,7 +22,7 @@ export function fetchPage(
   const runs = pod.status?.containerStatuses?.map(({ restartCount }) => restartCount);
   return rememberTrial(cluster, [pod.metadata.uid, runs, path], async () => {
     for (const server of pod.spec?.containers ?? [])
-      for (const port of servedPorts(server)) {
+      for (const port of listServedPorts(server)) {
         const url = `http://${pod.status?.podIP}:${port}${path}`;
         const { status, body } = await callFrom(cluster, { pod, container: server.name }, url);
         if (status >= 200 && status < 400) return { server, body };

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { type ClientName, clientPackages } from '../../images/client-files.ts';
 import { locateProgram } from '../../images/has-program.ts';
 import { imageFolder } from '../../images/image-files.ts';
-import { installCommand } from '../../images/install-command.ts';
-import { shimFolder } from '../../images/shims.ts';
+import { formatInstallCommand } from '../../images/install-command.ts';
+import { wrapperFolder } from '../../images/shims.ts';
 import type { Client } from './client.ts';
 import { BadUsage, Unsupported } from './options.ts';
 
@@ -51,10 +51,10 @@ function handOver(
 ): number | undefined {
   const what = `${name}: the course's simplified ${name} doesn't support ${message}.`;
   const isComputers = (folder: string) =>
-    !folder.endsWith(shimFolder) && !folder.endsWith(imageFolder);
+    !folder.endsWith(wrapperFolder) && !folder.endsWith(imageFolder);
   const real = locateProgram(name, (process.env.PATH ?? '').split(':').filter(isComputers));
   if (!real) {
-    const command = installCommand(clientPackages[name]);
+    const command = formatInstallCommand(clientPackages[name]);
     console.error(`${what} To get the real ${name}, run this outside the Pod: ${command}`);
     return undefined;
   }
