@@ -11,12 +11,12 @@ import type {
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import type { Disk } from './isolation/disk.ts';
 import { findIsolation } from './isolation/find-isolation.ts';
-import { createHostEnvironment, createIsolatedEnvironment } from './isolation/pod-world.ts';
+import { createHostEnvironment, createIsolatedEnvironment } from './isolation/pod-environment.ts';
 import { LogFolder } from './log/log-folder.ts';
 import { readLog } from './log/read-log.ts';
 import type { Machine, TerminalProcess, Usage } from './machine.ts';
-import { toNetworkPod } from './network/place-of.ts';
 import type { PodNetwork } from './network/pod-network.ts';
+import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';

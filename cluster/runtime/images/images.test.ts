@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { bignumPatch } from './bignum-patch.ts';
 import { containerCommand } from './container-command.ts';
 import { expandVariables } from './expand-variables.ts';
 import { explainMissingImage, findImage } from './find-image.ts';
 import { hasProgram } from './has-program.ts';
 import { imageFiles, imageFolder } from './image-files.ts';
-import { bignumPatch } from './long-pi.ts';
 import { listServedPorts } from './served-ports.ts';
 
 it('finds an image by its base name, ignoring the registry, tag and digest', () => {

@@ -1,9 +1,9 @@
+import { bignumPatch } from './bignum-patch.ts';
 import { bitnamiImages } from './bitnami.ts';
 import { databases } from './databases.ts';
 import { demoImages } from './demo-images.ts';
 import { exerciseImages } from './exercise-images.ts';
 import type { Image, ImageProgram } from './image.ts';
-import { bignumPatch } from './long-pi.ts';
 import { versionsUpTo } from './tags.ts';
 import { webServers } from './web-servers.ts';
 

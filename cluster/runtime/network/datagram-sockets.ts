@@ -1,6 +1,6 @@
 import type { Socket } from 'node:dgram';
 import type { PeerPort } from '../shim/messages.ts';
-import { formatPeerPort } from './name-door.ts';
+import { formatPeerPort } from './format-peer-port.ts';
 
 interface OpenSocket {
   readonly pod: string;

@@ -7,8 +7,8 @@ import type {
 import { findIsolation } from '../isolation/find-isolation.ts';
 import type { PeerPort } from '../shim/messages.ts';
 import { DroppedError } from './dropped-error.ts';
-import { formatPeerPort } from './name-door.ts';
-import type { NetworkPod } from './places.ts';
+import { formatPeerPort } from './format-peer-port.ts';
+import type { NetworkPod } from './network-types.ts';
 
 /**
  * Returns true if NetworkPolicies are enforced on this host. Pods without their own network can

@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import type { PeerPort } from '../shim/messages.ts';
-import type { HostPort, NetworkPod } from './places.ts';
+import type { HostPort, NetworkPod } from './network-types.ts';
 
 const [anyAddress, loopback] = ['0.0.0.0', '127.0.0.1'];
 

@@ -1,5 +1,5 @@
 import type { PeerPort } from '../shim/messages.ts';
-import type { NetworkService } from './places.ts';
+import type { NetworkService } from './network-types.ts';
 
 /** An address that Pods can reach, with its TCP and UDP ports. */
 export type ReachableAddress = Pick<NetworkService, 'address' | 'ports' | 'datagrams'>;

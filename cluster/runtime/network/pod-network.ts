@@ -4,14 +4,14 @@ import type { Peer } from '../../kubernetes/components/network-policy/question.t
 import type { PeerPort } from '../shim/messages.ts';
 import { DatagramSockets } from './datagram-sockets.ts';
 import { Firewall, type Route, toPolicyDestination, toPolicyPeer } from './firewall.ts';
+import { formatHostsFile } from './format-hosts-file.ts';
+import { formatResolvConf } from './format-resolv-conf.ts';
 import { findHostPort, listReachableHostPorts } from './host-ports.ts';
 import { joinStreams } from './join-streams.ts';
 import { listNodePorts, listPeerPorts, type ReachableAddress } from './list-peer-ports.ts';
-import { formatHostsFile } from './name-hosts.ts';
 import type { NameServer } from './name-server.ts';
-import type { NetworkPod, NetworkService } from './places.ts';
+import type { NetworkPod, NetworkService } from './network-types.ts';
 import { relayDatagrams } from './relay-datagrams.ts';
-import { formatResolvConf } from './resolver-settings.ts';
 
 interface PodPort {
   readonly pod: NetworkPod;

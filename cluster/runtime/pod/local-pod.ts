@@ -13,7 +13,7 @@ import { explainMissingImage, findImage } from '../images/find-image.ts';
 import type { Image } from '../images/image.ts';
 import { imageFiles } from '../images/image-files.ts';
 import { listServedPorts, runsBuiltInServer } from '../images/served-ports.ts';
-import type { PodEnvironment } from '../isolation/pod-world.ts';
+import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
 import { ContainerRun } from './container-run.ts';

@@ -1,4 +1,4 @@
-import { formatPeerPort } from '../network/name-door.ts';
+import { formatPeerPort } from '../network/format-peer-port.ts';
 import type { PeerPort } from '../shim/messages.ts';
 
 /** A socket that listens, and from which nobody accepts. */

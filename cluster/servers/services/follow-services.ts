@@ -1,5 +1,5 @@
 import type { Service, Stored } from 'course/kit';
-import type { NetworkService } from '../../runtime/network/places.ts';
+import type { NetworkService } from '../../runtime/network/network-types.ts';
 import type { AdminClient } from '../../supervisor/admin-client.ts';
 
 /** Tells all Services that there are, whenever one has changed. */

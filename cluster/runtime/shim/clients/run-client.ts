@@ -3,7 +3,7 @@ import { type ClientName, clientPackages } from '../../images/client-files.ts';
 import { locateProgram } from '../../images/has-program.ts';
 import { imageFolder } from '../../images/image-files.ts';
 import { formatInstallCommand } from '../../images/install-command.ts';
-import { wrapperFolder } from '../../images/shims.ts';
+import { wrapperFolder } from '../../images/wrapper-scripts.ts';
 import type { Client } from './client.ts';
 import { BadUsage, Unsupported } from './options.ts';
 

@@ -1,6 +1,6 @@
 import type { MountedFile } from '#small-cluster';
 import { scriptFile } from './image-files.ts';
-import { wrapperFolder } from './shims.ts';
+import { wrapperFolder } from './wrapper-scripts.ts';
 
 /**
  * Creates wrapper scripts for `netstat`, `ss` and `ps` that hide the runtime's internals in an

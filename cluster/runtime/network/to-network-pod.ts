@@ -1,7 +1,7 @@
 import { listServedPorts, listServedUdpPorts, runsBuiltInServer } from '../images/served-ports.ts';
 import type { LocalPod } from '../pod/local-pod.ts';
 import { listHostPorts } from './host-ports.ts';
-import type { NetworkPod } from './places.ts';
+import type { NetworkPod } from './network-types.ts';
 
 /**
  * Describes a local Pod for the cluster network. Only in an isolated Pod can its programs shadow

@@ -1,4 +1,4 @@
-import type { NetworkPod, NetworkService } from './places.ts';
+import type { NetworkPod, NetworkService } from './network-types.ts';
 
 type HostsOwner = Pick<
   NetworkPod,

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import type { EnvVar } from 'course/kit';
 import type { MountedFile } from '#small-cluster';
+import { createFilterScripts } from '../images/filter-scripts.ts';
 import { hasProgram, openFolders } from '../images/has-program.ts';
 import type { Image, SuppliedTool } from '../images/image.ts';
 import { imageFolder } from '../images/image-files.ts';
-import { createFilterScripts } from '../images/own-views.ts';
-import { createWrapperScripts, wrapperFolder } from '../images/shims.ts';
+import { createWrapperScripts, wrapperFolder } from '../images/wrapper-scripts.ts';
 import type { Place } from '../shim/rootfs/place.ts';
 import type { WebOptions } from '../shim/web/serve-web.ts';
 import type { Disk } from './disk.ts';
