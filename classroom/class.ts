@@ -114,7 +114,7 @@ export class CourseClass extends OpenedClass {
     dir: string,
     assignment: Assignment,
     roster: readonly RosterLearner[] | null,
-    known: readonly string[] = [],
+    excludedPaths: readonly string[] = [],
     groups?: GroupMeaning,
     answers?: Answers,
     { setUp, check }: EnrollOptions = {},
@@ -134,7 +134,7 @@ export class CourseClass extends OpenedClass {
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {
-      ...{ dir, known, roster, answers, assignment, catalog, trees, accept },
+      ...{ dir, excludedPaths, roster, answers, assignment, catalog, trees, accept },
       groups: groups ?? (await this.groupMeaning()),
       timeZone: assignment.clockZone,
     });

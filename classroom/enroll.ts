@@ -11,9 +11,13 @@ import {
   hasOnlyUnrelatedFiles,
 } from './discovery/find-exercise-files.ts';
 import { type Findings, listFindings } from './discovery/findings.ts';
-import { type ArrivalsInput, readArrivals } from './discovery/read-arrivals.ts';
-import { type KnownTime, listUnsureTimes, settleTimes } from './discovery/settle-times.ts';
-import { tellAttempt, tellInstead } from './discovery/tell-attempt.ts';
+import { type DiscoveryOptions, discoverSubmissions } from './discovery/read-arrivals.ts';
+import {
+  listUncertainTimes,
+  resolveSubmissionTimes,
+  type StoredTimeLookup,
+} from './discovery/settle-times.ts';
+import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/tell-attempt.ts';
 import { followNames } from './follow-names.ts';
 import { numberOf } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
@@ -27,7 +31,7 @@ import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/read-rows.ts';
 
 /** Where a class's work comes from, and what counts. */
-export interface ClassInput extends ArrivalsInput {
+export interface ClassInput extends DiscoveryOptions {
   readonly assignment: Assignment;
   /** Called when all is read and nothing is stored yet. It can refuse by throwing. */
   readonly accept?: (found: Found) => Promise<void>;
@@ -49,7 +53,11 @@ export interface Enrolled extends Findings {
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
   const known = await readKnownTimes(store.book);
-  const arrivals = settleTimes(await readArrivals(input, assignment), assignment, known);
+  const arrivals = resolveSubmissionTimes(
+    await discoverSubmissions(input, assignment),
+    assignment,
+    known,
+  );
   const suites = await suiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
@@ -76,7 +84,10 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await store.book.enroll(learners, works);
   const evidence = arrivals.learners.map((one) => [one.person.id, collectEvidence(one, ids)]);
   await store.book.setFact('evidence', JSON.stringify(evidence));
-  await store.book.setFact('unsure times', JSON.stringify(listUnsureTimes(arrivals, assignment)));
+  await store.book.setFact(
+    'unsure times',
+    JSON.stringify(listUncertainTimes(arrivals, assignment)),
+  );
   await store.book.setFact('entries', JSON.stringify(arrivals.learners.map(listEntries)));
   await followNames(arrivals.learners, store.book.byHand);
   await keepQuestions(store.book, findings);
@@ -97,7 +108,7 @@ async function keepQuestions(book: ClassBook, { questions, notMatched }: Finding
 }
 
 /** When a class has taken in what it holds now. Only a submission that is the same as a whole has the same time. */
-async function readKnownTimes(book: ClassBook): Promise<KnownTime> {
+async function readKnownTimes(book: ClassBook): Promise<StoredTimeLookup> {
   const learners = new Map((await book.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
     (await book.works()).map((work) => [`${work.learner}\n${numberOf(work)}`, work]),
@@ -137,10 +148,10 @@ function describeLearner(
       ...new Set([
         ...attempts.flatMap((attempt) => [
           ...attempt.contents.remarks,
-          ...(attempt.contents.problem === null ? tellAttempt(attempt, exercises) : []),
+          ...(attempt.contents.problem === null ? describeAttemptProblems(attempt, exercises) : []),
         ]),
         ...(last && hasOnlyUnrelatedFiles(attempts, exercises)
-          ? [tellInstead(last, exercises)]
+          ? [describeUnrelatedFiles(last, exercises)]
           : []),
       ]),
     ],

@@ -3,8 +3,8 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
-import { nameLearner } from './name-learner.ts';
-import { costsPoints } from './settle-times.ts';
+import { formatLearner } from './name-learner.ts';
+import { incursPenalty } from './settle-times.ts';
 
 /**
  * Asks the teacher about git repositories that look late but lack the history to prove it. Those
@@ -17,13 +17,13 @@ export function askAboutGitHistory(
   const uncertain = learners.flatMap((learner) => {
     const attempts = learner.attempts.filter(
       ({ time, lateName }) =>
-        time?.isUpperBound && !lateName && costsPoints(time.ms, learner.person, assignment),
+        time?.isUpperBound && !lateName && incursPenalty(time.ms, learner.person, assignment),
     );
     const exercises = assignment.exercises
       .map(({ exercise }) => exercise.id)
       .filter((id) => attempts.some(({ matches }) => matches.files.has(id)));
     if (exercises.length === 0) return [];
-    const name = `${nameLearner(learner)} on ${formatDateTime(attempts.at(-1)!.time!.ms, assignment)}`;
+    const name = `${formatLearner(learner)} on ${formatDateTime(attempts.at(-1)!.time!.ms, assignment)}`;
     return { learner, exercises, name };
   });
   if (uncertain.length === 0) return [];

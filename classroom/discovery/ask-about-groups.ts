@@ -6,7 +6,7 @@ import { nameSome } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
-import { nameLearner } from './name-learner.ts';
+import { formatLearner } from './name-learner.ts';
 
 /**
  * Guesses whether the groups are sections rather than teams: most members submit their own work,
@@ -46,7 +46,7 @@ export function askAboutGroups(
     (learner) => !members.includes(learner),
   );
   if (members.length + relying.length === 0) return [];
-  const names = relying.map((learner) => `${nameLearner(learner)} in "${learner.person.group}"`);
+  const names = relying.map((learner) => `${formatLearner(learner)} in "${learner.person.group}"`);
   const sentences = [
     "Are the roster's groups teams that share one grade?",
     members.length > 0 &&

@@ -16,7 +16,7 @@ import type { Files } from '../testing/made-archives.ts';
 import { type DownloadShape, handedIn, type Person, shapes } from '../testing/made-downloads.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
-import { readArrivals } from './read-arrivals.ts';
+import { discoverSubmissions } from './read-arrivals.ts';
 
 const exercises = ['scheduler/taints-tolerations', 'etcd/mvcc-store'];
 const firstNames = ['Ann', 'Jo', 'José', 'Åsa', 'Mary Jane', 'Jean-Luc', 'Zoë', 'Bo', 'Lê', 'Max'];
@@ -116,14 +116,14 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
     it('matches every student to their files and submission time', async () => {
       const [header] = Object.keys(rosters);
       const [trees, catalog] = [join(root, 'trees'), readCatalog(courseRoot)];
-      const arrivals = await readArrivals(
+      const discovered = await discoverSubmissions(
         { dir, roster: createRoster(header!), trees, catalog },
         createDefaultAssignment(catalog),
       );
-      expect(people.map((_, i) => listActual(arrivals, i, trees))).toEqual(
+      expect(people.map((_, i) => listActual(discovered, i, trees))).toEqual(
         people.map(({ files }, i) => listExpected(files, i)),
       );
-      const times = arrivals.learners.flatMap(({ attempts }) =>
+      const times = discovered.learners.flatMap(({ attempts }) =>
         attempts.map(({ time }) => time && Math.floor(time.ms / 1000) * 1000),
       );
       const minute = Math.floor(Date.parse(handedIn) / 60_000) * 60_000;

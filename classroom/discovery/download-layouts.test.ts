@@ -72,7 +72,7 @@ async function enroll(): Promise<{ graded: string[]; issues: string[] }> {
     cells.map(({ held, job }) => (job && !held ? course.readHandedIn(job) : '-')),
   );
   const questions = findings.questions.map(({ text }) => text);
-  return { graded, issues: [...findings.notMatched, ...findings.strangers, ...questions] };
+  return { graded, issues: [...findings.notMatched, ...findings.notInRoster, ...questions] };
 }
 
 const allMatched = { graded: logins, issues: [] };
@@ -199,6 +199,7 @@ it("reads a zipped workspace regardless of what's in its node_modules", async ()
   await writeZip(join(dir, 'aabel.zip'), files, { 'node_modules/.bin/a': '../a/zeros' });
   expect((await enroll()).graded[0]).toBe('work');
   const collected = new CollectedFiles(root, root);
-  for (let at = 0; at <= caps.entries; at++) collected.offer(`node_modules/${at}.js`, 1);
+  for (let index = 0; index <= caps.entries; index++)
+    collected.offer(`node_modules/${index}.js`, 1);
   expect(collected.offer('lease.ts', 1)).toBe('lease.ts');
 });

@@ -5,102 +5,120 @@ import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './clas
 import { hasOnlyUnrelatedFiles } from './find-exercise-files.ts';
 import { listNotes } from './list-notes.ts';
 import { listQuestions } from './list-questions.ts';
-import { keyOfAttempt, nameLearner } from './name-learner.ts';
-import { tellAttempt, tellInstead, tellLeftOut, tellPassedOver } from './tell-attempt.ts';
+import { formatLearner, getAttemptKey } from './name-learner.ts';
+import {
+  describeAttemptProblems,
+  describeSkippedFiles,
+  describeUnrelatedFiles,
+  describeUnusedFiles,
+} from './tell-attempt.ts';
 
-/** Something that was handed in and cannot be graded, or not wholly. */
+/** A submission that can't be graded, in whole or in part. */
 export interface NotGraded {
-  /** Ids of the learners whose grade it concerns. */
+  /** The ids of the students whose grades are affected. */
   readonly learners: readonly string[];
-  /** Who, what and what to do, in a line. */
+  /** One line that names the students, the problem and the fix. */
   readonly text: string;
 }
 
-/** What a teacher must settle, and what is only good to know. A line each. */
+/**
+ * The problems and notes from reading the submissions directory, formatted for the teacher, one
+ * line each.
+ */
 export interface Findings {
   readonly notGraded: readonly NotGraded[];
-  /** Where a grade would rest on a guess. */
+  /** Cases where a grade would depend on a guess. */
   readonly questions: readonly Question[];
-  /** Entries of which it is not clear whose they are. */
+  /** Entries whose owner is unclear. */
   readonly notMatched: readonly string[];
-  /** Entries that the roster does not know; they are graded, and each has a row of its own. */
-  readonly strangers: readonly string[];
-  /** For each of both kinds, the names of its entries, as `--answer` takes them. */
+  /** Entries from people who aren't on the roster. They're graded, and each gets its own row. */
+  readonly notInRoster: readonly string[];
+  /**
+   * The entry names for each item in `notMatched` and `notInRoster`, in the form that `--answer`
+   * accepts.
+   */
   readonly ignorable: readonly (readonly string[])[];
-  /** Learners of the roster without anything, also nothing that could be theirs. */
-  readonly without: readonly string[];
+  /** Students on the roster with no submission, and no unmatched entry that could be theirs. */
+  readonly noSubmission: readonly string[];
   readonly notes: readonly string[];
 }
 
-/** Sums up what came of a class's folder. */
-export function listFindings(arrivals: ClassSubmissions, assignment: Assignment): Findings {
-  const { learners, hasRoster } = arrivals;
+/** Collects everything that the teacher needs to know about the discovered submissions. */
+export function listFindings(discovered: ClassSubmissions, assignment: Assignment): Findings {
+  const { learners, hasRoster } = discovered;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const strangers = learners.filter(({ inRoster }) => hasRoster && !inRoster);
-  const known = learners.filter(({ inRoster }) => inRoster);
-  const entries = listEntries(learners);
-  const questions = listQuestions(arrivals, assignment);
+  const unknownLearners = learners.filter(({ inRoster }) => hasRoster && !inRoster);
+  const rosterLearners = learners.filter(({ inRoster }) => inRoster);
+  const entries = groupByAttempt(learners);
+  const questions = listQuestions(discovered, assignment);
   return {
-    notGraded: entries.flatMap((entry) => tellNotGraded(entry, exercises)),
+    notGraded: entries.flatMap((entry) => describeNotGraded(entry, exercises)),
     questions,
-    notMatched: strangers.flatMap(({ perhaps }) => perhaps),
-    strangers: strangers.filter(({ perhaps }) => perhaps.length === 0).map(nameEntries),
-    ignorable: strangers.map(({ handIns }) => handIns.flatMap(({ names }) => names)),
-    without: known
+    notMatched: unknownLearners.flatMap(({ perhaps }) => perhaps),
+    notInRoster: unknownLearners
+      .filter(({ perhaps }) => perhaps.length === 0)
+      .map(formatLearnerEntries),
+    ignorable: unknownLearners.map(({ handIns }) => handIns.flatMap(({ names }) => names)),
+    noSubmission: rosterLearners
       .filter(
         ({ attempts, perhaps, person }) =>
           attempts.length === 0 && perhaps.length === 0 && !person.excused,
       )
-      .map(nameLearner),
+      .map(formatLearner),
     notes: [
       ...entries.flatMap((entry) =>
-        tellPassedOver(entry.attempt, exercises).map((text) => `${nameEntry(entry)}: ${text}`),
+        describeUnusedFiles(entry.attempt, exercises).map(
+          (text) => `${formatEntry(entry)}: ${text}`,
+        ),
       ),
-      ...listNotes(arrivals, assignment),
-      ...listUnused(arrivals, exercises, questions),
+      ...listNotes(discovered, assignment),
+      ...listUnused(discovered, exercises, questions),
     ],
   };
 }
 
-/** An attempt with all who share it. */
-interface Entry {
+/** An attempt and all the students who share it. */
+interface OwnedAttempt {
   readonly attempt: LoadedAttempt;
   readonly owners: readonly LearnerSubmissions[];
 }
 
-function listEntries(learners: readonly LearnerSubmissions[]): Entry[] {
+function groupByAttempt(learners: readonly LearnerSubmissions[]): OwnedAttempt[] {
   const entries = new Map<string, { attempt: LoadedAttempt; owners: LearnerSubmissions[] }>();
   for (const learner of learners)
     for (const attempt of learner.attempts) {
-      const known = entries.get(keyOfAttempt(attempt));
-      if (known) known.owners.push(learner);
-      else entries.set(keyOfAttempt(attempt), { attempt, owners: [learner] });
+      const existing = entries.get(getAttemptKey(attempt));
+      if (existing) existing.owners.push(learner);
+      else entries.set(getAttemptKey(attempt), { attempt, owners: [learner] });
     }
   return [...entries.values()];
 }
 
-function tellNotGraded(entry: Entry, exercises: readonly string[]): NotGraded[] {
+function describeNotGraded(entry: OwnedAttempt, exercises: readonly string[]): NotGraded[] {
   const { attempt, owners } = entry;
   const isLast = owners.some(
-    ({ attempts }) => keyOfAttempt(attempts.at(-1)!) === keyOfAttempt(attempt),
+    ({ attempts }) => getAttemptKey(attempts.at(-1)!) === getAttemptKey(attempt),
   );
-  const isLost =
+  const isUnrelated =
     isLast && owners.some(({ attempts }) => hasOnlyUnrelatedFiles(attempts, exercises));
-  const texts = isLost
-    ? [tellInstead(attempt, exercises)]
-    : [...tellAttempt(attempt, exercises), ...tellLeftOut(attempt, exercises)];
+  const texts = isUnrelated
+    ? [describeUnrelatedFiles(attempt, exercises)]
+    : [...describeAttemptProblems(attempt, exercises), ...describeSkippedFiles(attempt, exercises)];
   const learners = owners.map(({ person }) => person.id);
-  return texts.map((text) => ({ learners, text: `${nameEntry(entry)}: ${text}` }));
+  return texts.map((text) => ({ learners, text: `${formatEntry(entry)}: ${text}` }));
 }
 
-/** The name of an entry; with its learners, unless it begins with the id of the only one. */
-function nameEntry({ attempt: { name }, owners }: Entry): string {
-  const [{ person }, ...more] = owners as [LearnerSubmissions, ...LearnerSubmissions[]];
-  if (more.length === 0 && person.name === person.id && name.startsWith(person.id)) return name;
-  return `${owners.map(nameLearner).join(', ')}, ${name}`;
+/**
+ * Formats an entry's name with its owners. A single owner is omitted if the name already starts
+ * with their id.
+ */
+function formatEntry({ attempt: { name }, owners }: OwnedAttempt): string {
+  const [{ person }, ...others] = owners as [LearnerSubmissions, ...LearnerSubmissions[]];
+  if (others.length === 0 && person.name === person.id && name.startsWith(person.id)) return name;
+  return `${owners.map(formatLearner).join(', ')}, ${name}`;
 }
 
-function nameEntries({ person, attempts }: LearnerSubmissions): string {
+function formatLearnerEntries({ person, attempts }: LearnerSubmissions): string {
   const names = [...new Set(attempts.map(({ name }) => name))];
   return names.length === 1 && names[0] === person.id
     ? person.id

@@ -3,29 +3,31 @@ import { normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
-/** Adds what the names around an attempt's files say of its time. */
-export function markLate(attempt: LoadedAttempt, seat: Seat): LoadedAttempt {
+/** Marks an attempt as late or on time if a folder or file name says so. */
+export function applyLateMark(attempt: LoadedAttempt, seat: Seat): LoadedAttempt {
   if (attempt.late !== undefined) return attempt;
   const { relativePath: path, contents, matches, upload } = attempt;
-  // An assistant can leave a note such as `LATE.txt`.
+  // A teaching assistant may leave a note such as `LATE.txt`.
   const notes = contents.notes.filter((name) => /^\p{L}+(?:\.txt)?$/u.test(name));
   const paths = [path, contents.wrapper, upload, ...matches.files.values(), ...notes];
-  const names = paths.flatMap((one) => one.split('/'));
-  const lateName = names.find((name) => parseLateMark(withoutOwnName(name, seat)));
+  const names = paths.flatMap((fullPath) => fullPath.split('/'));
+  const lateName = names.find((name) => parseLateMark(stripLearnerName(name, seat)));
   if (lateName !== undefined) return { ...attempt, late: true, lateName };
-  // In an archive or a repository, the learner has chosen the names.
+  // Don't trust "on time" inside an archive or a repository, because the student chose those names.
   const [folder = ''] =
     attempt.kind === 'folder'
       ? (contents.wrapper + (upload || [...matches.files.values()][0])).split('/')
       : [];
-  const isInTime = [...path.split('/'), folder].some((name) => parseLateMark(name) === false);
-  return isInTime ? { ...attempt, late: false } : attempt;
+  const isOnTime = [...path.split('/'), folder].some((name) => parseLateMark(name) === false);
+  return isOnTime ? { ...attempt, late: false } : attempt;
 }
 
-/** A learner can be called Tarde. */
-function withoutOwnName(name: string, { person, inRoster }: Seat): string {
-  const own = inRoster
+/** Removes the student's own name, because a name like Tarde also means "late". */
+function stripLearnerName(name: string, { person, inRoster }: Seat): string {
+  const ownWords = inRoster
     ? normalizeId(`${person.name} ${person.id} ${person.group}`).split(/\P{L}+/u)
     : [];
-  return name.replace(/[\p{L}\p{M}]+/gu, (word) => (own.includes(normalizeId(word)) ? '' : word));
+  return name.replace(/[\p{L}\p{M}]+/gu, (word) =>
+    ownWords.includes(normalizeId(word)) ? '' : word,
+  );
 }

@@ -5,47 +5,49 @@ import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.t
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
-import { nameLearner } from './name-learner.ts';
-import { listUnsureTimes } from './settle-times.ts';
+import { formatLearner } from './name-learner.ts';
+import { listUncertainTimes } from './settle-times.ts';
 
 const sectionsNote =
   "The roster's groups look like sections, so each student is graded individually. If they are teams, add `--groups teams`.";
 
-/** What is good to know of a class as a whole, a line each. */
-export function listNotes(arrivals: ClassSubmissions, assignment: Assignment): string[] {
+/** Lists informational notes about the class as a whole, one line each. */
+export function listNotes(discovered: ClassSubmissions, assignment: Assignment): string[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const { learners } = arrivals;
+  const { learners } = discovered;
   return [
-    ...tellUntouched(learners, exercises),
-    ...tellDivided(arrivals, exercises),
-    ...(arrivals.assumesSections ? [sectionsNote] : []),
-    ...describeIneffectiveExtensions(arrivals, assignment),
-    ...tellRecoded(arrivals),
-    ...tellTimes(arrivals, assignment),
+    ...describeUntouchedStubs(learners, exercises),
+    ...describeDividedTeams(discovered, exercises),
+    ...(discovered.assumesSections ? [sectionsNote] : []),
+    ...describeIneffectiveExtensions(discovered, assignment),
+    ...describeNonUtf8Names(discovered),
+    ...describeTimeWarnings(discovered, assignment),
   ];
 }
 
-/** A stub is rightly worth nothing, but the teacher may wonder at the zero. */
-function tellUntouched(
+/**
+ * Reports students who only submitted stubs. The zero is correct, but it may surprise the teacher.
+ */
+function describeUntouchedStubs(
   learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
 ): string[] {
   const untouched = learners.filter(({ attempts }) => {
-    const found = attempts.flatMap((attempt) =>
-      [...findExerciseFiles(attempt, exercises)].flatMap(([id, one]) => {
-        if ('missing' in one) return one.missing === 'not-submitted' ? [] : [false];
+    const stubFlags = attempts.flatMap((attempt) =>
+      [...findExerciseFiles(attempt, exercises)].flatMap(([id, result]) => {
+        if ('missing' in result) return result.missing === 'not-submitted' ? [] : [false];
         return [attempt.matches.untouched.has(id)];
       }),
     );
-    return found.length > 0 && found.every(Boolean);
+    return stubFlags.length > 0 && stubFlags.every(Boolean);
   });
   if (untouched.length === 0) return [];
-  const names = nameSome(untouched.map(nameLearner));
+  const names = nameSome(untouched.map(formatLearner));
   return [`These students submitted only unchanged stubs, which earn no points: ${names}.`];
 }
 
-/** The teacher has said that the groups are teams. */
-function tellDivided(
+/** Reports the confirmed teams whose members submitted different work. */
+function describeDividedTeams(
   { learners, groups }: ClassSubmissions,
   exercises: readonly string[],
 ): string[] {
@@ -56,16 +58,16 @@ function tellDivided(
   ];
 }
 
-function tellRecoded({ nonUtf8Names }: ClassSubmissions): string[] {
+function describeNonUtf8Names({ nonUtf8Names }: ClassSubmissions): string[] {
   if (nonUtf8Names.length === 0) return [];
   const names = nameSome(nonUtf8Names.map(({ name, encoding }) => `"${name}" (${encoding})`));
   return [`These names aren't stored as UTF-8, so they were read in another encoding: ${names}.`];
 }
 
-/** Where a due time is set, the teacher must hear of submissions whose time is unsure. */
-function tellTimes(arrivals: ClassSubmissions, assignment: Assignment): string[] {
+/** Reports uncertain submission times, which matter if there's a deadline. */
+function describeTimeWarnings(discovered: ClassSubmissions, assignment: Assignment): string[] {
   const names = new Map(
-    arrivals.learners.map((learner) => [learner.person.id, nameLearner(learner)]),
+    discovered.learners.map((learner) => [learner.person.id, formatLearner(learner)]),
   );
-  return tellUnsureTimes(listUnsureTimes(arrivals, assignment), (id) => names.get(id));
+  return tellUnsureTimes(listUncertainTimes(discovered, assignment), (id) => names.get(id));
 }

@@ -34,10 +34,13 @@ afterEach(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-/** A path, and the text of the exercise there. An archive with a day of November is packed; without one, it is broken. */
+/**
+ * A path and the exercise's content. With a day in November, it's written as a zip from that day.
+ * Otherwise it's written as is, so a `.zip` is corrupt.
+ */
 type Upload = readonly [path: string, text: string, day?: number];
 
-async function put(...uploads: readonly Upload[]): Promise<void> {
+async function writeUploads(...uploads: readonly Upload[]): Promise<void> {
   for (const [path, text, day] of uploads) {
     mkdirSync(dirname(join(dir, path)), { recursive: true });
     if (day === undefined) writeFileSync(join(dir, path), text);
@@ -56,8 +59,8 @@ function enroll(roster = ada, groups?: GroupMeaning) {
   return course.enroll(dir, assignment, parseRoster(roster.join('\n'), 'roster.csv'), [], groups);
 }
 
-/** For each learner of the roster the text that counts, or why none does. */
-async function listCounting(): Promise<string[]> {
+/** Returns each roster student's graded file content, or the reason why there is none. */
+async function listGraded(): Promise<string[]> {
   const { rows } = await course.gradebook();
   const cells = rows.filter(({ learner }) => learner.inRoster).map((row) => row.cells[0]!);
   return Promise.all(
@@ -67,13 +70,14 @@ async function listCounting(): Promise<string[]> {
   );
 }
 
-const listAsked = async () => (await course.gradebook()).questions.map(({ about }) => about);
+const listQuestionTopics = async () =>
+  (await course.gradebook()).questions.map(({ about }) => about);
 const moodle = 'Ada Abel_7_assignsubmission_file';
 
-describe('of several uploads', () => {
+describe('a student with several uploads', () => {
   it.each<[string, ...Upload[]]>([
     [
-      'versions of Teams',
+      'Microsoft Teams versions',
       ['ada/W/Version 2/a.zip', 'old', 19],
       ['ada/W/Version 10/a.zip', 'new', 17],
     ],
@@ -87,9 +91,9 @@ describe('of several uploads', () => {
       ['ada/Revision 1/a.zip', 'old', 17],
       ['ada/Revision 2/lease.ts', 'new'],
     ],
-    ['a folder of Moodle', [`${moodle}/a.zip`, 'old', 17], [`${moodle}/a (1).zip`, 'new', 19]],
+    ['a Moodle folder', [`${moodle}/a.zip`, 'old', 17], [`${moodle}/a (1).zip`, 'new', 19]],
     [
-      'a flat download of Moodle',
+      'a flat Moodle download',
       [`${moodle}_a.zip`, 'old', 17],
       [`${moodle}_a_final.zip`, 'new', 19],
     ],
@@ -98,112 +102,118 @@ describe('of several uploads', () => {
       ['ada/2020-11-17/a.zip', 'old', 17],
       ['ada/2020-11-19/a.zip', 'new', 19],
     ],
-    [
-      'numbered files of Canvas',
-      ['abelada_1_8_a.zip', 'old', 19],
-      ['abelada_1_9_a-1.zip', 'new', 17],
-    ],
-    ['a broken first one', ['ada/Version 1/a.zip', 'x'], ['ada/Version 2/a.zip', 'new', 17]],
+    ['numbered Canvas files', ['abelada_1_8_a.zip', 'old', 19], ['abelada_1_9_a-1.zip', 'new', 17]],
+    ['a corrupt first upload', ['ada/Version 1/a.zip', 'x'], ['ada/Version 2/a.zip', 'new', 17]],
     ['a stub after work', ['ada/a.zip', 'new', 17], ['ada/a (1).zip', stub, 19]],
-    ['equal ones', ['ada/a.zip', 'new', 17], ['ada/lease.ts', 'new']],
+    ['identical uploads', ['ada/a.zip', 'new', 17], ['ada/lease.ts', 'new']],
     ['a backup', ['ada/etcd/lease.ts', 'new'], ['ada/old/etcd/lease.ts', 'old']],
-  ])('the newest counts: %s', async (_, ...uploads) => {
-    await put(...uploads);
+  ])('is graded on the newest: %s', async (_, ...uploads) => {
+    await writeUploads(...uploads);
     await enroll();
-    expect([await listCounting(), await listAsked()]).toEqual([['new'], []]);
+    expect([await listGraded(), await listQuestionTopics()]).toEqual([['new'], []]);
   });
 
   it.each<[string, ...Upload[]]>([
-    ['a file beside the archive', ['ada/a.zip', '1', 17], ['ada/lease.ts', '2']],
-    ['a file beside the entry', ['ada.zip', '1', 17], ['ada/lease.ts', '2']],
-    ['archives of one time', ['ada/a.zip', '1', 17], ['ada/a (1).zip', '2', 17]],
-    ['names against times', ['ada/a.zip', '1', 19], ['ada/a (1).zip', '2', 17]],
-    ['unlike folders', ['ada/mine/a.zip', '1', 17], ['ada/ben/a.zip', '2', 19]],
+    ['a file next to the archive', ['ada/a.zip', '1', 17], ['ada/lease.ts', '2']],
+    ['a folder next to the archive', ['ada.zip', '1', 17], ['ada/lease.ts', '2']],
+    ['archives with the same time', ['ada/a.zip', '1', 17], ['ada/a (1).zip', '2', 17]],
+    ['names that contradict the times', ['ada/a.zip', '1', 19], ['ada/a (1).zip', '2', 17]],
+    ['unrelated folder names', ['ada/mine/a.zip', '1', 17], ['ada/ben/a.zip', '2', 19]],
     ['unpacked archives', ['ada/a/etcd/lease.ts', '1'], ['ada/a (1)/etcd/lease.ts', '2']],
     ['a copy of the file', ['ada/etcd/lease.ts', '1'], ['ada/etcd/lease (1).ts', '2']],
-    ['a file that is left out', ['ada/lease.ts', '1'], ['ada/lease.txt', 'export class Lessor {}']],
-    ['an archive that is not opened', ['ada/a.zip', '1', 17], ['ada/a.rar', 'x']],
+    ['a skipped file', ['ada/lease.ts', '1'], ['ada/lease.txt', 'export class Lessor {}']],
+    ['an unsupported archive', ['ada/a.zip', '1', 17], ['ada/a.rar', 'x']],
     ['a second entry', ['ada.zip', '1', 17], ['ada (1).zip', '2', 19]],
-    ['a folder of stragglers', ['ada.zip', '1', 17], ['More/Abel, Ada.zip', '2', 19]],
-  ])('nobody guesses: %s', async (_, ...uploads) => {
-    await put(...uploads);
+    ['a folder of extra submissions', ['ada.zip', '1', 17], ['More/Abel, Ada.zip', '2', 19]],
+  ])('raises a question if the newest is unclear: %s', async (_, ...uploads) => {
+    await writeUploads(...uploads);
     await enroll();
-    expect(await listCounting()).toEqual(['asked']);
+    expect(await listGraded()).toEqual(['asked']);
   });
 
-  it('an older one does not stand in for a broken one', async () => {
-    await put(['ada/Version 1/a.zip', 'old', 17], ['ada/Version 2/a.zip', 'x']);
+  it("isn't graded on an older upload when the newest is corrupt", async () => {
+    await writeUploads(['ada/Version 1/a.zip', 'old', 17], ['ada/Version 2/a.zip', 'x']);
     const { notGraded } = await enroll();
-    expect(await listCounting()).toEqual(['not-gradable']);
+    expect(await listGraded()).toEqual(['not-gradable']);
     expect(notGraded[0]!.text).toContain('Version 2/a.zip');
   });
 
-  it('a document beside them can be the exercise that they lack', async () => {
-    await put(['ada/a.zip', 'old', 17], ['ada/a (1).zip', 'new', 19], ['ada/watch.pdf', 'x']);
+  it('has a missing exercise marked not gradable if a document might contain it', async () => {
+    await writeUploads(
+      ['ada/a.zip', 'old', 17],
+      ['ada/a (1).zip', 'new', 19],
+      ['ada/watch.pdf', 'x'],
+    );
     const both = JSON.stringify({ exercises: ['etcd/lease', 'etcd/watch'] });
     await course.enroll(dir, parseAssignment(both, 'a.json', catalog), null);
     const { rows } = await course.gradebook();
     expect(rows[0]!.cells.map(({ status }) => status)).toEqual(['waiting', 'not-gradable']);
   });
 
-  it('the one that the teacher chooses counts, until another one comes', async () => {
-    await put(['ada/a.zip', 'packed', 17], ['ada/lease.ts', 'loose']);
+  it('is graded on the upload that the teacher chooses, until a new one arrives', async () => {
+    await writeUploads(['ada/a.zip', 'packed', 17], ['ada/lease.ts', 'loose']);
     const { questions } = await enroll();
     expect(questions[0]!.text).toContain('1 is "ada/a.zip", 2 is "ada/lease.ts"');
     await course.chooseAttempt({ learner: 'ada', attempt: 2, reason: '' });
     await enroll();
-    expect([await listCounting(), await listAsked()]).toEqual([['loose'], []]);
-    await put(['ada/a (1).zip', 'third', 18]);
+    expect([await listGraded(), await listQuestionTopics()]).toEqual([['loose'], []]);
+    await writeUploads(['ada/a (1).zip', 'third', 18]);
     await enroll();
-    expect(await listCounting()).toEqual(['asked']);
+    expect(await listGraded()).toEqual(['asked']);
   });
 });
 
-describe('the groups of a roster', () => {
+describe('roster groups', () => {
   const roster = ['id,Group', 'ada,A', 'ben,A', 'cem,A'];
 
-  it('share one work, but who has only that of others waits', async () => {
-    await put(['ada/a.zip', 'ours', 17], ['ben/a.zip', 'ours', 19]);
+  it('share identical work, but a member who submitted nothing waits for an answer', async () => {
+    await writeUploads(['ada/a.zip', 'ours', 17], ['ben/a.zip', 'ours', 19]);
     await enroll(roster);
-    expect(await listCounting()).toEqual(['ours', 'ours', 'asked']);
+    expect(await listGraded()).toEqual(['ours', 'ours', 'asked']);
     await enroll(roster, 'teams');
-    expect([await listCounting(), await listAsked()]).toEqual([['ours', 'ours', 'ours'], []]);
+    expect([await listGraded(), await listQuestionTopics()]).toEqual([
+      ['ours', 'ours', 'ours'],
+      [],
+    ]);
   });
 
-  it('are teams without a question if most learners are in none', async () => {
-    await put(['ada/a.zip', 'ours', 17]);
+  it('count as teams without a question if most students have no group', async () => {
+    await writeUploads(['ada/a.zip', 'ours', 17]);
     await enroll('id,group ada,A ben,A cem, dan, eva,'.split(' '));
-    expect([(await listCounting())[1], await listAsked()]).toEqual(['ours', []]);
+    expect([(await listGraded())[1], await listQuestionTopics()]).toEqual(['ours', []]);
   });
 
   it.each([
-    ['the entries bear their names', ['Red', 'Blue']],
-    ['three of them have each handed in once', ['ada', 'cem', 'eva']],
-  ])('are teams without a question if %s', async (_, entries) => {
-    await put(...entries.map((name): Upload => [`${name}/a.zip`, name, 17]));
+    ['the entries are named after them', ['Red', 'Blue']],
+    ['three of them each submitted once', ['ada', 'cem', 'eva']],
+  ])('count as teams without a question if %s', async (_, entries) => {
+    await writeUploads(...entries.map((name): Upload => [`${name}/a.zip`, name, 17]));
     await enroll('id,group ada,Red ben,Red cem,Blue dan,Blue eva,Tan fay,Tan'.split(' '));
-    expect([(await listCounting())[1], await listAsked()]).toEqual([entries[0], []]);
+    expect([(await listGraded())[1], await listQuestionTopics()]).toEqual([entries[0], []]);
   });
 
   it.each([
     ['sections', ['hers', 'his', 'not-submitted']],
     ['teams', ['his', 'his', 'his']],
-  ] as const)('are asked about where their work differs, and stay %s', async (answer, counting) => {
-    await put(['ada/a.zip', 'hers', 17], ['ben/a.zip', 'his', 19]);
-    await enroll(roster);
-    expect(await listCounting()).toEqual(['asked', 'asked', 'asked']);
-    expect(readFileSync(await course.report(0), 'utf8')).toMatch(
-      /Questions for you.*--groups teams/s,
-    );
-    expect((await course.exportAs('json', {})).complete).toBe(false);
-    await enroll(roster, answer);
-    await enroll(roster);
-    expect([await listCounting(), await listAsked()]).toEqual([counting, []]);
-  });
+  ] as const)(
+    'raise a question if members\' work differs, and remember the answer "%s"',
+    async (answer, expected) => {
+      await writeUploads(['ada/a.zip', 'hers', 17], ['ben/a.zip', 'his', 19]);
+      await enroll(roster);
+      expect(await listGraded()).toEqual(['asked', 'asked', 'asked']);
+      expect(readFileSync(await course.report(0), 'utf8')).toMatch(
+        /Questions for you.*--groups teams/s,
+      );
+      expect((await course.exportAs('json', {})).complete).toBe(false);
+      await enroll(roster, answer);
+      await enroll(roster);
+      expect([await listGraded(), await listQuestionTopics()]).toEqual([expected, []]);
+    },
+  );
 });
 
-describe('a name', () => {
-  const percentOff = async () => (await course.gradebook()).rows[0]!.percentOff;
+describe('a file or folder name', () => {
+  const getPercentOff = async () => (await course.gradebook()).rows[0]!.percentOff;
 
   it.each([
     'ada/Revision 1 - Late/a.zip',
@@ -213,18 +223,18 @@ describe('a name', () => {
     'ada/en retard/a.zip',
     'ada/迟交作业/a.zip',
     'ada/지각/a.zip',
-  ])('makes work late, whatever the time inside: %s', async (path) => {
-    await put([path, '1', 17]);
+  ])('marks work as late regardless of the file times: %s', async (path) => {
+    await writeUploads([path, '1', 17]);
     await enroll();
-    expect([await percentOff(), await listAsked()]).toEqual([10, ['time']]);
+    expect([await getPercentOff(), await listQuestionTopics()]).toEqual([10, ['time']]);
     await enroll(['id,submitted', 'ada,2020-11-22T09:00:00Z']);
-    expect([await percentOff(), await listAsked()]).toEqual([20, []]);
+    expect([await getPercentOff(), await listQuestionTopics()]).toEqual([20, []]);
   });
 
-  it('of a note makes work late', async () => {
-    await put(['ada/a.zip', '1', 17], ['ada/LATE.txt', '']);
+  it("marks work as late if it's a note such as LATE.txt", async () => {
+    await writeUploads(['ada/a.zip', '1', 17], ['ada/LATE.txt', '']);
     await enroll();
-    expect(await percentOff()).toBe(10);
+    expect(await getPercentOff()).toBe(10);
   });
 
   it.each<[Upload, ...Upload[]]>([
@@ -236,20 +246,24 @@ describe('a name', () => {
       ['ada/Revision 1 - On time/a.zip', '1', 17],
       ['ada/Revision 2 - Late/a.zip', '1', 17],
     ],
-  ])('does not make work late: %s', async (...uploads) => {
-    await put(...uploads);
+  ])("doesn't mark work as late: %s", async (...uploads) => {
+    await writeUploads(...uploads);
     await enroll(['id,name', 'ada,Ada Tarde']);
-    expect([await listCounting(), await percentOff(), await listAsked()]).toEqual([['1'], 0, []]);
+    expect([await listGraded(), await getPercentOff(), await listQuestionTopics()]).toEqual([
+      ['1'],
+      0,
+      [],
+    ]);
   });
 
-  // The file systems of macOS take only UTF-8.
-  it.runIf(process.platform === 'linux')('that is not UTF-8 is read, at any depth', async () => {
+  // macOS file systems only allow UTF-8 names.
+  it.runIf(process.platform === 'linux')("that isn't UTF-8 is decoded at any depth", async () => {
     const rename = (from: string, latin1: string) =>
       renameSync(
         join(dir, from),
         Buffer.concat([Buffer.from(`${dir}/`), Buffer.from(latin1, 'latin1')]),
       );
-    await put(['a.zip', 'zhang', 17], ['b/sub/a.zip', 'müller', 17]);
+    await writeUploads(['a.zip', 'zhang', 17], ['b/sub/a.zip', 'müller', 17]);
     rename('a.zip', '10254700431-\xd5\xc5\xc8\xfd.zip');
     rename('b/sub', 'b/L\x94sung');
     rename('b', 'J\x81rgen M\x81ller');
@@ -266,29 +280,35 @@ describe('a name', () => {
       'rr,René Roux',
       'zz,Zoë Zorn',
     ]);
-    expect(await listCounting()).toEqual(['zhang', 'müller', 'clone', 'bundle']);
+    expect(await listGraded()).toEqual(['zhang', 'müller', 'clone', 'bundle']);
     expect(notes.join()).toContain('"10254700431-张三.zip" (GBK)');
   });
 });
 
-describe('points by hand for late work', () => {
-  const given = { learner: 'ada', exercise: 'etcd/lease', points: 6.5, reason: 'style' };
-  const read = async () => [
+describe('manual points for late work', () => {
+  const override = { learner: 'ada', exercise: 'etcd/lease', points: 6.5, reason: 'style' };
+  const readTotalAndSummary = async () => [
     (await course.gradebook()).rows[0]!.total,
     (await course.exportAs('github', { learner: 'ada' })).data,
   ];
   beforeEach(async () => {
-    await put(['ada/lease.ts', '1']);
+    await writeUploads(['ada/lease.ts', '1']);
     await enroll(['id,submitted', 'ada,2020-11-22T09:00:00Z']);
   });
 
-  it('take the penalty', async () => {
-    await course.override(given);
-    expect(await read()).toEqual([5.2, expect.stringContaining('20% late penalty applies')]);
+  it('get the late penalty by default', async () => {
+    await course.override(override);
+    expect(await readTotalAndSummary()).toEqual([
+      5.2,
+      expect.stringContaining('20% late penalty applies'),
+    ]);
   });
 
-  it('are final where the teacher says so', async () => {
-    await course.override({ ...given, latePenalty: false });
-    expect(await read()).toEqual([6.5, expect.stringContaining('the penalty is waived for')]);
+  it('are final if the teacher waives the penalty', async () => {
+    await course.override({ ...override, latePenalty: false });
+    expect(await readTotalAndSummary()).toEqual([
+      6.5,
+      expect.stringContaining('the penalty is waived for'),
+    ]);
   });
 });

@@ -18,28 +18,28 @@ const date = '2026-11-03T10:00:00Z';
 
 const root = mkdtempSync(join(tmpdir(), 'no silent zero '));
 const dir = join(root, 'in');
-const pathOf = (id: string) => join(dir, id);
+const getEntryPath = (id: string) => join(dir, id);
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-type Make = (path: string) => unknown;
+type WriteSubmission = (path: string) => unknown;
 const files =
-  (...names: string[]): Make =>
+  (...names: string[]): WriteSubmission =>
   (path) =>
     writeFiles(
       path,
       Object.fromEntries(names.map((name) => [name, name.endsWith('.ts') ? solution : 'x'])),
     );
 const file =
-  (name: string, text: string): Make =>
+  (name: string, text: string): WriteSubmission =>
   (path) =>
     writeFiles(path, { [name]: text });
 const zip =
-  (...contents: [string, string | Buffer][]): Make =>
+  (...contents: [string, string | Buffer][]): WriteSubmission =>
   (path) =>
     writeZip(`${path}.zip`, Object.fromEntries(contents));
 
-/** What somebody handed in, and what the teacher reads of it. */
-const lost: Readonly<Record<string, readonly [Make, RegExp]>> = {
+/** Submissions that can't be graded, each with the message that the teacher should see. */
+const ungradable: Readonly<Record<string, readonly [WriteSubmission, RegExp]>> = {
   'too-deep': [files(`${'d/'.repeat(13)}lease.ts`), /more than 12 folders deep/],
   'other-exercise': [file('mvcc-store.ts', '1'), /only "mvcc-store.ts" for etcd\/mvcc-store/],
   'empty-archive': [zip(), /it contains no files/],
@@ -134,20 +134,20 @@ const lost: Readonly<Record<string, readonly [Make, RegExp]>> = {
     async (path) => {
       await zip(['lease.ts', solution])(path);
       const archive = readFileSync(`${path}.zip`);
-      // The flag for encryption, in the file's header and in the list of files.
-      for (const [sign, at] of [
+      // Set the encryption flag in both the local file header and the central directory.
+      for (const [signature, offset] of [
         ['PK\x03\x04', 6],
         ['PK\x01\x02', 8],
       ] as const)
-        archive[archive.indexOf(sign, 0, 'latin1') + at]! |= 1;
+        archive[archive.indexOf(signature, 0, 'latin1') + offset]! |= 1;
       writeFileSync(`${path}.zip`, archive);
     },
     /it's encrypted/,
   ],
 };
 
-/** What can be graded all the same. */
-const fine: Readonly<Record<string, Make>> = {
+/** Unusual submissions that can still be graded. */
+const gradable: Readonly<Record<string, WriteSubmission>> = {
   copied: files('lease (1).ts'),
   'text-ending': files('lease.ts.txt'),
   'other-normal-form': files('Übung 1/e\u0301tcd/lease.ts'.normalize('NFD')),
@@ -161,19 +161,19 @@ const fine: Readonly<Record<string, Make>> = {
   },
 };
 
-const nothing = ['no-entry', 'empty-folder', 'empty-clone'];
+const withoutSubmission = ['no-entry', 'empty-folder', 'empty-clone'];
 
 let findings: Findings;
 let csv: ReadonlyMap<string, readonly string[]>;
 
 beforeAll(async () => {
   mkdirSync(dir);
-  const ids = [...Object.keys(lost), ...Object.keys(fine), 'stub', ...nothing];
-  for (const [id, [make]] of Object.entries(lost)) await make(pathOf(id));
-  for (const [id, make] of Object.entries(fine)) await make(pathOf(id));
-  writeFiles(pathOf('stub'), { 'etcd/lease.ts': stub });
-  writeFiles(pathOf('empty-folder'), { '.DS_Store': 'x' });
-  git(root, date, 'init', '--quiet', pathOf('empty-clone'));
+  const ids = [...Object.keys(ungradable), ...Object.keys(gradable), 'stub', ...withoutSubmission];
+  for (const [id, [write]] of Object.entries(ungradable)) await write(getEntryPath(id));
+  for (const [id, write] of Object.entries(gradable)) await write(getEntryPath(id));
+  writeFiles(getEntryPath('stub'), { 'etcd/lease.ts': stub });
+  writeFiles(getEntryPath('empty-folder'), { '.DS_Store': 'x' });
+  git(root, date, 'init', '--quiet', getEntryPath('empty-clone'));
   const rules = { exercises: { 'etcd/lease': 10 } };
   const course = await CourseClass.begin(join(root, 'out'), catalog);
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
@@ -183,27 +183,31 @@ beforeAll(async () => {
   await course.close();
 });
 
-const standing = (id: string) => ({ total: csv.get(id)![7], status: csv.get(id)![10] });
+const getGrade = (id: string) => ({ total: csv.get(id)![7], status: csv.get(id)![10] });
 
-describe('what was handed in but cannot be graded is named, and has no points', () => {
-  it.each(Object.entries(lost).map(([id, [, text]]) => [id, text] as const))('%s', (id, text) => {
-    expect(standing(id)).toEqual({ total: '', status: 'not-gradable' });
-    const told = findings.notGraded.filter(({ learners }) => learners.includes(id));
-    expect(told.map((one) => one.text).join('\n')).toMatch(text);
-    expect(told[0]!.text).toContain(id);
-  });
+describe("a submission that can't be graded is reported and gets no score", () => {
+  it.each(Object.entries(ungradable).map(([id, [, text]]) => [id, text] as const))(
+    '%s',
+    (id, text) => {
+      expect(getGrade(id)).toEqual({ total: '', status: 'not-gradable' });
+      const reported = findings.notGraded.filter(({ learners }) => learners.includes(id));
+      expect(reported.map((finding) => finding.text).join('\n')).toMatch(text);
+      expect(reported[0]!.text).toContain(id);
+    },
+  );
 });
 
-it.each(Object.keys(fine))('what only looks odd is graded: %s', (id) => {
-  expect(standing(id).status).toBe('waiting');
+it.each(Object.keys(gradable))('grades an unusual but valid submission: %s', (id) => {
+  expect(getGrade(id).status).toBe('waiting');
 });
 
-it('a stub is graded, and named as what it is', () => {
-  expect(standing('stub').status).toBe('waiting');
+it('grades an unchanged stub and reports it', () => {
+  expect(getGrade('stub').status).toBe('waiting');
   expect(findings.notes).toEqual([expect.stringMatching(/only unchanged stubs.*: stub\.$/)]);
 });
 
-it('who handed in nothing has not submitted', () => {
-  for (const id of nothing) expect(standing(id)).toEqual({ total: '0', status: 'not-submitted' });
-  expect(findings.without).toEqual(nothing);
+it('marks a student who submitted nothing as not submitted', () => {
+  for (const id of withoutSubmission)
+    expect(getGrade(id)).toEqual({ total: '0', status: 'not-submitted' });
+  expect(findings.noSubmission).toEqual(withoutSubmission);
 });

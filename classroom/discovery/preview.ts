@@ -7,31 +7,36 @@ import { type Extensions, extendArrivals } from '../gradebook/extensions.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
 import { type Findings, listFindings } from './findings.ts';
-import { nameAttempt, nameLearner } from './name-learner.ts';
-import { type ArrivalsInput, readArrivals } from './read-arrivals.ts';
-import { settleTimes } from './settle-times.ts';
+import { formatAttempt, formatLearner } from './name-learner.ts';
+import { type DiscoveryOptions, discoverSubmissions } from './read-arrivals.ts';
+import { resolveSubmissionTimes } from './settle-times.ts';
 
-/** Who would be graded with what. */
+/** The result of a dry run: which files would be graded for which student. */
 export interface Preview extends Findings {
-  /** A paragraph for each learner: their name, then indented lines. */
+  /** One paragraph per student: their name, followed by indented details. */
   readonly learners: readonly string[];
-  readonly passedOver: readonly string[];
+  readonly skipped: readonly string[];
 }
 
-/** Reads a class's folder as for grading; nothing is kept and nothing is graded. */
+/** Reads the submissions directory as a grading run would, but doesn't store or grade anything. */
 export async function previewClass(
-  input: Omit<ArrivalsInput, 'trees'>,
+  input: Omit<DiscoveryOptions, 'trees'>,
   assignment: Assignment,
   extensions?: Extensions,
 ): Promise<Preview> {
   const trees = mkdtempSync(join(tmpdir(), 'course-preview-'));
   try {
-    const arrivals = settleTimes(await readArrivals({ ...input, trees }, assignment), assignment);
+    const discovered = resolveSubmissionTimes(
+      await discoverSubmissions({ ...input, trees }, assignment),
+      assignment,
+    );
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
     return {
-      ...listFindings(extendArrivals(arrivals, extensions), assignment),
-      learners: arrivals.learners.map((learner) => describeLearner(learner, exercises, assignment)),
-      passedOver: arrivals.skipped,
+      ...listFindings(extendArrivals(discovered, extensions), assignment),
+      learners: discovered.learners.map((learner) =>
+        describeLearner(learner, exercises, assignment),
+      ),
+      skipped: discovered.skipped,
     };
   } finally {
     rmSync(trees, { recursive: true, force: true });
@@ -41,39 +46,39 @@ export async function previewClass(
 function describeLearner(
   learner: LearnerSubmissions,
   exercises: readonly string[],
-  clocks: AssignmentTimeZones,
+  zones: AssignmentTimeZones,
 ): string {
   const { attempts, why, inRoster } = learner;
   const lines = [
     ...(inRoster ? why : []),
     ...attempts.flatMap((attempt) => [
-      describeTime(attempt, clocks),
+      describeTime(attempt, zones),
       ...listFiles(attempt, exercises),
     ]),
     ...(attempts.length === 0 ? ['nothing submitted'] : []),
   ];
-  return [nameLearner(learner), ...lines.map((line) => `  ${line}`)].join('\n');
+  return [formatLearner(learner), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-function describeTime(attempt: LoadedAttempt, clocks: AssignmentTimeZones): string {
+function describeTime(attempt: LoadedAttempt, zones: AssignmentTimeZones): string {
   const { time, late } = attempt;
-  const name = nameAttempt(attempt);
+  const name = formatAttempt(attempt);
   if (time !== null) {
-    const moment = formatDateTime(time.ms, clocks);
+    const formattedTime = formatDateTime(time.ms, zones);
     return time.source === 'files'
-      ? `${name}, files dated ${moment}`
-      : `${name}, submitted ${moment}`;
+      ? `${name}, files dated ${formattedTime}`
+      : `${name}, submitted ${formattedTime}`;
   }
   if (late === undefined) return `${name}, submitted at an unknown time`;
   return `${name}, ${late ? 'marked late' : 'not marked late'}`;
 }
 
 function listFiles(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
-  return [...findExerciseFiles(attempt, exercises)].map(([id, found]) => {
+  return [...findExerciseFiles(attempt, exercises)].map(([id, result]) => {
     const file =
-      'file' in found
-        ? found.file
-        : { 'not-submitted': 'not submitted', 'not-gradable': 'unclear' }[found.missing];
+      'file' in result
+        ? result.file
+        : { 'not-submitted': 'not submitted', 'not-gradable': 'unclear' }[result.missing];
     return `  ${id}: ${file}`;
   });
 }

@@ -30,78 +30,96 @@ import type {
   LoadedAttempt,
 } from './class-submissions.ts';
 import { dateByCommits } from './commit-times.ts';
-import { markLate } from './late-mark.ts';
+import { applyLateMark } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';
 import {
   attachDocuments,
   isDocument,
   isIgnored,
-  isTeachers,
-  listStrays,
+  isTeacherFile,
+  listStrayEntries,
   readAsNotes,
 } from './strays.ts';
 import { labelSharedWork, shareTeamFolders } from './team-folders.ts';
 
-/** Where a class's work comes from. */
-export interface ArrivalsInput {
-  /** The folder with the learners' entries. */
+export interface DiscoveryOptions {
+  /** The submissions directory, which has a file or folder (an "entry") for each submission. */
   readonly dir: string;
-  /** Paths in it that are no learner's: the roster, the output folder. */
-  readonly known?: readonly string[];
+  /** Paths in it to exclude, such as the roster and the output directory. */
+  readonly excludedPaths?: readonly string[];
   readonly roster: readonly RosterLearner[] | null;
-  /** What the teacher has said of the roster's groups. Until then, they are taken for teams. */
+  /**
+   * The teacher's answer about the roster's groups. Until there is one, they're treated as teams.
+   */
   readonly groups?: GroupMeaning | undefined;
-  /** What the teacher has said of what the course does not understand. */
+  /** The teacher's answers to earlier questions. */
   readonly answers?: Answers;
-  /** All exercises of the course: learners often hand in their whole workspace. */
+  /** Every exercise in the course, because students often submit their whole workspace. */
   readonly catalog: readonly Exercise[];
-  /** Where times are read that a download or an archive tells without a zone. */
+  /** The zone for download and archive timestamps that don't specify one. */
   readonly timeZone?: string | null;
-  /** Folder where submissions are kept. */
+  /** The directory where submitted files are stored, by content hash. */
   readonly trees: string;
 }
 
-/** Finds out who handed in what, and reads it. Nothing is graded. */
-export async function readArrivals(
-  input: ArrivalsInput,
+/**
+ * Works out who submitted what in the submissions directory, and reads the files. Doesn't grade
+ * anything.
+ */
+export async function discoverSubmissions(
+  options: DiscoveryOptions,
   assignment: Assignment,
 ): Promise<ClassSubmissions> {
-  const { dir, roster, groups, answers = new Answers() } = input;
-  const { labels, passedOver, ignored } = await labelAll({ ...input, answers }, assignment.title);
+  const { dir, roster, groups, answers = new Answers() } = options;
+  const { labels, passedOver, ignored } = await labelAllEntries(
+    { ...options, answers },
+    assignment.title,
+  );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const read = new Map<FoundAttempt, Uploads>();
+  const uploadsByAttempt = new Map<FoundAttempt, AttemptUploads>();
   const handIns: HandIn[] = [];
-  for (const handIn of groupHandIns(labels)) {
-    for (const one of handIn.attempts)
-      read.set(one, await readUploads(one, { ...input, answers }, exercises));
-    const works = handIn.attempts.map((one) => read.get(one)!.whole.contents);
+  for (const submission of groupHandIns(labels)) {
+    for (const item of submission.attempts)
+      uploadsByAttempt.set(item, await readUploads(item, { ...options, answers }, exercises));
+    const works = submission.attempts.map((item) => uploadsByAttempt.get(item)!.combined.contents);
     handIns.push({
-      ...handIn,
+      ...submission,
       signatures: [...new Set(works.flatMap(({ signatures }) => [...signatures]))],
       files: works.flatMap(({ files }) => [...files.keys()]),
-      isDocument: handIn.attempts.every((one) => read.get(one)!.isDocument),
+      isDocument: submission.attempts.every((item) => uploadsByAttempt.get(item)!.isDocument),
     });
   }
   const ownWords = [assignment.title, ...exercises].join(' ');
-  const inGroups = seatLearners(handIns, roster, ownWords);
-  const assumesSections = !groups && areSections(inGroups);
-  const alone = roster?.map((one) => (one.team === 'by-answer' ? one : { ...one, group: '' }));
-  const isAlone = (assumesSections || groups === 'sections') && alone;
-  const seats = attachDocuments(isAlone ? seatLearners(handIns, alone, ownWords) : inGroups);
-  const strays = roster ? listStrays(seats, (one) => read.get(one)!.isNotes) : [];
+  const groupedMatches = seatLearners(handIns, roster, ownWords);
+  const assumesSections = !groups && areSections(groupedMatches);
+  const ungroupedRoster = roster?.map((item) =>
+    item.team === 'by-answer' ? item : { ...item, group: '' },
+  );
+  const areIndividual = (assumesSections || groups === 'sections') && ungroupedRoster;
+  const seats = attachDocuments(
+    areIndividual ? seatLearners(handIns, ungroupedRoster, ownWords) : groupedMatches,
+  );
+  const strays = roster
+    ? listStrayEntries(seats, (item) => uploadsByAttempt.get(item)!.isNotes)
+    : [];
   const learners = shareTeamFolders(
     seats.filter((seat) => !strays.includes(seat)),
     dir,
-    ({ attempts }) => attempts.map((one) => fingerprint(read.get(one)!, exercises)).join(''),
+    ({ attempts }) =>
+      attempts.map((item) => fingerprint(uploadsByAttempt.get(item)!, exercises)).join(''),
     { answers, groups: roster?.some(({ group }) => group) ? undefined : groups },
   ).map((seat): LearnerSubmissions => {
-    const all = attemptsOf(seat).map((one) => read.get(one)!);
-    const attempts = inOrder(all).map((one) => markLate(one, seat));
-    return { ...seat, attempts, sideFiles: all.flatMap(({ sides }) => sides) };
+    const uploads = listAttempts(seat).map((item) => uploadsByAttempt.get(item)!);
+    const attempts = sortAttempts(uploads).map((item) => applyLateMark(item, seat));
+    return { ...seat, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
   });
   const strayNames = new Set(strays.flatMap((seat) => seat.handIns.flatMap(({ names }) => names)));
   const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
-  const used = new Set([...(input.known ?? []), ...ignored, ...entries.map(({ path }) => path)]);
+  const used = new Set([
+    ...(options.excludedPaths ?? []),
+    ...ignored,
+    ...entries.map(({ path }) => path),
+  ]);
   return applyAnswers(
     {
       learners,
@@ -114,20 +132,20 @@ export async function readArrivals(
       answers,
     },
     assignment,
-    input.trees,
+    options.trees,
   );
 }
 
-/** Says of all entries whose they are by their names. */
-async function labelAll(
+/** Finds all entries and labels each with its owner, based on its name. */
+async function labelAllEntries(
   {
-    dir: top,
-    known,
+    dir: rootDir,
+    excludedPaths,
     roster,
     catalog,
     timeZone = null,
     answers,
-  }: ArrivalsInput & { answers: Answers },
+  }: DiscoveryOptions & { answers: Answers },
   title: string,
 ): Promise<{ labels: Label[]; passedOver: string[]; ignored: string[] }> {
   const clues = createNameClues(roster, title, catalog);
@@ -137,56 +155,66 @@ async function labelAll(
   const labels: Label[] = [];
   const passedOver: string[] = [];
   const ignored: string[] = [];
-  for (const place of await findEntries(top, known ?? [], clues)) {
+  for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
     const isWork = (entry: ClassEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
-      if (!place.doubtful.includes(entry) && !isTeachers(entry.name, roster !== null)) return true;
+      if (!directory.doubtful.includes(entry) && !isTeacherFile(entry.name, roster !== null))
+        return true;
       return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;
     };
-    const all = [...place.entries, ...place.doubtful];
-    const entries = all.filter(isWork);
-    const rest = all.filter((entry) => !entries.includes(entry));
+    const candidates = [...directory.entries, ...directory.doubtful];
+    const entries = candidates.filter(isWork);
+    const rest = candidates.filter((entry) => !entries.includes(entry));
     ignored.push(...rest.filter(({ name }) => isIgnored(name, answers)).map(({ path }) => path));
-    // Beside a learner's login, another name in a row is a partner's.
+    // Skip entries named after a student's login, because another name in their row would be a
+    // partner's.
     const rows = readFileLists(
       rest,
       entries.filter(({ name }) => !logins.has(name)),
     );
-    const own = labelEntries(entries, { dir: place.dir, exercises, timeZone, answers });
-    for (const label of labelSharedWork(own, place, top, clues))
+    const directoryLabels = labelEntries(entries, {
+      dir: directory.dir,
+      exercises,
+      timeZone,
+      answers,
+    });
+    for (const label of labelSharedWork(directoryLabels, directory, rootDir, clues))
       labels.push({ ...label, row: rows.get(label.entry.name.normalize()) });
-    passedOver.push(...place.passedOver, ...rest.map(({ name }) => name));
+    passedOver.push(...directory.passedOver, ...rest.map(({ name }) => name));
   }
   return { labels, passedOver, ignored };
 }
 
-function attemptsOf({ handIns }: Seat): FoundAttempt[] {
+function listAttempts({ handIns }: Seat): FoundAttempt[] {
   return handIns.flatMap(({ attempts }) => attempts);
 }
 
-/** What came at one time as far as the class's folder tells, and the uploads in it. */
-interface Uploads {
-  readonly whole: LoadedAttempt;
+/**
+ * What the submissions directory shows as a single attempt, and the separate uploads found inside
+ * it.
+ */
+interface AttemptUploads {
+  readonly combined: LoadedAttempt;
   readonly uploads: readonly LoadedAttempt[];
-  readonly sides: readonly SideFile[];
-  /** It is only a text without code. */
+  readonly sideFiles: readonly SideFile[];
+  /** True if it only has text without code. */
   readonly isNotes: boolean;
   readonly isDocument: boolean;
 }
 
 async function readUploads(
   attempt: FoundAttempt,
-  { dir, catalog, trees, timeZone, answers }: ArrivalsInput & { answers: Answers },
+  { dir, catalog, trees, timeZone, answers }: DiscoveryOptions & { answers: Answers },
   exercises: readonly string[],
-): Promise<Uploads> {
-  const taken = await takeIn(attempt, trees, timeZone);
-  const others = taken.others.filter((name) => !isIgnored(kindOfEnding(name), answers));
-  const contents = { ...taken, others };
+): Promise<AttemptUploads> {
+  const ingested = await takeIn(attempt, trees, timeZone);
+  const others = ingested.others.filter((name) => !isIgnored(kindOfEnding(name), answers));
+  const contents = { ...ingested, others };
   const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
   const find = (paths: readonly string[]) => findWork(catalog, paths, readText);
   const matches = find([...contents.files.keys()]);
   const { path, late, serial, zone, parts, notes = [] } = attempt;
-  const whole: LoadedAttempt = {
+  const combined: LoadedAttempt = {
     path,
     relativePath: relative(dir, path),
     zone,
@@ -202,44 +230,53 @@ async function readUploads(
     otherBranches: findElsewhere(catalog, matches, contents.elsewhere),
   };
   const asNotes = await readAsNotes(attempt);
-  const beside = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
-  const inside = contents.sides.map(({ name, text }) => ({ name: `${whole.name}/${name}`, text }));
+  const noteFiles = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
+  const innerFiles = contents.sides.map(({ name, text }) => ({
+    name: `${combined.name}/${name}`,
+    text,
+  }));
   const isNotes = asNotes !== null;
   const hasOnlyDocuments = isDocument(attempt, isNotes);
   const documents = hasOnlyDocuments
     ? parts.map(({ entry: { name } }) => ({ name, text: null }))
     : [];
-  const sides = [...inside, ...beside.flat(), ...(asNotes ?? documents)];
-  const uploads = splitUploads(whole, exercises, find).map((one) =>
-    dateByCommits(one, contents, exercises, readText),
+  const sideFiles = [...innerFiles, ...noteFiles.flat(), ...(asNotes ?? documents)];
+  const uploads = splitUploads(combined, exercises, find).map((upload) =>
+    dateByCommits(upload, contents, exercises, readText),
   );
-  return { whole, uploads, sides, isNotes, isDocument: hasOnlyDocuments };
+  return { combined, uploads, sideFiles, isNotes, isDocument: hasOnlyDocuments };
 }
 
-function hasWork({ whole: { contents }, isNotes, isDocument }: Uploads): boolean {
+function hasWork({ combined: { contents }, isNotes, isDocument }: AttemptUploads): boolean {
   const isUnreadable = contents.problem !== null && !isNotes && !isDocument;
   return contents.files.size > 0 || contents.leftOut.length > 0 || isUnreadable;
 }
 
-/** Equal for attempts with the same files for these exercises, and empty for an attempt without work. */
-function fingerprint(attempt: Uploads, exercises: readonly string[]): string {
-  const { contents, matches, path } = attempt.whole;
+/**
+ * Returns a key that is equal for attempts with the same exercise files, and empty for an attempt
+ * without work.
+ */
+function fingerprint(attempt: AttemptUploads, exercises: readonly string[]): string {
+  const { contents, matches, path } = attempt.combined;
   const hashes = exercises.map((id) => contents.files.get(matches.files.get(id) ?? ''));
   return hasWork(attempt) ? hashes.join('') || path : '';
 }
 
-/** An empty folder is what platforms make for those who hand in nothing. */
+/** Detects an empty folder, which platforms create for students who submit nothing. */
 function isEmpty({ contents }: LoadedAttempt): boolean {
   const { files, leftOut, others, notes, elsewhere, problem } = contents;
-  const things = [leftOut, others, notes, elsewhere].map((list) => list.length);
-  return problem === null && files.size === 0 && things.every((count) => count === 0);
+  const counts = [leftOut, others, notes, elsewhere].map((list) => list.length);
+  return problem === null && files.size === 0 && counts.every((count) => count === 0);
 }
 
-/** Oldest first. What holds no work, such as a teammate's note, is no attempt beside one that does. */
-function inOrder(attempts: readonly Uploads[]): LoadedAttempt[] {
+/**
+ * Lists the attempts, oldest first. Those without work, such as a teammate's note, are dropped if
+ * another one has work.
+ */
+function sortAttempts(attempts: readonly AttemptUploads[]): LoadedAttempt[] {
   const withWork = attempts.filter(hasWork);
-  const rest = attempts.filter(({ whole }) => !isEmpty(whole)).slice(-1);
+  const rest = attempts.filter(({ combined }) => !isEmpty(combined)).slice(-1);
   return (withWork.length > 0 ? withWork : rest)
-    .toSorted((a, b) => (a.whole.time?.ms ?? 0) - (b.whole.time?.ms ?? 0))
+    .toSorted((a, b) => (a.combined.time?.ms ?? 0) - (b.combined.time?.ms ?? 0))
     .flatMap(({ uploads }) => uploads);
 }

@@ -22,7 +22,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-/** Takes the class in; gives the percent that each learner loses, and what people are told. */
+/**
+ * Enrolls the class. Returns each student's late penalty in percent, and the messages for the
+ * teacher.
+ */
 async function enroll(...roster: string[]) {
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
   const course = await CourseClass.begin(join(root, 'out'), catalog);
@@ -34,29 +37,29 @@ async function enroll(...roster: string[]) {
     );
     const { rows } = await course.gradebook();
     const { remarks } = await course.exportAs('csv', {});
-    return { lost: rows.map(({ percentOff }) => percentOff), notes, remarks };
+    return { penalties: rows.map(({ percentOff }) => percentOff), notes, remarks };
   } finally {
     await course.close();
   }
 }
 
-function setTime(path: string, moment: string): void {
-  utimesSync(join(dir, path), new Date(moment), new Date(moment));
+function setTime(path: string, isoTime: string): void {
+  utimesSync(join(dir, path), new Date(isoTime), new Date(isoTime));
 }
 
-it('a day of copying costs nobody points, and everybody is told', async () => {
+it("doesn't penalize a late file time in a folder, and reports the time as unknown", async () => {
   writeFiles(dir, { 'ann/lease.ts': '1', 'ben/lease.ts': '2' });
   setTime('ann/lease.ts', '2026-11-28T10:00:00Z');
   setTime('ben/lease.ts', '2026-12-05T10:00:00Z');
-  const { lost, notes, remarks } = await enroll();
-  expect(lost).toEqual([0, 0]);
+  const { penalties, notes, remarks } = await enroll();
+  expect(penalties).toEqual([0, 0]);
   expect(notes).toEqual([
     expect.stringMatching(/Submission time unknown.*: ben\. Enter.*"submitted"/),
   ]);
   expect(remarks.filter((remark) => notes.includes(remark))).toEqual(notes);
 });
 
-it('what the roster, a platform or an archive tells costs points; an archive alone is named', async () => {
+it('penalizes late roster, platform and archive times, and reports the archive time as uncertain', async () => {
   writeFiles(dir, {
     'ann/lease.ts': '1',
     '7-8 - Ben Muster - Nov 30, 2026 1201 AM/lease.ts': '2',
@@ -70,28 +73,30 @@ it('what the roster, a platform or an archive tells costs points; an archive alo
     'c,Cy Doe,',
     'dan,,',
   ];
-  const { lost, notes } = await enroll(...roster);
-  expect(lost).toEqual([20, 10, 0, 20]);
+  const { penalties, notes } = await enroll(...roster);
+  expect(penalties).toEqual([20, 10, 0, 20]);
   expect(notes).toEqual([expect.stringMatching(/^Late based only on file times.*: dan\./)]);
 });
 
-it("a time that is removed from the roster isn't kept", async () => {
+it('forgets a time that was removed from the roster', async () => {
   writeFiles(dir, { 'ann/lease.ts': '1' });
   await writeZip(join(dir, 'ben.zip'), { 'lease.ts': '2' }, {}, new Date('2026-12-01T10:00:00Z'));
   setTime('ben.zip', '2026-12-02T10:00:00Z');
-  expect((await enroll('id,submitted', 'ann,', 'ben,2026-11-28T10:00:00Z')).lost).toEqual([0, 0]);
-  expect((await enroll('id,submitted', 'ann,', 'ben,')).lost).toEqual([0, 20]);
+  expect((await enroll('id,submitted', 'ann,', 'ben,2026-11-28T10:00:00Z')).penalties).toEqual([
+    0, 0,
+  ]);
+  expect((await enroll('id,submitted', 'ann,', 'ben,')).penalties).toEqual([0, 20]);
 });
 
-describe('in a class of a version that took the times of all files for those of submissions', () => {
-  /** Sets the times that the class has kept of its learners. */
-  async function keepTimes(times: Readonly<Record<string, string>>): Promise<void> {
+describe('a class saved by a version that treated all file times as submission times', () => {
+  /** Overwrites the stored submission times. */
+  async function storeTimes(times: Readonly<Record<string, string>>): Promise<void> {
     const course = await CourseClass.open(join(root, 'out'), catalog);
     const { book } = course.store;
-    const timeOf = (learner: string) => Date.parse(times[learner]!);
+    const getTime = (learner: string) => Date.parse(times[learner]!);
     await book.enroll(
-      (await book.learners()).map((learner) => ({ ...learner, submittedMs: timeOf(learner.id) })),
-      (await book.works()).map((work) => ({ ...work, submittedMs: timeOf(work.learner) })),
+      (await book.learners()).map((learner) => ({ ...learner, submittedMs: getTime(learner.id) })),
+      (await book.works()).map((work) => ({ ...work, submittedMs: getTime(work.learner) })),
     );
     await course.close();
   }
@@ -102,26 +107,26 @@ describe('in a class of a version that took the times of all files for those of 
     for (const name of ['ann', 'ben']) setTime(`${name}/lease.ts`, '2026-12-20T10:00:00Z');
   });
 
-  it('the times stay when the folder is copied, as long as the work is the same', async () => {
-    await keepTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
+  it('keeps the stored times after a copy, as long as the work is unchanged', async () => {
+    await storeTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
     expect(await enroll()).toMatchObject({
-      lost: [0, 20],
+      penalties: [0, 20],
       notes: [expect.stringMatching(/^Late based only on file times.*: ben\./)],
     });
     writeFiles(dir, { 'ben/lease.ts': '3' });
-    expect((await enroll()).lost).toEqual([0, 0]);
+    expect((await enroll()).penalties).toEqual([0, 0]);
   });
 
-  it("a kept time doesn't outrank the commit of the graded files", async () => {
+  it('prefers the commit time of the graded files to a stored time', async () => {
     makeRepository(join(dir, 'ben'), {}, '2026-11-28T10:00:00Z');
-    await keepTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
-    expect((await enroll()).lost).toEqual([0, 0]);
+    await storeTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
+    expect((await enroll()).penalties).toEqual([0, 0]);
   });
 
-  it('a day of copying costs nobody points any more', async () => {
-    await keepTimes({ ann: '2026-12-20T10:00:00Z', ben: '2026-12-20T10:00:00Z' });
+  it('drops the penalties if every stored time came from a copy', async () => {
+    await storeTimes({ ann: '2026-12-20T10:00:00Z', ben: '2026-12-20T10:00:00Z' });
     expect(await enroll()).toMatchObject({
-      lost: [0, 0],
+      penalties: [0, 0],
       notes: [expect.stringMatching(/ann, ben/)],
     });
   });

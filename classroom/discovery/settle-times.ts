@@ -4,108 +4,118 @@ import type { UnsureTimes } from '../gradebook/gradebook.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
-/** The time that a class has kept for a learner's unchanged submission, ms; null where there is none. */
-export type KnownTime = (learner: string, attempt: LoadedAttempt) => number | null;
+/**
+ * Returns the stored time of a student's unchanged submission in epoch ms, or null if there is
+ * none.
+ */
+export type StoredTimeLookup = (learner: string, attempt: LoadedAttempt) => number | null;
 
 /**
- * Says when each attempt was handed in, as it counts: the roster's word comes first, then what `intake/hand-in-time.ts` lists.
+ * Determines the submission time that counts for each attempt. The roster takes precedence,
+ * followed by the sources in `TimeSource`.
  *
- * Files in the class's folder carry the day on which somebody copied or unpacked them. They can show that work was in time, but
- * such a day must not cost points, so a later one counts as unknown. A time that the class has kept of the same files stays:
- * grades that learners were told do not change because a folder was copied, or because the course has another version. Only where
- * all kept times are late, they are those of a copy, too.
+ * File times in the submissions directory may just be when someone copied or unpacked the files.
+ * They can prove that work was on time but must not cause a penalty, so a late file time counts as
+ * unknown. A time stored for the same files by an earlier run is reused, so that published grades
+ * don't change after a copy or an upgrade. The exception is when every stored time is late, which
+ * means that those came from a copy too.
  */
-export function settleTimes(
-  arrivals: ClassSubmissions,
+export function resolveSubmissionTimes(
+  discovered: ClassSubmissions,
   assignment: Assignment,
-  known: KnownTime = () => null,
+  getStoredTime: StoredTimeLookup = () => null,
 ): ClassSubmissions {
-  const hasKeptTimes = arrivals.learners.some(({ person, attempts }) =>
+  const trustsStoredTimes = discovered.learners.some(({ person, attempts }) =>
     attempts.some((attempt) => {
-      const ms = isByFiles(attempt) ? known(person.id, attempt) : null;
-      return ms !== null && !costsPoints(ms, person, assignment);
+      const ms = usesFileTime(attempt) ? getStoredTime(person.id, attempt) : null;
+      return ms !== null && !incursPenalty(ms, person, assignment);
     }),
   );
-  const learners = arrivals.learners.map((learner): LearnerSubmissions => {
+  const learners = discovered.learners.map((learner): LearnerSubmissions => {
     const attempts = learner.attempts.map((attempt) => {
-      const kept = hasKeptTimes ? known(learner.person.id, attempt) : null;
-      return { ...attempt, time: settleTime(learner, attempt, assignment, kept) };
+      const storedMs = trustsStoredTimes ? getStoredTime(learner.person.id, attempt) : null;
+      return { ...attempt, time: resolveTime(learner, attempt, assignment, storedMs) };
     });
     return { ...learner, attempts };
   });
-  return { ...arrivals, learners };
+  return { ...discovered, learners };
 }
 
-function settleTime(
+function resolveTime(
   { person }: LearnerSubmissions,
   attempt: LoadedAttempt,
   assignment: Assignment,
-  keptMs: number | null,
+  storedMs: number | null,
 ): HandInTime | null {
   if (person.submittedMs !== null) {
     const detail = person.sources?.submittedMs ?? `the roster's "submitted" column`;
     return { ms: person.submittedMs, source: 'platform', detail };
   }
-  // The time of an uncommitted file proves nothing, but a late commit underneath it does.
+  // An uncommitted file's time proves nothing, but a late commit before it does.
   const commit = attempt.time?.source === 'files' ? attempt.time.notBefore : undefined;
-  const time = commit && costsPoints(commit.ms, person, assignment) ? commit : attempt.time;
-  // Learners choose the times of their files and commits, so these count only where they agree with the school's mark.
+  const time = commit && incursPenalty(commit.ms, person, assignment) ? commit : attempt.time;
+  // Students control their file and commit times, so those only count if they agree with the
+  // platform's late mark.
   const isMarked = attempt.late !== undefined && time !== null && time.source !== 'platform';
   if (
     isMarked &&
-    (time.source === 'files' || attempt.late !== costsPoints(time.ms, person, assignment))
+    (time.source === 'files' || attempt.late !== incursPenalty(time.ms, person, assignment))
   )
     return null;
   if (isMarked || (time?.source !== 'files' && time?.source !== 'archive')) return time;
-  if (keptMs === time.ms) return time;
+  if (storedMs === time.ms) return time;
   const detail = 'an earlier grading of the same files';
-  const kept = keptMs === null ? null : { ms: keptMs, source: time.source, detail };
-  if (kept && !costsPoints(kept.ms, person, assignment)) return kept;
-  const isLate = costsPoints(time.ms, person, assignment);
-  return time.source === 'files' && isLate ? kept : time;
+  const stored = storedMs === null ? null : { ms: storedMs, source: time.source, detail };
+  if (stored && !incursPenalty(stored.ms, person, assignment)) return stored;
+  const isLate = incursPenalty(time.ms, person, assignment);
+  return time.source === 'files' && isLate ? stored : time;
 }
 
-/** Lists whose time is unsure in a way that matters. */
-export function listUnsureTimes(
+/** Lists the students whose submission time is uncertain in a way that affects the late penalty. */
+export function listUncertainTimes(
   { learners }: ClassSubmissions,
   assignment: Assignment,
 ): UnsureTimes {
   if (assignment.dueMs === null || assignment.late === null) return { unknown: [], byFiles: [] };
-  const idsOf = (isUnsure: (attempt: LoadedAttempt, learner: LearnerSubmissions) => boolean) =>
+  const listIdsWhere = (
+    isUncertain: (attempt: LoadedAttempt, learner: LearnerSubmissions) => boolean,
+  ) =>
     learners
       .filter(({ attempts }) => attempts.some(({ contents }) => contents.files.size > 0))
-      .filter((learner) => learner.attempts.some((attempt) => isUnsure(attempt, learner)))
+      .filter((learner) => learner.attempts.some((attempt) => isUncertain(attempt, learner)))
       .map(({ person }) => person.id);
   return {
-    unknown: idsOf(
+    unknown: listIdsWhere(
       (attempt, { person }) =>
         attempt.time === null &&
-        (attempt.late === undefined || (isOnlyMarked(attempt) && person.extension !== null)),
+        (attempt.late === undefined || (hasOnlyLateMark(attempt) && person.extension !== null)),
     ),
-    byFiles: idsOf(
+    byFiles: listIdsWhere(
       (attempt, { person }) =>
-        isByFiles(attempt) && costsPoints(attempt.time!.ms, person, assignment),
+        usesFileTime(attempt) && incursPenalty(attempt.time!.ms, person, assignment),
     ),
-    byLearner: idsOf(
+    byLearner: listIdsWhere(
       ({ time, late }, { person }) =>
         late === undefined &&
         (time?.source === 'archive' || time?.source === 'commit') &&
-        !costsPoints(time.ms, person, assignment),
+        !incursPenalty(time.ms, person, assignment),
     ),
-    marked: idsOf((attempt, { person }) => isOnlyMarked(attempt) && person.extension === null),
+    marked: listIdsWhere(
+      (attempt, { person }) => hasOnlyLateMark(attempt) && person.extension === null,
+    ),
   };
 }
 
-function isOnlyMarked({ time, late, lateName }: LoadedAttempt): boolean {
+function hasOnlyLateMark({ time, late, lateName }: LoadedAttempt): boolean {
   return time === null && late === true && !lateName;
 }
 
-function isByFiles({ time }: LoadedAttempt): boolean {
+function usesFileTime({ time }: LoadedAttempt): boolean {
   return time?.source === 'files' || time?.source === 'archive';
 }
 
-/** Whether work that a learner submitted at `ms` gets a late penalty. */
-export function costsPoints(
+/** Returns whether work submitted at `ms` gets a late penalty. */
+export function incursPenalty(
   ms: number,
   { extension }: LearnerSubmissions['person'],
   { dueMs, late, timeZone }: Assignment,

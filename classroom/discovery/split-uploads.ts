@@ -5,140 +5,162 @@ import { chooseTime, type HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 import { isNamedAfter } from './find-exercise-files.ts';
-import { compareUploads, copyMs, readVersion } from './upload-order.ts';
+import { compareUploads, copyWindowMs, parseUploadVersion } from './upload-order.ts';
 
-/** Finds the exercises' files among some paths of a submission. */
-export type FindWork = (paths: readonly string[]) => FoundWork;
+/** Matches a subset of a submission's paths to exercises. */
+export type MatchFiles = (paths: readonly string[]) => FoundWork;
 
-/** Where people keep what they have given up. */
-const discarded = /(?<!\p{L})(?:old|alt|backups?|bak|orig|original|drafts?)(?!\p{L})/iu;
+/** Names that people use for discarded versions. */
+const discardedPattern = /(?<!\p{L})(?:old|alt|backups?|bak|orig|original|drafts?)(?!\p{L})/iu;
 
 /**
- * Makes an attempt of each upload that lies in one entry, the oldest first: archives, folders such as `Version 2`, and files beside
- * them. Archives that hold different exercises stay one attempt. `exercises` are those that count.
+ * Splits an entry into one attempt per upload, oldest first. An upload is an archive, a folder such
+ * as `Version 2`, or the files next to those. Archives that contain different exercises stay in one
+ * attempt. `exercises` are the assignment's exercise ids.
  */
 export function splitUploads(
   attempt: LoadedAttempt,
   exercises: readonly string[],
-  find: FindWork,
+  matchFiles: MatchFiles,
 ): LoadedAttempt[] {
   const { contents } = attempt;
   if (contents.problem !== null) return [attempt];
-  const places = new Set([...contents.files.keys(), ...contents.leftOut].map(placeOf));
-  const select = (place: string) =>
-    selectFiles(attempt, place, (path) => placeOf(path) === place, find);
-  const uploads = (places.size > 1 ? [...places].map(select) : []).filter((upload) =>
-    mayHoldWork(upload, exercises),
+  const uploadPaths = new Set([...contents.files.keys(), ...contents.leftOut].map(getUploadPath));
+  const select = (uploadPath: string) =>
+    selectFiles(attempt, uploadPath, (path) => getUploadPath(path) === uploadPath, matchFiles);
+  const uploads = (uploadPaths.size > 1 ? [...uploadPaths].map(select) : []).filter((upload) =>
+    mayContainWork(upload, exercises),
   );
-  const several = areSeparate(uploads, exercises)
-    ? withRest(attempt, uploads.sort(compareUploads), find)
+  const separated = areSeparate(uploads, exercises)
+    ? attachRemainingFiles(attempt, uploads.sort(compareUploads), matchFiles)
     : [attempt];
-  return withoutStubs(several.flatMap((upload) => splitRivals(upload, exercises, find)));
+  return dropRedundantStubs(
+    separated.flatMap((upload) => splitDuplicates(upload, exercises, matchFiles)),
+  );
 }
 
-/** What lies in no upload, such as a document, goes with the oldest: it can be an exercise that none of them has. */
-function withRest(
-  whole: LoadedAttempt,
+/**
+ * Adds the files that belong to no upload, such as a document, to the oldest one. They might be an
+ * exercise that no upload has.
+ */
+function attachRemainingFiles(
+  combined: LoadedAttempt,
   [oldest, ...later]: readonly LoadedAttempt[],
-  find: FindWork,
+  matchFiles: MatchFiles,
 ): LoadedAttempt[] {
-  const isOwn = (path: string) => later.every(({ upload }) => upload !== placeOf(path));
-  const { contents, matches } = selectFiles(whole, oldest!.upload, isOwn, find);
+  const isSelected = (path: string) => later.every(({ upload }) => upload !== getUploadPath(path));
+  const { contents, matches } = selectFiles(combined, oldest!.upload, isSelected, matchFiles);
   return [{ ...oldest!, contents, matches }, ...later];
 }
 
-/** The innermost archive or folder of an upload in which a path lies; empty where there is none. */
-function placeOf(path: string): string {
+/**
+ * Returns the innermost archive or upload folder that contains a path, or an empty string if there
+ * is none.
+ */
+function getUploadPath(path: string): string {
   const parts = path.split('/');
   const isUpload = (part: string, index: number) =>
     isArchive(part) ||
     (index < parts.length - 1 &&
       (/^\d[\d\s_:.TZ-]*$/.test(part) ||
-        readVersion(part) !== null ||
+        parseUploadVersion(part) !== null ||
         parseLateMark(part) !== undefined));
   return parts.slice(0, parts.findLastIndex(isUpload) + 1).join('/');
 }
 
-/** Also what iCloud leaves of one. */
+/** Also matches an iCloud placeholder for an archive. */
 function isArchive(name: string): boolean {
   return !['unknown', 'typescript'].includes(kindOfFile(name.replace(/\.icloud$/, '')));
 }
 
-/** Some files of an attempt as an attempt of their own. */
+/** Creates an attempt from a subset of another attempt's files. */
 function selectFiles(
   attempt: LoadedAttempt,
   upload: string,
-  isOwn: (path: string) => boolean,
-  find: FindWork,
+  isSelected: (path: string) => boolean,
+  matchFiles: MatchFiles,
 ): LoadedAttempt {
-  const whole = attempt.contents;
-  const leftOut = whole.leftOut.filter(isOwn);
-  const isOthers = (remark: string) =>
-    whole.leftOut.some((name) => !isOwn(name) && remark.startsWith(JSON.stringify(name)));
+  const original = attempt.contents;
+  const leftOut = original.leftOut.filter(isSelected);
+  const isAboutUnselected = (remark: string) =>
+    original.leftOut.some((name) => !isSelected(name) && remark.startsWith(JSON.stringify(name)));
   const contents: TakenIn = {
-    ...whole,
-    files: new Map([...whole.files].filter(([path]) => isOwn(path))),
-    times: new Map([...whole.times].filter(([path]) => isOwn(path))),
+    ...original,
+    files: new Map([...original.files].filter(([path]) => isSelected(path))),
+    times: new Map([...original.times].filter(([path]) => isSelected(path))),
     leftOut,
-    remarks: whole.remarks.filter((remark) => !isOthers(remark)),
-    others: whole.others.filter(isOwn),
-    notes: whole.notes.filter(isOwn),
+    remarks: original.remarks.filter((remark) => !isAboutUnselected(remark)),
+    others: original.others.filter(isSelected),
+    notes: original.notes.filter(isSelected),
   };
-  const made = chooseTime([...contents.times.values()]);
-  const matches = find([...contents.files.keys()]);
+  const newest = chooseTime([...contents.times.values()]);
+  const matches = matchFiles([...contents.files.keys()]);
   const isPacked = upload.split('/').some(isArchive);
   return {
     ...attempt,
     upload,
     contents,
     matches,
-    time: timeOf(attempt, contents),
-    // A school's system gives its own time to all that it packs again, but not to what lies in an archive.
-    orderingTime: made && { ms: made.ms, source: isPacked ? made.source : 'files' },
+    time: getSubsetTime(attempt, contents),
+    // A platform resets the times of the files that it repacks, but not of those inside an archive.
+    orderingTime: newest && { ms: newest.ms, source: isPacked ? newest.source : 'files' },
   };
 }
 
-/** What a platform or a commit tells holds for all files. */
-function timeOf({ time }: LoadedAttempt, { files, times }: TakenIn): HandInTime | null {
+/** Returns the time for a subset of files. A platform or commit time applies to all of them. */
+function getSubsetTime({ time }: LoadedAttempt, { files, times }: TakenIn): HandInTime | null {
   if (time?.source !== 'archive' && time?.source !== 'files') return time;
-  const own = chooseTime([...files.keys()].map((path) => times.get(path) ?? null)) ?? time;
-  return own.source === time.source && own.ms > time.ms ? time : own;
+  const subsetTime = chooseTime([...files.keys()].map((path) => times.get(path) ?? null)) ?? time;
+  return subsetTime.source === time.source && subsetTime.ms > time.ms ? time : subsetTime;
 }
 
-function listHeld({ matches }: LoadedAttempt, exercises: readonly string[]): string[] {
+function listContainedExercises(
+  { matches }: LoadedAttempt,
+  exercises: readonly string[],
+): string[] {
   return exercises.filter((id) =>
-    [matches.files, matches.unclear, matches.unfit].some((by) => by.has(id)),
+    [matches.files, matches.unclear, matches.unfit].some((map) => map.has(id)),
   );
 }
 
-function mayHoldWork(attempt: LoadedAttempt, exercises: readonly string[]): boolean {
+function mayContainWork(attempt: LoadedAttempt, exercises: readonly string[]): boolean {
   const { upload, contents, matches } = attempt;
-  const isUnread = contents.leftOut.length + matches.others.length > 0;
+  const hasUnknownFiles = contents.leftOut.length + matches.others.length > 0;
   const isNamed = contents.leftOut.some((name) => exercises.some((id) => isCopyOf(name, id)));
-  return listHeld(attempt, exercises).length > 0 || isNamed || (upload !== '' && isUnread);
+  return (
+    listContainedExercises(attempt, exercises).length > 0 ||
+    isNamed ||
+    (upload !== '' && hasUnknownFiles)
+  );
 }
 
-/** Whether one upload can replace another, or came at another time. What cannot be read can hold any exercise. */
+/**
+ * Returns whether the uploads could replace each other or arrived at different times. An unreadable
+ * upload could contain any exercise.
+ */
 function areSeparate(uploads: readonly LoadedAttempt[], exercises: readonly string[]): boolean {
   if (uploads.length < 2) return false;
-  const held = uploads.flatMap((upload) => listHeld(upload, exercises));
+  const contained = uploads.flatMap((upload) => listContainedExercises(upload, exercises));
   return (
-    new Set(held).size < held.length ||
-    new Set(uploads.map(({ upload }) => `${readVersion(upload)} ${parseLateMark(upload)}`)).size >
-      1 ||
-    (held.length === exercises.length &&
-      uploads.some((one) => listHeld(one, exercises).length === 0))
+    new Set(contained).size < contained.length ||
+    new Set(uploads.map(({ upload }) => `${parseUploadVersion(upload)} ${parseLateMark(upload)}`))
+      .size > 1 ||
+    (contained.length === exercises.length &&
+      uploads.some((upload) => listContainedExercises(upload, exercises).length === 0))
   );
 }
 
-/** A second file for an exercise can be its correction, although it lies in a less likely place. */
-function splitRivals(
+/**
+ * Splits off duplicate files for an exercise as a second attempt. A duplicate might be a
+ * correction, even in a less likely location.
+ */
+function splitDuplicates(
   attempt: LoadedAttempt,
   exercises: readonly string[],
-  find: FindWork,
+  matchFiles: MatchFiles,
 ): LoadedAttempt[] {
   const { matches, contents } = attempt;
-  const rivals = exercises.flatMap((id) => {
+  const duplicates = exercises.flatMap((id) => {
     const file = matches.files.get(id);
     if (file === undefined) return [];
     const others = [
@@ -147,32 +169,39 @@ function splitRivals(
     ];
     return others.filter((other) => !isOutdated(other, file, contents));
   });
-  if (rivals.length === 0) return [attempt];
-  // A file that was left out for its name has the same path as the one that was taken.
-  const isRival = (path: string) =>
-    rivals.includes(path) && ![...matches.files.values()].includes(path);
-  const first = selectFiles(attempt, attempt.upload, (path) => !isRival(path), find);
-  const rest = selectFiles(attempt, rivals[0]!, isRival, find);
-  const leftOut = contents.leftOut.filter((name) => rivals.includes(name));
+  if (duplicates.length === 0) return [attempt];
+  // A file that was skipped for a name clash has the same path as the one that was kept.
+  const isDuplicate = (path: string) =>
+    duplicates.includes(path) && ![...matches.files.values()].includes(path);
+  const first = selectFiles(attempt, attempt.upload, (path) => !isDuplicate(path), matchFiles);
+  const rest = selectFiles(attempt, duplicates[0]!, isDuplicate, matchFiles);
+  const leftOut = contents.leftOut.filter((name) => duplicates.includes(name));
   return [
     { ...first, time: attempt.time, orderingTime: attempt.orderingTime },
     { ...rest, contents: { ...rest.contents, leftOut }, orderingTime: null },
   ];
 }
 
-/** Whether a file that was left out has the name of an exercise, and is no output of a compiler. */
+/** Returns whether a skipped file is named after an exercise and isn't compiler output. */
 function isCopyOf(name: string, exercise: string): boolean {
   return /\.(?:ts|txt)$/i.test(name) && isNamedAfter(name, exercise);
 }
 
 function isOutdated(other: string, file: string, { times }: TakenIn): boolean {
-  if (discarded.test(other) && !discarded.test(file)) return true;
-  const [own, taken] = [times.get(other), times.get(file)];
-  return own !== undefined && taken !== undefined && own.ms < taken.ms - copyMs;
+  if (discardedPattern.test(other) && !discardedPattern.test(file)) return true;
+  const [otherTime, chosenTime] = [times.get(other), times.get(file)];
+  return (
+    otherTime !== undefined &&
+    chosenTime !== undefined &&
+    otherTime.ms < chosenTime.ms - copyWindowMs
+  );
 }
 
-/** A workspace holds all stubs. Beside a file that was worked on, a stub takes nothing back. */
-function withoutStubs(uploads: readonly LoadedAttempt[]): LoadedAttempt[] {
+/**
+ * Drops an unchanged stub if another upload has real work for that exercise. Every workspace has
+ * all the stubs, so a stub must not replace earlier work.
+ */
+function dropRedundantStubs(uploads: readonly LoadedAttempt[]): LoadedAttempt[] {
   const isWorkedOn = (id: string) =>
     uploads.some(({ matches }) => matches.files.has(id) && !matches.untouched.has(id));
   return uploads.map((upload) => {

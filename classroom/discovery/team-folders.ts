@@ -20,31 +20,31 @@ const choices = {
   ignore: 'each student gets points only for their own entry',
 } as const;
 
-/** A folder of the download with the entries of several learners. */
-interface Folder {
+/** A folder in the download that contains several students' entries. */
+interface GroupFolder {
   /** Its path in the download. */
   readonly name: string;
   readonly kind: FolderKind | undefined;
-  /** The members, and a seat for any work that is directly in the folder. */
+  /** The members, plus an item for any work that is directly in the folder. */
   readonly seats: readonly Seat[];
   readonly members: readonly Seat[];
-  /** A fingerprint of each seat's work, for those that have any. */
-  readonly works: readonly string[];
+  /** The fingerprints of the work in the folder, skipping members who have none. */
+  readonly fingerprints: readonly string[];
 }
 
-/** Labels the files beside the members' folders as the work of the folder itself. */
+/** Labels the files next to the members' folders as the shared work of the enclosing folder. */
 export function labelSharedWork(
   labels: readonly Label[],
   { dir, entries }: EntryPlace,
-  top: string,
+  rootDir: string,
   { findLearner, isWorkspacePart }: NameClues,
 ): readonly Label[] {
   const members = entries.filter((entry) => entry.kind === 'folder' && !isWorkspacePart(entry));
   const kind = classifyFolder(basename(dir));
   const areEmpty = members.every(({ path }) => listNames(path).length === 0);
-  const mayBeTeam = dir === top ? kind === 'team' && areEmpty : kind === 'team' || areEmpty;
+  const mayBeTeam = dir === rootDir ? kind === 'team' && areEmpty : kind === 'team' || areEmpty;
   if (!mayBeTeam || kind === 'section' || members.length === 0) return labels;
-  const owners = [{ ids: [nameFolder(top, dir)], name: basename(dir) }];
+  const owners = [{ ids: [formatFolder(rootDir, dir)], name: basename(dir) }];
   return labels.map((label) => {
     const { entry } = label;
     if (members.includes(entry) || findLearner(entry, entries)) return label;
@@ -53,16 +53,17 @@ export function labelSharedWork(
 }
 
 /**
- * Gives the members of each team folder the work of the whole folder, and marks the members of folders that need a question.
- * `fingerprint` identifies the work in a hand-in, and is empty if there is none.
+ * Shares the work in each team folder among its members, and flags the folders that the teacher
+ * must be asked about. `fingerprint` identifies the work in a submission, and is empty if there is
+ * none.
  */
 export function shareTeamFolders(
   seats: readonly Seat[],
-  top: string,
-  fingerprint: (handIn: HandIn) => string,
+  rootDir: string,
+  fingerprint: (submission: HandIn) => string,
   { answers, groups }: { readonly answers: Answers; readonly groups: GroupMeaning | undefined },
 ): Seat[] {
-  const folders = listFolders(seats, top, fingerprint);
+  const folders = listFolders(seats, rootDir, fingerprint);
   const answer =
     folders.length > 0 ? (answers.getChoice(teamFolderSubject, choices) ?? groups) : 'ignore';
   const changed = new Map<Seat, Seat[]>();
@@ -77,50 +78,57 @@ export function shareTeamFolders(
   return seats.flatMap((seat) => changed.get(seat) ?? seat);
 }
 
-/** The folders that could be teams. The roster's own groups take precedence. */
+/** Lists the folders that could be teams. The roster's groups take precedence. */
 function listFolders(
   seats: readonly Seat[],
-  top: string,
-  fingerprint: (handIn: HandIn) => string,
-): Folder[] {
+  rootDir: string,
+  fingerprint: (submission: HandIn) => string,
+): GroupFolder[] {
   const present = seats.filter(({ handIns }) => handIns.length > 0);
   const byFolder = groupBy(present, ({ handIns }) => dirname(handIns[0]!.attempts[0]!.path));
-  return [...byFolder].flatMap(([dir, own]) => {
+  return [...byFolder].flatMap(([dir, group]) => {
     const kind = classifyFolder(basename(dir));
-    const members = own.filter(({ inRoster, handIns }) => inRoster || !handIns[0]!.isShared);
-    const wrapsAll = byFolder.size === 1 && members.length === own.length;
-    if (own.length < 2 || kind === 'section' || own.some(({ person }) => person.group)) return [];
-    if (dir === top ? kind !== 'team' : !kind && wrapsAll) return [];
-    const works = own.map(({ handIns }) => handIns.map(fingerprint).join('')).filter(Boolean);
-    // A folder around the whole class can be named for the assignment: "Team project".
+    const members = group.filter(({ inRoster, handIns }) => inRoster || !handIns[0]!.isShared);
+    const wrapsAll = byFolder.size === 1 && members.length === group.length;
+    if (group.length < 2 || kind === 'section' || group.some(({ person }) => person.group))
+      return [];
+    if (dir === rootDir ? kind !== 'team' : !kind && wrapsAll) return [];
+    const works = group.map(({ handIns }) => handIns.map(fingerprint).join('')).filter(Boolean);
+    // A folder that wraps the whole class may just be named after the assignment: "Team project".
     const isTitle = wrapsAll && !/\d/.test(basename(dir));
     return [
-      { name: nameFolder(top, dir), kind: isTitle ? undefined : kind, seats: own, members, works },
+      {
+        name: formatFolder(rootDir, dir),
+        kind: isTitle ? undefined : kind,
+        seats: group,
+        members,
+        works,
+      },
     ];
   });
 }
 
-function inferMeaning(folder: Folder, all: readonly Folder[]): GroupMeaning | 'unclear' {
-  const { kind, members, seats, works } = folder;
+function inferMeaning(
+  folder: GroupFolder,
+  folders: readonly GroupFolder[],
+): GroupMeaning | 'unclear' {
+  const { kind, members, seats, fingerprints } = folder;
   const isSmall = members.length <= thresholds.maxTeamSize;
-  if (works.length === 0) return 'sections';
-  if (kind === 'team') return isSmall && new Set(works).size === 1 ? 'teams' : 'unclear';
-  // Only a team submits once for everybody. Equal files prove nothing, because they can be copies.
-  const peers = all.filter((one) => one.kind === kind && one.works.length > 0);
-  const likeTeams = peers.filter(
-    (one) => one.works.length === 1 && one.members.length <= thresholds.maxTeamSize,
+  if (fingerprints.length === 0) return 'sections';
+  if (kind === 'team') return isSmall && new Set(fingerprints).size === 1 ? 'teams' : 'unclear';
+  // Only a team submits once for everyone. Identical files prove nothing, because they may be
+  // copies.
+  const peers = folders.filter((peer) => peer.kind === kind && peer.fingerprints.length > 0);
+  const teamLike = peers.filter(
+    (peer) => peer.fingerprints.length === 1 && peer.members.length <= thresholds.maxTeamSize,
   );
-  const isPattern = likeTeams.length === peers.length && peers.length > 1;
-  if (
-    kind === 'group' &&
-    likeTeams.includes(folder) &&
-    (isPattern || members.length < seats.length)
-  )
+  const isPattern = teamLike.length === peers.length && peers.length > 1;
+  if (kind === 'group' && teamLike.includes(folder) && (isPattern || members.length < seats.length))
     return 'teams';
-  return isSmall && likeTeams.length >= peers.length / 2 ? 'unclear' : 'sections';
+  return isSmall && teamLike.length >= peers.length / 2 ? 'unclear' : 'sections';
 }
 
-function joinTeam(seat: Seat, { name, seats }: Folder): Seat {
+function joinTeam(seat: Seat, { name, seats }: GroupFolder): Seat {
   return {
     ...seat,
     person: { ...seat.person, group: name, team: 'by-answer' },
@@ -129,28 +137,28 @@ function joinTeam(seat: Seat, { name, seats }: Folder): Seat {
   };
 }
 
-/** Asks about the folders that may or may not be teams. */
-export function askForTeamFolders(
+/** Asks the teacher about the folders that may or may not be teams. */
+export function askAboutTeamFolders(
   learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
 ): Question[] {
-  const unsure = learners.filter(({ possibleTeam }) => possibleTeam);
-  const folders = [...groupBy(unsure, ({ possibleTeam }) => possibleTeam)];
+  const uncertain = learners.filter(({ possibleTeam }) => possibleTeam);
+  const folders = [...groupBy(uncertain, ({ possibleTeam }) => possibleTeam)];
   if (folders.length === 0) return [];
-  const evidence = folders.map(([name, own]) => {
-    const idle = own.filter(({ attempts }) => attempts.length === 0);
-    const names = nameSome(idle.map(({ person }) => person.name));
-    return `"${name}" (${idle.length > 0 ? `no work from ${names}` : 'separate submissions'})`;
+  const evidence = folders.map(([name, group]) => {
+    const withoutWork = group.filter(({ attempts }) => attempts.length === 0);
+    const names = nameSome(withoutWork.map(({ person }) => person.name));
+    return `"${name}" (${withoutWork.length > 0 ? `no work from ${names}` : 'separate submissions'})`;
   });
   // A member who submitted the only work gets the same points either way.
-  const held = folders.flatMap(([, own]) => {
-    const working = own.filter(({ attempts }) => attempts.length > 0);
-    return working.length === 1 ? own.filter((one) => one !== working[0]) : own;
+  const onHold = folders.flatMap(([, group]) => {
+    const withWork = group.filter(({ attempts }) => attempts.length > 0);
+    return withWork.length === 1 ? group.filter((learner) => learner !== withWork[0]) : group;
   });
   return [
     {
       about: 'groups',
-      learners: held.map(({ person }) => person.id),
+      learners: onHold.map(({ person }) => person.id),
       exercises,
       text: `Are these folders teams that share one grade? ${nameSome(evidence)}.`,
       remedy: formatAnswerInstructions(teamFolderSubject, choices),
@@ -158,6 +166,6 @@ export function askForTeamFolders(
   ];
 }
 
-function nameFolder(top: string, dir: string): string {
-  return relative(top, dir) || basename(dir);
+function formatFolder(rootDir: string, dir: string): string {
+  return relative(rootDir, dir) || basename(dir);
 }

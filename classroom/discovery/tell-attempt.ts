@@ -1,28 +1,49 @@
 import type { LoadedAttempt } from './class-submissions.ts';
 import { findExerciseFiles, isNamedAfter, listUngradableFiles } from './find-exercise-files.ts';
 
-const shown = 5;
+const maxListed = 5;
 
-/** What of an attempt cannot be graded and what to do, a line each. `exercises` are those that count. */
-export function tellAttempt(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+/**
+ * Describes what can't be graded in an attempt and how to fix it, one line each. `exercises` are
+ * the assignment's exercise ids.
+ */
+export function describeAttemptProblems(
+  attempt: LoadedAttempt,
+  exercises: readonly string[],
+): string[] {
   const { problem } = attempt.contents;
   const missing = listMissing(attempt, exercises, 'not-gradable');
   if (missing.length === 0) return [];
   if (problem !== null) return [`It can't be read: ${problem}.`];
-  return [...missing.flatMap((id) => tellExercise(attempt, id)), ...tellOthers(attempt, missing)];
+  return [
+    ...missing.flatMap((id) => describeExerciseProblem(attempt, id)),
+    ...describeUnknownFiles(attempt, missing),
+  ];
 }
 
-/** What was left out of an attempt, a line each: that matters where an exercise may be among it. */
-export function tellLeftOut(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+/**
+ * Describes the files that were skipped in an attempt, one line each, if a missing exercise might
+ * be among them.
+ */
+export function describeSkippedFiles(
+  attempt: LoadedAttempt,
+  exercises: readonly string[],
+): string[] {
   const { problem, leftOut, remarks } = attempt.contents;
-  const isUnsure = listMissing(attempt, exercises, 'not-gradable').length > 0;
-  return isUnsure && problem === null && leftOut.length > 0
+  const isUncertain = listMissing(attempt, exercises, 'not-gradable').length > 0;
+  return isUncertain && problem === null && leftOut.length > 0
     ? remarks.map((remark) => `${remark}.`)
     : [];
 }
 
-/** What is good to know of an attempt, a line each: what was passed over, and what looks like work but counts as none. */
-export function tellPassedOver(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+/**
+ * Lists informational notes about an attempt: duplicate files that weren't used, and files that
+ * look like work but won't be graded.
+ */
+export function describeUnusedFiles(
+  attempt: LoadedAttempt,
+  exercises: readonly string[],
+): string[] {
   const { matches } = attempt;
   const [others, missing] = [
     listUngradableFiles(attempt),
@@ -32,40 +53,43 @@ export function tellPassedOver(attempt: LoadedAttempt, exercises: readonly strin
     ...exercises.flatMap((id) => {
       const files = matches.passedOver.get(id);
       return files
-        ? [`${matches.files.get(id)} was used for ${id} instead of ${listNames(files)}.`]
+        ? [`${matches.files.get(id)} was used for ${id} instead of ${formatQuotedList(files)}.`]
         : [];
     }),
     ...(others.length > 0 && missing.length > 0
-      ? [`${listNames(others)} won't be graded, and ${tellMissing(missing)}.`]
+      ? [`${formatQuotedList(others)} won't be graded, and ${formatMissing(missing)}.`]
       : []),
   ];
 }
 
-/** What there is in an attempt that holds nothing that counts. */
-export function tellInstead(
+/** Describes what an attempt contains when it has none of the assignment's exercises. */
+export function describeUnrelatedFiles(
   { contents, matches }: LoadedAttempt,
   exercises: readonly string[],
 ): string {
   if (matches.files.size === 0)
-    return `It contains no TypeScript, only ${listNames(contents.notes)}.`;
-  const files = listNames([...matches.files.values()]);
-  const others = [...matches.files.keys()].slice(0, shown).join(', ');
-  return `It contains only ${files} for ${others}, which isn't part of this assignment, and ${tellMissing(exercises)}.`;
+    return `It contains no TypeScript, only ${formatQuotedList(contents.notes)}.`;
+  const files = formatQuotedList([...matches.files.values()]);
+  const others = [...matches.files.keys()].slice(0, maxListed).join(', ');
+  return `It contains only ${files} for ${others}, which isn't part of this assignment, and ${formatMissing(exercises)}.`;
 }
 
-/** The exercises of which an attempt has no file to grade, in one of the two ways. */
+/** Lists the exercises that are missing from an attempt with the given status. */
 export function listMissing(
   attempt: LoadedAttempt,
   exercises: readonly string[],
-  how: 'not-gradable' | 'not-submitted',
+  status: 'not-gradable' | 'not-submitted',
 ): string[] {
-  return [...findExerciseFiles(attempt, exercises)].flatMap(([id, found]) =>
-    'missing' in found && found.missing === how ? [id] : [],
+  return [...findExerciseFiles(attempt, exercises)].flatMap(([id, result]) =>
+    'missing' in result && result.missing === status ? [id] : [],
   );
 }
 
-/** Why an exercise's own files cannot be graded. */
-function tellExercise({ name, matches, otherBranches }: LoadedAttempt, id: string): string[] {
+/** Explains why the files that match an exercise can't be graded. */
+function describeExerciseProblem(
+  { name, matches, otherBranches }: LoadedAttempt,
+  id: string,
+): string[] {
   const [files, unfit, branch] = [
     matches.unclear.get(id),
     matches.unfit.get(id),
@@ -79,31 +103,41 @@ function tellExercise({ name, matches, otherBranches }: LoadedAttempt, id: strin
     ];
   if (unfit) return [`"${unfit.path}" can't be graded as ${id}: ${unfit.why}.`];
   if (!files) return [];
-  const several = files.every((file) => file.includes('/'))
+  const multipleLearnersHint = files.every((file) => file.includes('/'))
     ? ` If "${name}" contains several students' work, run the command on that folder.`
     : '';
-  return [`${id} could be ${listNames(files, 'or')}. Move the wrong ones elsewhere.${several}`];
+  return [
+    `${id} could be ${formatQuotedList(files, 'or')}. Move the wrong ones elsewhere.${multipleLearnersHint}`,
+  ];
 }
 
-/** Files that may be what is missing, although neither name nor content makes it sure. */
-function tellOthers({ contents, matches }: LoadedAttempt, missing: readonly string[]): string[] {
+/**
+ * Describes the files that might be a missing exercise, although neither their name nor their
+ * content confirms it.
+ */
+function describeUnknownFiles(
+  { contents, matches }: LoadedAttempt,
+  missing: readonly string[],
+): string[] {
   const named = contents.notes.filter((note) => missing.some((id) => isNamedAfter(note, id)));
   const others = [...contents.others, ...named];
-  const unknown = `${listNames(matches.others)} doesn't match any known exercise, and ${tellMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
-  const isAlone = contents.files.size === 0 && contents.leftOut.length === 0;
-  const other = isAlone
-    ? `It contains no TypeScript, only ${listNames(others)}.`
-    : `${listNames(others)} can't be graded, and ${tellMissing(missing)}.`;
+  const unknown = `${formatQuotedList(matches.others)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
+  const hasNoTypeScript = contents.files.size === 0 && contents.leftOut.length === 0;
+  const other = hasNoTypeScript
+    ? `It contains no TypeScript, only ${formatQuotedList(others)}.`
+    : `${formatQuotedList(others)} can't be graded, and ${formatMissing(missing)}.`;
   return [...(matches.others.length > 0 ? [unknown] : []), ...(others.length > 0 ? [other] : [])];
 }
 
-function tellMissing(exercises: readonly string[]): string {
-  if (exercises.length > shown) return `${exercises.length} exercises are missing`;
+function formatMissing(exercises: readonly string[]): string {
+  if (exercises.length > maxListed) return `${exercises.length} exercises are missing`;
   return `${exercises.join(', ')} ${exercises.length > 1 ? 'are' : 'is'} missing`;
 }
 
-function listNames(names: readonly string[], last = 'and'): string {
-  const few = names.slice(0, shown).map((name) => JSON.stringify(name));
-  if (names.length > shown) few.push(`${names.length - shown} more`);
-  return few.length < 2 ? few.join('') : `${few.slice(0, -1).join(', ')} ${last} ${few.at(-1)}`;
+function formatQuotedList(names: readonly string[], conjunction = 'and'): string {
+  const items = names.slice(0, maxListed).map((name) => JSON.stringify(name));
+  if (names.length > maxListed) items.push(`${names.length - maxListed} more`);
+  return items.length < 2
+    ? items.join('')
+    : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 }

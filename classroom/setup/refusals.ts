@@ -37,11 +37,11 @@ export function refuseLostWork(
 export function checkGroups(
   groups: GroupMeaning | undefined,
   roster: readonly RosterLearner[] | null,
-  { without }: Findings,
+  { noSubmission }: Findings,
 ): string[] {
   if (!groups || roster?.some(({ group }) => group !== '')) return [];
   const problem = `--groups ${groups} has no effect, because ${roster ? 'the roster has no groups' : 'there is no roster'}.`;
-  if (groups === 'sections' || (roster && without.length === 0)) return [problem];
+  if (groups === 'sections' || (roster && noSubmission.length === 0)) return [problem];
   throw new ClassInputError(problem, 'Use a roster with a "group" column, or remove --groups.');
 }
 

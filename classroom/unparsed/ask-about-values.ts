@@ -3,7 +3,7 @@ import { abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
-import { settleTimes } from '../discovery/settle-times.ts';
+import { resolveSubmissionTimes } from '../discovery/settle-times.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { describeColumn } from './column.ts';
@@ -103,7 +103,10 @@ function examine(candidate: Candidate, arrivals: ClassSubmissions): Finding[] {
     const isNewExtension = changed.person.extension !== learner.person.extension;
     if (changed === learner || (isNewExtension && extensionEndsEarly(changed, assignment)))
       return false;
-    const [settled] = settleTimes({ ...arrivals, learners: [changed] }, assignment).learners;
+    const [settled] = resolveSubmissionTimes(
+      { ...arrivals, learners: [changed] },
+      assignment,
+    ).learners;
     const before = listPenalties(learner, assignment);
     // Work can be handed in after the times in a learner's own notes, but never before them.
     const onlyLater = value.origin === 'note' && !isNewExtension;

@@ -12,7 +12,7 @@ import {
   type LearnerSubmissions,
   type LoadedAttempt,
 } from '../discovery/class-submissions.ts';
-import { keyOfAttempt } from '../discovery/name-learner.ts';
+import { getAttemptKey } from '../discovery/name-learner.ts';
 import { isExpected, type SideFile } from '../intake/side-file.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';
@@ -157,7 +157,7 @@ function readSubmission(learner: LearnerSubmissions, context: Context): UnreadVa
     listNames(attempt, learner).flatMap((value) => {
       const field = { label: '', value, around: [] };
       const found = readField(fileNames, field, learner, [], context);
-      const change = { label: 'timestamp', attempt: keyOfAttempt(attempt) };
+      const change = { label: 'timestamp', attempt: getAttemptKey(attempt) };
       return found?.isNearDeadline ? { ...found, ...change } : [];
     }),
   );
@@ -231,7 +231,7 @@ function findAttempt(
   const inEntry = attempts.filter(({ name }) => isNamed(name));
   const own = inEntry.findLast(({ name, upload }) => isNamed(`${name}/${upload}`));
   const attempt = own ?? inEntry.at(-1) ?? attempts.at(-1);
-  return attempt && keyOfAttempt(attempt);
+  return attempt && getAttemptKey(attempt);
 }
 
 /** A log has several times for one attempt. The latest counts, so a learner gains nothing by adding one. */

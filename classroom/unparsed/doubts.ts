@@ -3,7 +3,7 @@ import { makeVisible } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
-import { nameLearner } from '../discovery/name-learner.ts';
+import { formatLearner } from '../discovery/name-learner.ts';
 import { latenessOf } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
@@ -26,7 +26,7 @@ export interface Doubt {
 export function askOnce(doubts: readonly Doubt[]): Question[] {
   const open = doubts.filter(({ learner }) => !learner.person.excused);
   return [...groupBy(open, ({ subject }) => subject)].map(([subject, own]) => {
-    const found = own.map(({ learner, evidence }) => `${nameLearner(learner)} has ${evidence}`);
+    const found = own.map(({ learner, evidence }) => `${formatLearner(learner)} has ${evidence}`);
     const { ignore, ...choices } = Object.assign({}, ...own.map((doubt) => doubt.choices));
     const remedy = formatAnswerInstructions(subject, { ...choices, ...(ignore && { ignore }) });
     const held = new Map<string, string[]>();

@@ -10,8 +10,8 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
 import { listFindings } from '../discovery/findings.ts';
-import { readArrivals } from '../discovery/read-arrivals.ts';
-import { settleTimes } from '../discovery/settle-times.ts';
+import { discoverSubmissions } from '../discovery/read-arrivals.ts';
+import { resolveSubmissionTimes } from '../discovery/settle-times.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
@@ -42,8 +42,8 @@ async function takeIn(files: Record<string, string>, given = {}, rules: object =
   const json = { exercises: ['etcd/lease'], late: { percentPerDay: 10 }, ...rules };
   const assignment = parseAssignment(JSON.stringify(json), 'a.json', catalog);
   const input = { dir, trees, roster, catalog, timeZone: assignment.clockZone };
-  const read = await readArrivals({ ...input, answers: new Answers(given) }, assignment);
-  const arrivals = settleTimes(read, assignment);
+  const read = await discoverSubmissions({ ...input, answers: new Answers(given) }, assignment);
+  const arrivals = resolveSubmissionTimes(read, assignment);
   const findings = listFindings(arrivals, assignment);
   const counts = arrivals.learners.map((learner) => {
     const last = learner.attempts.at(-1);

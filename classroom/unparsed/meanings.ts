@@ -5,7 +5,7 @@ import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
-import { keyOfAttempt } from '../discovery/name-learner.ts';
+import { getAttemptKey } from '../discovery/name-learner.ts';
 import { placeInZone } from '../intake/downloads/read-moment.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';
@@ -163,7 +163,7 @@ function withAttempt(
   change: Partial<LoadedAttempt>,
 ): LearnerSubmissions {
   const { person, attempts } = learner;
-  const attempt = attempts.find((one) => keyOfAttempt(one) === value.attempt) ?? attempts.at(-1);
+  const attempt = attempts.find((one) => getAttemptKey(one) === value.attempt) ?? attempts.at(-1);
   if (person.submittedMs !== null || attempt?.time?.source === 'platform') return learner;
   const changed = attempts.map((one) => (one === attempt ? { ...one, ...change } : one));
   return { ...learner, attempts: changed };

@@ -7,7 +7,7 @@ import type {
   LearnerSubmissions,
   Partner,
 } from '../discovery/class-submissions.ts';
-import { nameLearner } from '../discovery/name-learner.ts';
+import { formatLearner } from '../discovery/name-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';
@@ -132,7 +132,7 @@ export function sharePartnersWork(arrivals: ClassSubmissions): ClassSubmissions 
     const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
     if (!only || more.length > 0) return learner;
     const other = learners.find(({ person }) => person.id === only.submitter)!;
-    const why = [`the partner of ${nameLearner(other)}: "${only.text}"`];
+    const why = [`the partner of ${formatLearner(other)}: "${only.text}"`];
     return { ...learner, why, attempts: other.attempts, sideFiles: other.sideFiles };
   };
   return { ...arrivals, learners: learners.map(share) };
@@ -154,7 +154,7 @@ export function askForPartners(
         question: 'Did these students work with a partner? They would get 0 points',
         learner: find(learner),
         exercises,
-        evidence: `no work, but is named with ${nameLearner(find(submitter))} in "${text.slice(0, 80)}"`,
+        evidence: `no work, but is named with ${formatLearner(find(submitter))} in "${text.slice(0, 80)}"`,
         choices: answer ? { ignore: choices.ignore } : choices,
         otherwise: 'Or enter the teams in the roster\'s "team" column.',
       },

@@ -10,8 +10,8 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { findRosterSheet } from '../assignment/roster-sheet.ts';
 import { listFindings } from '../discovery/findings.ts';
-import { readArrivals } from '../discovery/read-arrivals.ts';
-import { settleTimes } from '../discovery/settle-times.ts';
+import { discoverSubmissions } from '../discovery/read-arrivals.ts';
+import { resolveSubmissionTimes } from '../discovery/settle-times.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/made-archives.ts';
 import { listPenalties } from './doubts.ts';
@@ -54,7 +54,7 @@ async function grade(text: string, given = {}, changed = {}, annotations: CellAn
     annotations,
   });
   const input = { dir, roster, answers, catalog, timeZone, trees: join(root, 'trees') };
-  const arrivals = settleTimes(await readArrivals(input, assignment), assignment);
+  const arrivals = resolveSubmissionTimes(await discoverSubmissions(input, assignment), assignment);
   const { questions, notes } = listFindings(arrivals, assignment);
   answers.rejectUnused(new Answers());
   const totals = arrivals.learners.map((learner) => {

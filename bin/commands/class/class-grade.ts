@@ -89,8 +89,8 @@ async function gradeClass(
   printPenalties(await course.listPenalties(grades), page);
   await tellStopped(course, grades);
   // Learners without work are among the penalties. Beside unmatched entries, the teacher needs all their names.
-  const without = enrolled.strangers.length > 0 ? enrolled.without : [];
-  const findings = { ...enrolled, without, questions: grades.questions };
+  const noSubmission = enrolled.notInRoster.length > 0 ? enrolled.noSubmission : [];
+  const findings = { ...enrolled, noSubmission, questions: grades.questions };
   const unsettled = tellFindings(findings, listSettled(grades));
   return finished && !unsettled && !hasUngraded(grades) ? exitCode.done : exitCode.notPassed;
 }

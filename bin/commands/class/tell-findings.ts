@@ -12,7 +12,7 @@ export function tellFindings(
   findings: Findings,
   settled: ReadonlySet<string> = new Set(),
 ): boolean {
-  const { questions, notMatched, strangers, ignorable, without, notes } = findings;
+  const { questions, notMatched, notInRoster, ignorable, noSubmission, notes } = findings;
   const notGraded = findings.notGraded
     .filter(({ learners }) => learners.some((id) => !settled.has(id)))
     .map(({ text }) => text);
@@ -28,8 +28,8 @@ export function tellFindings(
   );
   tell(
     'Not in the roster, so each gets its own row',
-    strangers,
-    without.length > 0
+    notInRoster,
+    noSubmission.length > 0
       ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster.'
       : '',
   );
@@ -42,7 +42,7 @@ export function tellFindings(
       ? `The other ${ignorable.length - maxAnswers} work the same way.`
       : '',
   );
-  tell('No submission', without);
+  tell('No submission', noSubmission);
   tell('Notes', notes);
   tell(
     'Questions for you',
@@ -52,7 +52,7 @@ export function tellFindings(
   );
   return (
     questions.length + notGraded.length + notMatched.length > 0 ||
-    (strangers.length > 0 && without.length > 0)
+    (notInRoster.length > 0 && noSubmission.length > 0)
   );
 }
 
