@@ -5,19 +5,19 @@ import { loadSuiteCode } from '../grader/hosting.ts';
 import { courseVersion } from '../grader/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
+import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
+import { type DiscoveryOptions, discoverSubmissions } from './discovery/discover-submissions.ts';
 import {
   type ExerciseFileResult,
   findExerciseFiles,
   hasOnlyUnrelatedFiles,
 } from './discovery/find-exercise-files.ts';
 import { type Findings, listFindings } from './discovery/findings.ts';
-import { type DiscoveryOptions, discoverSubmissions } from './discovery/read-arrivals.ts';
 import {
   listUncertainTimes,
   resolveSubmissionTimes,
   type StoredTimeLookup,
-} from './discovery/settle-times.ts';
-import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/tell-attempt.ts';
+} from './discovery/resolve-submission-times.ts';
 import { followNames } from './follow-names.ts';
 import { numberOf } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';

@@ -3,8 +3,8 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
-import { formatLearner } from './name-learner.ts';
-import { incursPenalty } from './settle-times.ts';
+import { formatLearner } from './format-learner.ts';
+import { incursPenalty } from './resolve-submission-times.ts';
 
 /**
  * Asks the teacher about git repositories that look late but lack the history to prove it. Those

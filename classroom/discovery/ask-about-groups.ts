@@ -6,7 +6,7 @@ import { nameSome } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
-import { formatLearner } from './name-learner.ts';
+import { formatLearner } from './format-learner.ts';
 
 /**
  * Guesses whether the groups are sections rather than teams: most members submit their own work,

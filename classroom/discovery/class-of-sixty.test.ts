@@ -15,8 +15,8 @@ import { decodeFile } from '../tables/encoding.ts';
 import type { Files } from '../testing/made-archives.ts';
 import { type DownloadShape, handedIn, type Person, shapes } from '../testing/made-downloads.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
+import { discoverSubmissions } from './discover-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
-import { discoverSubmissions } from './read-arrivals.ts';
 
 const exercises = ['scheduler/taints-tolerations', 'etcd/mvcc-store'];
 const firstNames = ['Ann', 'Jo', 'José', 'Åsa', 'Mary Jane', 'Jean-Luc', 'Zoë', 'Bo', 'Lê', 'Max'];

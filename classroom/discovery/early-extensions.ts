@@ -4,7 +4,7 @@ import { nameSome } from '../pages/name-some.ts';
 import { isLate } from '../unparsed/doubts.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
-import { formatLearner } from './name-learner.ts';
+import { formatLearner } from './format-learner.ts';
 
 /**
  * Asks the teacher about late students whose extension ends before the deadline, which is often a

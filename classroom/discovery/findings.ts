@@ -2,16 +2,16 @@ import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { listUnused } from '../unparsed/list-unused.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
-import { hasOnlyUnrelatedFiles } from './find-exercise-files.ts';
-import { listNotes } from './list-notes.ts';
-import { listQuestions } from './list-questions.ts';
-import { formatLearner, getAttemptKey } from './name-learner.ts';
 import {
   describeAttemptProblems,
   describeSkippedFiles,
   describeUnrelatedFiles,
   describeUnusedFiles,
-} from './tell-attempt.ts';
+} from './describe-attempt.ts';
+import { hasOnlyUnrelatedFiles } from './find-exercise-files.ts';
+import { formatLearner, getAttemptKey } from './format-learner.ts';
+import { listNotes } from './list-notes.ts';
+import { listQuestions } from './list-questions.ts';
 
 /** A submission that can't be graded, in whole or in part. */
 export interface NotGraded {

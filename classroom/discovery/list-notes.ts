@@ -5,8 +5,8 @@ import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.t
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
-import { formatLearner } from './name-learner.ts';
-import { listUncertainTimes } from './settle-times.ts';
+import { formatLearner } from './format-learner.ts';
+import { listUncertainTimes } from './resolve-submission-times.ts';
 
 const sectionsNote =
   "The roster's groups look like sections, so each student is graded individually. If they are teams, add `--groups teams`.";

@@ -1,6 +1,6 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
-import { formatAttempt } from './name-learner.ts';
+import { formatAttempt } from './format-learner.ts';
 import { compareNumbers, isDefinitelyNewer } from './upload-order.ts';
 
 /**

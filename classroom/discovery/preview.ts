@@ -5,11 +5,11 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
 import { type Extensions, extendArrivals } from '../gradebook/extensions.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
 import { type Findings, listFindings } from './findings.ts';
-import { formatAttempt, formatLearner } from './name-learner.ts';
-import { type DiscoveryOptions, discoverSubmissions } from './read-arrivals.ts';
-import { resolveSubmissionTimes } from './settle-times.ts';
+import { formatAttempt, formatLearner } from './format-learner.ts';
+import { resolveSubmissionTimes } from './resolve-submission-times.ts';
 
 /** The result of a dry run: which files would be graded for which student. */
 export interface Preview extends Findings {

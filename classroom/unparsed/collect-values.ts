@@ -12,7 +12,7 @@ import {
   type LearnerSubmissions,
   type LoadedAttempt,
 } from '../discovery/class-submissions.ts';
-import { getAttemptKey } from '../discovery/name-learner.ts';
+import { getAttemptKey } from '../discovery/format-learner.ts';
 import { isExpected, type SideFile } from '../intake/side-file.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';

@@ -3,7 +3,7 @@ import { makeVisible } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
-import { formatLearner } from '../discovery/name-learner.ts';
+import { formatLearner } from '../discovery/format-learner.ts';
 import { latenessOf } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';

@@ -5,7 +5,7 @@ import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
-import { getAttemptKey } from '../discovery/name-learner.ts';
+import { getAttemptKey } from '../discovery/format-learner.ts';
 import { placeInZone } from '../intake/downloads/read-moment.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';

@@ -7,7 +7,7 @@ import type {
   LearnerSubmissions,
   Partner,
 } from '../discovery/class-submissions.ts';
-import { formatLearner } from '../discovery/name-learner.ts';
+import { formatLearner } from '../discovery/format-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';

@@ -22,6 +22,7 @@ import { createNameClues } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { kindOfEnding } from '../unparsed/kind-of-file.ts';
+import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
 import type {
   ClassSubmissions,
@@ -30,7 +31,6 @@ import type {
   LoadedAttempt,
 } from './class-submissions.ts';
 import { dateByCommits } from './commit-times.ts';
-import { applyLateMark } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';
 import {
   attachDocuments,
@@ -39,7 +39,7 @@ import {
   isTeacherFile,
   listStrayEntries,
   readAsNotes,
-} from './strays.ts';
+} from './stray-entries.ts';
 import { labelSharedWork, shareTeamFolders } from './team-folders.ts';
 
 export interface DiscoveryOptions {
