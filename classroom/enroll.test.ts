@@ -129,8 +129,8 @@ it('tells whom the roster does not know and who has nothing, and whose time nobo
   });
   const told = await enrollClass('id,name', '1,Ann Example', '2,Ben Muster', '3,Max Other');
   expect(told).toMatchObject({
-    strangers: ['79 (doecy_79_903_lease.ts)'],
-    without: ['Max Other (3)'],
+    notInRoster: ['79 (doecy_79_903_lease.ts)'],
+    noSubmission: ['Max Other (3)'],
     notMatched: [],
   });
   expect(told.notes).toEqual([expect.stringContaining('Ann Example (1) is marked late')]);

@@ -93,7 +93,9 @@ function listFolders(
     if (group.length < 2 || kind === 'section' || group.some(({ person }) => person.group))
       return [];
     if (dir === rootDir ? kind !== 'team' : !kind && wrapsAll) return [];
-    const works = group.map(({ handIns }) => handIns.map(fingerprint).join('')).filter(Boolean);
+    const fingerprints = group
+      .map(({ handIns }) => handIns.map(fingerprint).join(''))
+      .filter(Boolean);
     // A folder that wraps the whole class may just be named after the assignment: "Team project".
     const isTitle = wrapsAll && !/\d/.test(basename(dir));
     return [
@@ -102,7 +104,7 @@ function listFolders(
         kind: isTitle ? undefined : kind,
         seats: group,
         members,
-        works,
+        fingerprints,
       },
     ];
   });

@@ -125,7 +125,7 @@ export class Run {
     const { assignment, catalog, recalled } = this;
     const input = {
       dir: this.#submissions.dir,
-      known: this.#known,
+      excludedPaths: this.#known,
       roster: this.#roster,
       answers: this.#answers,
       groups: this.request.groups ?? recalled?.groups,
