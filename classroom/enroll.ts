@@ -96,8 +96,8 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
 }
 
 /** Feedback goes back by the numbers in these names. */
-function listEntries({ person, handIns }: LearnerSubmissions): [id: string, names: string[]] {
-  return [person.id, handIns.flatMap(({ names }) => names)];
+function listEntries({ person, submissions }: LearnerSubmissions): [id: string, names: string[]] {
+  return [person.id, submissions.flatMap(({ names }) => names)];
 }
 
 async function keepQuestions(book: ClassBook, { questions, notMatched }: Findings): Promise<void> {
@@ -125,7 +125,7 @@ async function readKnownTimes(book: ClassBook): Promise<StoredTimeLookup> {
 }
 
 function describeLearner(
-  { person, inRoster, attempts, perhaps }: LearnerSubmissions,
+  { person, inRoster, attempts, possibleMatches }: LearnerSubmissions,
   exercises: readonly string[],
 ): StoredLearner {
   const { id, name, email, group, extension, excused } = person;
@@ -142,7 +142,7 @@ function describeLearner(
     kind: last?.kind ?? null,
     tree: last?.contents.tree || null,
     submittedMs: last?.time?.ms ?? null,
-    problem: problemOf(attempts, inRoster && perhaps.length > 0),
+    problem: problemOf(attempts, inRoster && possibleMatches.length > 0),
     // Learners read these: they name nobody else.
     remarks: [
       ...new Set([
@@ -177,13 +177,13 @@ interface WorkKit {
 
 /** A learner's works on an exercise, one for each attempt, each with the job that it needs. */
 function worksOf(
-  { person, attempts, perhaps }: LearnerSubmissions,
+  { person, attempts, possibleMatches }: LearnerSubmissions,
   exercise: Exercise,
   kit: WorkKit,
 ): [StoredWork, NewJob | null][] {
   const key = { learner: person.id, exercise: exercise.id };
   if (attempts.length === 0) {
-    const missing = perhaps.length > 0 ? 'not-gradable' : 'not-submitted';
+    const missing = possibleMatches.length > 0 ? 'not-gradable' : 'not-submitted';
     return [[{ ...key, job: null, missing }, null]];
   }
   return attempts.map((attempt) => {

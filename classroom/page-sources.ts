@@ -3,7 +3,7 @@ import { CommentedFiles } from './adjustments/commented-files.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { OpenedClass } from './opened-class.ts';
-import { fileNames } from './pages/file-names.ts';
+import { assignFileNames } from './pages/file-names.ts';
 import type { JobSummary } from './store/read-rows.ts';
 
 /**
@@ -30,7 +30,7 @@ export async function readPageSources(course: OpenedClass): Promise<PageSources>
   const grades = await course.gradebook();
   const comments = await CommentedFiles.read(course);
   const { rows, rules } = grades;
-  const names = fileNames(rows.map(({ learner }) => learner.id));
+  const names = assignFileNames(rows.map(({ learner }) => learner.id));
   const shared = hash([courseVersion, rules, rules.exercises.map(({ id }) => course.exercise(id))]);
   const byId = new Map(jobs.map((job) => [job.id, job]));
   const feedback = new Map(

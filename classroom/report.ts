@@ -5,9 +5,9 @@ import { type ExerciseSummary, exerciseSummary, TestTally } from './gradebook/cl
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 import type { OpenedClass } from './opened-class.ts';
 import type { PageSources } from './page-sources.ts';
-import { classPage, type SlowGrading } from './pages/class-page.ts';
-import { type Feedback, type FeedbackPart, feedbackMarkdown } from './pages/feedback.ts';
-import { feedbackPage } from './pages/feedback-page.ts';
+import { renderClassPage, type SlowGrading } from './pages/class-page.ts';
+import { type ExerciseFeedback, type Feedback, formatFeedbackMarkdown } from './pages/feedback.ts';
+import { renderFeedbackPage } from './pages/feedback-page.ts';
 import { findCopies } from './similarity/copies.ts';
 import type { JobSummary } from './store/read-rows.ts';
 
@@ -17,14 +17,14 @@ const slowestShown = 10;
 export async function makeClassPage(
   course: OpenedClass,
   { grades, names, comments, jobs: all }: PageSources,
-  madeMs: number,
+  generatedAtMs: number,
 ): Promise<string> {
   const jobs = gradedJobs(all, grades);
-  const { exercises, onlyWaiting } = await summaries(course, grades, jobs);
-  return classPage({
+  const { exercises, onlyWaiting: inProgressJobs } = await summaries(course, grades, jobs);
+  return renderClassPage({
     gradebook: grades,
     exercises,
-    onlyWaiting,
+    inProgressJobs,
     slowest: slowest(jobs),
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
@@ -34,7 +34,7 @@ export async function makeClassPage(
     links: new Map(
       [...names].map(([id, name]) => [id, `feedback/${encodeURIComponent(name)}.html`]),
     ),
-    madeMs,
+    generatedAtMs,
   });
 }
 
@@ -45,7 +45,7 @@ export async function makeFeedback(
   row: GradebookRow,
 ): Promise<{ readonly markdown: string; readonly page: string }> {
   const feedback = await gatherFeedback(course, grades, row, comments);
-  return { markdown: feedbackMarkdown(feedback), page: feedbackPage(feedback) };
+  return { markdown: formatFeedbackMarkdown(feedback), page: renderFeedbackPage(feedback) };
 }
 
 /** What a learner reads: the exercises as they count, with records as far as they may see them. */
@@ -56,7 +56,7 @@ export async function gatherFeedback(
   comments?: CommentedFiles,
 ): Promise<Feedback> {
   const commented = comments ?? (await CommentedFiles.read(course));
-  const parts: FeedbackPart[] = [];
+  const parts: ExerciseFeedback[] = [];
   for (const cell of row.cells)
     parts.push({
       exercise: course.exercise(cell.exercise),

@@ -1,10 +1,10 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import type { Seat } from '../matching/seat-learners.ts';
+import type { MatchedLearner } from '../matching/seat-learners.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 /** Marks an attempt as late or on time if a folder or file name says so. */
-export function applyLateMark(attempt: LoadedAttempt, seat: Seat): LoadedAttempt {
+export function applyLateMark(attempt: LoadedAttempt, seat: MatchedLearner): LoadedAttempt {
   if (attempt.late !== undefined) return attempt;
   const { relativePath: path, contents, matches, upload } = attempt;
   // A teaching assistant may leave a note such as `LATE.txt`.
@@ -23,7 +23,7 @@ export function applyLateMark(attempt: LoadedAttempt, seat: Seat): LoadedAttempt
 }
 
 /** Removes the student's own name, because a name like Tarde also means "late". */
-function stripLearnerName(name: string, { person, inRoster }: Seat): string {
+function stripLearnerName(name: string, { person, inRoster }: MatchedLearner): string {
   const ownWords = inRoster
     ? normalizeId(`${person.name} ${person.id} ${person.group}`).split(/\P{L}+/u)
     : [];

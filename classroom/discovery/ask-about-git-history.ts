@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';
 import { incursPenalty } from './resolve-submission-times.ts';
@@ -38,7 +38,7 @@ export function askAboutGitHistory(
           uncertain.flatMap(({ learner }) => learner.attempts.map(({ number }) => number!)),
         ),
       ],
-      text: `When were the graded files last changed in git? Some histories are shallow, damaged or too long to search, so they can't show whether the work is older than a late commit: ${nameSome(uncertain.map(({ name }) => name))}.`,
+      text: `When were the graded files last changed in git? Some histories are shallow, damaged or too long to search, so they can't show whether the work is older than a late commit: ${formatNameList(uncertain.map(({ name }) => name))}.`,
       remedy:
         'Get the full history (in a shallow clone, run `git fetch --unshallow`), or enter the time in the roster\'s "submitted" column. Then run `class grade` again.',
     },

@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { Question } from '../gradebook/questions.ts';
-import type { Seat } from '../matching/seat-learners.ts';
-import { nameSome } from '../pages/name-some.ts';
+import type { MatchedLearner } from '../matching/seat-learners.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
@@ -12,12 +12,12 @@ import { formatLearner } from './format-learner.ts';
  * Guesses whether the groups are sections rather than teams: most members submit their own work,
  * and every group is too large for a team or is named like a tutorial.
  */
-export function areSections(seats: readonly Seat[]): boolean {
+export function areSections(seats: readonly MatchedLearner[]): boolean {
   const members = seats.filter(({ person }) => person.group && person.team !== 'by-answer');
   if (members.some(({ person }) => person.team || mentions(person.group, 'team'))) return false;
   const groups = [...groupBy(members, ({ person }) => person.group)];
-  const countOwners = (groupSeats: Seat[]) =>
-    new Set(groupSeats.flatMap(({ own }) => own?.at(-1) ?? [])).size;
+  const countOwners = (groupSeats: MatchedLearner[]) =>
+    new Set(groupSeats.flatMap(({ ownSubmissions }) => ownSubmissions?.at(-1) ?? [])).size;
   return (
     countOwners(members) * 2 > members.length &&
     groups.some(([, groupSeats]) => countOwners(groupSeats) > 1) &&
@@ -50,9 +50,9 @@ export function askAboutGroups(
   const sentences = [
     "Are the roster's groups teams that share one grade?",
     members.length > 0 &&
-      `Members of ${nameSome(divided.map((group) => `"${group}"`))} submitted different work.`,
+      `Members of ${formatNameList(divided.map((group) => `"${group}"`))} submitted different work.`,
     relying.length > 0 &&
-      `These students would get points only for another member's work: ${nameSome(names)}.`,
+      `These students would get points only for another member's work: ${formatNameList(names)}.`,
   ];
   return [
     {
@@ -87,7 +87,7 @@ function listRelyingOnGroup(
   const groupsSubmitOnce =
     small.length >= 3 &&
     groups.every(
-      (members) => members.filter(hasOwnWork).length === 1 || members[0]!.handIns.length === 1,
+      (members) => members.filter(hasOwnWork).length === 1 || members[0]!.submissions.length === 1,
     );
   const isTeam = ({ person: { group, team } }: LearnerSubmissions) =>
     group !== '0' &&
@@ -99,7 +99,7 @@ function listRelyingOnGroup(
     .flatMap((members) => members.filter((learner) => !hasOwnWork(learner)));
 }
 
-function hasOwnWork({ attempts, own = [] }: LearnerSubmissions): boolean {
-  const paths = own.flatMap((submission) => submission.attempts.map(({ path }) => path));
+function hasOwnWork({ attempts, ownSubmissions = [] }: LearnerSubmissions): boolean {
+  const paths = ownSubmissions.flatMap((submission) => submission.attempts.map(({ path }) => path));
   return attempts.some(({ path }) => paths.includes(path));
 }

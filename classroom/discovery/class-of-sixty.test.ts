@@ -10,7 +10,7 @@ import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
 import { createNameClues } from '../matching/find-learner.ts';
-import { seatLearners } from '../matching/seat-learners.ts';
+import { matchLearners } from '../matching/seat-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { Files } from '../testing/made-archives.ts';
 import { type DownloadShape, handedIn, type Person, shapes } from '../testing/made-downloads.ts';
@@ -136,8 +136,8 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
     it('matches the same way with every roster format', async () => {
       const handIns = await listSubmissions(dir);
       const [first, ...others] = Object.keys(rosters).map((header) =>
-        seatLearners(handIns, createRoster(header)).map((seat) =>
-          seat.handIns.map(({ names }) => names),
+        matchLearners(handIns, createRoster(header)).map((seat) =>
+          seat.submissions.map(({ names }) => names),
         ),
       );
       expect(first!.slice(0, 60).filter((names) => names.length === 1)).toHaveLength(57);
@@ -147,8 +147,8 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
     it('matches the same way however the roster file was saved', async () => {
       const handIns = await listSubmissions(dir);
       const matchWithRoster = (bytes: Uint8Array) =>
-        seatLearners(handIns, parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv')).map(
-          (seat) => seat.handIns.map(({ names }) => names),
+        matchLearners(handIns, parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv')).map(
+          (seat) => seat.submissions.map(({ names }) => names),
         );
       const baseline = matchWithRoster(Buffer.from(formatRoster(',')));
       for (const [variant, bytes] of Object.entries(rosterVariants))

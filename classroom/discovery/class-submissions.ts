@@ -6,7 +6,7 @@ import type { FoundWork } from '../intake/find-work/find-work.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { TakenIn } from '../intake/take-in.ts';
-import type { Seat } from '../matching/seat-learners.ts';
+import type { MatchedLearner } from '../matching/seat-learners.ts';
 import type { UnreadValue } from '../unparsed/unread-value.ts';
 
 /** A submission attempt whose files have been read and matched to exercises. */
@@ -36,7 +36,7 @@ export interface LoadedAttempt extends Attempt {
 }
 
 /** A student with all of their attempts, oldest first. */
-export interface LearnerSubmissions extends Seat {
+export interface LearnerSubmissions extends MatchedLearner {
   readonly attempts: readonly LoadedAttempt[];
   /** Files that came with the attempts but aren't graded. */
   readonly sideFiles: readonly SideFile[];

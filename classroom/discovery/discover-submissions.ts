@@ -19,7 +19,7 @@ import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { takeIn } from '../intake/take-in.ts';
 import { createNameClues } from '../matching/find-learner.ts';
-import { type Seat, seatLearners } from '../matching/seat-learners.ts';
+import { type MatchedLearner, matchLearners } from '../matching/seat-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { kindOfEnding } from '../unparsed/kind-of-file.ts';
 import { applyLateMark } from './apply-late-mark.ts';
@@ -90,14 +90,14 @@ export async function discoverSubmissions(
     });
   }
   const ownWords = [assignment.title, ...exercises].join(' ');
-  const groupedMatches = seatLearners(handIns, roster, ownWords);
+  const groupedMatches = matchLearners(handIns, roster, ownWords);
   const assumesSections = !groups && areSections(groupedMatches);
   const ungroupedRoster = roster?.map((item) =>
     item.team === 'by-answer' ? item : { ...item, group: '' },
   );
   const areIndividual = (assumesSections || groups === 'sections') && ungroupedRoster;
   const seats = attachDocuments(
-    areIndividual ? seatLearners(handIns, ungroupedRoster, ownWords) : groupedMatches,
+    areIndividual ? matchLearners(handIns, ungroupedRoster, ownWords) : groupedMatches,
   );
   const strays = roster
     ? listStrayEntries(seats, (item) => uploadsByAttempt.get(item)!.isNotes)
@@ -113,7 +113,9 @@ export async function discoverSubmissions(
     const attempts = sortAttempts(uploads).map((item) => applyLateMark(item, seat));
     return { ...seat, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
   });
-  const strayNames = new Set(strays.flatMap((seat) => seat.handIns.flatMap(({ names }) => names)));
+  const strayNames = new Set(
+    strays.flatMap((seat) => seat.submissions.flatMap(({ names }) => names)),
+  );
   const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
   const used = new Set([
     ...(options.excludedPaths ?? []),
@@ -185,8 +187,8 @@ async function labelAllEntries(
   return { labels, passedOver, ignored };
 }
 
-function listAttempts({ handIns }: Seat): FoundAttempt[] {
-  return handIns.flatMap(({ attempts }) => attempts);
+function listAttempts({ submissions }: MatchedLearner): FoundAttempt[] {
+  return submissions.flatMap(({ attempts }) => attempts);
 }
 
 /**

@@ -10,8 +10,8 @@ export function listDividedGroups(
 ): string[] {
   const groups = new Map(learners.map((learner) => [learner.person.group, learner]));
   groups.delete('');
-  return [...groups].flatMap(([group, { handIns, attempts }]) => {
-    const hashesBySubmission = handIns.map((submission) => {
+  return [...groups].flatMap(([group, { submissions, attempts }]) => {
+    const hashesBySubmission = submissions.map((submission) => {
       const submissionAttempts = attempts.filter(({ path }) =>
         submission.attempts.some((one) => one.path === path),
       );

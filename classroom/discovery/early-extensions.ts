@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { isLate } from '../unparsed/doubts.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
@@ -23,7 +23,7 @@ export function askAboutEarlyExtensions(
       about: 'unread',
       learners: early.map(({ person }) => person.id),
       exercises: assignment.exercises.map(({ exercise }) => exercise.id),
-      text: `These students were late, but their extension ends before the deadline: ${nameSome(early.map(formatLearner))}.`,
+      text: `These students were late, but their extension ends before the deadline: ${formatNameList(early.map(formatLearner))}.`,
       remedy: 'Correct or remove the date in the roster, then run `class grade` again.',
     },
   ];
@@ -41,7 +41,7 @@ export function describeIneffectiveExtensions(
       : learner.person.extension,
   );
   const reason = hasDeadline ? 'they end before the deadline' : 'the assignment has no "due"';
-  const names = nameSome(ineffective.map(formatLearner));
+  const names = formatNameList(ineffective.map(formatLearner));
   return ineffective.length > 0
     ? [`These extensions have no effect, because ${reason}: ${names}.`]
     : [];

@@ -54,15 +54,15 @@ export function listFindings(discovered: ClassSubmissions, assignment: Assignmen
   return {
     notGraded: entries.flatMap((entry) => describeNotGraded(entry, exercises)),
     questions,
-    notMatched: unknownLearners.flatMap(({ perhaps }) => perhaps),
+    notMatched: unknownLearners.flatMap(({ possibleMatches }) => possibleMatches),
     notInRoster: unknownLearners
-      .filter(({ perhaps }) => perhaps.length === 0)
+      .filter(({ possibleMatches }) => possibleMatches.length === 0)
       .map(formatLearnerEntries),
-    ignorable: unknownLearners.map(({ handIns }) => handIns.flatMap(({ names }) => names)),
+    ignorable: unknownLearners.map(({ submissions }) => submissions.flatMap(({ names }) => names)),
     noSubmission: rosterLearners
       .filter(
-        ({ attempts, perhaps, person }) =>
-          attempts.length === 0 && perhaps.length === 0 && !person.excused,
+        ({ attempts, possibleMatches, person }) =>
+          attempts.length === 0 && possibleMatches.length === 0 && !person.excused,
       )
       .map(formatLearner),
     notes: [

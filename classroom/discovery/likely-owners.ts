@@ -1,6 +1,6 @@
 import { listNameVariants, normalizeId } from '../matching/normalize.ts';
-import type { Seat } from '../matching/seat-learners.ts';
-import { namesIn } from '../matching/shared-name.ts';
+import type { MatchedLearner } from '../matching/seat-learners.ts';
+import { getNameWords } from '../matching/shared-name.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Returns the students who might own an entry that wasn't matched to anyone. */
@@ -28,10 +28,10 @@ export function createNameOwnerFinder(owners: readonly LearnerSubmissions[]): Ow
  * or last name from the roster is enough.
  */
 export function createDocumentOwnerFinder(
-  owners: readonly Seat[],
-): (name: string, allowPartial: boolean) => Seat[] {
+  owners: readonly MatchedLearner[],
+): (name: string, allowPartial: boolean) => MatchedLearner[] {
   const aliases = owners.map(listAliases);
-  const words = owners.map(({ inRoster, person }) => (inRoster ? namesIn(person.name) : []));
+  const words = owners.map(({ inRoster, person }) => (inRoster ? getNameWords(person.name) : []));
   return (name, allowPartial) => {
     const runs = new Set(listWordRuns(name));
     // Chinese doesn't put a space between a name and the next word.
@@ -44,9 +44,9 @@ export function createDocumentOwnerFinder(
   };
 }
 
-function listAliases({ person, handIns }: Seat): string[] {
+function listAliases({ person, submissions }: MatchedLearner): string[] {
   const ids = [person.id, person.email.split('@')[0]!, ...(person.logins ?? [])];
-  const entries = handIns.flatMap(({ names, isShared }) =>
+  const entries = submissions.flatMap(({ names, isShared }) =>
     isShared ? [] : names.map(stripExtension),
   );
   const names = [

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
@@ -42,7 +42,7 @@ function describeUntouchedStubs(
     return stubFlags.length > 0 && stubFlags.every(Boolean);
   });
   if (untouched.length === 0) return [];
-  const names = nameSome(untouched.map(formatLearner));
+  const names = formatNameList(untouched.map(formatLearner));
   return [`These students submitted only unchanged stubs, which earn no points: ${names}.`];
 }
 
@@ -54,13 +54,13 @@ function describeDividedTeams(
   const divided = groups === 'teams' ? listDividedGroups(learners, exercises) : [];
   if (divided.length === 0) return [];
   return [
-    `Members of these teams submitted different work, so the newest file for each exercise counts for the whole team: ${nameSome(divided)}.`,
+    `Members of these teams submitted different work, so the newest file for each exercise counts for the whole team: ${formatNameList(divided)}.`,
   ];
 }
 
 function describeNonUtf8Names({ nonUtf8Names }: ClassSubmissions): string[] {
   if (nonUtf8Names.length === 0) return [];
-  const names = nameSome(nonUtf8Names.map(({ name, encoding }) => `"${name}" (${encoding})`));
+  const names = formatNameList(nonUtf8Names.map(({ name, encoding }) => `"${name}" (${encoding})`));
   return [`These names aren't stored as UTF-8, so they were read in another encoding: ${names}.`];
 }
 

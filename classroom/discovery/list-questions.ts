@@ -2,7 +2,7 @@ import { quoteWord } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
 import { askForZones } from '../unparsed/ask-for-zones.ts';
 import { askBesideZeros } from '../unparsed/beside-zero.ts';
@@ -122,7 +122,7 @@ function askWhichAttemptCounts(
       about: 'attempt',
       learners: [person.id],
       exercises: affected,
-      text: `Which attempt of ${formatLearner(learner)} counts? They differ in ${nameSome(affected)}, and the course cannot tell which is the newest: ${choices}.`,
+      text: `Which attempt of ${formatLearner(learner)} counts? They differ in ${formatNameList(affected)}, and the course cannot tell which is the newest: ${choices}.`,
       remedy: areNumbered(attempts)
         ? `${formatAnswerInstructions(numberedNamesQuestion.subject, numberedNamesQuestion.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
         : `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or in \`class mark\`.`,

@@ -48,9 +48,9 @@ function describeLearner(
   exercises: readonly string[],
   zones: AssignmentTimeZones,
 ): string {
-  const { attempts, why, inRoster } = learner;
+  const { attempts, matchReasons, inRoster } = learner;
   const lines = [
-    ...(inRoster ? why : []),
+    ...(inRoster ? matchReasons : []),
     ...attempts.flatMap((attempt) => [
       describeTime(attempt, zones),
       ...listFiles(attempt, exercises),

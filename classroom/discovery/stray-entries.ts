@@ -3,7 +3,7 @@ import type { FoundAttempt } from '../intake/attempt.ts';
 import type { HandIn } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import { holdsCode, type SideFile } from '../intake/side-file.ts';
-import type { Seat } from '../matching/seat-learners.ts';
+import type { MatchedLearner } from '../matching/seat-learners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
 
 /** Names of the files that teachers and platforms put next to the students' entries. */
@@ -67,23 +67,24 @@ export function isDocument({ parts }: FoundAttempt, isNotes: boolean): boolean {
 /**
  * Attaches each unmatched document to the student it's named after, if that student submitted work.
  */
-export function attachDocuments(seats: readonly Seat[]): Seat[] {
-  const isUnmatchedDocument = ({ inRoster, handIns }: Seat) =>
-    !inRoster && handIns.every((submission) => submission.isDocument && isUnlabeled(submission));
+export function attachDocuments(seats: readonly MatchedLearner[]): MatchedLearner[] {
+  const isUnmatchedDocument = ({ inRoster, submissions }: MatchedLearner) =>
+    !inRoster &&
+    submissions.every((submission) => submission.isDocument && isUnlabeled(submission));
   const findOwners = createDocumentOwnerFinder(seats.filter((seat) => !isUnmatchedDocument(seat)));
   const ownerWarnings = listOwnerWarnings(seats);
-  const handIns = new Map(seats.map((seat) => [seat, seat.handIns]));
+  const handIns = new Map(seats.map((seat) => [seat, seat.submissions]));
   for (const document of seats.filter(isUnmatchedDocument)) {
-    const name = document.handIns[0]!.names[0]!;
+    const name = document.submissions[0]!.names[0]!;
     // A text file with only a first name may be the teacher's note about that student.
     const [owner, ...others] = findOwners(name, documentExtensions.test(name));
     const isAmbiguous =
-      others.length > 0 || document.perhaps.some((warning) => ownerWarnings.has(warning));
-    if (isAmbiguous || !owner?.handIns.some(({ files }) => files?.length)) continue;
-    handIns.set(owner, [...handIns.get(owner)!, ...document.handIns]);
+      others.length > 0 || document.possibleMatches.some((warning) => ownerWarnings.has(warning));
+    if (isAmbiguous || !owner?.submissions.some(({ files }) => files?.length)) continue;
+    handIns.set(owner, [...handIns.get(owner)!, ...document.submissions]);
     handIns.delete(document);
   }
-  return [...handIns].map(([seat, attached]) => ({ ...seat, handIns: attached }));
+  return [...handIns].map(([seat, attached]) => ({ ...seat, submissions: attached }));
 }
 
 /**
@@ -91,25 +92,29 @@ export function attachDocuments(seats: readonly Seat[]): Seat[] {
  * documents, which can't be a roster student's missing work.
  */
 export function listStrayEntries(
-  seats: readonly Seat[],
+  seats: readonly MatchedLearner[],
   isNotes: (attempt: FoundAttempt) => boolean,
-): Seat[] {
+): MatchedLearner[] {
   const ownerWarnings = listOwnerWarnings(seats);
-  const hasEveryoneSubmitted = seats.every(({ handIns }) => handIns.length > 0);
+  const hasEveryoneSubmitted = seats.every(({ submissions }) => submissions.length > 0);
   const isStray = (submission: HandIn) =>
     isUnlabeled(submission) &&
     (submission.attempts.every(isNotes) ||
       (submission.isDocument &&
         (hasEveryoneSubmitted || handoutPattern.test(submission.names[0]!))));
   return seats.filter(
-    ({ inRoster, perhaps, handIns }) =>
-      !inRoster && !perhaps.some((warning) => ownerWarnings.has(warning)) && handIns.every(isStray),
+    ({ inRoster, possibleMatches, submissions }) =>
+      !inRoster &&
+      !possibleMatches.some((warning) => ownerWarnings.has(warning)) &&
+      submissions.every(isStray),
   );
 }
 
 /** Collects the warnings about entries that may belong to a student with no other submission. */
-function listOwnerWarnings(seats: readonly Seat[]): Set<string> {
-  return new Set(seats.flatMap(({ inRoster, perhaps }) => (inRoster ? perhaps : [])));
+function listOwnerWarnings(seats: readonly MatchedLearner[]): Set<string> {
+  return new Set(
+    seats.flatMap(({ inRoster, possibleMatches }) => (inRoster ? possibleMatches : [])),
+  );
 }
 
 /** Returns false if a platform's naming scheme shows that someone submitted it. */

@@ -7,8 +7,8 @@ import { listNames } from '../intake/entry.ts';
 import type { EntryPlace, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind } from '../intake/folder-names.ts';
 import type { HandIn } from '../intake/hand-in.ts';
-import type { Seat } from '../matching/seat-learners.ts';
-import { nameSome } from '../pages/name-some.ts';
+import type { MatchedLearner } from '../matching/seat-learners.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { GroupMeaning, LearnerSubmissions } from './class-submissions.ts';
 
@@ -26,8 +26,8 @@ interface GroupFolder {
   readonly name: string;
   readonly kind: FolderKind | undefined;
   /** The members, plus an item for any work that is directly in the folder. */
-  readonly seats: readonly Seat[];
-  readonly members: readonly Seat[];
+  readonly seats: readonly MatchedLearner[];
+  readonly members: readonly MatchedLearner[];
   /** The fingerprints of the work in the folder, skipping members who have none. */
   readonly fingerprints: readonly string[];
 }
@@ -58,15 +58,15 @@ export function labelSharedWork(
  * none.
  */
 export function shareTeamFolders(
-  seats: readonly Seat[],
+  seats: readonly MatchedLearner[],
   rootDir: string,
   fingerprint: (submission: HandIn) => string,
   { answers, groups }: { readonly answers: Answers; readonly groups: GroupMeaning | undefined },
-): Seat[] {
+): MatchedLearner[] {
   const folders = listFolders(seats, rootDir, fingerprint);
   const answer =
     folders.length > 0 ? (answers.getChoice(teamFolderSubject, choices) ?? groups) : 'ignore';
-  const changed = new Map<Seat, Seat[]>();
+  const changed = new Map<MatchedLearner, MatchedLearner[]>();
   for (const folder of folders) {
     const meaning = answer ?? inferMeaning(folder, folders);
     if (meaning === 'teams')
@@ -80,21 +80,25 @@ export function shareTeamFolders(
 
 /** Lists the folders that could be teams. The roster's groups take precedence. */
 function listFolders(
-  seats: readonly Seat[],
+  seats: readonly MatchedLearner[],
   rootDir: string,
   fingerprint: (submission: HandIn) => string,
 ): GroupFolder[] {
-  const present = seats.filter(({ handIns }) => handIns.length > 0);
-  const byFolder = groupBy(present, ({ handIns }) => dirname(handIns[0]!.attempts[0]!.path));
+  const present = seats.filter(({ submissions }) => submissions.length > 0);
+  const byFolder = groupBy(present, ({ submissions }) =>
+    dirname(submissions[0]!.attempts[0]!.path),
+  );
   return [...byFolder].flatMap(([dir, group]) => {
     const kind = classifyFolder(basename(dir));
-    const members = group.filter(({ inRoster, handIns }) => inRoster || !handIns[0]!.isShared);
+    const members = group.filter(
+      ({ inRoster, submissions }) => inRoster || !submissions[0]!.isShared,
+    );
     const wrapsAll = byFolder.size === 1 && members.length === group.length;
     if (group.length < 2 || kind === 'section' || group.some(({ person }) => person.group))
       return [];
     if (dir === rootDir ? kind !== 'team' : !kind && wrapsAll) return [];
     const fingerprints = group
-      .map(({ handIns }) => handIns.map(fingerprint).join(''))
+      .map(({ submissions }) => submissions.map(fingerprint).join(''))
       .filter(Boolean);
     // A folder that wraps the whole class may just be named after the assignment: "Team project".
     const isTitle = wrapsAll && !/\d/.test(basename(dir));
@@ -130,12 +134,12 @@ function inferMeaning(
   return isSmall && teamLike.length >= peers.length / 2 ? 'unclear' : 'sections';
 }
 
-function joinTeam(seat: Seat, { name, seats }: GroupFolder): Seat {
+function joinTeam(seat: MatchedLearner, { name, seats }: GroupFolder): MatchedLearner {
   return {
     ...seat,
     person: { ...seat.person, group: name, team: 'by-answer' },
-    handIns: seats.flatMap(({ handIns }) => handIns),
-    why: [...seat.why, `shares the work in the team folder "${name}"`],
+    submissions: seats.flatMap(({ submissions }) => submissions),
+    matchReasons: [...seat.matchReasons, `shares the work in the team folder "${name}"`],
   };
 }
 
@@ -149,7 +153,7 @@ export function askAboutTeamFolders(
   if (folders.length === 0) return [];
   const evidence = folders.map(([name, group]) => {
     const withoutWork = group.filter(({ attempts }) => attempts.length === 0);
-    const names = nameSome(withoutWork.map(({ person }) => person.name));
+    const names = formatNameList(withoutWork.map(({ person }) => person.name));
     return `"${name}" (${withoutWork.length > 0 ? `no work from ${names}` : 'separate submissions'})`;
   });
   // A member who submitted the only work gets the same points either way.
@@ -162,7 +166,7 @@ export function askAboutTeamFolders(
       about: 'groups',
       learners: onHold.map(({ person }) => person.id),
       exercises,
-      text: `Are these folders teams that share one grade? ${nameSome(evidence)}.`,
+      text: `Are these folders teams that share one grade? ${formatNameList(evidence)}.`,
       remedy: formatAnswerInstructions(teamFolderSubject, choices),
     },
   ];

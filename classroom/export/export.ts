@@ -4,7 +4,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isOpen } from '../gradebook/questions.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { feedbackMarkdown } from '../pages/feedback.ts';
+import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
 import { words } from '../pages/wording.ts';
 import { gatherFeedback } from '../report.ts';
@@ -138,7 +138,10 @@ async function githubExport(
   zeros?: boolean,
 ): Promise<Exported> {
   const ungraded = outcomeOf(row, zeros) === 'ungraded' ? [row] : [];
-  return exportedWithout(feedbackMarkdown(await gatherFeedback(course, grades, row)), ungraded);
+  return exportedWithout(
+    formatFeedbackMarkdown(await gatherFeedback(course, grades, row)),
+    ungraded,
+  );
 }
 
 async function chooseRows(

@@ -1,5 +1,5 @@
 import { type GradebookRow, hasNothing } from '../gradebook/gradebook.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 
 /** A class in a form for elsewhere. */
 export interface Exported {
@@ -16,7 +16,8 @@ export function exportedWithout(
   ungraded: readonly GradebookRow[],
   remarks: readonly string[] = [],
 ): Exported {
-  const idsOf = (rows: readonly GradebookRow[]) => nameSome(rows.map(({ learner }) => learner.id));
+  const idsOf = (rows: readonly GradebookRow[]) =>
+    formatNameList(rows.map(({ learner }) => learner.id));
   const unmatched = ungraded.filter(({ cells }) => hasNothing(cells));
   const rest = ungraded.filter(({ cells }) => !hasNothing(cells));
   const left = [

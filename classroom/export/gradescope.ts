@@ -1,6 +1,6 @@
 import { toGradescopeResults } from '../../grader/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { generalNotes } from '../pages/feedback.ts';
+import { listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 import { type Exported, exportedWithout } from './exported.ts';
 import type { CountedExercise } from './list-counted.ts';
@@ -25,7 +25,7 @@ export function gradescopeExport(
 ): Exported {
   const outcome = outcomeOf(row, zeros);
   const notes = [
-    ...generalNotes(row),
+    ...listGeneralNotes(row),
     ...counted.flatMap(tellNotes),
     ...tellComments(notesOf(row, lineNotes)),
   ];

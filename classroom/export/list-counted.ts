@@ -2,7 +2,7 @@ import type { GradedExercise } from '../../grader/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { chooseRecord, partNotes } from '../pages/feedback.ts';
+import { getVisibleRecord, listExerciseNotes } from '../pages/feedback.ts';
 
 /** An exercise as it counts in the class, with what the learner's file did where it was graded. */
 export interface CountedExercise {
@@ -22,11 +22,11 @@ export async function listCounted(
   for (const cell of row.cells) {
     const exercise = course.exercise(cell.exercise);
     const part = { exercise, cell, record: await course.recordOf(cell.job) };
-    const record = chooseRecord(part);
+    const record = getVisibleRecord(part);
     counted.push({
       cell,
       graded: record && { exercise, record: { ...record, points: cell.points } },
-      notes: partNotes(row, part),
+      notes: listExerciseNotes(row, part),
     });
   }
   return counted;

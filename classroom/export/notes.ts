@@ -3,7 +3,7 @@ import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { tellLateness } from '../pages/feedback.ts';
+import { describeLatePenalties } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 
 /** A teacher's comment on a line of the file that counts. */
@@ -45,7 +45,7 @@ export async function readLineNotes(
 export function notesOf(row: GradebookRow, lineNotes?: LineNotes): Notes {
   const lines = lineNotes?.get(row.learner.id) ?? [];
   return {
-    lateness: tellLateness(row),
+    lateness: describeLatePenalties(row),
     reasons: row.excused ? [] : row.cells.flatMap(tellReasons),
     comment: row.comment ? [row.comment] : [],
     lines: lines.map(({ exercise, line, text }) => `${exercise}, line ${line}: ${text}`),

@@ -13,7 +13,7 @@ import { readKnownNames } from '../export/lms-table/known-names.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { chooseRecord, generalNotes, partNotes } from '../pages/feedback.ts';
+import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 import type { LineComment } from '../store/by-hand.ts';
 import { describeCauses } from './describe-causes.ts';
@@ -177,7 +177,7 @@ export async function getWorkView(
   const part = { exercise: course.exercise(exercise), cell, record: fullRecord };
   const stub = readFileSync(join(part.exercise.dir, publicFiles.stub), 'utf8');
   const history = await readHistory(course, row.learner.id);
-  const record = chooseRecord(part);
+  const record = getVisibleRecord(part);
   const code = cell.job === null ? [] : await readCode(course, cell.job);
   return {
     learner: row.learner.id,
@@ -209,7 +209,7 @@ export async function getWorkView(
     attempt: cell.attempt,
     attempts: await listAttempts(course, row.learner.id),
     chosen: row.choice?.value ?? null,
-    notes: [...generalNotes(row), ...partNotes(row, part)],
+    notes: [...listGeneralNotes(row), ...listExerciseNotes(row, part)],
     code: code ?? [],
     own: findStudentLines(linesOf(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),

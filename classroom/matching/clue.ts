@@ -1,4 +1,4 @@
-import type { People } from './roster-index.ts';
+import type { LearnerSet } from './roster-index.ts';
 
 /**
  * The ways to identify a student, most reliable first. `inner-id` is an id inside a longer text,
@@ -22,7 +22,7 @@ export type MatchMethod = (typeof matchMethods)[number];
 /** A piece of evidence that links a submitted file or folder to students on the roster. */
 export interface Clue {
   readonly method: MatchMethod;
-  readonly learners: People;
+  readonly learners: LearnerSet;
   /** A human-readable description of what matched. */
   readonly reason: string;
   /**

@@ -6,8 +6,8 @@ import type { FindLearner, NameClues } from '../intake/find-entries.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
 import { matchOwner } from './match-owner.ts';
 import { RosterIndex } from './roster-index.ts';
-import { isThing, namesIn } from './shared-name.ts';
-import { TextReader } from './text-reader.ts';
+import { getNameWords, isGenericWord } from './shared-name.ts';
+import { ClueExtractor } from './text-reader.ts';
 
 /**
  * Creates a function that finds the student a single file or folder belongs to, before all entries
@@ -19,26 +19,26 @@ export function createLearnerFinder(
   title = '',
 ): FindLearner {
   const index = new RosterIndex(roster ?? []);
-  const defaultReader = new TextReader(index, title);
-  const readers = new WeakMap<readonly ClassEntry[], TextReader>();
-  const readerOf = (entries: readonly ClassEntry[]) => {
-    const reader =
-      readers.get(entries) ??
-      new TextReader(
+  const defaultExtractor = new ClueExtractor(index, title);
+  const extractors = new WeakMap<readonly ClassEntry[], ClueExtractor>();
+  const extractorFor = (entries: readonly ClassEntry[]) => {
+    const extractor =
+      extractors.get(entries) ??
+      new ClueExtractor(
         index,
         title,
         entries.map(({ stem }) => stem),
       );
-    readers.set(entries, reader);
-    return reader;
+    extractors.set(entries, extractor);
+    return extractor;
   };
-  const find = (entry: ClassEntry, reader: TextReader) => {
+  const find = (entry: ClassEntry, extractor: ClueExtractor) => {
     const [label] = labelEntries([entry], { dir: '', timeZone: null });
-    const match = matchOwner(index, label!.owners[0]!, [entry.name], reader);
+    const match = matchOwner(index, label!.owners[0]!, [entry.name], extractor);
     return match?.isCertain && match.method !== 'group' ? match.learners[0]!.id : undefined;
   };
   return (entry, siblings) =>
-    find(entry, defaultReader) ?? (siblings && find(entry, readerOf(siblings)));
+    find(entry, defaultExtractor) ?? (siblings && find(entry, extractorFor(siblings)));
 }
 
 /** Creates the checks that distinguish students' entries from the folders that contain them. */
@@ -47,14 +47,14 @@ export function createNameClues(
   title: string,
   catalog: readonly Exercise[],
 ): NameClues {
-  const titleWords = new Set(namesIn(title));
+  const titleWords = new Set(getNameWords(title));
   const parts = new Set(catalog.flatMap(({ file }) => file.split('/').map(bareName)));
   return {
     hasRoster: roster !== null,
     findLearner: createLearnerFinder(roster, title),
     isGeneric: (name) =>
       /\p{L}{2}/u.test(name) &&
-      namesIn(name).every((word) => titleWords.has(word) || isThing(word)),
+      getNameWords(name).every((word) => titleWords.has(word) || isGenericWord(word)),
     isWorkspacePart: ({ name }) => parts.has(bareName(name)),
   };
 }

@@ -1,7 +1,7 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { normalizeId } from './normalize.ts';
-import type { People, RosterIndex } from './roster-index.ts';
-import { namesIn } from './shared-name.ts';
+import type { LearnerSet, RosterIndex } from './roster-index.ts';
+import { getNameWords } from './shared-name.ts';
 
 /** A token between separators in normalized text. */
 export interface Word {
@@ -21,7 +21,7 @@ export interface Mention {
   readonly kind: 'name' | 'id' | 'number' | 'word';
   readonly text: string;
   readonly words: readonly Word[];
-  readonly learners: People;
+  readonly learners: LearnerSet;
 }
 
 /** Scripts without spaces can directly adjoin digits and Latin letters: `1025张三`. */
@@ -85,7 +85,7 @@ function matchWords(index: RosterIndex, words: readonly Word[]): Mention[] {
   const text = words.map((one, at) => (at > 0 ? one.gap : '') + one.text).join('');
   // A short number is usually a week, a day or a copy counter.
   if (/^(?:0*\d{1,2}|[a-z])$/.test(text)) return [];
-  const byId = new Set([...index.likeIds.find(text), ...index.mailboxes.find(text)]);
+  const byId = new Set([...index.fuzzyIds.find(text), ...index.mailboxes.find(text)]);
   const named = index.names.find(words.map((one) => one.text).join(''));
   const byName = new Set([...named].filter(({ id, name }) => id !== name || / /.test(name)));
   const isOneWord = [...byName].some(({ name }) => /^[a-z]+$/.test(normalizeId(name)));
@@ -96,13 +96,13 @@ function matchWords(index: RosterIndex, words: readonly Word[]): Mention[] {
   return mentions.filter(({ learners }) => learners.size > 0);
 }
 
-function classifyId(text: string, people: People): Mention['kind'] {
+function classifyId(text: string, learners: LearnerSet): Mention['kind'] {
   if (!/\p{L}/u.test(text)) return 'number';
   if (/\d.*\d.*\d|@/.test(text)) return 'id';
   // A login derived from a name, like `aabel` for Ada Abel, isn't an ordinary word, but `ada` and
   // `abel` might be.
-  const isDerivedFromName = [...people].some(({ name }) => {
-    const parts = namesIn(name).filter((part) => part.length > 2 && text.includes(part));
+  const isDerivedFromName = [...learners].some(({ name }) => {
+    const parts = getNameWords(name).filter((part) => part.length > 2 && text.includes(part));
     return normalizeId(name) !== text && parts.length > 0 && !parts.includes(text);
   });
   return isDerivedFromName ? 'id' : 'word';

@@ -4,9 +4,9 @@ import type { HandIn } from '../intake/hand-in.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
 import { type Match, matchOwner } from './match-owner.ts';
 import type { RosterIndex } from './roster-index.ts';
-import { settleAccounts } from './settle-accounts.ts';
-import { TextReader } from './text-reader.ts';
-import { type Statement, weighStatement } from './weigh-statement.ts';
+import { createAccountResolver } from './settle-accounts.ts';
+import { ClueExtractor } from './text-reader.ts';
+import { applyStatement, type Statement } from './weigh-statement.ts';
 
 /** One owner of a submission and the roster match for that owner, based on all clues. */
 export interface Claim {
@@ -25,8 +25,8 @@ export function listClaims(
   title: string,
 ): Claim[] {
   const owners = submissions.flatMap((one) => one.owners);
-  const resolveOwner = settleAccounts(index, owners);
-  const reader = new TextReader(
+  const resolveOwner = createAccountResolver(index, owners);
+  const extractor = new ClueExtractor(
     index,
     title,
     // Several documents from one student would make that name look like a common word.
@@ -38,16 +38,16 @@ export function listClaims(
   return submissions.flatMap((submission) => {
     const members = submission.owners.flatMap((one) => listMembers(index, one, submission));
     const matches = members.map((one) =>
-      matchOwner(index, resolveOwner(one), submission.names, reader),
+      matchOwner(index, resolveOwner(one), submission.names, extractor),
     );
     const partners = matches.length > 1 ? matches.flatMap((one) => one?.learners ?? []) : [];
     const statements = listStatements(submission);
     return members.map((owner, position): Claim => {
-      const names = reader.findNames(resolveOwner(owner).name || owner.ids.join(' '));
+      const names = extractor.findNames(resolveOwner(owner).name || owner.ids.join(' '));
       // With several owners, a signature can't tell us which one an unmatched owner is.
       const applicable = matches.length > 1 && !matches[position] ? [] : statements;
       const match = applicable.reduce(
-        (current, statement) => weighStatement(current, statement, { names, partners }),
+        (current, statement) => applyStatement(current, statement, { names, partners }),
         matches[position] ?? null,
       );
       return { submission, owner, match };
@@ -71,22 +71,22 @@ function createStatementReader(
   title: string,
 ): (submission: HandIn) => Statement[] {
   const allRows = submissions.flatMap(({ rows = [] }) => rows);
-  const [rowReader, signatureReader] = [
-    new TextReader(index, title, allRows),
-    new TextReader(index),
+  const [rowExtractor, signatureExtractor] = [
+    new ClueExtractor(index, title, allRows),
+    new ClueExtractor(index),
   ];
-  const match = (text: string, reader: TextReader) =>
-    matchOwner(index, { ids: [text], name: text }, [], reader);
+  const match = (text: string, extractor: ClueExtractor) =>
+    matchOwner(index, { ids: [text], name: text }, [], extractor);
   return ({ rows = [], signatures = [] }) => [
     ...rows.map((row) => ({
       why: `an accompanying list says "${row}"`,
-      match: match(row, rowReader),
+      match: match(row, rowExtractor),
       names: '',
     })),
     ...signatures.map((text) => ({
       why: `the submission says it's from "${text}"`,
-      match: match(text, signatureReader),
-      names: signatureReader.findNames(text),
+      match: match(text, signatureExtractor),
+      names: signatureExtractor.findNames(text),
     })),
   ];
 }

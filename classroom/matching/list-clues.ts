@@ -1,8 +1,8 @@
 import type { Account } from '../assignment/account.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import type { Clue, MatchMethod } from './clue.ts';
-import type { People, RosterIndex } from './roster-index.ts';
-import type { TextReader } from './text-reader.ts';
+import type { LearnerSet, RosterIndex } from './roster-index.ts';
+import type { ClueExtractor } from './text-reader.ts';
 
 /**
  * Lists the clues to an owner's identity, most reliable first. `entries` are the names of the files
@@ -12,7 +12,7 @@ export function listClues(
   index: RosterIndex,
   owner: Owner,
   entries: readonly string[],
-  reader: TextReader,
+  extractor: ClueExtractor,
 ): Clue[] {
   const names = [...entries, ...entries.map((entry) => entry.replace(/(?:\.tar)?\.\w+$/, ''))];
   const named = names.flatMap((text) =>
@@ -22,17 +22,17 @@ export function listClues(
   const clues = [
     ...names.flatMap((text) => findSimilarEntry(index, text)),
     ...(owner.ids.includes(owner.name)
-      ? cluesFromEntryName(index, owner.name, reader)
+      ? cluesFromEntryName(index, owner.name, extractor)
       : cluesFromPlatform(index, owner)),
   ];
-  return clues.length > 0 ? clues : reader.read(owner.name);
+  return clues.length > 0 ? clues : extractor.extract(owner.name);
 }
 
 /**
  * Finds clues when there's only the entry's name, which may be an id, a login, a student's name or
  * a group's name.
  */
-function cluesFromEntryName(index: RosterIndex, text: string, reader: TextReader): Clue[] {
+function cluesFromEntryName(index: RosterIndex, text: string, extractor: ClueExtractor): Clue[] {
   const named = findName(index, text);
   const directClues = [...findId(index, text), ...findMailbox(index, text), ...named];
   // A login or a name without spaces may be another student's first name. A first name alone
@@ -42,7 +42,7 @@ function cluesFromEntryName(index: RosterIndex, text: string, reader: TextReader
     ...directClues,
     ...toClues('name', index.words.find(word), `"${text}" is part of a name`),
     // One student's full name may be another's name followed by their login.
-    ...(named.length > 0 ? reader.read(text) : []),
+    ...(named.length > 0 ? extractor.extract(text) : []),
     ...findGroup(index, text),
   ];
 }
@@ -65,33 +65,38 @@ function cluesFromPlatform(index: RosterIndex, { ids, name, accounts = [] }: Own
   ];
 }
 
-function findSimilarEntry(index: RosterIndex, text: string, beside = ''): Clue[] {
-  return toClues('like-entry', index.likeEntries.find(text), `the roster lists "${text}"`, beside);
+function findSimilarEntry(index: RosterIndex, text: string, adjacentName = ''): Clue[] {
+  return toClues(
+    'like-entry',
+    index.fuzzyEntries.find(text),
+    `the roster lists "${text}"`,
+    adjacentName,
+  );
 }
 
-function findAccount(index: RosterIndex, account: Account, beside: string): Clue[] {
-  const why = `"${account.name}" is their ${account.platform} account`;
-  return toClues('id', index.findAccount(account), why, beside);
+function findAccount(index: RosterIndex, account: Account, adjacentName: string): Clue[] {
+  const reason = `"${account.name}" is their ${account.platform} account`;
+  return toClues('id', index.findAccount(account), reason, adjacentName);
 }
 
-function findId(index: RosterIndex, id: string, beside = ''): Clue[] {
+function findId(index: RosterIndex, id: string, adjacentName = ''): Clue[] {
   return firstNonEmpty([
-    toClues('id', index.ids.find(id), `"${id}" is in the roster`, beside),
+    toClues('id', index.ids.find(id), `"${id}" is in the roster`, adjacentName),
     toClues(
       'like-id',
-      index.likeIds.find(id),
+      index.fuzzyIds.find(id),
       `"${id}" matches, ignoring case, accents or zeros`,
-      beside,
+      adjacentName,
     ),
   ]);
 }
 
-function findMailbox(index: RosterIndex, id: string, beside = ''): Clue[] {
+function findMailbox(index: RosterIndex, id: string, adjacentName = ''): Clue[] {
   return toClues(
     'mailbox',
     index.mailboxes.find(id),
     `"${id}" is the start of an email address`,
-    beside,
+    adjacentName,
   );
 }
 
@@ -103,7 +108,12 @@ function findGroup(index: RosterIndex, name: string): Clue[] {
   return toClues('group', index.findGroup(name), `it has the group name "${name}"`);
 }
 
-function toClues(method: MatchMethod, learners: People, reason: string, adjacentName = ''): Clue[] {
+function toClues(
+  method: MatchMethod,
+  learners: LearnerSet,
+  reason: string,
+  adjacentName = '',
+): Clue[] {
   return learners.size === 0 ? [] : [{ method, learners, reason, adjacentName }];
 }
 

@@ -3,8 +3,8 @@ import type { Owner } from '../intake/downloads/label.ts';
 import type { Clue, MatchMethod } from './clue.ts';
 import { listClues } from './list-clues.ts';
 import type { RosterIndex } from './roster-index.ts';
-import { canBeOnePerson } from './shared-name.ts';
-import type { TextReader } from './text-reader.ts';
+import { couldBeSamePerson } from './shared-name.ts';
+import type { ClueExtractor } from './text-reader.ts';
 
 /** The result of looking up a submission's owner in the roster. */
 export interface Match {
@@ -30,9 +30,9 @@ export function matchOwner(
   index: RosterIndex,
   owner: Owner,
   entries: readonly string[],
-  reader: TextReader,
+  extractor: ClueExtractor,
 ): Match | null {
-  const [first, ...others] = listClues(index, owner, entries, reader);
+  const [first, ...others] = listClues(index, owner, entries, extractor);
   if (!first) return guessByPlatformId(index, owner);
   let { learners: candidates } = first;
   for (const clue of others) {
@@ -41,7 +41,7 @@ export function matchOwner(
       return uncertainMatch(first, [...candidates, ...clue.learners], clue.reason);
     candidates = common;
   }
-  if (![...candidates].some(({ name }) => canBeOnePerson(first.adjacentName, name)))
+  if (![...candidates].some(({ name }) => couldBeSamePerson(first.adjacentName, name)))
     return uncertainMatch(
       first,
       [...candidates],
@@ -65,7 +65,7 @@ export function matchOwner(
  */
 function guessByPlatformId(index: RosterIndex, { accounts = [] }: Owner): Match | null {
   const [account] = accounts;
-  const candidates = [...index.likeIds.find(account?.name ?? '')].filter(
+  const candidates = [...index.fuzzyIds.find(account?.name ?? '')].filter(
     ({ id, name }) => id === name,
   );
   if (!account || candidates.length === 0) return null;

@@ -5,7 +5,7 @@ import type { HandIn } from '../intake/hand-in.ts';
 import { findMentions, type Mention, splitWords } from './find-mentions.ts';
 import { normalizeId } from './normalize.ts';
 import { RosterIndex } from './roster-index.ts';
-import { namesIn } from './shared-name.ts';
+import { getNameWords } from './shared-name.ts';
 
 const maxSearchedLength = 1000;
 
@@ -26,7 +26,7 @@ export class NameSearch {
         normalizeId,
       ))
         if (!isShortNumber(key)) addTo(this.#byEntry, key, person.id);
-      const [firstName] = namesIn(person.name.split(',').at(-1)!);
+      const [firstName] = getNameWords(person.name.split(',').at(-1)!);
       if (firstName) addTo(this.#byFirstName, firstName, person.id);
     }
   }
@@ -97,7 +97,7 @@ export class NameSearch {
   }
 
   #byId(text: string): string[] {
-    return idsOf([...this.#index.likeIds.find(text), ...this.#index.mailboxes.find(text)]);
+    return idsOf([...this.#index.fuzzyIds.find(text), ...this.#index.mailboxes.find(text)]);
   }
 
   #mentions(text: string): Mention[] {

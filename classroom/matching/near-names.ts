@@ -3,52 +3,63 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { listNameVariants, normalizeId } from './normalize.ts';
 
-/** A name made ready to be compared with many. */
-interface NameShape {
+/** A name preprocessed for repeated comparison. */
+interface ParsedName {
   readonly words: readonly string[];
-  /** All orders of its words, joined. */
-  readonly orders: readonly string[];
+  /** Every rotation of the words, joined without spaces. */
+  readonly variants: readonly string[];
   readonly digits: string;
 }
 
-/** Learners whose name or id differs little from an owner's: a typing mistake, or a second first name. They are asked about, not taken. */
-export function findNearNames(owner: Owner, learners: readonly RosterLearner[]): RosterLearner[] {
-  const names = [owner.name, ...owner.ids].map(shapeOf).filter(({ orders }) => {
-    const [first = ''] = orders;
+/**
+ * Finds students whose name or id nearly matches an owner's, as with a typo or a middle name. These
+ * are only suggestions for the teacher to confirm.
+ */
+export function findSimilarNames(
+  owner: Owner,
+  learners: readonly RosterLearner[],
+): RosterLearner[] {
+  const names = [owner.name, ...owner.ids].map(parseName).filter(({ variants }) => {
+    const [first = ''] = variants;
     return first.length >= 5 && !/^\d+$/.test(first);
   });
   return learners.filter((learner) =>
-    shapesOf(learner).some((known) => names.some((name) => isNear(name, known))),
+    getParsedNames(learner).some((candidate) => names.some((name) => isSimilar(name, candidate))),
   );
 }
 
-const shapes = new WeakMap<RosterLearner, readonly NameShape[]>();
+const parsedNameCache = new WeakMap<RosterLearner, readonly ParsedName[]>();
 
-function shapesOf(learner: RosterLearner): readonly NameShape[] {
-  const known = shapes.get(learner) ?? [learner.name, learner.id].map(shapeOf);
-  shapes.set(learner, known);
-  return known;
+function getParsedNames(learner: RosterLearner): readonly ParsedName[] {
+  const parsed = parsedNameCache.get(learner) ?? [learner.name, learner.id].map(parseName);
+  parsedNameCache.set(learner, parsed);
+  return parsed;
 }
 
-function shapeOf(name: string): NameShape {
+function parseName(name: string): ParsedName {
   const words = normalizeId(name)
     .split(/[^\p{L}]+/u)
     .filter((word) => word.length > 1);
-  return { words, orders: listNameVariants(name), digits: name.replace(/\D/g, '') };
+  return { words, variants: listNameVariants(name), digits: name.replace(/\D/g, '') };
 }
 
-function isNear(name: NameShape, known: NameShape): boolean {
-  if (holdsAllWords(name, known) || holdsAllWords(known, name)) return true;
-  // Numbers in a name tell people apart: ann-1 is not ann-2.
-  return name.digits === known.digits && known.orders.some((way) => isTypo(way, name.orders[0]!));
+function isSimilar(name: ParsedName, candidate: ParsedName): boolean {
+  if (containsAllWords(name, candidate) || containsAllWords(candidate, name)) return true;
+  // Digits distinguish people: ann-1 is not ann-2.
+  return (
+    name.digits === candidate.digits &&
+    candidate.variants.some((variant) => isTypo(variant, name.variants[0]!))
+  );
 }
 
-/** Whether all words of the shorter name, at least two, are in the longer one. */
-function holdsAllWords(longer: NameShape, { words }: NameShape): boolean {
+/**
+ * Checks that the shorter name has at least two words and that the longer one contains them all.
+ */
+function containsAllWords(longer: ParsedName, { words }: ParsedName): boolean {
   return words.length > 1 && words.every((word) => longer.words.includes(word));
 }
 
-function isTypo(one: string, other: string): boolean {
-  const most = 1 + one.length / 10;
-  return Math.abs(one.length - other.length) <= most && distance(one, other) <= most;
+function isTypo(a: string, b: string): boolean {
+  const maxDistance = 1 + a.length / 10;
+  return Math.abs(a.length - b.length) <= maxDistance && distance(a, b) <= maxDistance;
 }

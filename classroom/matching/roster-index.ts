@@ -1,62 +1,69 @@
 import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { listNameVariants, normalizeId } from './normalize.ts';
-import { namesIn } from './shared-name.ts';
+import { getNameWords } from './shared-name.ts';
 
-export type People = ReadonlySet<RosterLearner>;
+export type LearnerSet = ReadonlySet<RosterLearner>;
 
-const nobody: People = new Set();
+const noLearners: LearnerSet = new Set();
 
-/** Learners by texts of one kind, compared as `fold` makes them alike. */
-class PeopleBy {
-  readonly #people = new Map<string, Set<RosterLearner>>();
+/**
+ * Maps one kind of key, such as an id or a name, to students. Keys are compared after `normalize`.
+ */
+class LearnerLookup {
+  readonly #learners = new Map<string, Set<RosterLearner>>();
 
-  constructor(private readonly fold: (text: string) => string = normalizeId) {}
+  constructor(private readonly normalize: (text: string) => string = normalizeId) {}
 
   add(learner: RosterLearner, ...texts: readonly string[]): void {
-    for (const key of new Set(texts.map(this.fold)))
-      if (key !== '') this.#people.set(key, (this.#people.get(key) ?? new Set()).add(learner));
+    for (const key of new Set(texts.map(this.normalize)))
+      if (key !== '') this.#learners.set(key, (this.#learners.get(key) ?? new Set()).add(learner));
   }
 
-  /** Learners with this text; nobody for an empty one. */
-  find(text: string): People {
-    return this.#people.get(this.fold(text)) ?? nobody;
+  /** Returns the students with this key. An empty key matches no one. */
+  find(text: string): LearnerSet {
+    return this.#learners.get(this.normalize(text)) ?? noLearners;
   }
 }
 
-const letterForLetter = (text: string) => text.normalize('NFC').trim();
+const normalizeExact = (text: string) => text.normalize('NFC').trim();
 
-/** A roster that finds people by whatever it knows of them. */
+/**
+ * Looks up the students on a roster by id, name, email address, group or account. The `fuzzy…`
+ * indexes ignore case, accents and leading zeros.
+ */
 export class RosterIndex {
-  /** By the roster's column for names in the class's folder. */
-  readonly entries = new PeopleBy(letterForLetter);
-  readonly likeEntries = new PeopleBy();
-  /** By what the school calls them. */
-  readonly ids = new PeopleBy(letterForLetter);
-  readonly likeIds = new PeopleBy();
-  /** By what stands before the @ of their e-mail address. */
-  readonly mailboxes = new PeopleBy();
-  readonly names = new PeopleBy();
-  /** By each word of their names. */
-  readonly words = new PeopleBy();
-  readonly groups = new PeopleBy();
-  readonly #accounts = new PeopleBy();
+  /**
+   * Keyed by the roster's `entry` column, which names a student's file or folder in the download.
+   */
+  readonly entries = new LearnerLookup(normalizeExact);
+  readonly fuzzyEntries = new LearnerLookup();
+  /** Keyed by the school's identifiers: id, email address and logins. */
+  readonly ids = new LearnerLookup(normalizeExact);
+  readonly fuzzyIds = new LearnerLookup();
+  /** Keyed by the part of the email address before the @. */
+  readonly mailboxes = new LearnerLookup();
+  readonly names = new LearnerLookup();
+  /** Keyed by each word of the name. */
+  readonly words = new LearnerLookup();
+  readonly groups = new LearnerLookup();
+  readonly #accounts = new LearnerLookup();
 
   constructor(readonly learners: readonly RosterLearner[]) {
     for (const learner of learners) this.#add(learner);
   }
 
-  /** By what a platform calls them. */
-  findAccount(account: Account): People {
-    return this.#accounts.find(tellAccount(account));
+  /** Looks up students by their account on a platform. */
+  findAccount(account: Account): LearnerSet {
+    return this.#accounts.find(accountKey(account));
   }
 
-  /** Somebody's whole name, however a system writes it. */
-  findName(name: string): People {
+  /** Looks up students by full name, regardless of word order and punctuation. */
+  findName(name: string): LearnerSet {
     return this.names.find(listNameVariants(name)[0] ?? '');
   }
 
-  findGroup(name: string): People {
+  findGroup(name: string): LearnerSet {
     const members = this.groups.find(name);
     return members.size > 0 ? members : this.groups.find(listNameVariants(name)[0] ?? '');
   }
@@ -65,19 +72,19 @@ export class RosterIndex {
     const { id, name, email, entry, group, logins = [], accounts = [] } = learner;
     const ids = [id, email, ...logins];
     if (entry !== id) this.entries.add(learner, entry);
-    if (entry !== id) this.likeEntries.add(learner, entry);
+    if (entry !== id) this.fuzzyEntries.add(learner, entry);
     this.ids.add(learner, ...ids);
-    this.likeIds.add(learner, ...ids);
+    this.fuzzyIds.add(learner, ...ids);
     const mailboxes = ids.filter((one) => one.includes('@')).map(mailboxOf);
     this.mailboxes.add(learner, ...mailboxes);
     this.names.add(learner, ...listNameVariants(name));
-    this.words.add(learner, ...namesIn(name));
+    this.words.add(learner, ...getNameWords(name));
     this.groups.add(learner, group, ...listNameVariants(group));
-    this.#accounts.add(learner, ...accounts.map(tellAccount));
-    // Many schools use their own logins on GitHub.
+    this.#accounts.add(learner, ...accounts.map(accountKey));
+    // At many schools, students use their school login on GitHub.
     if (accounts.every(({ platform }) => platform !== 'GitHub'))
       for (const one of [...ids, ...mailboxes])
-        this.#accounts.add(learner, tellAccount({ platform: 'GitHub', name: one }));
+        this.#accounts.add(learner, accountKey({ platform: 'GitHub', name: one }));
   }
 }
 
@@ -85,6 +92,6 @@ function mailboxOf(address: string): string {
   return address.slice(0, address.indexOf('@'));
 }
 
-function tellAccount({ platform, name }: Account): string {
+function accountKey({ platform, name }: Account): string {
   return `${platform} ${normalizeId(name)}`;
 }

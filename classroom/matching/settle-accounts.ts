@@ -2,30 +2,34 @@ import type { Owner } from '../intake/downloads/label.ts';
 import type { RosterIndex } from './roster-index.ts';
 
 /**
- * GitHub Classroom writes `week-1-ann-lee`, where the user can be `ann-lee` or `lee`. The name begins at the same place in all
- * entries, so the place at which most of them are in the roster decides for all. Where the roster has none of
- * them, the repositories are named in another way, and their names are read as any other.
+ * Creates a function that picks the username out of a GitHub Classroom repository name. In
+ * `week-1-ann-lee`, the user could be `ann-lee` or `lee`. Usernames start at the same position in
+ * every entry, so the position with the most roster matches is used for all. If nothing matches,
+ * the repositories follow another convention and their names are treated like any other entry's.
  */
-export function settleAccounts(
+export function createAccountResolver(
   index: RosterIndex,
   owners: readonly Owner[],
 ): (owner: Owner) => Owner {
   const hits: number[] = [];
-  for (const { accounts = [] } of owners.filter(isOpen))
-    accounts.forEach((account, place) => {
-      hits[place] = (hits[place] ?? 0) + Number(index.findAccount(account).size > 0);
+  for (const { accounts = [] } of owners.filter(isAmbiguous))
+    accounts.forEach((account, position) => {
+      hits[position] = (hits[position] ?? 0) + Number(index.findAccount(account).size > 0);
     });
   const best = hits.indexOf(Math.max(...hits));
-  const isKnown = owners.some(({ accounts = [] }) =>
+  const hasAnyMatch = owners.some(({ accounts = [] }) =>
     accounts.some((one) => index.findAccount(one).size > 0),
   );
   return (owner) => {
-    const [whole] = owner.accounts ?? [];
-    if (!isKnown && whole?.platform === 'GitHub') return { ids: [whole.name], name: whole.name };
-    return isOpen(owner) ? { ...owner, accounts: owner.accounts!.slice(best, best + 1) } : owner;
+    const [fullAccount] = owner.accounts ?? [];
+    if (!hasAnyMatch && fullAccount?.platform === 'GitHub')
+      return { ids: [fullAccount.name], name: fullAccount.name };
+    return isAmbiguous(owner)
+      ? { ...owner, accounts: owner.accounts!.slice(best, best + 1) }
+      : owner;
   };
 }
 
-function isOpen({ accounts = [] }: Owner): boolean {
+function isAmbiguous({ accounts = [] }: Owner): boolean {
   return accounts.length > 1;
 }

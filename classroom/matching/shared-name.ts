@@ -1,43 +1,50 @@
 import { distance } from 'fastest-levenshtein';
 import { normalizeId } from './normalize.ts';
 
-/** Words that tell what was handed in, not by whom. */
-const things =
+/** Words that describe what was submitted rather than who submitted it. */
+const assignmentWords =
   /^(?:week|lab|hw|homework|assignment|exercise|task|submission|solution|final|version|group|team|woche|blatt|abgaben?|aufgabe|ubung|uebung|gruppe|losung|loesung|semaine|devoir|groupe|semana|tarea|grupo|entrega)s?$/;
 
-/** Words that `course hand-in`, browsers and clocks put into the names of files. */
+/** Words that `course hand-in`, browsers and timestamps add to file names. */
 const fileWords = /^(?:hand|in|handin|copy|late|v|am|pm|zip|ts)$/;
 
-/** Whether a folded word tells what was handed in, or when. */
-export function isThing(word: string): boolean {
-  return things.test(word) || fileWords.test(word);
+/** Checks whether a normalized word says what was submitted or when, rather than by whom. */
+export function isGenericWord(word: string): boolean {
+  return assignmentWords.test(word) || fileWords.test(word);
 }
 
 /**
- * Whether two names can be one person's: they share a word, as `Bill Gates` and `Gates, William` do, or `gateswilliam`, which is
- * how Canvas writes it. True also where there is nothing to compare: no words, or words in different scripts.
+ * Checks whether two names could be the same person's, meaning that they share a word: `Bill Gates`
+ * matches `Gates, William` and Canvas's `gateswilliam`. Also returns true if there's nothing to
+ * compare (no words, or different scripts).
  */
-export function canBeOnePerson(one: string, other: string): boolean {
-  const [ours, theirs] = [namesIn(one), namesIn(other)];
-  if (!ours.some((word) => theirs.some((their) => isLatin(word) === isLatin(their)))) return true;
-  const isJoined = ours.length === 1 || theirs.length === 1;
-  return ours.some((word) => theirs.some((their) => isLike(word, their, isJoined)));
+export function couldBeSamePerson(a: string, b: string): boolean {
+  const [wordsA, wordsB] = [getNameWords(a), getNameWords(b)];
+  if (!wordsA.some((word) => wordsB.some((otherWord) => isLatin(word) === isLatin(otherWord))))
+    return true;
+  const isJoined = wordsA.length === 1 || wordsB.length === 1;
+  return wordsA.some((word) =>
+    wordsB.some((otherWord) => isSimilarWord(word, otherWord, isJoined)),
+  );
 }
 
-/** The words of a text that can be a person's names, in lower case and without accents. */
-export function namesIn(text: string): string[] {
+/** Returns the words that could be part of a person's name, in lowercase and without accents. */
+export function getNameWords(text: string): string[] {
   return normalizeId(text)
     .split(/[^\p{L}]+/u)
-    .filter((word) => (word.length > 1 || !isLatin(word)) && !things.test(word));
+    .filter((word) => (word.length > 1 || !isLatin(word)) && !assignmentWords.test(word));
 }
 
 function isLatin(word: string): boolean {
   return /^[a-z]*$/.test(word);
 }
 
-/** The same word but for a letter, or the beginning of the other, such as a nickname; in a joined name also another part. */
-function isLike(one: string, other: string, isJoined: boolean): boolean {
-  const [short, long] = one.length < other.length ? [one, other] : [other, one];
+/**
+ * Checks whether two words differ by one letter at most, or one is a prefix of the other, like a
+ * nickname. In a name without spaces, a suffix counts too.
+ */
+function isSimilarWord(a: string, b: string, isJoined: boolean): boolean {
+  const [short, long] = a.length < b.length ? [a, b] : [b, a];
   if (short === long || (short.length > 3 && distance(short, long) < 2)) return true;
   if (isJoined) return long.startsWith(short) || long.endsWith(short);
   return short.length > 2 && long.startsWith(short);

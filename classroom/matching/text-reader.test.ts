@@ -4,10 +4,12 @@ import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { ClassEntry } from '../intake/entry.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
-import { seatLearners } from './seat-learners.ts';
+import { matchLearners } from './seat-learners.ts';
 
-/** For each entry the ids of the learners who get it. `rows` have id, name and login. */
-function give(
+/**
+ * Returns, for each entry, the ids of the students it's assigned to. `rows` are `id,name,login`.
+ */
+function assign(
   stems: readonly string[],
   rows: readonly string[],
   title = 'Week 12: Stores',
@@ -15,14 +17,14 @@ function give(
   const entries = stems.map(
     (stem): ClassEntry => ({ name: `${stem}.zip`, stem, path: stem, kind: 'zip', modifiedMs: 0 }),
   );
-  const seats = seatLearners(
+  const learners = matchLearners(
     groupHandIns(labelEntries(entries, { dir: '/nowhere', timeZone: null })),
     parseRoster(['id,name,login', ...rows].join('\n'), 'roster.csv'),
     title,
   ).filter(({ inRoster }) => inRoster);
   return entries.map(({ name }) =>
-    seats
-      .filter(({ handIns }) => handIns.some(({ names }) => names.includes(name)))
+    learners
+      .filter(({ submissions }) => submissions.some(({ names }) => names.includes(name)))
       .map(({ person }) => person.id)
       .join(),
   );
@@ -46,10 +48,10 @@ it.each<[string, Record<string, string>]>([
   ['an id that is the date of the only entry', { export_20261219: '' }],
   ['an id that is the week', { 'week 12 Ben Brandt': '1003', 'sheet-12': '' }],
   [
-    "an id that is a system's number",
+    'an id that is also an upload number',
     { 'upload-88122': '', 'upload-88123': '', 'upload-88124': '' },
   ],
-  ["a system's number beside a name", { 'Ben Brandt 88123': '', 'Ann Lee 88124': '12' }],
+  ['an upload number next to a name', { 'Ben Brandt 88123': '', 'Ann Lee 88124': '12' }],
   ['a login in the title', { 'stores - Ben Brandt': '1003', 'hand-in-stores': '' }],
   [
     'a login that is a word',
@@ -58,27 +60,27 @@ it.each<[string, Record<string, string>]>([
   ['a login that is a first name', { week1_mary: '', week1_zsf: '1002' }],
   ['one name inside another', { 'hw - Mary Ann Lee': '88123', 'hw - Ann Lee': '12' }],
   [
-    "a name inside a stranger's",
+    'a name inside an unknown name',
     { 'hw - Jo Ann Lee': '', 'hw - Ben Brandt-Ott': '', hw_Ada_Abel_Roy: '' },
   ],
   ['names without spaces', { '作业-张三': '1001', '1002张三丰': '1002', '作业-张三强': '' }],
-  ['two learners', { 'Ada Abel & Ben Brandt': '', '1001-张三丰': '' }],
-])("nobody gets another one's work: %s", (_, expected) => {
-  expect(give(Object.keys(expected), rows)).toEqual(Object.values(expected));
+  ['two students', { 'Ada Abel & Ben Brandt': '', '1001-张三丰': '' }],
+])('never assigns work to the wrong student: %s', (_, expected) => {
+  expect(assign(Object.keys(expected), rows)).toEqual(Object.values(expected));
 });
 
-it('a name and a login that read as the name of another learner are asked about', () => {
+it("assigns nothing when a name and login could be another student's name", () => {
   for (const stem of ['hw_Ann Lee_ott', 'ott_Ann Lee'])
-    expect(give([stem], ['1,Ann Lee,ott', '2,Ann Lee-Ott,alo'])).toEqual(['']);
+    expect(assign([stem], ['1,Ann Lee,ott', '2,Ann Lee-Ott,alo'])).toEqual(['']);
 });
 
-it("a stranger's name and login are not the longer name of a learner", () => {
+it("doesn't mistake an unknown name and login for a student's longer name", () => {
   const stems = ['hw_Ann Lee_ott', 'hw_Ada Abel_aabel', 'hw_Ben Brandt_bb'];
   const enrolled = ['1,Ann Lee-Ott,alo', '2,Ada Abel,aabel', '3,Ben Brandt,bb'];
-  expect(give(stems, enrolled)).toEqual(['', '2', '3']);
+  expect(assign(stems, enrolled)).toEqual(['', '2', '3']);
 });
 
-const school = [
+const schoolRows = [
   '2026,Ann Lee,ott',
   '2027,Paul Abel,paula',
   '2028,Ben Brandt,bb',
@@ -100,29 +102,33 @@ it.each([
   'Paula Abel',
   'Lina',
   'hw_lina',
-])('the stranger %s is nobody of the roster', (stem) => {
-  expect(give([stem], school)).toEqual(['']);
-  expect(give([stem, 'hw - Ben Brandt', 'hw - Li Na'], school)).toEqual(['', '2028', '20261218']);
+])("doesn't match the unknown name %s to anyone on the roster", (stem) => {
+  expect(assign([stem], schoolRows)).toEqual(['']);
+  expect(assign([stem, 'hw - Ben Brandt', 'hw - Li Na'], schoolRows)).toEqual([
+    '',
+    '2028',
+    '20261218',
+  ]);
 });
 
 it.each<[string, Record<string, string>]>([
   ['a login in brackets', { 'Ann Lee (ott)': '2026' }],
   ['a name and an id like a date', { 'Lina Roy 20261219': '20261219' }],
-  ['logins behind names', { 'Ann Lee-ott': '2026', 'Ben Brandt-bb': '2028' }],
+  ['logins after names', { 'Ann Lee-ott': '2026', 'Ben Brandt-bb': '2028' }],
   ['logins before names', { ott_Ann_Lee_try: '2026', bb_Ben_Brandt_mine: '2028' }],
   [
-    'a stranger with a login',
+    'an unknown name with a login',
     { 'Ann Lee-Ott-xy1': '', 'Ben Brandt-bb': '2028', 'Li Na-ln1': '20261218' },
   ],
   [
-    'a stranger without a login',
+    'an unknown name without a login',
     { 'Ann Lee-Ott': '', 'Ben Brandt (bb)': '2028', 'Li Na (ln1)': '20261218' },
   ],
   ['family names first', { 'Smith_Ann Lee': '', hw_Brandt_Ben: '2028', hw_Roy_Lina: '20261219' }],
   ['a year among ids', { 'hw 2026-12-19': '', 'hw 2027': '2027', 'hw 2028': '2028' }],
-  ['days that are ids', { export_20261218: '', export_20261219: '' }],
-])('the other entries tell what a word or a number means: %s', (_, expected) => {
-  expect(give(Object.keys(expected), school)).toEqual(Object.values(expected));
+  ['dates that are also ids', { export_20261218: '', export_20261219: '' }],
+])('interprets a word or number by comparing it with the other entries: %s', (_, expected) => {
+  expect(assign(Object.keys(expected), schoolRows)).toEqual(Object.values(expected));
 });
 
 const names = [
@@ -149,7 +155,16 @@ const logins = [
   'ott',
   'mary',
 ];
-const noises = ['hand-in', 'week-12', 'Stores', '20261219', '2026-12-19', '1219', '88123', 'final'];
+const noiseWords = [
+  'hand-in',
+  'week-12',
+  'Stores',
+  '20261219',
+  '2026-12-19',
+  '1219',
+  '88123',
+  'final',
+];
 const shuffled = (items: string[]) => fc.shuffledSubarray(items, { minLength: names.length });
 
 const classes = fc.record({
@@ -159,37 +174,48 @@ const classes = fc.record({
   enrolled: fc.integer({ min: 2, max: names.length }),
   handedIn: fc.subarray([...names.keys()], { minLength: 3 }),
   clues: fc.shuffledSubarray(['names', 'ids', 'logins'] as const, { minLength: 1 }),
-  before: fc.subarray(noises, { maxLength: 2 }),
-  after: fc.subarray(noises, { maxLength: 2 }),
+  before: fc.subarray(noiseWords, { maxLength: 2 }),
+  after: fc.subarray(noiseWords, { maxLength: 2 }),
   gap: fc.constantFrom('_', '-', ' - ', ' ', '.', '+'),
 });
 
-type MadeClass = typeof classes extends fc.Arbitrary<infer Made> ? Made : never;
+type GeneratedClass = typeof classes extends fc.Arbitrary<infer Value> ? Made : never;
 
-/** If a stranger's name and login are just a learner's whole name, a few entries cannot tell. */
-function spellsAnother(made: MadeClass, at: number): boolean {
-  const isStranger = at >= made.enrolled;
-  return isStranger && made.names[at] === 'Ann Lee' && ['ott', 'mary'].includes(made.logins[at]!);
+/**
+ * An unenrolled person's name and login can spell a student's full name, and a few entries aren't
+ * enough to tell them apart.
+ */
+function spellsAnotherName(generated: GeneratedClass, index: number): boolean {
+  const isUnenrolled = index >= generated.enrolled;
+  return (
+    isUnenrolled &&
+    generated.names[index] === 'Ann Lee' &&
+    ['ott', 'mary'].includes(generated.logins[index]!)
+  );
 }
 
-it("nobody gets another one's work, in any class and with any shape of names", () => {
-  let given = 0;
+it('never assigns work to the wrong student, for any class and naming scheme', () => {
+  let assignedCount = 0;
   fc.assert(
-    fc.property(classes, (made) => {
-      const { enrolled, handedIn, clues, before, after, gap } = made;
-      const roster = made.names.map((name, at) => `${made.ids[at]},${name},${made.logins[at]}`);
-      const stems = handedIn.map((at) =>
-        [...before, ...clues.map((clue) => made[clue][at]), ...after].join(gap),
+    fc.property(classes, (generated) => {
+      const { enrolled, handedIn, clues, before, after, gap } = generated;
+      const roster = generated.names.map(
+        (name, index) => `${generated.ids[index]},${name},${generated.logins[index]}`,
       );
-      const found = give(stems, roster.slice(0, enrolled));
-      given += found.filter(Boolean).length;
-      const wrong = stems.filter(
-        (_, at) =>
-          found[at] && found[at] !== made.ids[handedIn[at]!] && !spellsAnother(made, handedIn[at]!),
+      const stems = handedIn.map((index) =>
+        [...before, ...clues.map((clue) => generated[clue][index]), ...after].join(gap),
       );
-      expect(wrong).toEqual([]);
+      const assigned = assign(stems, roster.slice(0, enrolled));
+      assignedCount += assigned.filter(Boolean).length;
+      const misassigned = stems.filter(
+        (_, index) =>
+          assigned[index] &&
+          assigned[index] !== generated.ids[handedIn[index]!] &&
+          !spellsAnotherName(generated, handedIn[index]!),
+      );
+      expect(misassigned).toEqual([]);
     }),
     { seed: 1, numRuns: 500 },
   );
-  expect(given).toBeGreaterThan(500);
+  expect(assignedCount).toBeGreaterThan(500);
 });

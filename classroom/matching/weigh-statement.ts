@@ -1,58 +1,65 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Match } from './match-owner.ts';
-import { canBeOnePerson } from './shared-name.ts';
+import { couldBeSamePerson } from './shared-name.ts';
 
-/** What is said of an entry besides its name: by the hand-in itself, or by a list in the download. */
+/**
+ * Evidence of an entry's owner other than its name: a signature in the submission, or a row in a
+ * list that came with the download.
+ */
 export interface Statement {
-  /** Who says what: a text for people. */
-  readonly why: string;
-  /** Whom it means; null where the roster knows nobody of it. */
+  /** A human-readable description of the statement and its source. */
+  readonly reason: string;
+  /** The students it refers to, or null if it matches no one on the roster. */
   readonly match: Match | null;
-  /** Its words that can be a person's name. */
+  /** The words in the statement that could be a person's name. */
   readonly names: string;
 }
 
-/** What the name of an entry tells. */
-export interface EntryFacts {
-  /** Its words that can be a person's name. */
+/** Information from the entry's own name. */
+export interface EntryInfo {
+  /** The words that could be a person's name. */
   readonly names: string;
-  /** Everybody who handed it in, where several did so together. */
+  /** All owners, if several students submitted together. */
   readonly partners: readonly RosterLearner[];
 }
 
-/** A match after one more statement, which must agree with it. Only the teacher's word in the roster stands above that. */
-export function weighStatement(
+/**
+ * Updates a match with one more statement, and makes it uncertain if they disagree. Only the
+ * roster's `entry` column takes precedence.
+ */
+export function applyStatement(
   match: Match | null,
-  said: Statement,
-  entry: EntryFacts,
+  statement: Statement,
+  entry: EntryInfo,
 ): Match | null {
   if (match?.method === 'entry' || match?.method === 'like-entry') return match;
-  if (!match) return said.match && takeStatement(said.match, said.why, entry.names);
-  const meant = said.match?.learners ?? [];
-  const common = match.learners.filter((one) => meant.includes(one));
-  const reason = `${match.reason}, and ${said.why}`;
-  if (match.canBeConfirmed && said.match?.isCertain && common.length === 1)
+  if (!match)
+    return statement.match && matchFromStatement(statement.match, statement.reason, entry.names);
+  const stated = statement.match?.learners ?? [];
+  const common = match.learners.filter((one) => stated.includes(one));
+  const reason = `${match.reason}, and ${statement.reason}`;
+  if (match.canBeConfirmed && statement.match?.isCertain && common.length === 1)
     return { learners: common, isCertain: true, method: match.method, reason };
-  if (agrees([...match.learners, ...entry.partners], said)) return match;
-  const learners = [...new Set([...match.learners, ...meant])];
+  if (agrees([...match.learners, ...entry.partners], statement)) return match;
+  const learners = [...new Set([...match.learners, ...stated])];
   return {
     learners,
     isCertain: false,
     method: match.method,
-    reason: `${match.reason}, but ${said.why}`,
+    reason: `${match.reason}, but ${statement.reason}`,
   };
 }
 
-function takeStatement(match: Match, reason: string, names: string): Match {
+function matchFromStatement(match: Match, reason: string, names: string): Match {
   const method = match.method === 'group' ? 'group' : 'said';
-  if (match.learners.some(({ name }) => canBeOnePerson(names, name)))
+  if (match.learners.some(({ name }) => couldBeSamePerson(names, name)))
     return { ...match, method, reason };
-  const but = `"${names}" doesn't match their name`;
-  return { learners: match.learners, isCertain: false, method, reason: `${reason}, but ${but}` };
+  const caveat = `"${names}" doesn't match their name`;
+  return { learners: match.learners, isCertain: false, method, reason: `${reason}, but ${caveat}` };
 }
 
 function agrees(owners: readonly RosterLearner[], { match, names }: Statement): boolean {
-  if (!match) return owners.some(({ id, name }) => id === name || canBeOnePerson(names, name));
+  if (!match) return owners.some(({ id, name }) => id === name || couldBeSamePerson(names, name));
   return owners.some((owner) =>
     match.learners.some((one) => one === owner || (one.group !== '' && one.group === owner.group)),
   );

@@ -7,71 +7,74 @@ import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradeb
 import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { Copies } from '../similarity/copies.ts';
-import { learnerLink } from './learner-link.ts';
-import { type LookFacts, needsALook } from './needs-a-look.ts';
-import { factsMarkup, page } from './page.ts';
-import { penaltyTables } from './penalty-tables.ts';
+import { renderLearnerLink } from './learner-link.ts';
+import { type AttentionData, renderNeedsAttention } from './needs-a-look.ts';
+import { renderPage, renderStats } from './page.ts';
+import { renderPenaltyTables } from './penalty-tables.ts';
 import { sortScript } from './sort-script.ts';
 import { table } from './table.ts';
 import { tellCell, words } from './wording.ts';
 
-/** One of the gradings that took longest. */
+/** One of the slowest grading jobs. */
 export interface SlowGrading {
   readonly exercise: string;
   readonly learners: readonly string[];
   readonly durationMs: number;
 }
 
-/** What a class's page is made from. */
-export interface ClassPageFacts extends LookFacts {
+/** The input for the class report page. */
+export interface ClassPageData extends AttentionData {
   readonly exercises: readonly ExerciseSummary[];
   readonly slowest: readonly SlowGrading[];
   readonly copies?: readonly Copies[];
-  /** Jobs in which nothing that is written is wrong, but not all is written. */
-  readonly onlyWaiting: ReadonlySet<string>;
-  /** When the page was made. */
-  readonly madeMs: number;
+  /** Jobs whose only failures come from code that isn't implemented yet. */
+  readonly inProgressJobs: ReadonlySet<string>;
+  /** When the page was generated. */
+  readonly generatedAtMs: number;
 }
 
-/** A class at a glance: what needs a look, each learner, how points are spread, each exercise, each test. */
-export function classPage(facts: ClassPageFacts): string {
-  const { gradebook, exercises, slowest, madeMs, copies = [], stopped = [], links } = facts;
+/**
+ * Renders the teacher's HTML report: issues that need attention, each student's results, the score
+ * distribution, and statistics per exercise and test.
+ */
+export function renderClassPage(data: ClassPageData): string {
+  const { gradebook, exercises, slowest, generatedAtMs, copies = [], stopped = [], links } = data;
   const { title, count = 'tests' } = gradebook.rules;
   const body = markup`<h1>${title}</h1>
-<p class="quiet">${tellDates(gradebook.rules, madeMs)}</p>
-${factList(gradebook)}
+<p class="quiet">${formatDates(gradebook.rules, generatedAtMs)}</p>
+${renderSummary(gradebook)}
 <nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Students</a> · ${copies.length > 0 && markup`<a href="#copies">Identical files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
-${needsALook(facts)}
-${penaltyTables(listPenalties(gradebook, stopped), links)}
+${renderNeedsAttention(data)}
+${renderPenaltyTables(listPenalties(gradebook, stopped), links)}
 <h2 id="learners">Students</h2>
-${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${learnerTable(facts)}
-${copyList(facts)}
+${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${renderLearnerTable(data)}
+${renderCopies(data)}
 <h2 id="points">Points</h2>
-${histogram(gradebook)}
+${renderHistogram(gradebook)}
 <h2 id="exercises">Exercises</h2>
-${exerciseTable(gradebook, exercises)}
+${renderExerciseTable(gradebook, exercises)}
 <h2 id="tests">Tests most often failed or not yet implemented</h2>
-${exercises.map(testTable)}
+${exercises.map(renderTestTable)}
 <h2 id="slowest">Slowest grading jobs</h2>
-${slowTable(slowest)}`;
-  return page(title, body, { script: sortScript });
+${renderSlowestTable(slowest)}`;
+  return renderPage(title, body, { script: sortScript });
 }
 
-function tellDates(rules: Gradebook['rules'], madeMs: number): string {
+function formatDates(rules: Gradebook['rules'], generatedAtMs: number): string {
   const due = rules.dueMs === null ? '' : `Due ${formatDateTime(rules.dueMs, rules)}. `;
-  return `${due}Generated on ${formatDateTime(madeMs, rules)}.`;
+  return `${due}Generated on ${formatDateTime(generatedAtMs, rules)}.`;
 }
 
-function factList({ rows, of }: Gradebook): Markup {
+function renderSummary({ rows, of }: Gradebook): Markup {
   const cells = rows.flatMap((row) => row.cells);
-  const count = (keep: (cell: Cell) => boolean) => cells.filter(keep).length;
+  const count = (predicate: (cell: Cell) => boolean) => cells.filter(predicate).length;
   const excused = rows.filter((row) => row.excused).length;
-  return factsMarkup([
+  return renderStats([
     ['students', rows.length],
     ['submitted', rows.filter(({ learner }) => learner.entry !== null).length],
     ...(excused > 0 ? [['excused', excused] as const] : []),
-    ['late', rows.filter(isShownLate).length],
-    ['mean points', `${mean(rows.filter(hasGrade).map(({ total }) => total))} of ${of}`],
+    ['late', rows.filter(hasLatePenalty).length],
+    ['mean points', `${formatMean(rows.filter(hasGrade).map(({ total }) => total))} of ${of}`],
     ['exercises passed', `${count(({ status }) => status === 'passed')} of ${cells.length}`],
     ['not graded yet', count(({ status }) => status === 'waiting')],
     ['could not be graded', count(({ status }) => status === 'not-gradable')],
@@ -79,19 +82,19 @@ function factList({ rows, of }: Gradebook): Markup {
   ]);
 }
 
-/** Lateness matters where it costs a grade something. */
-function isShownLate({ excused, cells }: GradebookRow): boolean {
+/** Lateness is only shown if it reduced a grade. */
+function hasLatePenalty({ excused, cells }: GradebookRow): boolean {
   return (
     !excused && cells.some((cell) => cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell))
   );
 }
 
-function copyList({ copies = [], gradebook, links }: ClassPageFacts): Markup | null {
+function renderCopies({ copies = [], gradebook, links }: ClassPageData): Markup | null {
   if (copies.length === 0) return null;
   const titles = new Map(gradebook.rules.exercises.map(({ id, title }) => [id, title]));
   const body = copies.map(({ exercise, learners, isSolution }) => {
     const names = learners.map(
-      (learner, at) => markup`${at > 0 && ', '}${learnerLink({ learner }, links)}`,
+      (learner, index) => markup`${index > 0 && ', '}${renderLearnerLink({ learner }, links)}`,
     );
     return markup`<tr><td class="text">${titles.get(exercise) ?? exercise}</td><td class="text">${isSolution ? 'a course solution' : 'each other'}</td><td class="text">${names}</td></tr>`;
   });
@@ -100,23 +103,25 @@ function copyList({ copies = [], gradebook, links }: ClassPageFacts): Markup | n
 ${table(['Exercise', 'Identical to', 'Students'], body)}`;
 }
 
-function histogram(gradebook: Gradebook): Markup {
+function renderHistogram(gradebook: Gradebook): Markup {
   const bars = distribution(gradebook);
-  const most = Math.max(1, ...bars);
-  const drawn = bars.map((count, index) => {
-    const height = Math.round((count / most) * 120);
+  const maxCount = Math.max(1, ...bars);
+  const shapes = bars.map((count, index) => {
+    const height = Math.round((count / maxCount) * 120);
     const x = index * 60;
-    return markup`<rect x="${x + 6}" y="${140 - height}" width="48" height="${height}"/><text x="${x + 30}" y="${134 - height}" text-anchor="middle">${count || ''}</text><text x="${x + 30}" y="158" text-anchor="middle">${label(index)}</text>`;
+    return markup`<rect x="${x + 6}" y="${140 - height}" width="48" height="${height}"/><text x="${x + 30}" y="${134 - height}" text-anchor="middle">${count || ''}</text><text x="${x + 30}" y="158" text-anchor="middle">${formatBarLabel(index)}</text>`;
   });
-  const said = bars.map((count, index) => `${label(index)} percent: ${count}`).join('; ');
-  return markup`<div class="scroll"><svg viewBox="0 0 600 170" style="width:100%;max-width:600px" role="img" aria-label="Students by share of total points. ${said}">${drawn}</svg></div>`;
+  const altText = bars
+    .map((count, index) => `${formatBarLabel(index)} percent: ${count}`)
+    .join('; ');
+  return markup`<div class="scroll"><svg viewBox="0 0 600 170" style="width:100%;max-width:600px" role="img" aria-label="Students by share of total points. ${altText}">${shapes}</svg></div>`;
 }
 
-function label(bar: number): string {
+function formatBarLabel(bar: number): string {
   return bar === 9 ? '90–100' : `${bar * 10}–${bar * 10 + 9}`;
 }
 
-function exerciseTable({ rows }: Gradebook, exercises: readonly ExerciseSummary[]): Markup {
+function renderExerciseTable({ rows }: Gradebook, exercises: readonly ExerciseSummary[]): Markup {
   const learners = rows.filter(({ excused }) => !excused).length;
   const body = exercises.map(
     ({
@@ -138,22 +143,22 @@ function exerciseTable({ rows }: Gradebook, exercises: readonly ExerciseSummary[
   );
 }
 
-const shownTests = 15;
+const maxTestRows = 15;
 
-function testTable({ column, hardest, submitted }: ExerciseSummary): Markup | null {
+function renderTestTable({ column, hardest, submitted }: ExerciseSummary): Markup | null {
   if (hardest.length === 0) return null;
   const body = hardest
-    .slice(0, shownTests)
+    .slice(0, maxTestRows)
     .map(
       (test) =>
         markup`<tr><td class="text">${test.group}</td><td class="text">${test.name}</td><td class="number">${countFailed(test)}</td><td class="number">${test.timedOut || ''}</td><td class="number">${test.unwritten || ''}</td></tr>`,
     );
-  const more = hardest.length - shownTests;
+  const hiddenCount = hardest.length - maxTestRows;
   return markup`<details><summary>${column.title}: ${countNoun(hardest.length, 'test')} failed or not yet implemented (${countNoun(submitted, 'submission')})</summary>
-${table(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${more > 0 && markup`<p class="quiet">and ${more} more</p>`}</details>`;
+${table(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${hiddenCount > 0 && markup`<p class="quiet">and ${hiddenCount} more</p>`}</details>`;
 }
 
-function slowTable(slowest: readonly SlowGrading[]): Markup {
+function renderSlowestTable(slowest: readonly SlowGrading[]): Markup {
   if (slowest.length === 0) return markup`<p>Nothing has been graded yet.</p>`;
   const body = slowest.map(
     ({ exercise, learners, durationMs }) =>
@@ -162,12 +167,12 @@ function slowTable(slowest: readonly SlowGrading[]): Markup {
   return table(['Exercise', 'Student', '#Time'], body);
 }
 
-function learnerTable({
+function renderLearnerTable({
   gradebook: { rows, rules, of },
   links,
-  onlyWaiting,
-}: ClassPageFacts): Markup {
-  const heads = [
+  inProgressJobs,
+}: ClassPageData): Markup {
+  const headers = [
     'Student',
     'Group',
     `#Total out of ${of}`,
@@ -177,14 +182,14 @@ function learnerTable({
   const body = rows.map(
     (
       row,
-    ) => markup`<tr><td class="name">${learnerLink(row, links)}</td><td class="group">${row.learner.group}</td>${totalMarkup(row, of)}
-<td class="number" data-sort="${row.lateMs}">${isShownLate(row) && `${row.lateMs > 0 ? hours(row.lateMs) : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => cellMarkup(row, cell, onlyWaiting.has(cell.job ?? '')))}</tr>`,
+    ) => markup`<tr><td class="name">${renderLearnerLink(row, links)}</td><td class="group">${row.learner.group}</td>${renderTotal(row, of)}
+<td class="number" data-sort="${row.lateMs}">${hasLatePenalty(row) && `${row.lateMs > 0 ? formatLateness(row.lateMs) : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => renderCell(row, cell, inProgressJobs.has(cell.job ?? '')))}</tr>`,
   );
-  return table(heads, body);
+  return table(headers, body);
 }
 
-/** No number where there is no grade: a 0 would be read as one. */
-function totalMarkup({ excused, undecided, total }: GradebookRow, of: number): Markup {
+/** Shows no number if there's no grade, because a 0 would look like one. */
+function renderTotal({ excused, undecided, total }: GradebookRow, of: number): Markup {
   if (excused) return markup`<td class="number" data-sort="-1">${words.excusedShort}</td>`;
   if (undecided > 0 && undecided === of) return markup`<td class="number" data-sort="-1">–</td>`;
   if (undecided > 0)
@@ -192,22 +197,22 @@ function totalMarkup({ excused, undecided, total }: GradebookRow, of: number): M
   return markup`<td class="number" data-sort="${total}">${total}</td>`;
 }
 
-function cellMarkup({ excused }: GradebookRow, cell: Cell, onlyWaits: boolean): Markup {
+function renderCell({ excused }: GradebookRow, cell: Cell, isInProgress: boolean): Markup {
   if (cell.held)
     return markup`<td class="number" data-sort="-1" title="waiting for your answer">?</td>`;
-  const { sign, text } = tellCell(cell.status, onlyWaits);
-  const said = `${text}${cell.override ? `; ${words.override(cell.override.points, cell.override.reason)}` : ''}`;
+  const { sign, text } = tellCell(cell.status, isInProgress);
+  const tooltip = `${text}${cell.override ? `; ${words.override(cell.override.points, cell.override.reason)}` : ''}`;
   const tone =
-    cell.status === 'passed' ? 'good' : cell.status === 'failed' && !onlyWaits ? 'bad' : 'quiet';
-  return markup`<td class="number" data-sort="${cell.points}" title="${said}">${!excused && isDecided(cell) && `${cell.points} `}<span class="${tone}" aria-label="${said}">${sign}</span>${(cell.override || cell.groups.length > 0) && '*'}</td>`;
+    cell.status === 'passed' ? 'good' : cell.status === 'failed' && !isInProgress ? 'bad' : 'quiet';
+  return markup`<td class="number" data-sort="${cell.points}" title="${tooltip}">${!excused && isDecided(cell) && `${cell.points} `}<span class="${tone}" aria-label="${tooltip}">${sign}</span>${(cell.override || cell.groups.length > 0) && '*'}</td>`;
 }
 
-function hours(ms: number): string {
-  const passed = ms / 3_600_000;
-  return passed < 48 ? `${passed.toFixed(1)} h` : `${(passed / 24).toFixed(1)} d`;
+function formatLateness(ms: number): string {
+  const lateHours = ms / 3_600_000;
+  return lateHours < 48 ? `${lateHours.toFixed(1)} h` : `${(lateHours / 24).toFixed(1)} d`;
 }
 
-function mean(numbers: readonly number[]): string {
+function formatMean(numbers: readonly number[]): string {
   if (numbers.length === 0) return '–';
   return (numbers.reduce((sum, number) => sum + number, 0) / numbers.length).toFixed(1);
 }

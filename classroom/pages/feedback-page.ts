@@ -12,59 +12,59 @@ import { type Markup, markup } from '../../text/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import {
-  chooseRecord,
+  type ExerciseFeedback,
   type Feedback,
-  type FeedbackPart,
-  generalNotes,
-  listParts,
-  partNotes,
-  tellCounted,
-  tellTotal,
+  formatExerciseScore,
+  formatTotalPoints,
+  getVisibleRecord,
+  listExerciseNotes,
+  listFeedbackExercises,
+  listGeneralNotes,
 } from './feedback.ts';
-import { page } from './page.ts';
+import { renderPage } from './page.ts';
 import { tellCell, words } from './wording.ts';
 
-/** A learner's feedback as a page of its own. */
-export function feedbackPage(feedback: Feedback): string {
+/** Renders a student's feedback as a standalone HTML page. */
+export function renderFeedbackPage(feedback: Feedback): string {
   const { title, row } = feedback;
   const { learner } = row;
-  const total = tellTotal(feedback);
+  const total = formatTotalPoints(feedback);
   const body = markup`<h1>${learner.name}</h1>
 <p class="quiet">${title}</p>
 ${total && markup`<p><b>${total}</b></p>`}
-${generalNotes(row).map((note) => markup`<p class="warn">${note}</p>`)}
+${listGeneralNotes(row).map((note) => markup`<p class="warn">${note}</p>`)}
 ${row.comment ? markup`<h2>${words.overallComment}</h2><p class="overall">${row.comment}</p>` : false}
 ${learner.problem !== null && markup`<pre>${learner.problem}</pre>`}
 ${learner.remarks.length > 0 && markup`<p>${words.leftOut}</p><pre>${learner.remarks.join('\n')}</pre>`}
-${listParts(feedback).map((part) => partMarkup(row, part))}`;
-  return page(`${title}: ${learner.name}`, body);
+${listFeedbackExercises(feedback).map((part) => renderExercise(row, part))}`;
+  return renderPage(`${title}: ${learner.name}`, body);
 }
 
-function partMarkup(row: GradebookRow, part: FeedbackPart): Markup {
+function renderExercise(row: GradebookRow, part: ExerciseFeedback): Markup {
   const { exercise, cell, comments = [] } = part;
-  const record = chooseRecord(part);
+  const record = getVisibleRecord(part);
   const { sign, text } = tellCell(cell.status, record !== null && isInProgress(record));
-  const counted = tellCounted(row, part);
+  const score = formatExerciseScore(row, part);
   return markup`<h2>${sign} ${exercise.title}</h2>
-<p class="quiet">${exercise.id}: ${text}${counted && `, score ${counted}`}</p>
-${partNotes(row, part).map((note) => markup`<p>${note}</p>`)}
-${comments.length > 0 && markup`<h3>${words.comments}</h3>${comments.map(commentMarkup)}`}
-${record && recordMarkup(part, record)}
+<p class="quiet">${exercise.id}: ${text}${score && `, score ${score}`}</p>
+${listExerciseNotes(row, part).map((note) => markup`<p>${note}</p>`)}
+${comments.length > 0 && markup`<h3>${words.comments}</h3>${comments.map(renderComment)}`}
+${record && renderRecord(part, record)}
 `;
 }
 
-/** The comment stands beside its line, or below it on a narrow screen. */
-function commentMarkup({ line, text, code }: PlacedComment): Markup {
-  const lines = code.map((one) => {
-    const told = `${one.line}  ${one.text}`;
-    return one.line === line ? markup`<mark>${told}</mark>` : markup`${told}\n`;
+/** Renders a comment next to its line, or below it on a narrow screen. */
+function renderComment({ line, text, code }: PlacedComment): Markup {
+  const lines = code.map((codeLine) => {
+    const numbered = `${codeLine.line}  ${codeLine.text}`;
+    return codeLine.line === line ? markup`<mark>${numbered}</mark>` : markup`${numbered}\n`;
   });
   return markup`<div class="comment"><pre>${lines}</pre><p>${text}</p></div>`;
 }
 
 const tones = { passed: 'good', waiting: 'quiet', wrong: 'bad' } as const;
 
-function recordMarkup({ exercise }: FeedbackPart, record: ResultRecord): Markup {
+function renderRecord({ exercise }: ExerciseFeedback, record: ResultRecord): Markup {
   const failed = record.tests.filter(isFailure);
   const undecided = [
     describeWaitingTests(record.tests),

@@ -7,9 +7,9 @@ import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { type GradebookFacts, gradebook } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
-import { classPage } from './class-page.ts';
-import { feedbackMarkdown } from './feedback.ts';
-import { feedbackPage } from './feedback-page.ts';
+import { renderClassPage } from './class-page.ts';
+import { formatFeedbackMarkdown } from './feedback.ts';
+import { renderFeedbackPage } from './feedback-page.ts';
 
 const rules: GradingRules = {
   title: 'Week 1',
@@ -18,7 +18,7 @@ const rules: GradingRules = {
   feedback: 'class',
   late: { percentPerDay: 60, graceMinutes: 0, atMostPercent: 100 },
 };
-const learner = (id: string, change: Partial<StoredLearner> = {}): StoredLearner => ({
+const learner = (id: string, overrides: Partial<StoredLearner> = {}): StoredLearner => ({
   id,
   name: id,
   email: '',
@@ -31,9 +31,9 @@ const learner = (id: string, change: Partial<StoredLearner> = {}): StoredLearner
   problem: null,
   remarks: [],
   inRoster: true,
-  ...change,
+  ...overrides,
 });
-const facts: GradebookFacts = {
+const input: GradebookFacts = {
   learners: [
     learner('ada'),
     learner('cleo', { problem: 'it is no zip archive' }),
@@ -49,32 +49,35 @@ const facts: GradebookFacts = {
   ].map((job) => ({ ...job, status: 'failed' as const, durationMs: 1, aside: null })),
   overrides: [],
 };
-const grades = gradebook(rules, facts);
-const pagesOf = (id: string, change: object = {}) => {
+const grades = gradebook(rules, input);
+const renderBothFormats = (id: string, overrides: object = {}) => {
   const row = grades.rows.find((one) => one.learner.id === id)!;
   const part = { exercise, cell: row.cells[0]!, record: id === 'cleo' ? null : createFakeRecord() };
-  const told = { title: 'Week 1', row, of: grades.of, parts: [{ ...part, ...change }] };
-  return [feedbackPage(told).replace(/<style>.*?<\/style>/s, ''), feedbackMarkdown(told)];
+  const feedback = { title: 'Week 1', row, of: grades.of, parts: [{ ...part, ...overrides }] };
+  return [
+    renderFeedbackPage(feedback).replace(/<style>.*?<\/style>/s, ''),
+    formatFeedbackMarkdown(feedback),
+  ];
 };
 
 describe('feedback', () => {
-  it('tells points and lateness where there is a grade', () => {
-    for (const text of pagesOf('ada')) {
+  it('shows the points and the late penalty for graded work', () => {
+    for (const text of renderBothFormats('ada')) {
       expect(text).toContain('2 of 10 points');
       expect(text).toMatch(/60% penalty applies/);
     }
   });
 
-  it('of an entry that could not be read says that alone', () => {
-    for (const text of pagesOf('cleo')) {
+  it('shows only the error for an unreadable submission', () => {
+    for (const text of renderBothFormats('cleo')) {
       expect(text).toMatch(/Your submission couldn(?:'|&#39;)t be read\./);
       expect(text).toContain('it is no zip archive');
       expect(text).not.toMatch(/of 10|penalty|Watch/);
     }
   });
 
-  it('of an excused learner shows how the work went, and no grade', () => {
-    for (const text of pagesOf('eve')) {
+  it('shows an excused student their results but no grade', () => {
+    for (const text of renderBothFormats('eve')) {
       expect(text).toMatch(
         /You(?:'|&#39;)re excused from this assignment and won(?:'|&#39;)t get a grade for it\./,
       );
@@ -83,40 +86,40 @@ describe('feedback', () => {
     }
   });
 
-  it('in Markdown has the comment on the whole, and can be pasted', () => {
+  it('includes the overall comment in Markdown that is safe to paste', () => {
     const row = { ...grades.rows[0]!, comment: 'Well-made (mostly)!\n# <b>' };
-    const markdown = feedbackMarkdown({ title: 'Week 1', row, of: 10, parts: [] });
+    const markdown = formatFeedbackMarkdown({ title: 'Week 1', row, of: 10, parts: [] });
     expect(markdown).toContain('> Well-made (mostly)!  \n> \\# &lt;b>');
-    expect(pagesOf('ada')[1]).not.toContain('&#');
+    expect(renderBothFormats('ada')[1]).not.toContain('&#');
   });
 
-  it('tells of points by hand before it tells what lateness takes off them', () => {
+  it('mentions manual points before the late penalty that applies to them', () => {
     const override = { points: 5, reason: 'talked', beforeLateness: true };
     const cell = { ...grades.rows[0]!.cells[0]!, override };
-    expect(pagesOf('ada', { cell })[1]).toContain(
+    expect(renderBothFormats('ada', { cell })[1]).toContain(
       'Manually set to 5: talked. The 60% late penalty',
     );
   });
 
-  it("shows the teacher's comment beside the code, as text", () => {
+  it("shows the teacher's comment next to the code, with HTML escaped", () => {
     const code = [7, 8].map((line) => ({ line, text: `<b>${line}</b>` }));
     const comments = [{ line: 8, text: 'Why <b>?', code }];
-    const [html, markdown] = pagesOf('ada', { comments });
+    const [html, markdown] = renderBothFormats('ada', { comments });
     expect(html).toContain('<mark>8  &lt;b&gt;8&lt;/b&gt;</mark></pre><p>Why &lt;b&gt;?</p>');
     expect(markdown).toContain('8  <b>8</b>\n```\n\n> Line 8: Why &lt;b>?');
   });
 });
 
-it("the class's mean and its bars know only those with a grade", () => {
+it('the class mean and histogram only count students who have a grade', () => {
   const summary = exerciseSummary(grades, rules.exercises[0]!, [1], new TestTally());
   expect(summary).toMatchObject({ submitted: 2, meanPoints: 2 });
-  const html = classPage({
+  const html = renderClassPage({
     gradebook: grades,
     exercises: [summary],
     slowest: [],
     links: new Map(),
-    madeMs: 0,
-    onlyWaiting: new Set(),
+    generatedAtMs: 0,
+    inProgressJobs: new Set(),
   });
   expect(html).toMatch(/Due \d+ \w+ 19\d\d, .*Generated on \d+ \w+ 19\d\d, /);
   expect(html).toContain('<b>2.0 of 10</b>mean points');

@@ -15,77 +15,89 @@ import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { ownPoints, roundPoints } from '../gradebook/points.ts';
 import { tellPenalty, words } from './wording.ts';
 
-/** One exercise as a learner reads of it: the cell of the gradebook, and the record as far as they may see it. */
-export interface FeedbackPart {
+/**
+ * Feedback on one exercise: the gradebook cell, and as much of the result record as the student may
+ * see.
+ */
+export interface ExerciseFeedback {
   readonly exercise: ReportedExercise & Pick<ExerciseMetadata, 'steps'>;
   readonly cell: Cell;
   readonly record: ResultRecord | null;
   readonly comments?: readonly PlacedComment[];
 }
 
-/** What one learner reads. */
+/** Everything that goes into one student's feedback. */
 export interface Feedback {
   readonly title: string;
   readonly row: GradebookRow;
   readonly of: number;
-  readonly parts: readonly FeedbackPart[];
+  readonly parts: readonly ExerciseFeedback[];
 }
 
-/** A learner's feedback as Markdown. */
-export function feedbackMarkdown(feedback: Feedback): string {
+/** Formats a student's feedback as Markdown. */
+export function formatFeedbackMarkdown(feedback: Feedback): string {
   const { title, row } = feedback;
   const { learner } = row;
-  const total = tellTotal(feedback);
+  const total = formatTotalPoints(feedback);
   const blocks = [
     `# ${escapeMarkdown(`${title}: ${learner.name}`)}`,
     total && `**${total}**`,
-    ...generalNotes(row).map(escapeMarkdown),
+    ...listGeneralNotes(row).map(escapeMarkdown),
     row.comment ? `${words.comments}:\n\n${formatBlockQuote(row.comment)}` : '',
     learner.problem ? formatCodeBlock(learner.problem) : '',
     learner.remarks.length > 0
       ? `${words.leftOut}\n\n${formatCodeBlock(learner.remarks.join('\n'))}`
       : '',
-    ...listParts(feedback).map((part) => partMarkdown(row, part)),
+    ...listFeedbackExercises(feedback).map((part) => formatExercise(row, part)),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** The learner's points in words; empty where nothing is decided or there is no grade. */
-export function tellTotal({ row, of }: Pick<Feedback, 'row' | 'of'>): string {
+/**
+ * Formats the student's total. Returns an empty string if nothing is graded yet or the student is
+ * excused.
+ */
+export function formatTotalPoints({ row, of }: Pick<Feedback, 'row' | 'of'>): string {
   const { excused, undecided, total } = row;
   if (excused || (undecided > 0 && undecided === of)) return '';
   if (undecided === 0) return words.total(total, of);
   return words.totalSoFar(total, roundPoints(of - undecided), undecided);
 }
 
-/** Sentences about a learner's work as a whole. */
-export function generalNotes(row: GradebookRow): string[] {
+/** Returns notes about a student's submission as a whole. */
+export function listGeneralNotes(row: GradebookRow): string[] {
   if (row.excused) return [words.excused];
   return [
     ...(isUnreadable(row) ? [words.unreadable] : []),
-    ...(isLateAsOne(row) ? tellLateness(row) : []),
+    ...(hasUniformLateness(row) ? describeLatePenalties(row) : []),
   ];
 }
 
-/** What lateness takes away: one sentence for the whole work, or one for each exercise where they differ. */
-export function tellLateness(row: GradebookRow): string[] {
-  const late = row.excused ? [] : row.cells.filter(isCutForLateness);
-  const tell = ({ lateMs, percentOff }: Cell) => words.late(lateMs / 3_600_000, percentOff);
-  return isLateAsOne(row)
-    ? late.slice(0, 1).map(tell)
-    : late.map((cell) => `${cell.exercise}: ${tell(cell)}`);
+/** Describes the late penalty: one sentence overall, or one per exercise if they differ. */
+export function describeLatePenalties(row: GradebookRow): string[] {
+  const late = row.excused ? [] : row.cells.filter(isPenalized);
+  const describe = ({ lateMs, percentOff }: Cell) => words.late(lateMs / 3_600_000, percentOff);
+  return hasUniformLateness(row)
+    ? late.slice(0, 1).map(describe)
+    : late.map((cell) => `${cell.exercise}: ${describe(cell)}`);
 }
 
-/** The exercises to tell of: of an entry that could not be read there is one thing to say, not one for each. */
-export function listParts({ row, parts }: Feedback): readonly FeedbackPart[] {
+/**
+ * Returns the exercises to include. An unreadable submission has none, because one general note
+ * covers it.
+ */
+export function listFeedbackExercises({ row, parts }: Feedback): readonly ExerciseFeedback[] {
   if (isUnreadable(row)) return [];
   if (!row.excused) return parts;
-  // On the assignment's scale, their points would be read as a grade.
+  // On the assignment's scale, an excused student's points would look like a grade.
   return parts.map((part) => ({ ...part, cell: { ...part.cell, of: ownPoints } }));
 }
 
-/** Sentences about one exercise that stand beside its record. */
-export function partNotes(row: GradebookRow, { cell, exercise, record }: FeedbackPart): string[] {
+/** Returns the notes shown next to one exercise's results. */
+export function listExerciseNotes(
+  row: GradebookRow,
+  { cell, exercise, record }: ExerciseFeedback,
+): string[] {
   const notes = record?.problem?.kind === 'old-node' ? [record.problem.message] : [];
   if (cell.status === 'not-submitted') notes.push(words.notSubmitted);
   if (cell.status === 'not-gradable') notes.push(words.notGradable);
@@ -93,68 +105,83 @@ export function partNotes(row: GradebookRow, { cell, exercise, record }: Feedbac
   if (cell.held) notes.push(words.held);
   else if (cell.attempts > 1) notes.push(words.attempt(cell.attempt!));
   if (row.excused) return notes;
-  if (isDecided(cell)) notes.push(...tellCount({ cell, exercise, record }));
-  if (isCutForLateness(cell) && !isLateAsOne(row))
+  if (isDecided(cell)) notes.push(...explainWithheldPoints({ cell, exercise, record }));
+  if (isPenalized(cell) && !hasUniformLateness(row))
     notes.push(words.lateExercise(cell.lateMs / 3_600_000, cell.percentOff));
-  for (const given of cell.groups)
-    notes.push(endSentence(words.group(given, exercise.points[given.group] ?? 0, cell.of)));
+  for (const groupOverride of cell.groups)
+    notes.push(
+      endSentence(words.group(groupOverride, exercise.points[groupOverride.group] ?? 0, cell.of)),
+    );
   if (cell.override)
     notes.push(endSentence(words.override(cell.override.points, cell.override.reason)));
   return [...notes, ...tellPenalty(cell)];
 }
 
-/** A teacher's reason often has no full stop, and the next sentence follows it. */
+/** Adds a final period. Teachers often leave it out of a reason, and another sentence follows. */
 function endSentence(text: string): string {
   return text.replace(/(?<=[\p{L}\p{N}])$/u, '.');
 }
 
-/** What an exercise counts, such as `6 of 10`; empty where that is not decided or there is no grade. */
-export function tellCounted({ excused }: GradebookRow, { cell }: FeedbackPart): string {
+/**
+ * Formats an exercise's score, such as `6 of 10`. Returns an empty string if it isn't graded yet or
+ * the student is excused.
+ */
+export function formatExerciseScore({ excused }: GradebookRow, { cell }: ExerciseFeedback): string {
   return excused || !isDecided(cell) ? '' : `${cell.points} of ${cell.of}`;
 }
 
-/** The record to show, with the points that count: a verdict on the work, never a trouble of ours. */
-export function chooseRecord({ record, cell, exercise }: FeedbackPart): ResultRecord | null {
+/**
+ * Returns the record to show, with the points that count. Returns null if there's no verdict on the
+ * work, so students never see our own errors.
+ */
+export function getVisibleRecord({
+  record,
+  cell,
+  exercise,
+}: ExerciseFeedback): ResultRecord | null {
   if (cell.held || cell.status === 'not-gradable' || cell.status === 'waiting') return null;
   return record && countRecord(cell, exercise, record);
 }
 
-/** Nothing of the entry could be read, and nobody gave points for it by hand. */
+/** Checks that the submission couldn't be read and has no manual points. */
 function isUnreadable({ learner, cells }: GradebookRow): boolean {
   return learner.problem !== null && !cells.some(isDecided);
 }
 
-/** Lateness is told where it takes something away: not of final points, nor of what is not decided. */
-function isCutForLateness(cell: Cell): boolean {
+/**
+ * Checks whether lateness cost any points. It doesn't if the penalty is waived or the exercise
+ * isn't graded yet.
+ */
+function isPenalized(cell: Cell): boolean {
   return cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell);
 }
 
-function isLateAsOne({ cells }: GradebookRow): boolean {
+function hasUniformLateness({ cells }: GradebookRow): boolean {
   const counting = cells.filter((cell) => cell.attempt !== null && isDecided(cell));
-  const kinds = counting.map((cell) => `${cell.lateMs} ${isCutForLateness(cell)}`);
+  const kinds = counting.map((cell) => `${cell.lateMs} ${isPenalized(cell)}`);
   return new Set(kinds).size < 2;
 }
 
-function partMarkdown(row: GradebookRow, part: FeedbackPart): string {
+function formatExercise(row: GradebookRow, part: ExerciseFeedback): string {
   const { exercise } = part;
-  const record = chooseRecord(part);
-  const counted = tellCounted(row, part);
-  const notes = [...partNotes(row, part), counted && `Score: ${counted}.`];
+  const record = getVisibleRecord(part);
+  const score = formatExerciseScore(row, part);
+  const notes = [...listExerciseNotes(row, part), score && `Score: ${score}.`];
   const body = record
     ? formatExerciseMarkdown({ exercise, record })
     : `## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`;
-  const given = part.comments ?? [];
-  const comments = given.length > 0 ? [`### ${words.comments}`] : [];
-  for (const { line, text, code } of given) {
+  const lineComments = part.comments ?? [];
+  const comments = lineComments.length > 0 ? [`### ${words.comments}`] : [];
+  for (const { line, text, code } of lineComments) {
     comments.push(formatCodeBlock(code.map((one) => `${one.line}  ${one.text}`).join('\n')));
     comments.push(formatBlockQuote(`Line ${line}: ${text}`));
   }
-  const told = notes.filter(Boolean).map(escapeMarkdown).join(' ');
-  return [body, told, ...comments].filter(Boolean).join('\n\n');
+  const notesText = notes.filter(Boolean).map(escapeMarkdown).join(' ');
+  return [body, notesText, ...comments].filter(Boolean).join('\n\n');
 }
 
-/** Why tests that pass give no points. */
-function tellCount({ cell, exercise, record }: FeedbackPart): string[] {
+/** Explains why passing tests earned no points. */
+function explainWithheldPoints({ cell, exercise, record }: ExerciseFeedback): string[] {
   if (!record || cell.override) return [];
   if (!cell.count)
     return findBlockingTests(record.groups ? record.tests : [])

@@ -1,32 +1,38 @@
 import { isDeviceName, isWindows } from '../../platform/index.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 
-const longest = 100;
+const maxNameLength = 100;
 
-/** A file name for each id, without an ending: readable, safe in every file system and in a URL, and no two alike. */
-export function fileNames(ids: readonly string[]): ReadonlyMap<string, string> {
+/**
+ * Maps each id to a unique, readable file name without an extension that's safe on any file system
+ * and in URLs.
+ */
+export function assignFileNames(ids: readonly string[]): ReadonlyMap<string, string> {
   const taken = new Set<string>();
   return new Map(
     ids.map((id) => {
-      let name = nameOf(id);
+      let name = encodeId(id);
       if (isWindows && isDeviceName(name)) name = `~${name}`;
-      // File systems that fold case would take two of them for one.
-      if (taken.has(name.toLowerCase())) name = `${name}~${hashOf(id)}`;
+      // Names that differ only in case would collide on a case-insensitive file system.
+      if (taken.has(name.toLowerCase())) name = `${name}~${shortHash(id)}`;
       taken.add(name.toLowerCase());
       return [id, name];
     }),
   );
 }
 
-/** Anything but letters, digits, dot, dash and underscore is written as `~` and its bytes in hex. */
-function nameOf(id: string): string {
+/**
+ * Encodes anything other than letters, digits, dots, dashes and underscores as `~` plus its bytes
+ * in hex.
+ */
+function encodeId(id: string): string {
   const safe = id.replace(
     /[^A-Za-z0-9._-]|^\./gu,
     (char) => `~${Buffer.from(char).toString('hex')}`,
   );
-  return safe.length <= longest ? safe : `${safe.slice(0, longest)}~${hashOf(id)}`;
+  return safe.length <= maxNameLength ? safe : `${safe.slice(0, maxNameLength)}~${shortHash(id)}`;
 }
 
-function hashOf(id: string): string {
+function shortHash(id: string): string {
   return hashBytes(id).slice(0, 8);
 }

@@ -1,7 +1,7 @@
-const shown = 10;
+const maxNames = 10;
 
-/** Names a few learners of many: `ann, ben and 7 more`. */
-export function nameSome(names: readonly string[]): string {
-  if (names.length <= shown) return names.join(', ');
-  return `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
+/** Joins names, truncating a long list: `ann, ben and 7 more`. */
+export function formatNameList(names: readonly string[]): string {
+  if (names.length <= maxNames) return names.join(', ');
+  return `${names.slice(0, maxNames).join(', ')} and ${names.length - maxNames} more`;
 }

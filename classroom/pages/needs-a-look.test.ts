@@ -9,8 +9,8 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { writeFiles } from '../testing/made-archives.ts';
-import { needsALook } from './needs-a-look.ts';
-import { questionItem } from './question-item.ts';
+import { renderNeedsAttention } from './needs-a-look.ts';
+import { renderQuestionItem } from './question-item.ts';
 
 const catalog = readCatalog(courseRoot);
 const { id: exercise, answerKey, dir } = catalog.find(({ id }) => id === 'start/warm-up')!;
@@ -40,7 +40,7 @@ afterAll(async () => {
 
 const readPage = async () => readFileSync(await course.report(0), 'utf8');
 
-it('names who has no points because the tests could not run, until points are given by hand', async () => {
+it("lists students whose tests couldn't run until they get manual points", async () => {
   const list = async () =>
     (await course.listStopped(await course.gradebook())).map(
       (one) => `${one.learner.id}: ${one.cause}`,
@@ -55,34 +55,35 @@ it('names who has no points because the tests could not run, until points are gi
   expect(await readPage()).not.toContain('syntax error');
 });
 
-it('the page has the notes of the grading, and the learners before all figures', async () => {
+it('includes the grading notes and puts the students before the statistics', async () => {
   const page = await readPage();
   expect(page).toMatch(/Notes.*only unchanged stubs.*: eve\./);
   const headings = [...page.matchAll(/<h2 id="(\w+)"/g)].map(([, id]) => id);
   expect(headings.slice(0, 4)).toEqual(['look', 'notes', 'penalties', 'learners']);
 });
 
-it('"Nothing" is not said while something is open', async () => {
+it('doesn\'t say "Nothing" while anything needs attention', async () => {
   const graded = await course.gradebook();
-  const calm = { ...graded, rows: graded.rows.slice(0, 1) };
-  const tell = (more: object) => needsALook({ gradebook: calm, links: new Map(), ...more }).text;
-  expect(tell({})).toContain('Nothing');
-  for (const open of [
+  const allClear = { ...graded, rows: graded.rows.slice(0, 1) };
+  const render = (overrides: object) =>
+    renderNeedsAttention({ gradebook: allClear, links: new Map(), ...overrides }).text;
+  expect(render({})).toContain('Nothing');
+  for (const pending of [
     { notMatched: ['x.zip'] },
     { notes: ['A column was skipped.'] },
-    { gradebook: { ...calm, questions: [{ text: 'Which?', remedy: 'Say it.' }] } },
-    { gradebook: { ...calm, unsureTimes: { unknown: ['ada'], byFiles: [] } } },
+    { gradebook: { ...allClear, questions: [{ text: 'Which?', remedy: 'Say it.' }] } },
+    { gradebook: { ...allClear, unsureTimes: { unknown: ['ada'], byFiles: [] } } },
     { gradebook: ungraded },
   ])
-    expect(tell(open)).not.toContain('Nothing');
+    expect(render(pending)).not.toContain('Nothing');
 });
 
-it('each choice of a remedy has its own line', () => {
+it('renders each choice for a question on its own line', () => {
   const remedy = formatAnswerInstructions('<Days>', {
     extension: 'more time',
     ignore: 'no effect',
   });
-  const lines = questionItem({ text: 'What is it?', remedy }).text.match(
+  const lines = renderQuestionItem({ text: 'What is it?', remedy }).text.match(
     /<p class="choice">.*?<\/p>/g,
   );
   expect(lines).toEqual([

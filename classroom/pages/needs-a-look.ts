@@ -4,82 +4,91 @@ import { isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { StoppedWork } from '../gradebook/stopped.ts';
-import { learnerLink, nameRow } from './learner-link.ts';
-import { questionItem, withCode } from './question-item.ts';
+import { formatRowName, renderLearnerLink } from './learner-link.ts';
+import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { table } from './table.ts';
 import { tellUnsureGrades, tellUnsureTimes } from './tell-times.ts';
 import { tellPenalty, words } from './wording.ts';
 
-/** What the top of a class's page is made from. */
-export interface LookFacts {
+/** The input for the top sections of the class report page. */
+export interface AttentionData {
   readonly gradebook: Gradebook;
   readonly lostComments?: readonly LostComment[];
   readonly stopped?: readonly StoppedWork[];
-  /** Entries of which it is not clear whose they are, a line each. */
+  /** One line for each entry whose owner is unclear. */
   readonly notMatched?: readonly string[];
-  /** What `class grade` said is good to know. */
+  /** Informational notes from `class grade`. */
   readonly notes?: readonly string[];
-  /** Learner id -> their feedback page, relative to this one. */
+  /** Maps a student's id to their feedback page, relative to this page. */
   readonly links: ReadonlyMap<string, string>;
 }
 
-/** What a teacher must answer, should look at, and is good to know, in this order. */
-export function needsALook(facts: LookFacts): Markup {
-  const { gradebook, notMatched = [] } = facts;
+/**
+ * Renders the questions a teacher must answer, then the issues they should review, then
+ * informational notes.
+ */
+export function renderNeedsAttention(data: AttentionData): Markup {
+  const { gradebook, notMatched = [] } = data;
   const questions = [
     ...gradebook.questions,
     ...notMatched.map((text) => ({ text: `${text}.`, remedy: words.matchEntry })),
   ];
   const times = tellUnsureGrades(gradebook);
-  const lines = listLines(facts);
-  const notes = listNotes(facts);
-  const isCalm = questions.length + times.length + lines.length === 0;
+  const issueRows = renderIssueRows(data);
+  const notes = listNotes(data);
+  const isAllClear = questions.length + times.length + issueRows.length === 0;
   return markup`${
     questions.length > 0 &&
     markup`<h2 id="questions">Questions for you</h2>
 <p>Some grades depend on your answers.</p>
-<ol class="questions">${questions.map(questionItem)}</ol>`
+<ol class="questions">${questions.map(renderQuestionItem)}</ol>`
   }
-${(isCalm || times.length + lines.length > 0) && markup`<h2 id="look">Needs attention</h2>`}
-${isCalm && markup`<p>${notes.length > 0 ? 'Only the notes below.' : 'Nothing. Every submission was read and graded.'}</p>`}
+${(isAllClear || times.length + issueRows.length > 0) && markup`<h2 id="look">Needs attention</h2>`}
+${isAllClear && markup`<p>${notes.length > 0 ? 'Only the notes below.' : 'Nothing. Every submission was read and graded.'}</p>`}
 ${times.map((text) => markup`<p class="warn">${text}</p>`)}
-${lines.length > 0 && table(['Student', 'Exercise', 'Issue'], lines)}
-${notes.length > 0 && markup`<h2 id="notes">Notes</h2>${notes.map((text) => markup`<p>${withCode(text)}</p>`)}`}`;
+${issueRows.length > 0 && table(['Student', 'Exercise', 'Issue'], issueRows)}
+${notes.length > 0 && markup`<h2 id="notes">Notes</h2>${notes.map((text) => markup`<p>${renderInlineCode(text)}</p>`)}`}`;
 }
 
-/** Unsure times stand under "Needs a look", and only as long as they can change a grade. */
-function listNotes({ notes = [], gradebook: { rows, unsureTimes } }: LookFacts): string[] {
-  const names = new Map(rows.map((row) => [row.learner.id, nameRow(row)]));
+/**
+ * Leaves out notes on uncertain submission times. Those appear under "Needs attention", and only
+ * while they can affect a grade.
+ */
+function listNotes({ notes = [], gradebook: { rows, unsureTimes } }: AttentionData): string[] {
+  const names = new Map(rows.map((row) => [row.learner.id, formatRowName(row)]));
   const times = unsureTimes ? tellUnsureTimes(unsureTimes, (id) => names.get(id)) : [];
   return notes.filter((note) => !times.includes(note));
 }
 
-function listLines({
+function renderIssueRows({
   gradebook: { rows, rules },
   links,
   lostComments = [],
   stopped = [],
-}: LookFacts): Markup[] {
+}: AttentionData): Markup[] {
   const titles = new Map(rules.exercises.map(({ id, title }) => [id, title]));
-  const line = (row: Pick<GradebookRow, 'learner'>, exercise: string, text: string) =>
-    markup`<tr><td class="name">${learnerLink(row, links)}</td><td class="name">${titles.get(exercise) ?? ''}</td><td class="text">${withCode(text)}</td></tr>`;
+  const renderRow = (row: Pick<GradebookRow, 'learner'>, exercise: string, text: string) =>
+    markup`<tr><td class="name">${renderLearnerLink(row, links)}</td><td class="name">${titles.get(exercise) ?? ''}</td><td class="text">${renderInlineCode(text)}</td></tr>`;
   const hasRoster = rows.some(({ learner }) => learner.inRoster);
   return [
     ...stopped
       .filter(({ isSettled }) => !isSettled)
-      .map((work) => line(work, work.exercise, `No points. ${work.cause}`)),
-    ...rows.flatMap((row) => rowRemarks(row).map((remark) => line(row, ...remark))),
+      .map((work) => renderRow(work, work.exercise, `No points. ${work.cause}`)),
+    ...rows.flatMap((row) => listIssues(row).map((remark) => renderRow(row, ...remark))),
     ...lostComments.map(({ learner, exercise, text }) =>
-      line(rows.find((row) => row.learner.id === learner)!, exercise, words.lostComment(text)),
+      renderRow(rows.find((row) => row.learner.id === learner)!, exercise, words.lostComment(text)),
     ),
     ...rows
       .filter(({ learner }) => hasRoster && !learner.inRoster)
-      .map((row) => line(row, '', "This entry isn't in the roster.")),
+      .map((row) => renderRow(row, '', "This entry isn't in the roster.")),
   ];
 }
 
-/** What the teacher should know of a learner: the exercise it concerns, or none, and a sentence. */
-function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
+/**
+ * Returns the issues for one student as `[exercise, text]` pairs. The exercise is empty for a
+ * general issue.
+ */
+function listIssues(row: GradebookRow): (readonly [string, string])[] {
   const { learner, cells, excused, choice } = row;
   const aside = cells
     .filter((cell) => cell.aside !== null)
@@ -117,23 +126,23 @@ function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
     ...empty,
     ...learner.remarks.map((text) => ['', text] as const),
     ...aside,
-    ...tellUngraded(row),
+    ...describeUngraded(row),
     ...overrides,
     ...groups,
     ...(choice?.value ? [['', words.isChosen(choice.value, choice.reason)] as const] : []),
   ];
 }
 
-/** Work without a grade for which no other line gives the cause. */
-function tellUngraded({ learner, cells }: GradebookRow): (readonly [string, string])[] {
-  const open = cells.filter((cell) => !isDecided(cell) && !cell.held && cell.aside === null);
-  const isTold = learner.problem !== null || learner.remarks.length > 0;
+/** Describes ungraded work that no other line explains. */
+function describeUngraded({ learner, cells }: GradebookRow): (readonly [string, string])[] {
+  const ungraded = cells.filter((cell) => !isDecided(cell) && !cell.held && cell.aside === null);
+  const isExplained = learner.problem !== null || learner.remarks.length > 0;
   return [
-    ...(open.some(({ status }) => status === 'waiting')
+    ...(ungraded.some(({ status }) => status === 'waiting')
       ? [['', "Grading isn't finished. Run `class grade` again."] as const]
       : []),
-    ...open
-      .filter(({ status, job }) => status === 'not-gradable' && (job !== null || !isTold))
+    ...ungraded
+      .filter(({ status, job }) => status === 'not-gradable' && (job !== null || !isExplained))
       .map(
         ({ exercise }) => [exercise, 'Could not be graded. Run `class mark` to see why.'] as const,
       ),

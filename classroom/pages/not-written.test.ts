@@ -7,9 +7,9 @@ import {
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { gradebook } from '../gradebook/gradebook.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
-import { classPage } from './class-page.ts';
-import { feedbackMarkdown } from './feedback.ts';
-import { feedbackPage } from './feedback-page.ts';
+import { renderClassPage } from './class-page.ts';
+import { formatFeedbackMarkdown } from './feedback.ts';
+import { renderFeedbackPage } from './feedback-page.ts';
 
 const [good, bad] = createFakeRecord().tests;
 const received = 'NotImplemented: not implemented yet: step 2: drain';
@@ -29,8 +29,8 @@ const grades = gradebook(
   {
     learners: Object.keys(records).map((id): StoredLearner => {
       const entry = { entry: `/in/${id}`, kind: 'zip' as const, tree: 't', submittedMs: 0 };
-      const nothing = { email: '', group: '', extension: null, problem: null, remarks: [] };
-      return { id, name: id, ...entry, ...nothing, inRoster: true };
+      const defaults = { email: '', group: '', extension: null, problem: null, remarks: [] };
+      return { id, name: id, ...entry, ...defaults, inRoster: true };
     }),
     works: Object.keys(records).map((id) => {
       return { learner: id, exercise: exercise.id, job: id, missing: null };
@@ -55,9 +55,9 @@ const feedback = (id: string) => {
   return { title: 'Week 1', row, of: grades.of, parts };
 };
 
-it("a learner's feedback tells what is not written yet from what is wrong; the points are the same", () => {
+it('feedback distinguishes unimplemented code from wrong code, with the same points', () => {
   const next = '1 test needs code that you haven&#39;t written yet. Next: step 2: drain.';
-  const [ada, bob] = [feedbackPage(feedback('ada')), feedbackPage(feedback('bob'))];
+  const [ada, bob] = [renderFeedbackPage(feedback('ada')), renderFeedbackPage(feedback('bob'))];
   expect(ada).toContain('<h2>○ Watch</h2>');
   expect(ada).toContain('etcd/watch: in progress, score 6 of 10');
   expect(ada).toContain('<span class="quiet">○</span> B');
@@ -67,11 +67,11 @@ it("a learner's feedback tells what is not written yet from what is wrong; the p
   expect(bob).toContain('etcd/watch: not passed, score 6 of 10');
   expect(bob.match(/<summary>[^<]*/g)).toEqual(['<summary>B: two']);
   expect(bob).toContain(`<p>${next}</p>`);
-  expect(feedbackMarkdown(feedback('ada'))).toMatch(/○ \*\*in progress\*\*/);
-  expect(feedbackMarkdown(feedback('ada'))).not.toContain('✗');
+  expect(formatFeedbackMarkdown(feedback('ada'))).toMatch(/○ \*\*in progress\*\*/);
+  expect(formatFeedbackMarkdown(feedback('ada'))).not.toContain('✗');
 });
 
-it("the class's page counts both apart, for each test and each learner", () => {
+it('the class page counts unimplemented and failed tests separately, per test and per student', () => {
   const tally = new TestTally();
   for (const record of Object.values(records)) tally.add(record, 1);
   const [column] = grades.rules.exercises;
@@ -80,30 +80,30 @@ it("the class's page counts both apart, for each test and each learner", () => {
     { group: 'B', name: 'two', wrong: 1, timedOut: 0, unwritten: 0 },
     { group: 'B', name: 'three', wrong: 0, timedOut: 0, unwritten: 2 },
   ]);
-  const html = classPage({
+  const html = renderClassPage({
     gradebook: grades,
     exercises: [summary],
     slowest: [],
     links: new Map(),
-    madeMs: 0,
-    onlyWaiting: new Set(['ada']),
+    generatedAtMs: 0,
+    inProgressJobs: new Set(['ada']),
   });
   expect(html).toContain('Not implemented</button>');
   expect(html.match(/aria-label="in progress">○</g)).toHaveLength(1);
   expect(html.match(/aria-label="not passed">✗</g)).toHaveLength(1);
 });
 
-it("a test that nobody failed is not the exercise's most often failed one", () => {
+it("a test that no one failed isn't listed as the most often failed", () => {
   const tally = new TestTally();
   tally.add(records.ada!, 1);
   const summary = exerciseSummary(grades, grades.rules.exercises[0]!, [1], tally);
-  const html = classPage({
+  const html = renderClassPage({
     gradebook: grades,
     exercises: [summary],
     slowest: [],
     links: new Map(),
-    madeMs: 0,
-    onlyWaiting: new Set(['ada']),
+    generatedAtMs: 0,
+    inProgressJobs: new Set(['ada']),
   });
   expect(html).toContain('<td class="text">–</td></tr>');
 });

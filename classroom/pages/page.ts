@@ -1,18 +1,20 @@
 import { type Markup, markup } from '../../text/index.ts';
 
-/** What a page has besides its body. */
-export interface PageParts {
+export interface PageOptions {
   readonly script?: string;
-  /** Stands behind the usual style. */
+  /** Extra CSS, appended to the default style. */
   readonly style?: string;
-  /** Its script may ask the server that it came from. */
-  readonly connects?: boolean;
+  /** Allows the script to send requests to the server that served the page. */
+  readonly allowsFetch?: boolean;
 }
 
-/** A whole page: no file, font or script from elsewhere, so that it works offline and cannot tell anyone. */
-export function page(title: string, body: Markup, parts: PageParts = {}): string {
-  const { script = '', style: more = '', connects = false } = parts;
-  const policy = `default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'${connects ? "; connect-src 'self'" : ''}`;
+/**
+ * Renders a self-contained HTML page. It loads no external files, fonts or scripts, so it works
+ * offline and can't leak data.
+ */
+export function renderPage(title: string, body: Markup, options: PageOptions = {}): string {
+  const { script = '', style: extraStyle = '', allowsFetch = false } = options;
+  const policy = `default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'${allowsFetch ? "; connect-src 'self'" : ''}`;
   const head = markup`<!doctype html>
 <html lang="en">
 <head>
@@ -22,13 +24,13 @@ export function page(title: string, body: Markup, parts: PageParts = {}): string
 <link rel="icon" href="data:,">
 <title>${title}</title>
 `.text;
-  const end = script ? `<script>${script}</script>\n` : '';
-  return `${head}<style>${style}${more}</style>\n</head>\n<body>\n${body.text}\n${end}</body>\n</html>\n`;
+  const scriptTag = script ? `<script>${script}</script>\n` : '';
+  return `${head}<style>${style}${extraStyle}</style>\n</head>\n<body>\n${body.text}\n${scriptTag}</body>\n</html>\n`;
 }
 
-/** A row of large figures, each above its name. */
-export function factsMarkup(facts: readonly (readonly [string, string | number])[]): Markup {
-  return markup`<ul class="facts">${facts.map(([name, value]) => markup`<li><b>${value}</b>${name}</li>`)}</ul>`;
+/** Renders a row of large figures, each above its label. */
+export function renderStats(stats: readonly (readonly [string, string | number])[]): Markup {
+  return markup`<ul class="facts">${stats.map(([name, value]) => markup`<li><b>${value}</b>${name}</li>`)}</ul>`;
 }
 
 const style = `

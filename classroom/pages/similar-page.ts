@@ -1,7 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { Lines } from '../similarity/likeness.ts';
 import type { Similarities, SimilarPair } from '../similarity/similar.ts';
-import { page } from './page.ts';
+import { renderPage } from './page.ts';
 
 const contextCap = 60;
 
@@ -20,7 +20,7 @@ ${setsMarkup(references)}
 ${setsMarkup(equal)}
 <h2>Similar files (${percent(least)} or more)</h2>
 ${pairs.length === 0 ? markup`<p>None.</p>` : pairs.map(pairMarkup)}`;
-  return page(`${title}: similar submissions`, body);
+  return renderPage(`${title}: similar submissions`, body);
 }
 
 function setsMarkup(sets: Similarities['equal']): Markup {

@@ -1,6 +1,6 @@
 import { takesPenalty } from '../gradebook/cell.ts';
 import type { Gradebook, UnsureTimes } from '../gradebook/gradebook.ts';
-import { nameSome } from './name-some.ts';
+import { formatNameList } from './name-some.ts';
 
 /** What the teacher should know of times that are unsure, a sentence or two for each kind. `nameOf` is undefined for whom it does not concern. */
 export function tellUnsureTimes(
@@ -9,7 +9,7 @@ export function tellUnsureTimes(
 ): string[] {
   const tell = (what: string, ids: readonly string[]) => {
     const names = ids.flatMap((id) => nameOf(id) ?? []);
-    return names.length > 0 ? [`${what}: ${nameSome(names)}. ${todo}`] : [];
+    return names.length > 0 ? [`${what}: ${formatNameList(names)}. ${todo}`] : [];
   };
   return [
     ...marked

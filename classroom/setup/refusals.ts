@@ -5,7 +5,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import type { StoredWork } from '../store/read-rows.ts';
 import { shorten } from './files.ts';
 import type { Recalled } from './set-up.ts';
@@ -25,7 +25,7 @@ export function refuseLostWork(
   );
   if (lost.length === 0) return;
   throw new ClassInputError(
-    `Some of the class's earlier work is missing from these submissions: ${nameSome([...new Set(lost.map(keyOf))])}. No grades were changed.`,
+    `Some of the class's earlier work is missing from these submissions: ${formatNameList([...new Set(lost.map(keyOf))])}. No grades were changed.`,
     `${remedy}\nIf that work should no longer count, add --replace. For a different assignment, use a different --out.`,
   );
 }

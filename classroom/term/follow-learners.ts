@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import { canBeOnePerson } from '../matching/shared-name.ts';
+import { couldBeSamePerson } from '../matching/shared-name.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import type { Week } from './week.ts';
 
@@ -64,7 +64,7 @@ function requireSamePerson(key: string, ...both: readonly [Week, GradebookRow][]
   const [one, other] = both.map(([, { learner }]) => learner) as [StoredLearner, StoredLearner];
   const hasSameEmail = one.email !== '' && normalizeId(one.email) === normalizeId(other.email);
   const isNameless = one.name === one.id || other.name === other.id;
-  if (hasSameEmail || isNameless || canBeOnePerson(one.name, other.name)) return;
+  if (hasSameEmail || isNameless || couldBeSamePerson(one.name, other.name)) return;
   const where = both.map(([{ folder }, { learner }]) => `${learner.name} in ${folder}`);
   throw new ClassInputError(
     `"${key}" is ${where.join(', but ')}.`,

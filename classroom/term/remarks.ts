@@ -1,5 +1,5 @@
 import { countNoun } from '../../text/words.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
 import { hasRoster } from './follow-learners.ts';
 import { isWaitedFor, type Term, type TermRow, type WeekStatus } from './term.ts';
@@ -64,7 +64,9 @@ export function listNotes({ rules, rows, weeks, strangers }: Term): string[] {
         ? 'They get no grade. With --absent zero, their missing weeks count as 0.'
         : 'Their later weeks count as 0.',
     ),
-    ...(unknown.length > 0 ? [`Not in any roster, so not graded: ${nameSome(unknown)}.`] : []),
+    ...(unknown.length > 0
+      ? [`Not in any roster, so not graded: ${formatNameList(unknown)}.`]
+      : []),
     ...weeks.flatMap(({ folder, grades }) =>
       grades && tellUnsureGrades(grades).length > 0
         ? [`${folder}: some submission times are uncertain. That week's report lists them.`]
@@ -75,5 +77,5 @@ export function listNotes({ rules, rows, weeks, strangers }: Term): string[] {
 
 function tellOf(rows: readonly TermRow[], before: string, after: string): string[] {
   const names = rows.map(({ learner }) => tellLearner(learner));
-  return names.length > 0 ? [`${before} ${nameSome(names)}. ${after}`] : [];
+  return names.length > 0 ? [`${before} ${formatNameList(names)}. ${after}`] : [];
 }

@@ -1,7 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import { factsMarkup, page } from '../pages/page.ts';
-import { questionItem } from '../pages/question-item.ts';
+import { renderPage, renderStats } from '../pages/page.ts';
+import { renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { table } from '../pages/table.ts';
 import type { Behind } from './behind.ts';
@@ -46,18 +46,18 @@ ${table(
   ['Student', '#Term (%)', ...term.weeks.map(({ title }) => `#${title}`)],
   term.rows.map((row) => learnerMarkup(facts, row)),
 )}`;
-  return page(term.rules.title, body, { script: sortScript, style });
+  return renderPage(term.rules.title, body, { script: sortScript, style });
 }
 
 function questionList({ linkTo }: TermPageFacts, week: Week): Markup | null {
   const questions = week.grades?.questions ?? [];
   if (questions.length === 0 || week.weight === 0) return null;
-  return markup`<h3>Questions for <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(questionItem)}</ol>`;
+  return markup`<h3>Questions for <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(renderQuestionItem)}</ol>`;
 }
 
 function factList({ term: { rows, weeks }, behind }: TermPageFacts): Markup {
   const staying = rows.filter(({ status }) => status !== 'left');
-  return factsMarkup([
+  return renderStats([
     ['students', staying.length],
     ['weeks graded', `${weeks.filter(({ grades }) => grades).length} of ${weeks.length}`],
     ['mean so far', tellMean(staying.map(({ soFar }) => soFar))],

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { fileNames } from '../pages/file-names.ts';
+import { assignFileNames } from '../pages/file-names.ts';
 import { hasClass } from '../store/open-store.ts';
 import type { Behind } from './behind.ts';
 import type { Term } from './term.ts';
@@ -16,7 +16,7 @@ export function writeTermPage(term: Term, behind: readonly Behind[], out: string
       'Use a separate folder for the term: --out term',
     );
   const idsOf = ({ grades }: Week) => grades?.rows.map(({ learner }) => learner.id) ?? [];
-  const names = new Map(term.weeks.map((week) => [week, fileNames(idsOf(week))]));
+  const names = new Map(term.weeks.map((week) => [week, assignFileNames(idsOf(week))]));
   const linkTo = (week: Week, id?: string) => {
     const file = id === undefined ? 'index.html' : `feedback/${names.get(week)!.get(id)}.html`;
     return relative(out, join(week.folder, file)).split(sep).map(encodeURIComponent).join('/');

@@ -2,7 +2,7 @@ import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-su
 import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { holdsCode, isExpected, type SideFile } from '../intake/side-file.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 import { askOnce, type Doubt } from './doubts.ts';
 import { kindOfEnding, kindOfName } from './kind-of-file.ts';
 
@@ -38,7 +38,7 @@ export function askBesideZeros(
             "Do these files contain work? They aren't graded, so the result would be 0 points",
           learner,
           exercises: zeros.get(learner)!,
-          evidence: `no work on ${nameSome(zeros.get(learner)!)}, but there is a file "${name}"`,
+          evidence: `no work on ${formatNameList(zeros.get(learner)!)}, but there is a file "${name}"`,
           choices: noWork,
           otherwise: 'Or save that work as a .ts file, or award points with `class override`.',
         },
@@ -59,10 +59,10 @@ export function listUngraded({ attempts, sideFiles }: LearnerSubmissions): SideF
 
 /** The exercises of which there is nothing, or only the stub. What cannot be graded is no zero. */
 function listZeros(
-  { attempts, perhaps }: LearnerSubmissions,
+  { attempts, possibleMatches }: LearnerSubmissions,
   exercises: readonly string[],
 ): string[] {
-  if (perhaps.length > 0 || hasOnlyUnrelatedFiles(attempts, exercises)) return [];
+  if (possibleMatches.length > 0 || hasOnlyUnrelatedFiles(attempts, exercises)) return [];
   const files = attempts.map((attempt) => findExerciseFiles(attempt, exercises));
   return exercises.filter((id) =>
     attempts.every((attempt, at) => {

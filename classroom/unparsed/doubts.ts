@@ -6,7 +6,7 @@ import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import { latenessOf } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { nameSome } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/name-some.ts';
 
 /** Something unread that can change one learner's grade. */
 export interface Doubt {
@@ -41,7 +41,7 @@ export function askOnce(doubts: readonly Doubt[]): Question[] {
       learners: [...held.keys()],
       exercises: [...new Set([...held.values()].flat())],
       held: [...held],
-      text: makeVisible(`${own[0]!.question}: ${nameSome([...new Set(found)])}.`),
+      text: makeVisible(`${own[0]!.question}: ${formatNameList([...new Set(found)])}.`),
       remedy: [remedy, ...new Set(own.flatMap(({ otherwise }) => otherwise || []))].join('\n'),
     };
   });

@@ -33,7 +33,9 @@ export function findPartners(
   assignment: Assignment,
   trees: string,
 ): Partner[] {
-  const absent = learners.filter(({ attempts, perhaps }) => attempts.length + perhaps.length === 0);
+  const absent = learners.filter(
+    ({ attempts, possibleMatches }) => attempts.length + possibleMatches.length === 0,
+  );
   if (absent.length === 0) return [];
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
   // To search all lines of a large class for all learners would take minutes.
@@ -132,8 +134,8 @@ export function sharePartnersWork(arrivals: ClassSubmissions): ClassSubmissions 
     const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
     if (!only || more.length > 0) return learner;
     const other = learners.find(({ person }) => person.id === only.submitter)!;
-    const why = [`the partner of ${formatLearner(other)}: "${only.text}"`];
-    return { ...learner, why, attempts: other.attempts, sideFiles: other.sideFiles };
+    const matchReasons = [`the partner of ${formatLearner(other)}: "${only.text}"`];
+    return { ...learner, matchReasons, attempts: other.attempts, sideFiles: other.sideFiles };
   };
   return { ...arrivals, learners: learners.map(share) };
 }

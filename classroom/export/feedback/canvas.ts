@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { type EntryKind, kindOfFile } from '../../intake/entry.ts';
-import { type Feedback, feedbackMarkdown } from '../../pages/feedback.ts';
-import { feedbackPage } from '../../pages/feedback-page.ts';
+import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
+import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { type Packed, packTar, packZip } from './pack.ts';
 import { byMail, type Delivery, obstacles, type Plan, type RoutedClass } from './route.ts';
 import { findMailboxes, type Mailbox } from './uploads.ts';
@@ -11,7 +11,7 @@ interface Form {
   make(feedback: Feedback): Promise<string | Buffer>;
 }
 
-const page = (feedback: Feedback): Packed[] => [['feedback.html', feedbackPage(feedback)]];
+const page = (feedback: Feedback): Packed[] => [['feedback.html', renderFeedbackPage(feedback)]];
 
 /** Canvas shows the feedback under the name of the learner's own file, so it must be of that file's kind, or it would not open. */
 const forms: Partial<Record<EntryKind, Form>> = {
@@ -20,7 +20,7 @@ const forms: Partial<Record<EntryKind, Form>> = {
   'tar.gz': { ending: 'tar.gz', make: async (feedback) => gzipSync(await packTar(page(feedback))) },
   typescript: {
     ending: 'ts',
-    make: async (feedback) => feedbackMarkdown(feedback).replace(/^(?=.)/gm, '// '),
+    make: async (feedback) => formatFeedbackMarkdown(feedback).replace(/^(?=.)/gm, '// '),
   },
 };
 

@@ -1,7 +1,7 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { Feedback } from '../../pages/feedback.ts';
-import { feedbackPage } from '../../pages/feedback-page.ts';
-import { fileNames } from '../../pages/file-names.ts';
+import { renderFeedbackPage } from '../../pages/feedback-page.ts';
+import { assignFileNames } from '../../pages/file-names.ts';
 import { words } from '../../pages/wording.ts';
 import { csv } from '../csv.ts';
 import { notesOf, tellNotes } from '../notes.ts';
@@ -16,11 +16,11 @@ const header = ['email', 'name', 'id', 'assignment', 'points', 'of', 'attachment
 
 /** A page for each learner, and `list.csv`, from which a mail merge sends them. */
 export function routeMail({ rows, lineNotes }: RoutedClass): Plan {
-  const names = fileNames(rows.map(({ learner }) => learner.id));
+  const names = assignFileNames(rows.map(({ learner }) => learner.id));
   const fileOf = ({ learner }: GradebookRow) => `feedback-${names.get(learner.id)}.html`;
   const deliver = (row: GradebookRow): Delivery => ({
     readers: [row],
-    make: (feedback) => [fileOf(row), feedbackPage(feedback)],
+    make: (feedback) => [fileOf(row), renderFeedbackPage(feedback)],
   });
   const lineOf = ({ row, title, of }: Feedback) => {
     const points = row.excused ? words.excusedShort : row.total;

@@ -2,7 +2,7 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { listNameVariants } from '../../matching/normalize.ts';
-import { feedbackPage } from '../../pages/feedback-page.ts';
+import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
 import type { FilledFile } from '../lms-table/filled-file.ts';
@@ -47,7 +47,7 @@ function deliver({ account, readers }: Mailbox): Delivery {
     make: (feedback) => {
       const words = feedback.row.learner.name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['Participant'];
       const name = [...words.join(' ')].slice(0, 40).join('');
-      return [`${name}_${account}_assignfeedback_file_feedback.html`, feedbackPage(feedback)];
+      return [`${name}_${account}_assignfeedback_file_feedback.html`, renderFeedbackPage(feedback)];
     },
   };
 }

@@ -3,7 +3,7 @@ import { CommentedFiles } from '../../adjustments/commented-files.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { type Gradebook, type GradebookRow, hasNothing } from '../../gradebook/gradebook.ts';
 import type { OpenedClass } from '../../opened-class.ts';
-import { type Feedback, feedbackMarkdown } from '../../pages/feedback.ts';
+import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
 import type { Exported } from '../exported.ts';
 import type { ArchiveFormat } from '../formats.ts';
@@ -84,7 +84,7 @@ function shareFeedback(members: readonly Feedback[]): Feedback | null {
   const shared = members.map((one) => {
     return { ...one, row: { ...one.row, learner: { ...one.row.learner, name } } };
   });
-  return new Set(shared.map(feedbackMarkdown)).size === 1 ? shared[0]! : null;
+  return new Set(shared.map(formatFeedbackMarkdown)).size === 1 ? shared[0]! : null;
 }
 
 function isUngraded(row: GradebookRow): boolean {

@@ -6,7 +6,7 @@ import { labelCanvas } from '../../intake/downloads/canvas.ts';
 import { labelMoodle } from '../../intake/downloads/moodle.ts';
 import type { ClassEntry } from '../../intake/entry.ts';
 import { listNameVariants } from '../../matching/normalize.ts';
-import { canBeOnePerson } from '../../matching/shared-name.ts';
+import { couldBeSamePerson } from '../../matching/shared-name.ts';
 
 /** An entry of a platform's download: the way back to those who uploaded it. */
 export interface Upload {
@@ -98,6 +98,6 @@ function chooseReaders(name: string, sharing: readonly GradebookRow[]): readonly
   return sharing.filter(
     ({ learner }) =>
       learner.name === learner.id ||
-      [learner.name, learner.group].some((own) => own !== '' && canBeOnePerson(name, own)),
+      [learner.name, learner.group].some((own) => own !== '' && couldBeSamePerson(name, own)),
   );
 }

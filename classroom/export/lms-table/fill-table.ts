@@ -4,7 +4,7 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
-import { nameSome } from '../../pages/name-some.ts';
+import { formatNameList } from '../../pages/name-some.ts';
 import { isCanvasGradebook } from '../../tables/canvas-gradebook.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
@@ -140,7 +140,7 @@ function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Export
     ...tellList('Excused, so their cells are unchanged', having('excused').map(nameOf)),
     ...(strangers.length > 0
       ? [
-          `Not in the class, so their rows are unchanged: ${nameSome(strangers.map(([, name]) => name))}.`,
+          `Not in the class, so their rows are unchanged: ${formatNameList(strangers.map(([, name]) => name))}.`,
         ]
       : []),
     ...[...left].flatMap(([obstacle, names]) => {

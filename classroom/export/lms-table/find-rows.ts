@@ -5,7 +5,7 @@ import type { RosterLearner } from '../../assignment/roster-learner.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { normalizeId } from '../../matching/normalize.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
-import { canBeOnePerson } from '../../matching/shared-name.ts';
+import { couldBeSamePerson } from '../../matching/shared-name.ts';
 import { findColumn, identities, kindOfColumn } from '../../tables/column-kinds.ts';
 import type { Table } from '../../tables/table.ts';
 import type { FilledFile } from './filled-file.ts';
@@ -81,7 +81,7 @@ function readRow(clues: readonly Clue[], place: number, section: string) {
   const isContradicted = filled.some(({ kind, texts }) =>
     kind === 'id'
       ? found.every((clue) => clue.kind === 'name')
-      : people.some(({ id, name }) => name !== id && !canBeOnePerson(texts[place]!, name)),
+      : people.some(({ id, name }) => name !== id && !couldBeSamePerson(texts[place]!, name)),
   );
   return { people, isSure: agreed.length > 0 && people.length === 1 && !isContradicted };
 }
@@ -132,8 +132,8 @@ function listIds(index: RosterIndex, { header, rows, path }: Table, grades: numb
 }
 
 function findId(index: RosterIndex, id: string): RosterLearner[] {
-  const asLogin = [...index.likeIds.find(id.replace(/@.*/, ''))].filter(({ email }) => !email);
-  const ways = [index.ids.find(id), index.likeIds.find(id), index.mailboxes.find(id), asLogin];
+  const asLogin = [...index.fuzzyIds.find(id.replace(/@.*/, ''))].filter(({ email }) => !email);
+  const ways = [index.ids.find(id), index.fuzzyIds.find(id), index.mailboxes.find(id), asLogin];
   return ways.map((people) => [...people]).find(({ length }) => length > 0) ?? [];
 }
 

@@ -1,8 +1,8 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { canBeOnePerson } from '../../matching/shared-name.ts';
-import { nameSome } from '../../pages/name-some.ts';
+import { couldBeSamePerson } from '../../matching/shared-name.ts';
+import { formatNameList } from '../../pages/name-some.ts';
 import { type ColumnKind, identities, kindOfColumn } from '../../tables/column-kinds.ts';
 import { isSameName, nameFinder } from '../../tables/name-finder.ts';
 import type { Table } from '../../tables/table.ts';
@@ -55,15 +55,15 @@ export function matchLearners(
           ]),
       ...(doubled.length > 0
         ? [
-            `Left unchanged because they appear in several rows of ${table.path}: ${nameSome(doubled)}.`,
+            `Left unchanged because they appear in several rows of ${table.path}: ${formatNameList(doubled)}.`,
           ]
         : []),
       ...(misnamed.length > 0
         ? [
-            `Skipped because another student has the same id in ${table.path}: ${nameSome(misnamed.map(({ learner }) => `${learner.name} (${learner.id})`))}.`,
+            `Skipped because another student has the same id in ${table.path}: ${formatNameList(misnamed.map(({ learner }) => `${learner.name} (${learner.id})`))}.`,
           ]
         : []),
-      ...(missing.length > 0 ? [`Not in ${table.path}: ${nameSome(missing)}.`] : []),
+      ...(missing.length > 0 ? [`Not in ${table.path}: ${formatNameList(missing)}.`] : []),
     ],
   };
 }
@@ -132,7 +132,7 @@ function matchNames(class_: readonly NamedRow[], table: Table, places: readonly 
 /** An id can be the same by accident, such as a number of another system's. */
 function isNamedOtherwise({ learner }: GradebookRow, table: Table, place: number): boolean {
   const { name } = nameAndSection(table, place);
-  return learner.name !== learner.id && !canBeOnePerson(name, learner.name);
+  return learner.name !== learner.id && !couldBeSamePerson(name, learner.name);
 }
 
 function nameAndSection({ header, rows }: Table, place: number) {

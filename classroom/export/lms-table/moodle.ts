@@ -1,7 +1,7 @@
 import { markup } from '../../../text/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
-import { nameSome } from '../../pages/name-some.ts';
+import { formatNameList } from '../../pages/name-some.ts';
 import { words } from '../../pages/wording.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';
@@ -54,11 +54,11 @@ export function fillMoodle(
     ...match.remarks,
     ...(excused.length > 0
       ? [
-          `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${nameSome(excused)}.`,
+          `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${formatNameList(excused)}.`,
         ]
       : []),
     ...(ownComments.length > 0
-      ? [`Your existing comments were kept for: ${nameSome(ownComments)}.`]
+      ? [`Your existing comments were kept for: ${formatNameList(ownComments)}.`]
       : []),
   ]);
 }

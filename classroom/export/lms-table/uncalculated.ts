@@ -1,5 +1,5 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { nameSome } from '../../pages/name-some.ts';
+import { formatNameList } from '../../pages/name-some.ts';
 import { type CellAnnotation, calculateAdvice, type Sheet } from '../../tables/workbook.ts';
 
 export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {
@@ -12,7 +12,7 @@ export function explainUncalculated<T>(cells: readonly CellAnnotation[], search:
     return search();
   } catch (error) {
     if (!(error instanceof ClassInputError) || cells.length === 0) throw error;
-    const addresses = nameSome(cells.map(({ address }) => address));
+    const addresses = formatNameList(cells.map(({ address }) => address));
     const explained = new ClassInputError(
       `${error.message}\nThese cells look empty because the file has no saved results for their formulas: ${addresses}.`,
       `${calculateAdvice}\nIf that doesn't help: ${error.fix}`,

@@ -7,7 +7,7 @@ export interface RowView {
   readonly group: string | null;
   /** The test results, formatted. */
   readonly computed: string;
-  readonly most: number;
+  readonly maxPoints: number;
   /** The late penalty in percent. Always 0 for a group. */
   readonly percentOff: number;
   readonly override: ManualPoints | null;
@@ -117,14 +117,14 @@ export class PointsRow {
 
   /** `sent` is the value of an earlier save that's still in flight. */
   async #send(fields: string, sent?: number | null): Promise<boolean> {
-    const { group, override, most } = this.#view;
+    const { group, override, maxPoints } = this.#view;
     const points = this.#readPoints();
     const result = await this.#saveDecision({
       do: 'points',
       group,
       points,
       reason: this.#reason.value.trim(),
-      bonus: points !== null && points > most,
+      bonus: points !== null && points > maxPoints,
       latePenalty: group !== null || !this.#waived.checked,
       was: override?.points ?? null,
       ...(sent === undefined ? { wasReason: override?.reason ?? '' } : { sent }),
@@ -156,7 +156,7 @@ export class PointsRow {
 
   /** Returns the validation error to show, or null if the fields are valid. */
   #validate(): (string | Node)[] | null {
-    const { most, override } = this.#view;
+    const { maxPoints, override } = this.#view;
     const points = this.#readPoints();
     if (points === null) {
       const reason = this.#reason.value.trim();
@@ -165,14 +165,16 @@ export class PointsRow {
     }
     if (points === override?.points) return null;
     if (!decimalPattern.test(this.#points.value.trim()))
-      return [`Not saved: “${this.#points.value}” is not a number from 0 to ${most}, such as 0.5.`];
-    if (points <= most || points === this.#confirmedBonus) return null;
+      return [
+        `Not saved: “${this.#points.value}” is not a number from 0 to ${maxPoints}, such as 0.5.`,
+      ];
+    if (points <= maxPoints || points === this.#confirmedBonus) return null;
     const confirm = () => {
       this.#confirmedBonus = points;
       void this.save();
     };
     return [
-      `Not saved: ${points} points is more than the maximum of ${most}. `,
+      `Not saved: ${points} points is more than the maximum of ${maxPoints}. `,
       createButton(`Award ${points} as a bonus`, confirm),
     ];
   }
