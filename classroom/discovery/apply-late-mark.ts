@@ -1,6 +1,6 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import type { MatchedLearner } from '../matching/seat-learners.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 /** Marks an attempt as late or on time if a folder or file name says so. */

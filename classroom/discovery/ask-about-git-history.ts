@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';
 import { incursPenalty } from './resolve-submission-times.ts';

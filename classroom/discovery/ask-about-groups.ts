@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { Question } from '../gradebook/questions.ts';
-import type { MatchedLearner } from '../matching/seat-learners.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';

@@ -10,7 +10,7 @@ import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
 import { createNameClues } from '../matching/find-learner.ts';
-import { matchLearners } from '../matching/seat-learners.ts';
+import { matchLearners } from '../matching/match-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { Files } from '../testing/made-archives.ts';
 import { type DownloadShape, handedIn, type Person, shapes } from '../testing/made-downloads.ts';

@@ -6,7 +6,7 @@ import type { FoundWork } from '../intake/find-work/find-work.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { TakenIn } from '../intake/take-in.ts';
-import type { MatchedLearner } from '../matching/seat-learners.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { UnreadValue } from '../unparsed/unread-value.ts';
 
 /** A submission attempt whose files have been read and matched to exercises. */

@@ -19,7 +19,7 @@ import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { takeIn } from '../intake/take-in.ts';
 import { createNameClues } from '../matching/find-learner.ts';
-import { type MatchedLearner, matchLearners } from '../matching/seat-learners.ts';
+import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { kindOfEnding } from '../unparsed/kind-of-file.ts';
 import { applyLateMark } from './apply-late-mark.ts';

@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { isLate } from '../unparsed/doubts.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';

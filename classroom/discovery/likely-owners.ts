@@ -1,6 +1,6 @@
+import type { MatchedLearner } from '../matching/match-learners.ts';
+import { getNameWords } from '../matching/name-words.ts';
 import { listNameVariants, normalizeId } from '../matching/normalize.ts';
-import type { MatchedLearner } from '../matching/seat-learners.ts';
-import { getNameWords } from '../matching/shared-name.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Returns the students who might own an entry that wasn't matched to anyone. */

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';

@@ -2,7 +2,7 @@ import { quoteWord } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
 import { askForZones } from '../unparsed/ask-for-zones.ts';
 import { askBesideZeros } from '../unparsed/beside-zero.ts';

@@ -3,7 +3,7 @@ import type { FoundAttempt } from '../intake/attempt.ts';
 import type { HandIn } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import { holdsCode, type SideFile } from '../intake/side-file.ts';
-import type { MatchedLearner } from '../matching/seat-learners.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
 
 /** Names of the files that teachers and platforms put next to the students' entries. */

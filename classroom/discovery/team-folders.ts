@@ -7,8 +7,8 @@ import { listNames } from '../intake/entry.ts';
 import type { EntryPlace, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind } from '../intake/folder-names.ts';
 import type { HandIn } from '../intake/hand-in.ts';
-import type { MatchedLearner } from '../matching/seat-learners.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { GroupMeaning, LearnerSubmissions } from './class-submissions.ts';
 

@@ -1,5 +1,5 @@
 import { type GradebookRow, hasNothing } from '../gradebook/gradebook.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 
 /** A class in a form for elsewhere. */
 export interface Exported {

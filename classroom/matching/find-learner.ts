@@ -4,10 +4,10 @@ import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { ClassEntry } from '../intake/entry.ts';
 import type { FindLearner, NameClues } from '../intake/find-entries.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
+import { ClueExtractor } from './clue-extractor.ts';
 import { matchOwner } from './match-owner.ts';
+import { getNameWords, isGenericWord } from './name-words.ts';
 import { RosterIndex } from './roster-index.ts';
-import { getNameWords, isGenericWord } from './shared-name.ts';
-import { ClueExtractor } from './text-reader.ts';
 
 /**
  * Creates a function that finds the student a single file or folder belongs to, before all entries

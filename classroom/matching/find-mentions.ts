@@ -1,7 +1,7 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { getNameWords } from './name-words.ts';
 import { normalizeId } from './normalize.ts';
 import type { LearnerSet, RosterIndex } from './roster-index.ts';
-import { getNameWords } from './shared-name.ts';
 
 /** A token between separators in normalized text. */
 export interface Word {

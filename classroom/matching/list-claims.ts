@@ -1,12 +1,12 @@
 import type { Owner } from '../intake/downloads/label.ts';
 import { classifyFolder } from '../intake/folder-names.ts';
 import type { HandIn } from '../intake/hand-in.ts';
+import { createAccountResolver } from './account-resolver.ts';
+import { applyStatement, type Statement } from './apply-statement.ts';
+import { ClueExtractor } from './clue-extractor.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
 import { type Match, matchOwner } from './match-owner.ts';
 import type { RosterIndex } from './roster-index.ts';
-import { createAccountResolver } from './settle-accounts.ts';
-import { ClueExtractor } from './text-reader.ts';
-import { applyStatement, type Statement } from './weigh-statement.ts';
 
 /** One owner of a submission and the roster match for that owner, based on all clues. */
 export interface Claim {

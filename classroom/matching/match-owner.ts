@@ -1,10 +1,10 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import type { Clue, MatchMethod } from './clue.ts';
+import type { ClueExtractor } from './clue-extractor.ts';
 import { listClues } from './list-clues.ts';
+import { couldBeSamePerson } from './name-words.ts';
 import type { RosterIndex } from './roster-index.ts';
-import { couldBeSamePerson } from './shared-name.ts';
-import type { ClueExtractor } from './text-reader.ts';
 
 /** The result of looking up a submission's owner in the roster. */
 export interface Match {

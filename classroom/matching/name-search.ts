@@ -3,9 +3,9 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { HandIn } from '../intake/hand-in.ts';
 import { findMentions, type Mention, splitWords } from './find-mentions.ts';
+import { getNameWords } from './name-words.ts';
 import { normalizeId } from './normalize.ts';
 import { RosterIndex } from './roster-index.ts';
-import { getNameWords } from './shared-name.ts';
 
 const maxSearchedLength = 1000;
 

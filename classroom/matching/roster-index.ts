@@ -1,7 +1,7 @@
 import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { getNameWords } from './name-words.ts';
 import { listNameVariants, normalizeId } from './normalize.ts';
-import { getNameWords } from './shared-name.ts';
 
 export type LearnerSet = ReadonlySet<RosterLearner>;
 

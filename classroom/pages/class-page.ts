@@ -8,7 +8,7 @@ import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { Copies } from '../similarity/copies.ts';
 import { renderLearnerLink } from './learner-link.ts';
-import { type AttentionData, renderNeedsAttention } from './needs-a-look.ts';
+import { type AttentionData, renderNeedsAttention } from './needs-attention.ts';
 import { renderPage, renderStats } from './page.ts';
 import { renderPenaltyTables } from './penalty-tables.ts';
 import { sortScript } from './sort-script.ts';

@@ -1,6 +1,6 @@
 import { takesPenalty } from '../gradebook/cell.ts';
 import type { Gradebook, UnsureTimes } from '../gradebook/gradebook.ts';
-import { formatNameList } from './name-some.ts';
+import { formatNameList } from './format-name-list.ts';
 
 /** What the teacher should know of times that are unsure, a sentence or two for each kind. `nameOf` is undefined for whom it does not concern. */
 export function tellUnsureTimes(

@@ -5,7 +5,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import type { StoredWork } from '../store/read-rows.ts';
 import { shorten } from './files.ts';
 import type { Recalled } from './set-up.ts';

@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
+import { couldBeSamePerson } from '../matching/name-words.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import { couldBeSamePerson } from '../matching/shared-name.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import type { Week } from './week.ts';
 

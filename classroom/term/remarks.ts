@@ -1,5 +1,5 @@
 import { countNoun } from '../../text/words.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
 import { hasRoster } from './follow-learners.ts';
 import { isWaitedFor, type Term, type TermRow, type WeekStatus } from './term.ts';

@@ -2,7 +2,7 @@ import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-su
 import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { holdsCode, isExpected, type SideFile } from '../intake/side-file.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { askOnce, type Doubt } from './doubts.ts';
 import { kindOfEnding, kindOfName } from './kind-of-file.ts';
 

@@ -6,7 +6,7 @@ import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import { latenessOf } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 
 /** Something unread that can change one learner's grade. */
 export interface Doubt {

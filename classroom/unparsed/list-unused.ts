@@ -6,7 +6,7 @@ import { listMissing } from '../discovery/describe-attempt.ts';
 import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { isExpected } from '../intake/side-file.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { listUngraded } from './beside-zero.ts';
 import { kindOfName } from './kind-of-file.ts';
 

@@ -5,8 +5,8 @@ import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';
 import { labelMoodle } from '../../intake/downloads/moodle.ts';
 import type { ClassEntry } from '../../intake/entry.ts';
+import { couldBeSamePerson } from '../../matching/name-words.ts';
 import { listNameVariants } from '../../matching/normalize.ts';
-import { couldBeSamePerson } from '../../matching/shared-name.ts';
 
 /** An entry of a platform's download: the way back to those who uploaded it. */
 export interface Upload {

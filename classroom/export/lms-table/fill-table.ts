@@ -4,7 +4,7 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
-import { formatNameList } from '../../pages/name-some.ts';
+import { formatNameList } from '../../pages/format-name-list.ts';
 import { isCanvasGradebook } from '../../tables/canvas-gradebook.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';

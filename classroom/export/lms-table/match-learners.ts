@@ -1,8 +1,8 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { couldBeSamePerson } from '../../matching/shared-name.ts';
-import { formatNameList } from '../../pages/name-some.ts';
+import { couldBeSamePerson } from '../../matching/name-words.ts';
+import { formatNameList } from '../../pages/format-name-list.ts';
 import { type ColumnKind, identities, kindOfColumn } from '../../tables/column-kinds.ts';
 import { isSameName, nameFinder } from '../../tables/name-finder.ts';
 import type { Table } from '../../tables/table.ts';

@@ -1,7 +1,7 @@
 import { markup } from '../../../text/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
-import { formatNameList } from '../../pages/name-some.ts';
+import { formatNameList } from '../../pages/format-name-list.ts';
 import { words } from '../../pages/wording.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';

@@ -1,5 +1,5 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { formatNameList } from '../../pages/name-some.ts';
+import { formatNameList } from '../../pages/format-name-list.ts';
 import { type CellAnnotation, calculateAdvice, type Sheet } from '../../tables/workbook.ts';
 
 export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {

@@ -7,9 +7,9 @@ import {
   splitWords,
   type Word,
 } from './find-mentions.ts';
+import { isGenericWord } from './name-words.ts';
 import { innerSeparators, listCommon, NamingPatterns } from './naming-patterns.ts';
 import type { RosterIndex } from './roster-index.ts';
-import { isGenericWord } from './shared-name.ts';
 
 /**
  * Finds clues to a student's identity inside longer strings, such as file names. An id, login,

@@ -3,7 +3,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { ClassEntry } from '../intake/entry.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
-import { matchLearners } from './seat-learners.ts';
+import { matchLearners } from './match-learners.ts';
 
 /**
  * Matches entries with these names against a roster. `*.zip` is an archive, `week-1-*` a GitHub

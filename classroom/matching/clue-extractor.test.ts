@@ -4,7 +4,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { ClassEntry } from '../intake/entry.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
-import { matchLearners } from './seat-learners.ts';
+import { matchLearners } from './match-learners.ts';
 
 /**
  * Returns, for each entry, the ids of the students it's assigned to. `rows` are `id,name,login`.

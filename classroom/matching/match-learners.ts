@@ -1,12 +1,12 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { idOfOwner, keyOfOwner, type Owner } from '../intake/downloads/label.ts';
 import type { HandIn } from '../intake/hand-in.ts';
-import { formatNameList } from '../pages/name-some.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
 import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
 import { type Claim, listClaims } from './list-claims.ts';
-import { findSimilarNames } from './near-names.ts';
 import { RosterIndex } from './roster-index.ts';
+import { findSimilarNames } from './similar-names.ts';
 
 /** A student and the submissions that were matched to them. */
 export interface MatchedLearner {

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Match } from './match-owner.ts';
-import { couldBeSamePerson } from './shared-name.ts';
+import { couldBeSamePerson } from './name-words.ts';
 
 /**
  * Evidence of an entry's owner other than its name: a signature in the submission, or a row in a

@@ -9,7 +9,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { writeFiles } from '../testing/made-archives.ts';
-import { renderNeedsAttention } from './needs-a-look.ts';
+import { renderNeedsAttention } from './needs-attention.ts';
 import { renderQuestionItem } from './question-item.ts';
 
 const catalog = readCatalog(courseRoot);
