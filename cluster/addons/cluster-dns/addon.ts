@@ -1,5 +1,8 @@
 import { systemAddresses } from '../../kubernetes/apiserver/system-addresses.ts';
-import type { NameQuestion, NameReply } from '../../kubernetes/components/cluster-dns/question.ts';
+import type {
+  ClusterDnsQuery,
+  ClusterDnsResponse,
+} from '../../kubernetes/components/cluster-dns/question.ts';
 import type { Addon } from '../addon.ts';
 import { answerDatagrams, answerStream, listen } from './listen.ts';
 
@@ -12,7 +15,8 @@ export const clusterDns: Addon = {
   id: 'cluster-dns',
   async open({ ask, machines }) {
     const { nameServer: address } = systemAddresses(machines.addresses.services);
-    const askName = (question: NameQuestion) => ask('cluster DNS', question) as Promise<NameReply>;
+    const askName = (question: ClusterDnsQuery) =>
+      ask('cluster DNS', question) as Promise<ClusterDnsResponse>;
     machines.setNameServer({
       address,
       answerDatagrams: (socket, admit) => answerDatagrams(socket, askName, admit),

@@ -10,13 +10,13 @@ import {
   TRUNCATED_RESPONSE,
 } from 'dns-packet';
 import type {
+  ClusterDnsQuery,
+  ClusterDnsResponse,
   NamedRecord,
-  NameQuestion,
-  NameReply,
 } from '../../kubernetes/components/cluster-dns/question.ts';
 
 /** Asks the cluster for a name. */
-export type AskName = (question: NameQuestion) => Promise<NameReply>;
+export type AskName = (question: ClusterDnsQuery) => Promise<ClusterDnsResponse>;
 
 /** How long a client can remember an answer. As CoreDNS, because Pods come and go. */
 const ttl = 5;
@@ -80,7 +80,7 @@ function read(packet: Buffer): DecodedPacket | undefined {
   }
 }
 
-interface Reply extends Partial<Omit<NameReply, 'status'>> {
+interface Reply extends Partial<Omit<ClusterDnsResponse, 'status'>> {
   readonly status: Status;
   /** There is more, for those who ask over TCP. */
   readonly isCut?: boolean;

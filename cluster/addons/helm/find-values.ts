@@ -1,5 +1,5 @@
 import type { Chart, JsonObject } from 'course/kit';
-import type { HelmAnswers } from '../../kubernetes/components/helm/question.ts';
+import type { HelmResponses } from '../../kubernetes/components/helm/question.ts';
 import type { LoadedChart } from './charts/loaded-chart.ts';
 import { readTable } from './charts/read-chart.ts';
 import type { ClusterApi } from './cluster/cluster-api.ts';
@@ -19,7 +19,7 @@ export async function findValues(
   chart: LoadedChart,
   { files, settings }: GivenValues,
   last: JsonObject = {},
-): Promise<Extract<HelmAnswers['values'], { all: unknown }>> {
+): Promise<Extract<HelmResponses['values'], { all: unknown }>> {
   const tables = files.map(readValues);
   const isNew =
     tables.some((table) => Object.keys(table).length > 0) || settings.some(({ text }) => text);

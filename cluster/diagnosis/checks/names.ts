@@ -1,5 +1,5 @@
 import type { Service } from 'course/kit';
-import type { NameReply } from '../../kubernetes/components/cluster-dns/question.ts';
+import type { ClusterDnsResponse } from '../../kubernetes/components/cluster-dns/question.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { deploymentsUrl, listPods, makeDeployment } from '../objects.ts';
 
@@ -34,6 +34,9 @@ export const nameChecks: readonly DiagnosisCheck[] = [
 /** The status, and the addresses. */
 async function find(cluster: DiagnosisCluster, service: string, type = 'A'): Promise<string[]> {
   const name = `${service}.default.svc.cluster.local`;
-  const { status, answers } = await cluster.question<NameReply>('cluster DNS', { name, type });
+  const { status, answers } = await cluster.question<ClusterDnsResponse>('cluster DNS', {
+    name,
+    type,
+  });
   return [status, ...answers.map(({ data }) => String(data)).sort()];
 }

@@ -1,8 +1,8 @@
-import type { HelmAnswers, HelmQuestion } from '../../kubernetes/components/helm/question.ts';
+import type { HelmRequest, HelmResponses } from '../../kubernetes/components/helm/question.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
-const ask = <Q extends HelmQuestion>(cluster: DiagnosisCluster, question: Q) =>
-  cluster.question<HelmAnswers[Q['about']]>('helm', question);
+const ask = <Q extends HelmRequest>(cluster: DiagnosisCluster, question: Q) =>
+  cluster.question<HelmResponses[Q['about']]>('helm', question);
 
 /** What `cluster install` wants to know. */
 export const packageChecks: readonly DiagnosisCheck[] = [

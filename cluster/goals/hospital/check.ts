@@ -28,9 +28,9 @@ async function tellWard(cluster: GoalCluster, size: number): Promise<string | un
   if (typeof found === 'string') return found;
   const refusal = await tryEviction(cluster, found.pod);
   if (refusal) return `The apiserver refuses to evict a \`ward\` Pod: ${refusal}`;
-  const { healthy, wanted } = countHealthy(found.budget, Array(size).fill(found.pod));
-  if (healthy - wanted === 1) return undefined;
-  return `If \`ward\` has ${size} Pods, a drain can evict ${Math.max(0, healthy - wanted)} of them at once.`;
+  const { healthy, desiredHealthy } = countHealthy(found.budget, Array(size).fill(found.pod));
+  if (healthy - desiredHealthy === 1) return undefined;
+  return `If \`ward\` has ${size} Pods, a drain can evict ${Math.max(0, healthy - desiredHealthy)} of them at once.`;
 }
 
 /** The one budget of a Deployment, and one of its Pods; or a sentence that says what is missing. */

@@ -1,6 +1,6 @@
 import { type CronJobSpec, deepEqual } from 'course/kit';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
-import { formatTimeIn } from '../../kubernetes/components/cronjob/time-zone.ts';
+import { formatTimeInZone } from '../../kubernetes/components/cronjob/time-zone.ts';
 import { checkDemands } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -51,7 +51,7 @@ function tellWrongTime(schedule: string, timeZone: string | undefined): string {
     if (next === undefined) return 'This schedule would never start a Job.';
     const wanted = findNextTime('15 3 * * *', time, lisbon)!;
     if (next !== wanted) {
-      const clock = formatTimeIn(next, lisbon).slice(11, 16);
+      const clock = formatTimeInZone(next, lisbon).slice(11, 16);
       return clock === '03:15'
         ? 'On some days, no Job would start.'
         : `A Job would start at ${clock} Lisbon time, for at least part of the year.`;

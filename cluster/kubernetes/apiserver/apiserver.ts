@@ -54,11 +54,11 @@ import { createExpiringStore, type LeasingStore } from './registries/expiring-st
 import { createLoggedRegistry } from './registries/logged-registry.ts';
 import { migrateCustomResourceKeys } from './registries/migrate-custom-resource-keys.ts';
 import {
+  defaultServiceNetwork,
   isBuiltIn,
   Registries,
-  type RegistrySurroundings,
+  type RegistriesOptions,
   registryParts,
-  usualServiceNetwork,
 } from './registries/registries.ts';
 import { enforceStorageQuota, quotaExceededError } from './storage-quota.ts';
 import { SystemServices } from './system-services.ts';
@@ -82,7 +82,7 @@ const eventSeconds = 3600;
 /** What the apiserver is given. */
 export interface ApiServerSurroundings
   extends Omit<
-      RegistrySurroundings,
+      RegistriesOptions,
       'eventStore' | 'catalog' | 'admission' | 'book' | 'warn' | 'calls'
     >,
     Loaders {
@@ -205,7 +205,7 @@ export class ApiServer implements Component, ApiBackend {
       for (const each of usualIngressClasses) createIfMissing(client, 'ingressclasses', each);
       createIfMissing(client, 'storageclasses', defaultStorageClass);
       for (const each of systemClasses) createIfMissing(client, 'priorityclasses', each);
-      const network = given.serviceNetwork ?? usualServiceNetwork;
+      const network = given.serviceNetwork ?? defaultServiceNetwork;
       this.#systemServices = new SystemServices(client, clock, network);
       this.#contents = new NamespaceInitializer(this.#caches, client, given.access.serverAuthority);
       this.#services = new ApiServiceRegistrar(catalog, client);

@@ -1,6 +1,6 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Subject } from 'course/kit';
 import type { ComponentFacts } from '../component.ts';
-import { allow, groupSubject, read } from '../components/roles.ts';
+import { allow, groupSubject, readVerbs } from '../components/roles.ts';
 
 const writeVerbs = ['create', 'delete', 'deletecollection', 'patch', 'update'];
 
@@ -36,17 +36,30 @@ const workloadResources: Readonly<Record<string, readonly string[]>> = {
 
 /** Resources that stay read-only, even for `edit` and `admin`. */
 const readOnlyRules: readonly PolicyRule[] = [
-  allow(read, '', 'events', 'limitranges', 'namespaces', 'pods/log', 'pods/status'),
-  allow(read, '', 'resourcequotas'),
-  allow(read, 'apps', 'controllerrevisions'),
-  allow(read, 'metrics.k8s.io', 'nodes', 'pods'),
+  allow(readVerbs, '', 'events', 'limitranges', 'namespaces', 'pods/log', 'pods/status'),
+  allow(readVerbs, '', 'resourcequotas'),
+  allow(readVerbs, 'apps', 'controllerrevisions'),
+  allow(readVerbs, 'metrics.k8s.io', 'nodes', 'pods'),
 ];
 
 const editRules: readonly PolicyRule[] = [
-  ...allowOnWorkloads([...read, ...writeVerbs]),
+  ...allowOnWorkloads([...readVerbs, ...writeVerbs]),
   ...readOnlyRules,
-  allow([...read, ...writeVerbs], '', 'secrets', 'pods/attach', 'pods/exec', 'pods/portforward'),
-  allow([...read, ...writeVerbs], '', 'pods/ephemeralcontainers', 'pods/proxy', 'services/proxy'),
+  allow(
+    [...readVerbs, ...writeVerbs],
+    '',
+    'secrets',
+    'pods/attach',
+    'pods/exec',
+    'pods/portforward',
+  ),
+  allow(
+    [...readVerbs, ...writeVerbs],
+    '',
+    'pods/ephemeralcontainers',
+    'pods/proxy',
+    'services/proxy',
+  ),
   allow(['create'], '', 'pods/eviction', 'serviceaccounts/token'),
   allow(['impersonate'], '', 'serviceaccounts'),
 ];
@@ -59,11 +72,11 @@ const userRoles: Readonly<Record<string, readonly PolicyRule[]>> = {
   'cluster-admin': [allow(['*'], '*', '*'), { verbs: ['*'], nonResourceURLs: ['*'] }],
   admin: [
     ...editRules,
-    allow([...read, ...writeVerbs], 'rbac.authorization.k8s.io', 'rolebindings', 'roles'),
+    allow([...readVerbs, ...writeVerbs], 'rbac.authorization.k8s.io', 'rolebindings', 'roles'),
     allow(['create'], 'authorization.k8s.io', 'localsubjectaccessreviews'),
   ],
   edit: editRules,
-  view: [...allowOnWorkloads(read), ...readOnlyRules],
+  view: [...allowOnWorkloads(readVerbs), ...readOnlyRules],
   'system:basic-user': [
     allow(
       ['create'],

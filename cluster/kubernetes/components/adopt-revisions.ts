@@ -2,7 +2,8 @@ import { type Client, controllerOf, type Stored } from 'course/kit';
 import { claimObjects } from '#small-cluster';
 
 /**
- * Adopts the ControllerRevisions that an earlier workload has orphaned. Otherwise they would hold the names that this one needs.
+ * Adopts ControllerRevisions orphaned by an earlier workload, which would otherwise occupy the
+ * names that this one needs.
  * Upstream: kubernetes pkg/controller/statefulset/stateful_set.go, adoptOrphanRevisions.
  */
 export function adoptRevisions(client: Client, workload: Stored): void {

@@ -1,22 +1,26 @@
 import { type Controller, type Stored, splitKey } from 'course/kit';
 
-/** What is kept as long as somebody uses it. */
-export interface Protected<T extends Stored> {
+/** How to look up and protect objects of one resource. */
+export interface ProtectionOptions<T extends Stored> {
   readonly find: (namespace: string, name: string) => T | undefined;
   readonly isUsed: (object: T) => boolean;
-  /** Has the object stay when it is deleted, or lets it go. */
-  readonly hold: (object: T, stays: boolean) => void;
+  /** Adds or removes the finalizer that blocks the object's deletion. */
+  readonly setProtected: (object: T, isProtected: boolean) => void;
 }
 
-/** A controller that lets nothing go before nobody uses it any more. */
-export function protectUsed<T extends Stored>({ find, isUsed, hold }: Protected<T>): Controller {
+/** Creates a controller that blocks the deletion of an object until it's no longer in use. */
+export function createProtectionController<T extends Stored>({
+  find,
+  isUsed,
+  setProtected,
+}: ProtectionOptions<T>): Controller {
   return {
     sync(key) {
       const { namespace, name } = splitKey(key);
       const object = find(namespace, name);
-      // One that is about to go cannot be held any more.
-      if (object && !object.metadata.deletionTimestamp) hold(object, true);
-      else if (object && !isUsed(object)) hold(object, false);
+      // A finalizer can't be added to an object that is already being deleted.
+      if (object && !object.metadata.deletionTimestamp) setProtected(object, true);
+      else if (object && !isUsed(object)) setProtected(object, false);
       return undefined;
     },
   };

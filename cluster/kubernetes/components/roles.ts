@@ -1,10 +1,9 @@
 import type { PolicyRule, Subject } from 'course/kit';
 import type { ComponentRole } from '../component.ts';
 
-/** To look at things. */
-export const read = ['get', 'list', 'watch'];
+export const readVerbs = ['get', 'list', 'watch'];
 
-/** A rule about resources of one group; the core group is ''. */
+/** Creates an RBAC rule for resources of one API group. The core group is ''. */
 export function allow(verbs: readonly string[], group: string, ...resources: string[]): PolicyRule {
   return { verbs: [...verbs], apiGroups: [group], resources };
 }
@@ -17,7 +16,10 @@ export function groupSubject(name: string): Subject {
   return { kind: 'Group', apiGroup: 'rbac.authorization.k8s.io', name };
 }
 
-/** The role of a controller with a ServiceAccount of its own, so that it may do no more than it has to. */
+/**
+ * Creates the role of a controller with its own ServiceAccount, so that it has only the permissions
+ * it needs.
+ */
 export function controllerRole(account: string, ...rules: PolicyRule[]): ComponentRole {
   const to: Subject = { kind: 'ServiceAccount', namespace: 'kube-system', name: account };
   return { name: `system:controller:${account}`, to, rules };

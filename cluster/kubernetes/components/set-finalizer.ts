@@ -1,17 +1,17 @@
 import type { Client, ResourceName, Stored } from 'course/kit';
 
-/** Has an object stay when it is deleted, or lets it go. */
+/** Adds or removes a finalizer, and skips the write if nothing would change. */
 export function setFinalizer(
   client: Client,
   resource: ResourceName,
   { metadata }: Stored,
   finalizer: string,
-  stays: boolean,
+  shouldHave: boolean,
 ): void {
-  const { uid, namespace = '', name, finalizers: before = [] } = metadata;
-  if (before.includes(finalizer) === stays) return;
-  const others = before.filter((each) => each !== finalizer);
-  const finalizers = stays ? [...others, finalizer] : others;
+  const { uid, namespace = '', name, finalizers: current = [] } = metadata;
+  if (current.includes(finalizer) === shouldHave) return;
+  const others = current.filter((each) => each !== finalizer);
+  const finalizers = shouldHave ? [...others, finalizer] : others;
   const patch = { metadata: { uid, finalizers } };
   client.patch(resource, namespace, name, { type: 'merge', patch });
 }

@@ -1,5 +1,5 @@
 import type { ReleaseObject } from 'course/kit';
-import type { HelmAnswers, HelmQuestion } from '../../../kubernetes/components/helm/question.ts';
+import type { HelmRequest, HelmResponses } from '../../../kubernetes/components/helm/question.ts';
 import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import type { NewRequest } from '../../../supervisor/request-queue.ts';
 import { HelmError } from '../helm-error.ts';
@@ -45,9 +45,9 @@ export class ClusterApi {
   }
 
   /** Asks the file of the exercise addons/helm-values. */
-  async ask<Q extends HelmQuestion>(question: Q): Promise<HelmAnswers[Q['about']]> {
+  async ask<Q extends HelmRequest>(question: Q): Promise<HelmResponses[Q['about']]> {
     const answer = await this.#connection.ask({ question: { to: 'helm', about: question } });
-    if ('told' in answer) return answer.told as HelmAnswers[Q['about']];
+    if ('told' in answer) return answer.told as HelmResponses[Q['about']];
     throw failure(answer);
   }
 }

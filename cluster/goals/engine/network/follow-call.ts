@@ -1,7 +1,7 @@
 // Follows a call through the name server, kube-proxy and the network plugin. Only a call that all of them let through is really made.
 import { isIPv4 } from 'node:net';
 import type { Pod, Stored } from 'course/kit';
-import type { NameReply } from '../../../kubernetes/components/cluster-dns/question.ts';
+import type { ClusterDnsResponse } from '../../../kubernetes/components/cluster-dns/question.ts';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { callFrom } from '../trials/inside.ts';
@@ -104,7 +104,10 @@ async function lookUp(cluster: GoalCluster, pod: Stored<Pod>, host: string): Pro
   if (alias?.ip) return [alias.ip];
   if (!(await reachesNameServer(cluster, pod))) return [];
   for (const name of listFullNames(pod, host)) {
-    const reply = await cluster.ask<NameReply>({ to: 'cluster DNS', about: { name, type: 'A' } });
+    const reply = await cluster.ask<ClusterDnsResponse>({
+      to: 'cluster DNS',
+      about: { name, type: 'A' },
+    });
     const addresses = reply.answers.flatMap((each) => (each.type === 'A' ? [each.data] : []));
     if (addresses.length > 0) return addresses;
   }

@@ -35,7 +35,7 @@ import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 import { createNamespaceRegistry } from './namespace-registry.ts';
 import { PrefixMappingStore } from './prefix-mapping-store.ts';
 
-/** The exercises of which registries are made. */
+/** The exercises whose modules the registries are built from. */
 export const registryParts = [
   'apiserver/registry',
   'apiserver/label-selectors',
@@ -43,104 +43,117 @@ export const registryParts = [
   'controllers/node-lifecycle',
 ] as const;
 
-/** What the registries are given. */
-export interface RegistrySurroundings {
+export interface RegistriesOptions {
   readonly parts: Pick<ClusterParts, (typeof registryParts)[number]>;
   readonly etcd: KeyValueStore;
-  /** Where Events are kept: not for ever. */
+  /** The store for Events, whose keys expire. */
   readonly eventStore: KeyValueStore;
   readonly clock: Clock;
   readonly random: Random;
-  /** Gives a uid that no object ever had. */
+  /** Returns a uid that has never been used. */
   readonly newUid: () => string;
   readonly catalog: Catalog;
-  /** Has the admission plugins change and check what is written. */
+  /** Runs the admission plugins, which mutate and validate writes. */
   readonly admission: Pick<Admission, 'wrapStrategy'>;
-  /** Reads the expressions that objects have. */
+  /** Compiles the CEL expressions in objects. */
   readonly book: ExpressionCompiler;
-  /** Tells the client of the request something. */
+  /** Sends a warning to the client that made the current request. */
   readonly warn: (text: string) => void;
-  /** Reaches the webhooks that convert objects. */
+  /** Calls conversion webhooks. */
   readonly calls: Pick<ExternalCalls, 'getResponse'>;
-  /** Where the addresses of Services are taken from; `10.96.0.0/16` by default. */
+  /** The CIDR that Service IPs are allocated from. Defaults to `10.96.0.0/16`. */
   readonly serviceNetwork?: string;
 }
 
-/** The addresses of Services if nobody wants others. */
-export const usualServiceNetwork = '10.96.0.0/16';
+export const defaultServiceNetwork = '10.96.0.0/16';
 
-/** A registry for each resource that is asked for, without guards. */
+/**
+ * Creates and caches one registry per resource, on demand. They do no authentication or
+ * authorization.
+ */
 export class Registries {
-  /** All of them behind one client. Those of defined resources have names like `widgets.example.com`. */
+  /**
+   * A client for all resources. Custom resources are addressed by names like `widgets.example.com`.
+   */
   readonly client: Client;
-  readonly #given: RegistrySurroundings;
-  readonly #opened = new Map<string, ResourceRegistry>();
+  readonly #options: RegistriesOptions;
+  readonly #cache = new Map<string, ResourceRegistry>();
 
-  constructor(given: RegistrySurroundings) {
-    this.#given = given;
+  constructor(options: RegistriesOptions) {
+    this.#options = options;
     this.client = new RegistryClient({
-      clock: given.clock,
-      patcher: createPatcher(given.parts['apiserver/patch']),
-      registryOf: (name) => this.of(findNamedType(name, () => given.catalog.defined.stored())),
+      clock: options.clock,
+      patcher: createPatcher(options.parts['apiserver/patch']),
+      registryOf: (name) => this.of(findNamedType(name, () => options.catalog.defined.stored())),
     });
   }
 
   /**
-   * The registry of a resource, built-in or defined by somebody. If a webhook makes the versions of the objects, its clients see them
-   * as they are stored: the cluster's own components do not wait for anybody.
+   * Returns the registry of a built-in or custom resource. Conversion webhooks are skipped, so such
+   * objects appear as stored, because the cluster's own components never wait for external calls.
    */
   of(resource: ServedResource | ApiResource): ResourceRegistry {
-    return this.#find(resource, (store) => store);
+    return this.#getOrCreate(resource, (store) => store);
   }
 
-  /** The same for clients from outside, who see all objects in the version that they ask for. */
+  /**
+   * Returns a registry for external clients, which see every object in the version they request.
+   */
   inVersion(resource: ServedResource | ApiResource): ResourceRegistry {
-    if (!isDefined(resource)) return this.of(resource);
-    const converter = this.#converterTo(resource);
-    return this.#find(resource, (store) => new ConvertingStore(store, converter), 'converted');
+    if (!isCustomResource(resource)) return this.of(resource);
+    const converter = this.#createConverter(resource);
+    return this.#getOrCreate(
+      resource,
+      (store) => new ConvertingStore(store, converter),
+      'converted',
+    );
   }
 
-  #find(
+  #getOrCreate(
     resource: ServedResource | ApiResource,
     wrap: (store: KeyValueStore) => KeyValueStore,
-    how = '',
+    variant = '',
   ): ResourceRegistry {
     const { otherVersion } = resource as ServedResource;
     if (otherVersion) return createConvertingRegistry(this.of(otherVersion.of), otherVersion);
-    // A resource that is defined anew can have another kind or scope.
+    // A CRD that is recreated may have a different kind or scope.
     const { apiVersion, resource: name, kind, namespaced } = resource;
-    const id = [apiVersion, name, kind, namespaced, how].join();
-    const registry = this.#opened.get(id) ?? this.#open(resource, wrap(this.#storeOf(resource)));
-    this.#opened.set(id, registry);
+    const id = [apiVersion, name, kind, namespaced, variant].join();
+    const registry =
+      this.#cache.get(id) ?? this.#createRegistry(resource, wrap(this.#getStore(resource)));
+    this.#cache.set(id, registry);
     return registry;
   }
 
-  /** Throws ApiError 400 for selectors that make no sense, which a registry without objects does not notice. */
+  /**
+   * Throws ApiError 400 for an invalid selector. An empty registry wouldn't detect one, since it
+   * has nothing to match.
+   */
   checkSelection(type: ApiResource, selection: ObjectSelection): void {
     const { otherVersion } = type as ServedResource;
     const stored = otherVersion ? convertFieldSelector(selection, otherVersion) : selection;
-    this.#matcherOf(otherVersion?.of ?? type)({}, stored);
+    this.#createMatcher(otherVersion?.of ?? type)({}, stored);
   }
 
-  #open(type: ApiResource, store: KeyValueStore): ResourceRegistry {
-    const { parts, clock, random, newUid, catalog } = this.#given;
-    const options = { store, clock, random, newUid, matches: this.#matcherOf(type) };
-    const strategy = this.#given.admission.wrapStrategy(this.#strategyOf(type));
-    const open = (rules: ResourceStrategy) =>
-      new parts['apiserver/registry'].Registry(rules, options);
-    const isOfNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
-    const registry = isOfNamespaces ? createNamespaceRegistry(strategy, open) : open(strategy);
-    const own = isDefined(type)
+  #createRegistry(type: ApiResource, store: KeyValueStore): ResourceRegistry {
+    const { parts, clock, random, newUid, catalog } = this.#options;
+    const registryOptions = { store, clock, random, newUid, matches: this.#createMatcher(type) };
+    const strategy = this.#options.admission.wrapStrategy(this.#createStrategy(type));
+    const create = (resourceStrategy: ResourceStrategy) =>
+      new parts['apiserver/registry'].Registry(resourceStrategy, registryOptions);
+    const isNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
+    const registry = isNamespaces ? createNamespaceRegistry(strategy, create) : create(strategy);
+    const versioned = isCustomResource(type)
       ? createConvertingRegistry(registry, customVersion(type, catalog))
       : registry;
-    return propagateDeletion(own, type, type.group === definitions.group ? [cleanup] : []);
+    return propagateDeletion(versioned, type, type.group === definitions.group ? [cleanup] : []);
   }
 
-  #matcherOf(type: ApiResource): ObjectMatcher {
-    const { parts, catalog } = this.#given;
+  #createMatcher(type: ApiResource): ObjectMatcher {
+    const { parts, catalog } = this.#options;
     const labels = parts['apiserver/label-selectors'];
-    if (!isDefined(type)) return createObjectMatcher(type.resource, labels);
-    // Its definition can change.
+    if (!isCustomResource(type)) return createObjectMatcher(type.resource, labels);
+    // The CRD's selectable fields can change, so cache one matcher per set of fields.
     const matchers = new Map<string, ObjectMatcher>();
     return (object, selection) => {
       const paths = catalog.find(type)?.definition?.selectableFields ?? [];
@@ -152,41 +165,41 @@ export class Registries {
     };
   }
 
-  #storeOf(type: ApiResource): KeyValueStore {
-    const { etcd, eventStore } = this.#given;
-    if (isDefined(type))
+  #getStore(type: ApiResource): KeyValueStore {
+    const { etcd, eventStore } = this.#options;
+    if (isCustomResource(type))
       return new PrefixMappingStore(etcd, resourceKeyPrefix(type), customResourceKeyPrefix(type));
     return type.resource === 'events' ? eventStore : etcd;
   }
 
-  /** Only a definition with a webhook needs one. */
-  #converterTo(type: ApiResource): Converter {
-    const { catalog, calls, newUid } = this.#given;
+  /** Creates a converter, which only takes effect while the CRD has a conversion webhook. */
+  #createConverter(type: ApiResource): Converter {
+    const { catalog, calls, newUid } = this.#options;
     const services = {
       get: (namespace: string, name: string) =>
         findObject(this.client, 'services', namespace, name),
     };
-    const find = () => {
-      const definition = catalog.defined.find(type);
-      return definition && isConverted(definition) ? definition : undefined;
+    const findWebhookCrd = () => {
+      const crd = catalog.defined.find(type);
+      return crd && isConverted(crd) ? crd : undefined;
     };
     const convert = (objects: readonly Unstructured[], apiVersion?: string) => {
-      const definition = find();
-      if (!definition) return objects;
-      const version = apiVersion ?? findStoredType(definition).apiVersion;
-      return convertObjects(objects, version, definition, { calls, services, newUid });
+      const crd = findWebhookCrd();
+      if (!crd) return objects;
+      const version = apiVersion ?? findStoredType(crd).apiVersion;
+      return convertObjects(objects, version, crd, { calls, services, newUid });
     };
     return {
-      isNeeded: () => find() !== undefined,
+      isNeeded: () => findWebhookCrd() !== undefined,
       read: (objects) => convert(objects, type.apiVersion),
       write: (object) => convert([object])[0]!,
     };
   }
 
-  #strategyOf(type: ApiResource): ResourceStrategy {
+  #createStrategy(type: ApiResource): ResourceStrategy {
     const findNamespace = (name: string) => findObject(this.client, 'namespaces', '', name);
-    const lifecycle = this.#given.parts['controllers/node-lifecycle'];
-    const { clock, catalog, book, serviceNetwork = usualServiceNetwork } = this.#given;
+    const lifecycle = this.#options.parts['controllers/node-lifecycle'];
+    const { clock, catalog, book, serviceNetwork = defaultServiceNetwork } = this.#options;
     const registries = () => this.client;
     if (isBuiltIn(type))
       return strategyOf(type.resource, {
@@ -197,23 +210,25 @@ export class Registries {
         serviceNetwork,
         book,
       });
-    if (isDefined(type)) return customStrategy(type, catalog, findNamespace, this.#given);
+    if (isCustomResource(type)) return customStrategy(type, catalog, findNamespace, this.#options);
     return definitionStrategy(
       () => clock.now(),
       () => catalog.defined.definitions(),
-      this.#given,
+      this.#options,
     );
   }
 }
 
-/** True for the resources that the kit knows. Somebody can define another one with the same name in a group of their own. */
+/**
+ * Returns true for the resources that the kit defines. The group matters, because a CRD may reuse
+ * the name in its own group.
+ */
 export function isBuiltIn(type: ApiResource): type is ApiResource<ResourceName> {
   const { resource, group } = type;
-  const known = Object.hasOwn(apiResources, resource);
-  return known && apiResources[resource as ResourceName].group === group;
+  const isKnownName = Object.hasOwn(apiResources, resource);
+  return isKnownName && apiResources[resource as ResourceName].group === group;
 }
 
-/** True for what people have defined. */
-function isDefined(type: ApiResource): boolean {
+function isCustomResource(type: ApiResource): boolean {
   return !isBuiltIn(type) && type.group !== definitions.group;
 }

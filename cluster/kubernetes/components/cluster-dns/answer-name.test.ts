@@ -1,48 +1,48 @@
 import { beforeAll, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import type { NameReply } from './question.ts';
+import type { ClusterDnsResponse } from './question.ts';
 
-const test = new TestCluster(await loadReferences());
+const testCluster = new TestCluster(await loadReferences());
 const domain = 'default.svc.cluster.local';
-const ask = (name: string, type: string) =>
-  test.cluster.ask('cluster DNS', { name, type }) as NameReply;
+const query = (name: string, type: string) =>
+  testCluster.cluster.ask('cluster DNS', { name, type }) as ClusterDnsResponse;
 
 beforeAll(() => {
   const create = (name: string, spec: object) =>
-    test.you.create('services', { metadata: { namespace: 'default', name }, spec });
+    testCluster.you.create('services', { metadata: { namespace: 'default', name }, spec });
   create('web', { clusterIP: '10.96.0.7', ports: [{ name: 'http', port: 80 }] });
   create('alias', { type: 'ExternalName', externalName: `web.${domain}` });
   create('outside', { type: 'ExternalName', externalName: 'example.com' });
   create('circle', { type: 'ExternalName', externalName: `circle.${domain}` });
-  test.pass(3);
+  testCluster.pass(3);
 });
 
 const web = { name: `web.${domain}`, type: 'A', data: '10.96.0.7' };
 
-it('the address behind an alias comes along, if the cluster knows it', () => {
+it("includes the address of a CNAME's target if it's in the cluster", () => {
   const alias = { name: `alias.${domain}`, type: 'CNAME', data: `web.${domain}` };
-  expect(ask(`alias.${domain}`, 'A').answers).toEqual([alias, web]);
-  expect(ask(`alias.${domain}`, 'CNAME').answers).toEqual([alias]);
+  expect(query(`alias.${domain}`, 'A').answers).toEqual([alias, web]);
+  expect(query(`alias.${domain}`, 'CNAME').answers).toEqual([alias]);
   const outside = { name: `outside.${domain}`, type: 'CNAME', data: 'example.com' };
-  expect(ask(`outside.${domain}`, 'A')).toMatchObject({ status: 'NOERROR', answers: [outside] });
+  expect(query(`outside.${domain}`, 'A')).toMatchObject({ status: 'NOERROR', answers: [outside] });
 });
 
-it('an alias of itself comes to an end', () => {
-  expect(ask(`circle.${domain}`, 'A').answers.length).toBeLessThan(10);
+it('stops following a CNAME that points to itself', () => {
+  expect(query(`circle.${domain}`, 'A').answers.length).toBeLessThan(10);
 });
 
-it('the addresses behind a port come along', () => {
-  const { answers, additionals } = ask(`_http._tcp.web.${domain}`, 'SRV');
+it('includes the addresses of SRV targets as additional records', () => {
+  const { answers, additionals } = query(`_http._tcp.web.${domain}`, 'SRV');
   expect(answers).toMatchObject([{ type: 'SRV', data: { port: 80, target: `web.${domain}` } }]);
   expect(additionals).toEqual([web]);
 });
 
-it('an address leads back to its name', () => {
+it('resolves an address back to its name', () => {
   const name = '7.0.96.10.in-addr.arpa';
   const pointer = { name, type: 'PTR', data: `web.${domain}` };
-  expect(ask(name, 'PTR')).toMatchObject({ status: 'NOERROR', answers: [pointer] });
-  expect(ask(name, 'A')).toMatchObject({ status: 'NOERROR', answers: [] });
-  expect(ask('9.0.96.127.in-addr.arpa', 'PTR').status).toBe('NXDOMAIN');
-  expect(ask('8.8.8.8.in-addr.arpa', 'PTR').status).toBe('REFUSED');
+  expect(query(name, 'PTR')).toMatchObject({ status: 'NOERROR', answers: [pointer] });
+  expect(query(name, 'A')).toMatchObject({ status: 'NOERROR', answers: [] });
+  expect(query('9.0.96.127.in-addr.arpa', 'PTR').status).toBe('NXDOMAIN');
+  expect(query('8.8.8.8.in-addr.arpa', 'PTR').status).toBe('REFUSED');
 });

@@ -1,9 +1,9 @@
 import { defineController } from '../../component.ts';
 import { allow } from '../roles.ts';
-import { answerName } from './answer-name.ts';
-import type { NameQuestion, NameReply } from './question.ts';
+import { resolveQuery } from './answer-name.ts';
+import type { ClusterDnsQuery, ClusterDnsResponse } from './question.ts';
 
-/** The name server. It writes nothing, and works only when somebody asks for a name. */
+/** The cluster's DNS server. It only responds to queries and never writes to the API. */
 export const component = defineController({
   name: 'cluster DNS',
   parts: ['addons/cluster-dns'],
@@ -25,11 +25,11 @@ export const component = defineController({
       namespaces: informer('namespaces'),
     };
     const server = new parts['addons/cluster-dns'].ClusterDns(listers);
-    const answer = (question: unknown): NameReply => {
-      // An empty cache is not an empty cluster: the client asks again.
+    const answer = (query: unknown): ClusterDnsResponse => {
+      // An unsynced cache would look like an empty cluster. SERVFAIL makes the client retry.
       if (Object.values(listers).some((each) => !each.hasSynced()))
         return { status: 'SERVFAIL', answers: [], additionals: [] };
-      return answerName(server, listers, question as NameQuestion);
+      return resolveQuery(server, listers, query as ClusterDnsQuery);
     };
     return { answer };
   },

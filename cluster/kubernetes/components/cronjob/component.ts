@@ -1,6 +1,6 @@
 import { enqueueOwnersOnChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { CronJobController } from './cron-job-controller.ts';
 
 export const component = defineController({
@@ -10,9 +10,9 @@ export const component = defineController({
   queueName: 'cronjob',
   role: controllerRole(
     'cronjob-controller',
-    allow([...read, 'update'], 'batch', 'cronjobs'),
+    allow([...readVerbs, 'update'], 'batch', 'cronjobs'),
     allow(['update'], 'batch', 'cronjobs/status'),
-    allow([...read, 'create', 'delete', 'patch', 'update'], 'batch', 'jobs'),
+    allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'batch', 'jobs'),
   ),
   tells: {},
   start({ client, clock, events, queue, informer }) {

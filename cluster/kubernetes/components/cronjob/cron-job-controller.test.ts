@@ -4,8 +4,8 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import { findNextTime } from './find-next-time.ts';
 
-describe('the next time of a schedule', () => {
-  // github.com/robfig/cron spec_test.go has more of them.
+describe('findNextTime', () => {
+  // github.com/robfig/cron spec_test.go has more cases.
   it.each([
     ['* * * * *', '2026-12-21T12:10:30Z', '2026-12-21T12:11:00Z'],
     ['*/15 * * * *', '2026-12-21T12:46:00Z', '2026-12-21T13:00:00Z'],
@@ -16,65 +16,89 @@ describe('the next time of a schedule', () => {
     ['0 0 29 Feb *', '2026-12-21T00:00:00Z', '2028-02-29T00:00:00Z'],
     ['@weekly', '2026-12-21T00:00:00Z', '2026-12-27T00:00:00Z'],
     ['@every 1h30m', '2026-12-21T00:00:00Z', '2026-12-21T01:30:00Z'],
-  ])('%s', (schedule, after, next) => {
+  ])('finds the next time for %s', (schedule, after, next) => {
     expect(findNextTime(schedule, parseTime(after))).toBe(parseTime(next));
   });
 
   it.each([
-    ['in winter', 'Europe/Berlin', '30 2 * * *', '2026-01-10T12:00:00Z', '2026-01-11T01:30:00Z'],
-    ['in summer', 'Europe/Berlin', '30 2 * * *', '2026-07-10T12:00:00Z', '2026-07-11T00:30:00Z'],
-    ['skipped', 'Europe/Berlin', '30 2 * * *', '2026-03-28T12:00:00Z', '2026-03-30T00:30:00Z'],
-    ['doubled', 'Europe/Berlin', '30 2 * * *', '2026-10-25T00:30:00Z', '2026-10-25T01:30:00Z'],
+    ['winter time', 'Europe/Berlin', '30 2 * * *', '2026-01-10T12:00:00Z', '2026-01-11T01:30:00Z'],
+    ['summer time', 'Europe/Berlin', '30 2 * * *', '2026-07-10T12:00:00Z', '2026-07-11T00:30:00Z'],
     [
-      'after a short day',
+      'a skipped hour',
+      'Europe/Berlin',
+      '30 2 * * *',
+      '2026-03-28T12:00:00Z',
+      '2026-03-30T00:30:00Z',
+    ],
+    [
+      'a repeated hour',
+      'Europe/Berlin',
+      '30 2 * * *',
+      '2026-10-25T00:30:00Z',
+      '2026-10-25T01:30:00Z',
+    ],
+    [
+      'the day after a short day',
       'Europe/Berlin',
       '0 0 * * 1',
       '2026-03-28T00:00:00Z',
       '2026-03-29T22:00:00Z',
     ],
-    ['ahead', 'Asia/Kathmandu', '@daily', '2026-01-10T12:00:00Z', '2026-01-10T18:15:00Z'],
-    ['behind', 'America/St_Johns', '0 23 * * 6', '2026-01-10T12:00:00Z', '2026-01-11T02:30:00Z'],
-  ])('%s in %s', (_, zone, schedule, after, next) => {
+    [
+      'an offset ahead of UTC',
+      'Asia/Kathmandu',
+      '@daily',
+      '2026-01-10T12:00:00Z',
+      '2026-01-10T18:15:00Z',
+    ],
+    [
+      'an offset behind UTC',
+      'America/St_Johns',
+      '0 23 * * 6',
+      '2026-01-10T12:00:00Z',
+      '2026-01-11T02:30:00Z',
+    ],
+  ])('handles %s in %s', (_, zone, schedule, after, next) => {
     expect(findNextTime(schedule, parseTime(after), zone)).toBe(parseTime(next));
   });
 
-  it('never comes for a day that no month has', () => {
+  it("returns undefined for a date that doesn't exist", () => {
     expect(findNextTime('0 0 31 2 *', 0)).toBeUndefined();
   });
 });
 
-describe('a CronJob', async () => {
+describe('CronJobController', async () => {
   const parts = await loadReferences();
-  const start = (spec: object) => {
-    const test = new TestCluster(parts);
+  const setUp = (spec: object) => {
+    const cluster = new TestCluster(parts);
     const containers = [{ name: 'a', image: 'busybox' }];
     const template = { spec: { restartPolicy: 'Never', containers } };
     const jobTemplate = { spec: { template } };
-    test.you.create('cronjobs', {
+    cluster.you.create('cronjobs', {
       metadata: { name: 'hello' },
       spec: { schedule: '* * * * *', jobTemplate, ...spec },
     });
-    const endAll = () => {
-      for (const { metadata } of test.pods) test.runtime.exit(metadata.uid, 'a', 0);
-      test.pass(5);
+    const finishAllJobs = () => {
+      for (const { metadata } of cluster.pods) cluster.runtime.exit(metadata.uid, 'a', 0);
+      cluster.pass(5);
     };
-    const jobs = () => test.you.list('jobs').items;
-    const told = () =>
-      test.you
+    const jobs = () => cluster.you.list('jobs').items;
+    const eventReasons = () =>
+      cluster.you
         .list('events')
         .items.filter(({ involvedObject }) => involvedObject.kind === 'CronJob')
         .map(({ reason }) => reason);
-    return { test, endAll, jobs, told };
+    return { test: cluster, finishAllJobs, jobs, eventReasons };
   };
 
-  it('starts a Job each minute, and keeps the last three that have succeeded', () => {
-    const { test, endAll, jobs } = start({});
+  it('starts a Job every minute and keeps the last three successful ones', () => {
+    const { test: cluster, finishAllJobs, jobs } = setUp({});
     for (let minute = 0; minute < 5; minute++) {
-      test.pass(55);
-      endAll();
+      cluster.pass(55);
+      finishAllJobs();
     }
     expect(jobs()).toHaveLength(3);
-    const { status } = test.you.get('cronjobs', 'default', 'hello');
+    const { status } = cluster.you.get('cronjobs', 'default', 'hello');
     expect(status).toMatchObject({ lastSuccessfulTime: expect.any(String) });
     expect(status?.active).toBeUndefined();
   });
@@ -83,9 +107,9 @@ describe('a CronJob', async () => {
     ['Allow', 3],
     ['Forbid', 1],
     ['Replace', 1],
-  ])('whose Jobs take long can %s several at a time', (concurrencyPolicy, count) => {
-    const { test, jobs } = start({ concurrencyPolicy });
-    test.pass(190);
+  ])('applies concurrencyPolicy %s to long-running Jobs', (concurrencyPolicy, count) => {
+    const { test: cluster, jobs } = setUp({ concurrencyPolicy });
+    cluster.pass(190);
     expect(jobs()).toHaveLength(count);
   });
 
@@ -93,63 +117,71 @@ describe('a CronJob', async () => {
     ['* * * * *', 14, 60],
     ['*/5 * * * *', 24 * 400, 300],
     ['@every 2m', 14, 120],
-  ])('with the schedule %s starts one Job after %i hours of sleep', (schedule, hours, seconds) => {
-    const { test, jobs, told } = start({ schedule });
-    test.pass(1);
-    test.clock.advance(hours * 3_600_000);
-    test.pass(15);
+  ])(
+    'starts only one Job for the schedule %s after a pause of %i hours',
+    (schedule, hours, seconds) => {
+      const { test: cluster, jobs, eventReasons } = setUp({ schedule });
+      cluster.pass(1);
+      cluster.clock.advance(hours * 3_600_000);
+      cluster.pass(15);
+      expect(jobs()).toHaveLength(1);
+      const { lastScheduleTime } = cluster.you.get('cronjobs', 'default', 'hello').status!;
+      expect(cluster.clock.now() - parseTime(lastScheduleTime!)).toBeLessThan(seconds * 1000);
+      expect(eventReasons()).toEqual(['TooManyMissedTimes', 'SuccessfulCreate']);
+    },
+  );
+
+  it("starts the current minute's Job after a pause, despite a starting deadline", () => {
+    const { test: cluster, jobs, eventReasons } = setUp({ startingDeadlineSeconds: 90 });
+    cluster.pass(1);
+    cluster.clock.advance(14 * 3_600_000);
+    cluster.pass(15);
     expect(jobs()).toHaveLength(1);
-    const { lastScheduleTime } = test.you.get('cronjobs', 'default', 'hello').status!;
-    expect(test.clock.now() - parseTime(lastScheduleTime!)).toBeLessThan(seconds * 1000);
-    expect(told()).toEqual(['TooManyMissedTimes', 'SuccessfulCreate']);
+    expect(eventReasons()).toEqual(['SuccessfulCreate']);
   });
 
-  it('starts the Job of this minute after a sleep, though it has a deadline', () => {
-    const { test, jobs, told } = start({ startingDeadlineSeconds: 90 });
-    test.pass(1);
-    test.clock.advance(14 * 3_600_000);
-    test.pass(15);
-    expect(jobs()).toHaveLength(1);
-    expect(told()).toEqual(['SuccessfulCreate']);
-  });
-
-  it('tells what became of its Jobs', () => {
-    const { test, endAll, jobs, told } = start({ successfulJobsHistoryLimit: 0 });
-    test.pass(65);
-    endAll();
+  it('records Events when Jobs are created, complete, are deleted or go missing', () => {
+    const {
+      test: cluster,
+      finishAllJobs,
+      jobs,
+      eventReasons,
+    } = setUp({ successfulJobsHistoryLimit: 0 });
+    cluster.pass(65);
+    finishAllJobs();
     const [created, completed, deleted] = [
       'SuccessfulCreate',
       'SawCompletedJob',
       'SuccessfulDelete',
     ];
-    expect(told()).toEqual([created, completed, deleted]);
-    test.pass(60);
-    test.you.delete('jobs', 'default', jobs()[0]!.metadata.name);
-    test.pass(5);
-    expect(told().slice(3)).toEqual([created, 'MissingJob']);
+    expect(eventReasons()).toEqual([created, completed, deleted]);
+    cluster.pass(60);
+    cluster.you.delete('jobs', 'default', jobs()[0]!.metadata.name);
+    cluster.pass(5);
+    expect(eventReasons().slice(3)).toEqual([created, 'MissingJob']);
   });
 
-  it('says why it has no Job', () => {
-    const { test, told } = start({});
+  it('records a FailedCreate Event when a Job is rejected', () => {
+    const { test: cluster, eventReasons } = setUp({});
     const spec = { hard: { 'count/jobs.batch': '0' } };
-    test.you.create('resourcequotas', { metadata: { name: 'none' }, spec });
-    test.pass(70);
-    expect(new Set(told())).toEqual(new Set(['FailedCreate']));
+    cluster.you.create('resourcequotas', { metadata: { name: 'none' }, spec });
+    cluster.pass(70);
+    expect(new Set(eventReasons())).toEqual(new Set(['FailedCreate']));
   });
 
-  it('goes by the clocks of its time zone', () => {
-    const { test, jobs } = start({ schedule: '0 * * * *', timeZone: 'Asia/Kathmandu' });
-    test.pass(1);
-    test.clock.advance(3_600_000);
-    test.pass(15);
+  it("evaluates the schedule in the CronJob's time zone", () => {
+    const { test: cluster, jobs } = setUp({ schedule: '0 * * * *', timeZone: 'Asia/Kathmandu' });
+    cluster.pass(1);
+    cluster.clock.advance(3_600_000);
+    cluster.pass(15);
     expect(Object.values(jobs()[0]!.metadata.annotations!)).toEqual([
       expect.stringMatching(/:00:00\+05:45$/),
     ]);
   });
 
-  it('does nothing while it is suspended', () => {
-    const { test, jobs } = start({ suspend: true });
-    test.pass(130);
+  it('creates no Jobs while the CronJob is suspended', () => {
+    const { test: cluster, jobs } = setUp({ suspend: true });
+    cluster.pass(130);
     expect(jobs()).toEqual([]);
   });
 });

@@ -17,38 +17,43 @@ import {
 import { captureError, findObject, newControllerRef } from '#small-cluster';
 import { validateTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
 import { findNextTime } from './find-next-time.ts';
-import { formatTimeIn } from './time-zone.ts';
+import { formatTimeInZone } from './time-zone.ts';
 
-/** What a CronJobController works with. */
 export interface CronJobControllerOptions {
   readonly client: Client;
   readonly clock: Clock;
   readonly events: EventRecorder;
 }
 
-/** After a long pause, only the last of the missed times counts, and more than so many are worth a warning. */
-const manyMissed = 100;
-const tooManyMissed =
+/**
+ * After a long pause, only the latest missed time starts a Job. Missing more than this many
+ * triggers a warning.
+ */
+const maxMissedSchedules = 100;
+const tooManyMissedMessage =
   'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
 
-/** Creates a Job whenever its schedule says so. Upstream: kubernetes pkg/controller/cronjob/cronjob_controllerv2.go. */
+/**
+ * Creates Jobs on a CronJob's schedule. Upstream: kubernetes
+ * pkg/controller/cronjob/cronjob_controllerv2.go.
+ */
 export class CronJobController implements Controller {
-  readonly #given: CronJobControllerOptions;
+  readonly #options: CronJobControllerOptions;
 
-  constructor(given: CronJobControllerOptions) {
-    this.#given = given;
+  constructor(options: CronJobControllerOptions) {
+    this.#options = options;
   }
 
   sync(key: string): SyncResult {
-    const { client, clock, events } = this.#given;
+    const { client, clock, events } = this.#options;
     const { namespace, name } = splitKey(key);
     const cronJob = findObject(client, 'cronjobs', namespace, name);
     if (!cronJob?.spec || cronJob.metadata.deletionTimestamp) return undefined;
     const { schedule, suspend, timeZone } = cronJob.spec;
     const jobs = this.#listJobs(cronJob);
-    this.#tellEnds(cronJob, jobs);
-    this.#forgetOldJobs(cronJob, jobs);
-    // The apiserver refuses such a zone, but one of an earlier version has stored it.
+    this.#reportFinishedJobs(cronJob, jobs);
+    this.#cleanupFinishedJobs(cronJob, jobs);
+    // The apiserver rejects unknown time zones, but an earlier version may have stored one.
     if (validateTimeZone('', timeZone).length > 0) {
       const message = `invalid timeZone: "${timeZone}": unknown time zone ${timeZone}`;
       events.event(cronJob, 'Warning', 'UnknownTimeZone', message);
@@ -56,34 +61,34 @@ export class CronJobController implements Controller {
     }
     const { due, hasMissedMany } = suspend ? {} : findDueTime(cronJob, clock.now());
     if (hasMissedMany && !cronJob.spec.startingDeadlineSeconds)
-      events.event(cronJob, 'Warning', 'TooManyMissedTimes', tooManyMissed);
+      events.event(cronJob, 'Warning', 'TooManyMissedTimes', tooManyMissedMessage);
     const failure = captureError(() => due && this.#startJob(cronJob, jobs, due));
-    this.#writeStatus(cronJob, failure ? undefined : due);
+    this.#updateStatus(cronJob, failure ? undefined : due);
     if (failure) throw failure;
     const next = suspend ? undefined : findNextTime(schedule, clock.now(), timeZone);
     return next === undefined ? undefined : { requeueAfterMs: next - clock.now() };
   }
 
   #listJobs({ metadata }: Stored<CronJob>): Stored<Job>[] {
-    const jobs = this.#given.client.list('jobs', metadata.namespace).items;
+    const jobs = this.#options.client.list('jobs', metadata.namespace).items;
     return jobs.filter((job) => controllerOf(job)?.uid === metadata.uid);
   }
 
-  /** Tells of each Job that was active and is no more. */
-  #tellEnds(cronJob: Stored<CronJob>, jobs: readonly Stored<Job>[]): void {
-    const { events } = this.#given;
+  /** Records an Event for each Job that is no longer active. */
+  #reportFinishedJobs(cronJob: Stored<CronJob>, jobs: readonly Stored<Job>[]): void {
+    const { events } = this.#options;
     for (const { uid, name } of cronJob.status?.active ?? []) {
       const job = jobs.find(({ metadata }) => metadata.uid === uid);
-      const end = job && findEnd(job);
+      const finished = job && getFinishedCondition(job);
       if (!job) events.event(cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`);
-      if (!end) continue;
-      const what = `Saw completed job: ${name}, condition: ${end.type}`;
-      events.event(cronJob, 'Normal', 'SawCompletedJob', what);
+      if (!finished) continue;
+      const message = `Saw completed job: ${name}, condition: ${finished.type}`;
+      events.event(cronJob, 'Normal', 'SawCompletedJob', message);
     }
   }
 
   #startJob(cronJob: Stored<CronJob>, jobs: readonly Stored<Job>[], due: number): void {
-    const { clock, events } = this.#given;
+    const { clock, events } = this.#options;
     const { concurrencyPolicy, startingDeadlineSeconds } = cronJob.spec!;
     if (startingDeadlineSeconds && clock.now() - due > startingDeadlineSeconds * 1000) {
       const time = new Date(due).toUTCString().replace('GMT', '+0000');
@@ -91,7 +96,7 @@ export class CronJobController implements Controller {
       events.event(cronJob, 'Warning', 'MissSchedule', message);
       return;
     }
-    const active = jobs.filter((job) => !findEnd(job));
+    const active = jobs.filter((job) => !getFinishedCondition(job));
     if (concurrencyPolicy === 'Forbid' && active.length > 0) {
       const message =
         'Not starting job because prior execution is running and concurrency policy is Forbid';
@@ -107,16 +112,16 @@ export class CronJobController implements Controller {
   }
 
   #createJob(cronJob: Stored<CronJob>, due: number): void {
-    const { client, events } = this.#given;
+    const { client, events } = this.#options;
     const { jobTemplate, timeZone } = cronJob.spec!;
     const { name, namespace } = cronJob.metadata;
     const { labels, annotations } = jobTemplate.metadata ?? {};
     const scheduled = {
-      'batch.kubernetes.io/cronjob-scheduled-timestamp': formatTimeIn(due, timeZone),
+      'batch.kubernetes.io/cronjob-scheduled-timestamp': formatTimeInZone(due, timeZone),
     };
     const job = client.create('jobs', {
       metadata: {
-        // The minute is in the name, so a Job is never made twice.
+        // The name contains the scheduled minute, so the same Job is never created twice.
         name: `${name}-${Math.floor(due / 60_000)}`,
         namespace,
         labels,
@@ -128,63 +133,72 @@ export class CronJobController implements Controller {
     events.event(cronJob, 'Normal', 'SuccessfulCreate', `Created job ${job.metadata.name}`);
   }
 
-  #forgetOldJobs(cronJob: Stored<CronJob>, jobs: readonly Stored<Job>[]): void {
+  #cleanupFinishedJobs(cronJob: Stored<CronJob>, jobs: readonly Stored<Job>[]): void {
     const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1 } = cronJob.spec!;
     const limits = { Complete: successfulJobsHistoryLimit, Failed: failedJobsHistoryLimit };
     for (const [type, limit] of Object.entries(limits)) {
-      const ended = jobs.filter((job) => findEnd(job)?.type === type);
-      const newestFirst = ended.sort((a, b) => startOf(b) - startOf(a));
+      const finishedJobs = jobs.filter((job) => getFinishedCondition(job)?.type === type);
+      const newestFirst = finishedJobs.sort((a, b) => getStartTime(b) - getStartTime(a));
       for (const job of newestFirst.slice(limit)) this.#deleteJob(cronJob, job);
     }
   }
 
   #deleteJob(cronJob: Stored<CronJob>, { metadata }: Stored<Job>): void {
-    const { client, events } = this.#given;
+    const { client, events } = this.#options;
     const { namespace = '', name } = metadata;
     client.delete('jobs', namespace, name, { propagationPolicy: 'Background' });
     events.event(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`);
   }
 
-  #writeStatus(cronJob: Stored<CronJob>, due?: number): void {
+  #updateStatus(cronJob: Stored<CronJob>, due?: number): void {
     const jobs = this.#listJobs(cronJob);
-    const active = jobs.filter((job) => !findEnd(job));
+    const active = jobs.filter((job) => !getFinishedCondition(job));
     const successes = jobs.flatMap(({ status }) => status?.completionTime ?? []).sort();
     const lastSuccessfulTime = successes.at(-1) ?? cronJob.status?.lastSuccessfulTime;
     const lastScheduleTime = due === undefined ? cronJob.status?.lastScheduleTime : formatTime(due);
     const status: CronJobStatus = {
-      ...(active.length > 0 && { active: active.map(describe) }),
+      ...(active.length > 0 && { active: active.map(toObjectReference) }),
       ...(lastScheduleTime && { lastScheduleTime }),
       ...(lastSuccessfulTime && { lastSuccessfulTime }),
     };
     if (deepEqual(status, cronJob.status ?? {})) return;
-    this.#given.client.updateStatus('cronjobs', { ...cronJob, status });
+    this.#options.client.updateStatus('cronjobs', { ...cronJob, status });
   }
 }
 
-/** The last time that has come and for which there was no Job yet, and whether more than `manyMissed` have come. */
+/**
+ * Returns the latest scheduled time that has passed without a Job, and whether more than
+ * `maxMissedSchedules` were missed.
+ */
 function findDueTime(
   { spec, status, metadata }: Stored<CronJob>,
   now: number,
 ): { readonly due?: number | undefined; readonly hasMissedMany?: true } {
   let due: number | undefined;
   let time = parseTime(status?.lastScheduleTime ?? metadata.creationTimestamp);
-  for (let missed = 0; missed <= manyMissed; missed++) {
+  for (let missed = 0; missed <= maxMissedSchedules; missed++) {
     const next = findNextTime(spec!.schedule, time, spec!.timeZone);
     if (next === undefined || next > now) return { due };
     time = next;
     due = next;
   }
-  return { due: findLastTime(spec!.schedule, spec!.timeZone, time, now), hasMissedMany: true };
+  return {
+    due: findMostRecentTime(spec!.schedule, spec!.timeZone, time, now),
+    hasMissedMany: true,
+  };
 }
 
-/** The last time of a schedule that is not after `now`, by bisection. `known` is one of its times. */
-function findLastTime(
+/**
+ * Finds the latest scheduled time that isn't after `now`, by binary search. `knownTime` must be one
+ * of the schedule's times.
+ */
+function findMostRecentTime(
   schedule: string,
   timeZone: string | undefined,
-  known: number,
+  knownTime: number,
   now: number,
 ): number {
-  let [last, from, to] = [known, known, now];
+  let [last, from, to] = [knownTime, knownTime, now];
   while (from < to) {
     const middle = Math.floor((from + to) / 2);
     const next = findNextTime(schedule, middle, timeZone);
@@ -194,15 +208,15 @@ function findLastTime(
   return last;
 }
 
-function findEnd({ status }: Job) {
+function getFinishedCondition({ status }: Job) {
   return status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed');
 }
 
-function startOf({ metadata, status }: Stored<Job>): number {
+function getStartTime({ metadata, status }: Stored<Job>): number {
   return parseTime(status?.startTime ?? metadata.creationTimestamp);
 }
 
-function describe({ apiVersion, kind, metadata }: Stored<Job>) {
+function toObjectReference({ apiVersion, kind, metadata }: Stored<Job>) {
   const { name, namespace, uid, resourceVersion } = metadata;
   return { apiVersion, kind, name, namespace, uid, resourceVersion };
 }

@@ -1,22 +1,22 @@
 import { keyOf } from 'course/kit';
 import { enqueueOwnersOnChange, onAnyChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { DaemonSetController } from './daemonset-controller.ts';
 
 export const component = defineController({
   name: 'daemonset controller',
-  // The scheduler's rules say where its Pods can go.
+  // The scheduler's modules decide which nodes are eligible for a DaemonSet's Pods.
   parts: ['controllers/daemonset', 'scheduler/node-affinity', 'scheduler/taints-tolerations'],
   rank: 26,
   queueName: 'daemonset',
   role: controllerRole(
     'daemon-set-controller',
-    allow(read, 'apps', 'daemonsets'),
+    allow(readVerbs, 'apps', 'daemonsets'),
     allow(['update'], 'apps', 'daemonsets/status'),
-    allow([...read, 'create', 'delete', 'patch', 'update'], 'apps', 'controllerrevisions'),
-    allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
-    allow(read, '', 'nodes'),
+    allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'apps', 'controllerrevisions'),
+    allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
+    allow(readVerbs, '', 'nodes'),
   ),
   tells: { pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {

@@ -14,9 +14,9 @@ const part = { pinToNode: () => ({}) };
 let server: SmallServer;
 let pods: DaemonPods;
 
-/** Refuses to delete the Pod `stubborn`. */
-const relay: Relay = ({ verb, name }, carryOut) => {
-  if (verb !== 'delete' || name !== 'stubborn') return carryOut();
+/** Fails any request to delete the Pod named `stubborn`. */
+const relay: Relay = ({ verb, name }, execute) => {
+  if (verb !== 'delete' || name !== 'stubborn') return execute();
   throw new ApiError({ code: 500, reason: 'InternalError', message: 'etcd is away' });
 };
 
@@ -31,7 +31,7 @@ beforeEach(() => {
   pods = new DaemonPods({ client, clock, events, part }, new FailedPodBackOff(), set, 'agent-1');
 });
 
-it('a refusal does not end the work, and is thrown at the end', () => {
+it('continues after an API error and throws it from finish', () => {
   const [stubborn, gone, next] = ['stubborn', 'gone', 'next'].map((name) =>
     server.create('pods', { metadata: { name } }),
   ) as [Stored<Pod>, Stored<Pod>, Stored<Pod>];

@@ -14,9 +14,8 @@ import type { DaemonPod } from '#exercise/controllers/daemonset';
 import { buildPod, isActive, listOwnedPods, msUntilAvailable, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { FailedPodBackOff } from './failed-pod-back-off.ts';
-import { tolerationsOf } from './view-node.ts';
+import { getDaemonPodTolerations } from './view-node.ts';
 
-/** What DaemonPods work with. */
 export interface DaemonPodsOptions {
   readonly client: Client;
   readonly clock: Clock;
@@ -24,97 +23,112 @@ export interface DaemonPodsOptions {
   readonly part: Pick<ClusterParts['controllers/daemonset'], 'pinToNode'>;
 }
 
-/** The Pods of one DaemonSet during one sync. A refusal does not end the work; `finish` throws the first one. */
+/**
+ * Creates and deletes one DaemonSet's Pods during a single sync. API errors don't abort the sync.
+ * Instead, `finish` throws the first one.
+ */
 export class DaemonPods {
-  readonly #given: DaemonPodsOptions;
+  readonly #options: DaemonPodsOptions;
   readonly #backOff: FailedPodBackOff;
   readonly #set: Stored<DaemonSet>;
-  /** The name of the newest template. */
+  /** Identifies the current template revision. */
   readonly #revision: string;
   readonly #errors: unknown[] = [];
-  /** After how many milliseconds it is worth looking again. */
-  readonly #waits: number[] = [];
+  /** Delays after which another sync would be useful. */
+  readonly #requeueDelaysMs: number[] = [];
 
   constructor(
-    given: DaemonPodsOptions,
+    options: DaemonPodsOptions,
     backOff: FailedPodBackOff,
     set: Stored<DaemonSet>,
     revision: string,
   ) {
-    this.#given = given;
+    this.#options = options;
     this.#backOff = backOff;
     this.#set = set;
     this.#revision = revision;
   }
 
-  /** All Pods but those that have ended and are being deleted, which keep no place on their node. */
+  /**
+   * Lists the DaemonSet's Pods, except for finished ones that are being deleted, which no longer
+   * occupy their node.
+   */
   list(): Stored<Pod>[] {
-    const hasLeft = ({ metadata, status }: Stored<Pod>) =>
+    const isGone = ({ metadata, status }: Stored<Pod>) =>
       metadata.deletionTimestamp && ['Succeeded', 'Failed'].includes(status?.phase ?? '');
-    return listOwnedPods(this.#given.client, this.#set).filter((pod) => !hasLeft(pod));
+    return listOwnedPods(this.#options.client, this.#set).filter((pod) => !isGone(pod));
   }
 
-  /** One Pod for each node that has any, by the node's name: one that stays rather than one that is being deleted. */
+  /** Returns one Pod per node, keyed by node name, preferring a Pod that isn't being deleted. */
   listByNode(): Map<string, DaemonPod> {
     const pods = this.list();
-    const staying = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
-    return new Map([...pods, ...staying].map((pod) => [targetNode(pod), this.#describe(pod)]));
+    const notDeleting = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
+    return new Map(
+      [...pods, ...notDeleting].map((pod) => [targetNode(pod), this.#toDaemonPod(pod)]),
+    );
   }
 
-  #describe(pod: Stored<Pod>): DaemonPod {
+  #toDaemonPod(pod: Stored<Pod>): DaemonPod {
     const { deletionTimestamp, labels } = pod.metadata;
-    const wait = msUntilAvailable(pod, this.#set.spec!.minReadySeconds, this.#given.clock.now());
-    if (wait > 0) this.#waits.push(wait);
+    const waitMs = msUntilAvailable(
+      pod,
+      this.#set.spec!.minReadySeconds,
+      this.#options.clock.now(),
+    );
+    if (waitMs > 0) this.#requeueDelaysMs.push(waitMs);
     return {
       pod,
       isOld: !deletionTimestamp && labels?.[revisionLabel] !== this.#revision,
-      isAvailable: isActive(pod) && wait === 0,
+      isAvailable: isActive(pod) && waitMs === 0,
     };
   }
 
-  /** Creates a Pod for each of these nodes, few at first. */
+  /** Creates a Pod for each node, in slow-start batches. */
   create(nodes: readonly string[]): void {
-    const left = [...nodes];
-    const { error } = slowStart(nodes.length, () => this.#createFor(left.shift()!));
+    const remaining = [...nodes];
+    const { error } = slowStart(nodes.length, () => this.#createOnNode(remaining.shift()!));
     if (error) this.#errors.push(error);
   }
 
-  /** The scheduler places the Pod, and has no choice. */
-  #createFor(node: string): void {
-    const { client, events, part } = this.#given;
+  /** Creates a Pod whose node affinity leaves the scheduler only this node. */
+  #createOnNode(node: string): void {
+    const { client, events, part } = this.#options;
     const set = this.#set;
     const labels = { [revisionLabel]: this.#revision };
-    const name = { generateName: `${set.metadata.name}-`, labels };
-    const { spec, ...pod } = buildPod(set, set.spec!.template, name);
+    const metadata = { generateName: `${set.metadata.name}-`, labels };
+    const { spec, ...pod } = buildPod(set, set.spec!.template, metadata);
     const affinity = part.pinToNode(spec!.affinity, node);
-    const tolerations = tolerationsOf(spec!);
+    const tolerations = getDaemonPodTolerations(spec!);
     try {
-      const made = client.create('pods', { ...pod, spec: { ...spec!, affinity, tolerations } });
-      events.event(set, 'Normal', 'SuccessfulCreate', `Created pod: ${made.metadata.name}`);
+      const created = client.create('pods', { ...pod, spec: { ...spec!, affinity, tolerations } });
+      events.event(set, 'Normal', 'SuccessfulCreate', `Created pod: ${created.metadata.name}`);
     } catch (error) {
       events.event(set, 'Warning', 'FailedCreate', `Error creating: ${(error as Error).message}`);
       throw error;
     }
   }
 
-  /** Deletes those of these Pods that are not being deleted yet, and that have not failed too soon again. */
+  /**
+   * Deletes the Pods, skipping those that are already being deleted and failed ones that are in
+   * backoff.
+   */
   delete(pods: readonly Stored<Pod>[]): void {
     for (const pod of pods)
-      if (!pod.metadata.deletionTimestamp && !this.#mustWait(pod)) this.#deleteNow(pod);
+      if (!pod.metadata.deletionTimestamp && !this.#isBackingOff(pod)) this.#deleteNow(pod);
   }
 
-  /** A node on which Pods fail again and again gets new ones more and more slowly. A new template begins anew. */
-  #mustWait(pod: Stored<Pod>): boolean {
+  /** Applies exponential backoff to a node whose Pods keep failing. A new template resets it. */
+  #isBackingOff(pod: Stored<Pod>): boolean {
     if (pod.status?.phase !== 'Failed') return false;
     const { uid, generation } = this.#set.metadata;
     const key = [uid, generation, targetNode(pod)].join('/');
-    const left = this.#backOff.tryDelete(key, this.#given.clock.now());
-    if (left > 0) this.#waits.push(left);
-    return left > 0;
+    const remainingMs = this.#backOff.tryDelete(key, this.#options.clock.now());
+    if (remainingMs > 0) this.#requeueDelaysMs.push(remainingMs);
+    return remainingMs > 0;
   }
 
   #deleteNow({ metadata: { namespace = '', name } }: Stored<Pod>): void {
-    const { client, events } = this.#given;
+    const { client, events } = this.#options;
     try {
       client.delete('pods', namespace, name);
       events.event(this.#set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
@@ -123,15 +137,15 @@ export class DaemonPods {
     }
   }
 
-  /** Whether the apiserver has refused something in this sync. */
-  get wasRefused(): boolean {
+  /** Whether an API request has failed during this sync. */
+  get hasErrors(): boolean {
     return this.#errors.length > 0;
   }
 
-  /** Throws the first refusal, or says when to look again. */
+  /** Throws the first error, or returns when to requeue. */
   finish(): SyncResult {
     if (this.#errors.length > 0) throw this.#errors[0];
-    const next = Math.min(...this.#waits);
+    const next = Math.min(...this.#requeueDelaysMs);
     return Number.isFinite(next) ? { requeueAfterMs: next } : undefined;
   }
 }

@@ -3,29 +3,31 @@ import { claimObjects, findObject, recordRevision, revisionLabel } from '#small-
 import type { ClusterParts } from '../../parts.ts';
 import { adoptRevisions } from '../adopt-revisions.ts';
 import { DaemonPods, type DaemonPodsOptions } from './daemon-pods.ts';
-import { daemonSetStatus } from './daemonset-status.ts';
+import { calculateDaemonSetStatus } from './daemonset-status.ts';
 import { FailedPodBackOff } from './failed-pod-back-off.ts';
-import { findMaxUnavailable } from './max-unavailable.ts';
-import { type PlacementRules, viewNode } from './view-node.ts';
+import { resolveMaxUnavailable } from './max-unavailable.ts';
+import { type PlacementRules, toDaemonNode } from './view-node.ts';
 
-/** What a DaemonSetController works with. */
 export interface DaemonSetControllerOptions extends DaemonPodsOptions {
   readonly rules: PlacementRules;
-  /** Decides which nodes get a Pod, and which Pods go. */
+  /** The exercise's module, which decides which nodes get a Pod and which Pods are deleted. */
   readonly part: ClusterParts['controllers/daemonset'];
 }
 
-/** Does what the part decides. Upstream: kubernetes pkg/controller/daemon/daemon_controller.go, syncDaemonSet. */
+/**
+ * Syncs DaemonSets by applying the decisions of the exercise's module. Upstream: kubernetes
+ * pkg/controller/daemon/daemon_controller.go, syncDaemonSet.
+ */
 export class DaemonSetController implements Controller {
-  readonly #given: DaemonSetControllerOptions;
+  readonly #options: DaemonSetControllerOptions;
   readonly #backOff = new FailedPodBackOff();
 
-  constructor(given: DaemonSetControllerOptions) {
-    this.#given = given;
+  constructor(options: DaemonSetControllerOptions) {
+    this.#options = options;
   }
 
   sync(key: string): SyncResult {
-    const { client, part, rules } = this.#given;
+    const { client, part, rules } = this.#options;
     const { namespace, name } = splitKey(key);
     const set = findObject(client, 'daemonsets', namespace, name);
     if (!set?.spec || set.metadata.deletionTimestamp) return undefined;
@@ -33,24 +35,31 @@ export class DaemonSetController implements Controller {
     claimObjects(client, 'pods', set, client.list('pods', namespace).items);
     adoptRevisions(client, set);
     const { metadata } = recordRevision(client, set);
-    // Revisions of an older course have no label, and their Pods have their names.
+    // Revisions saved by an older version of the course have no label, and their Pods are labeled
+    // with the revision's name.
     const revision = metadata.labels?.[revisionLabel] ?? metadata.name;
-    const pods = new DaemonPods(this.#given, this.#backOff, set, revision);
-    const nodes = client.list('nodes').items.map((node) => viewNode(template.spec!, node, rules));
+    const pods = new DaemonPods(this.#options, this.#backOff, set, revision);
+    const nodes = client
+      .list('nodes')
+      .items.map((node) => toDaemonNode(template.spec!, node, rules));
     const { missing, surplus } = part.planPods(nodes, pods.list());
     pods.create(missing);
     pods.delete(surplus);
 
-    const there = pods.listByNode();
-    const counted = nodes.map((node) => ({
+    const podsByNode = pods.listByNode();
+    const nodeStates = nodes.map((node) => ({
       shouldRun: part.judgeNode(node).shouldRun,
-      there: there.get(node.name),
+      there: podsByNode.get(node.name),
     }));
-    const status = daemonSetStatus(set, counted);
-    // The next sync misses what is deleted here, and creates new Pods. If they are refused, the old ones stay.
-    if (updateStrategy?.type !== 'OnDelete' && !pods.wasRefused) {
-      const most = findMaxUnavailable(updateStrategy?.rollingUpdate, status.desiredNumberScheduled);
-      pods.delete(part.podsToReplace([...there.values()], most));
+    const status = calculateDaemonSetStatus(set, nodeStates);
+    // The next sync replaces the Pods deleted here. If creating Pods fails, the remaining old ones
+    // are kept.
+    if (updateStrategy?.type !== 'OnDelete' && !pods.hasErrors) {
+      const maxUnavailable = resolveMaxUnavailable(
+        updateStrategy?.rollingUpdate,
+        status.desiredNumberScheduled,
+      );
+      pods.delete(part.podsToReplace([...podsByNode.values()], maxUnavailable));
     }
     if (!deepEqual(status, set.status ?? {})) client.updateStatus('daemonsets', { ...set, status });
     return pods.finish();

@@ -1,32 +1,32 @@
 import { type DaemonSet, type DaemonSetStatus, isPodReady } from 'course/kit';
 import type { DaemonPod } from '#exercise/controllers/daemonset';
 
-/** Whether a node should have a Pod, and the one that it has. */
-export interface CountedNode {
+/** Whether a node should run a daemon Pod, and its current Pod, if any. */
+export interface DaemonNodeState {
   readonly shouldRun: boolean;
-  readonly there?: DaemonPod | undefined;
+  readonly daemonPod?: DaemonPod | undefined;
 }
 
 /**
- * What a DaemonSet says about its Pods.
+ * Calculates a DaemonSet's status from its nodes and Pods.
  * Upstream: kubernetes pkg/controller/daemon/daemon_controller.go, updateDaemonSetStatus.
  */
-export function daemonSetStatus(
+export function calculateDaemonSetStatus(
   { metadata }: DaemonSet,
-  nodes: readonly CountedNode[],
+  nodes: readonly DaemonNodeState[],
 ): DaemonSetStatus {
-  const wanted = nodes.filter(({ shouldRun }) => shouldRun);
-  const count = (fits: (daemon: DaemonPod) => boolean) =>
-    wanted.filter(({ there }) => there && fits(there)).length;
+  const desired = nodes.filter(({ shouldRun }) => shouldRun);
+  const count = (predicate: (daemon: DaemonPod) => boolean) =>
+    desired.filter(({ daemonPod }) => daemonPod && predicate(daemonPod)).length;
   const available = count(({ isAvailable }) => isAvailable);
   return {
     observedGeneration: metadata?.generation ?? 0,
-    desiredNumberScheduled: wanted.length,
+    desiredNumberScheduled: desired.length,
     currentNumberScheduled: count(() => true),
-    numberMisscheduled: nodes.filter(({ shouldRun, there }) => there && !shouldRun).length,
+    numberMisscheduled: nodes.filter(({ shouldRun, daemonPod }) => daemonPod && !shouldRun).length,
     numberReady: count(({ pod }) => isPodReady(pod)),
     numberAvailable: available,
     updatedNumberScheduled: count(({ isOld }) => !isOld),
-    numberUnavailable: wanted.length - available,
+    numberUnavailable: desired.length - available,
   };
 }

@@ -4,10 +4,11 @@ import { resolveIntOrPercent } from '#small-cluster';
 type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy']>['rollingUpdate'];
 
 /**
- * On how many nodes the Pods can be away at the same time during an update, of those that should have one.
- * An update with `maxSurge` alone replaces them one by one, because this cluster has no second Pod on a node.
+ * Returns how many of the nodes that should run a Pod may be without one during an update. With
+ * only `maxSurge` set, Pods are replaced one at a time, because this cluster never runs a second
+ * Pod on a node.
  * Upstream: kubernetes pkg/controller/daemon/update.go, updatedDesiredNodeCounts.
  */
-export function findMaxUnavailable(update: RollingUpdate, wanted: number): number {
-  return Math.max(1, resolveIntOrPercent(update?.maxUnavailable ?? 1, wanted));
+export function resolveMaxUnavailable(update: RollingUpdate, desired: number): number {
+  return Math.max(1, resolveIntOrPercent(update?.maxUnavailable ?? 1, desired));
 }

@@ -9,21 +9,27 @@ import {
 } from 'course/kit';
 import type { DaemonNode } from '#exercise/controllers/daemonset';
 
-/** The scheduler's own rules: a DaemonSet wants no Pod where the scheduler would refuse it. */
+/**
+ * The scheduler's own predicates, so that a DaemonSet doesn't create Pods that the scheduler would
+ * reject.
+ */
 export interface PlacementRules {
-  /** Whether a node has what the Pod's node selector and node affinity ask for. */
+  /** Whether a node satisfies the Pod's node selector and node affinity. */
   readonly matchesNode: (pod: Pod, node: Node) => boolean;
   readonly tolerates: TolerationMatcher;
 }
 
-/** A node, as a DaemonSet with such Pods sees it. */
-export function viewNode(spec: PodSpec, node: Stored<Node>, rules: PlacementRules): DaemonNode {
+/**
+ * Evaluates a node for a DaemonSet's Pod spec: whether it's selected, and which of its taints
+ * aren't tolerated.
+ */
+export function toDaemonNode(spec: PodSpec, node: Stored<Node>, rules: PlacementRules): DaemonNode {
   const { name } = node.metadata;
-  const tolerations = tolerationsOf(spec);
-  const isNamed = !spec.nodeName || spec.nodeName === name;
+  const tolerations = getDaemonPodTolerations(spec);
+  const matchesNodeName = !spec.nodeName || spec.nodeName === name;
   return {
     name,
-    isChosen: isNamed && rules.matchesNode({ spec }, node),
+    isChosen: matchesNodeName && rules.matchesNode({ spec }, node),
     taints: (node.spec?.taints ?? []).filter(
       (taint) => !tolerations.some((toleration) => rules.tolerates(toleration, taint)),
     ),
@@ -31,21 +37,23 @@ export function viewNode(spec: PodSpec, node: Stored<Node>, rules: PlacementRule
 }
 
 /**
- * The tolerations of a DaemonSet's Pods: those of the template, and some for troubles of a node that they put up with.
- * Upstream: kubernetes pkg/controller/daemon/util/daemonset_util.go, AddOrUpdateDaemonPodTolerations.
+ * Returns the template's tolerations plus the ones that all daemon Pods get for node conditions.
+ * Upstream: kubernetes pkg/controller/daemon/util/daemonset_util.go,
+ * AddOrUpdateDaemonPodTolerations.
  */
-export function tolerationsOf({ tolerations = [], hostNetwork }: PodSpec): Toleration[] {
+export function getDaemonPodTolerations({ tolerations = [], hostNetwork }: PodSpec): Toleration[] {
   const added = [
-    ...['not-ready', 'unreachable'].map((trouble) => tolerate(trouble, 'NoExecute')),
-    ...['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'].map((trouble) =>
-      tolerate(trouble, 'NoSchedule'),
+    ...['not-ready', 'unreachable'].map((condition) => createToleration(condition, 'NoExecute')),
+    ...['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'].map((condition) =>
+      createToleration(condition, 'NoSchedule'),
     ),
-    ...(hostNetwork ? [tolerate('network-unavailable', 'NoSchedule')] : []),
+    ...(hostNetwork ? [createToleration('network-unavailable', 'NoSchedule')] : []),
   ];
-  const isNew = (toleration: Toleration) => !tolerations.some((own) => deepEqual(own, toleration));
+  const isNew = (toleration: Toleration) =>
+    !tolerations.some((existing) => deepEqual(existing, toleration));
   return [...tolerations, ...added.filter(isNew)];
 }
 
-function tolerate(trouble: string, effect: string): Toleration {
-  return { key: `node.kubernetes.io/${trouble}`, operator: 'Exists', effect };
+function createToleration(condition: string, effect: string): Toleration {
+  return { key: `node.kubernetes.io/${condition}`, operator: 'Exists', effect };
 }

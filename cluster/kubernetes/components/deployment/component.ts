@@ -7,7 +7,7 @@ import {
   summarizeReplicaSetWrite,
 } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 export const component = defineController({
   name: 'deployment controller',
@@ -16,32 +16,33 @@ export const component = defineController({
   queueName: 'deployment',
   role: controllerRole(
     'deployment-controller',
-    allow([...read, 'update'], 'apps', 'deployments'),
+    allow([...readVerbs, 'update'], 'apps', 'deployments'),
     allow(['update'], 'apps', 'deployments/status'),
-    allow([...read, 'create', 'delete', 'patch', 'update'], 'apps', 'replicasets'),
+    allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'apps', 'replicasets'),
   ),
   tells: { deployments: summarizeDeploymentWrite, replicasets: summarizeReplicaSetWrite },
-  start({ parts, informer, ...given }) {
-    const [deployments, sets] = [informer('deployments'), informer('replicasets')];
+  start({ parts, informer, ...context }) {
+    const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
     const { DeploymentController } = parts['controllers/deployment-rollout'];
     const controller = new DeploymentController({
-      ...given,
+      ...context,
       deployments,
-      replicaSets: sets,
+      replicaSets,
       pods: informer('pods'),
     });
-    onAnyChange(sets, (set) => {
-      if (controllerOf(set)) return;
-      for (const each of deployments.list(set.metadata.namespace))
-        if (selectsObject(each, set)) given.queue.add(keyOf(each));
+    onAnyChange(replicaSets, (replicaSet) => {
+      if (controllerOf(replicaSet)) return;
+      for (const deployment of deployments.list(replicaSet.metadata.namespace))
+        if (selectsObject(deployment, replicaSet)) context.queue.add(keyOf(deployment));
     });
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const deployment = deployments.get(namespace, name);
-      const isChanged =
-        deployment && claimObjects(given.client, 'replicasets', deployment, sets.list(namespace));
-      // The cache does not know it yet, and tells of it when it does.
-      return isChanged ? undefined : controller.sync(key);
+      const ownershipChanged =
+        deployment &&
+        claimObjects(context.client, 'replicasets', deployment, replicaSets.list(namespace));
+      // After an adoption or release, the cache is stale. Its update will trigger another sync.
+      return ownershipChanged ? undefined : controller.sync(key);
     };
     return { controller: { sync } };
   },

@@ -1,6 +1,6 @@
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { DisruptionController } from './disruption-controller.ts';
 
 export const component = defineController({
@@ -10,14 +10,15 @@ export const component = defineController({
   queueName: 'disruption',
   role: controllerRole(
     'disruption-controller',
-    allow(read, 'policy', 'poddisruptionbudgets'),
+    allow(readVerbs, 'policy', 'poddisruptionbudgets'),
     allow(['update'], 'policy', 'poddisruptionbudgets/status'),
-    allow(read, '', 'pods'),
+    allow(readVerbs, '', 'pods'),
   ),
   tells: {},
   start({ client, clock, queue, informer }) {
     const [budgets, pods] = [informer('poddisruptionbudgets'), informer('pods')];
-    // All budgets of a namespace are looked at together: a Pod that has changed its labels can have left one of them.
+    // The queue key is the namespace, because a Pod whose labels changed may have left any budget
+    // in it.
     onAnyChange(budgets, ({ metadata }) => queue.add(metadata.namespace ?? ''));
     onAnyChange(pods, ({ metadata: { namespace = '' } }) => {
       if (budgets.list(namespace).length > 0) queue.add(namespace);

@@ -7,31 +7,40 @@ import {
 } from 'course/kit';
 import { resolveIntOrPercent } from '#small-cluster';
 
-/** How many Pods a budget has, and how many of them it needs. */
+/** How many Pods a PodDisruptionBudget selects, how many are healthy, and how many must be. */
 export interface BudgetCount {
   readonly expected: number;
   readonly healthy: number;
-  readonly wanted: number;
+  readonly desiredHealthy: number;
 }
 
-/** Counts the Pods of a budget's namespace that it is about. Upstream: kubernetes pkg/controller/disruption/disruption.go. */
+/**
+ * Counts the Pods that a budget selects. `pods` are all Pods in its namespace. Upstream: kubernetes
+ * pkg/controller/disruption/disruption.go.
+ */
 export function countHealthy(
   { spec }: PodDisruptionBudget,
   pods: readonly Stored<Pod>[],
 ): BudgetCount {
-  const own = pods.filter(({ metadata }) => matchesLabelSelector(spec?.selector, metadata.labels));
-  const healthy = own.filter((pod) => runs(pod) && isPodReady(pod)).length;
-  return { expected: own.length, healthy, wanted: countWanted(spec, own.length) };
+  const selected = pods.filter(({ metadata }) =>
+    matchesLabelSelector(spec?.selector, metadata.labels),
+  );
+  const healthy = selected.filter((pod) => isRunningPod(pod) && isPodReady(pod)).length;
+  return {
+    expected: selected.length,
+    healthy,
+    desiredHealthy: getDesiredHealthy(spec, selected.length),
+  };
 }
 
-/** A Pod that does not run serves nobody. */
-export function runs({ metadata, status }: Stored<Pod>): boolean {
+/** Returns true if a Pod is running and not being deleted. Only such a Pod can serve traffic. */
+export function isRunningPod({ metadata, status }: Stored<Pod>): boolean {
   return !metadata.deletionTimestamp && status?.phase === 'Running';
 }
 
-function countWanted(spec: PodDisruptionBudget['spec'], pods: number): number {
+function getDesiredHealthy(spec: PodDisruptionBudget['spec'], podCount: number): number {
   const { minAvailable = 1, maxUnavailable } = spec ?? {};
   if (maxUnavailable !== undefined)
-    return Math.max(0, pods - resolveIntOrPercent(maxUnavailable, pods));
-  return resolveIntOrPercent(minAvailable, pods);
+    return Math.max(0, podCount - resolveIntOrPercent(maxUnavailable, podCount));
+  return resolveIntOrPercent(minAvailable, podCount);
 }

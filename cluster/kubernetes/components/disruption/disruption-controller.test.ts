@@ -5,16 +5,16 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 
-it('a budget says how many of its Pods can go', () => {
-  const test = new TestCluster(parts);
+it('reports how many disruptions a budget allows', () => {
+  const cluster = new TestCluster(parts);
   const selector = { matchLabels: { app: 'web' } };
   const budget = { metadata: { name: 'web' }, spec: { minAvailable: '50%', selector } };
-  test.you.create('poddisruptionbudgets', budget);
-  const status = () => test.you.get('poddisruptionbudgets', 'default', 'web').status;
-  test.pass(3);
+  cluster.you.create('poddisruptionbudgets', budget);
+  const status = () => cluster.you.get('poddisruptionbudgets', 'default', 'web').status;
+  cluster.pass(3);
   expect(status()).toMatchObject({ expectedPods: 0, disruptionsAllowed: 0 });
-  test.deploy('web', 3);
-  test.pass(10);
+  cluster.deploy('web', 3);
+  cluster.pass(10);
   expect(status()).toMatchObject({
     expectedPods: 3,
     currentHealthy: 3,
@@ -24,23 +24,23 @@ it('a budget says how many of its Pods can go', () => {
   });
 });
 
-it('a budget remembers who was let go, until the Pod is gone or has stayed for two minutes', () => {
-  const test = new TestCluster(parts);
+it("keeps an evicted Pod in disruptedPods until it's gone or two minutes have passed", () => {
+  const cluster = new TestCluster(parts);
   const selector = { matchLabels: { app: 'web' } };
   const budget = { metadata: { name: 'web' }, spec: { minAvailable: 1, selector } };
-  test.you.create('poddisruptionbudgets', budget);
-  test.deploy('web', 1);
-  test.pass(10);
-  const read = () => test.you.get('poddisruptionbudgets', 'default', 'web');
-  const time = formatTime(test.clock.now());
-  const { name } = test.pods[0]!.metadata;
+  cluster.you.create('poddisruptionbudgets', budget);
+  cluster.deploy('web', 1);
+  cluster.pass(10);
+  const getBudget = () => cluster.you.get('poddisruptionbudgets', 'default', 'web');
+  const time = formatTime(cluster.clock.now());
+  const { name } = cluster.pods[0]!.metadata;
   const disruptedPods = { [name]: time, gone: time };
-  test.you.updateStatus('poddisruptionbudgets', {
-    ...read(),
-    status: { ...read().status!, disruptedPods },
+  cluster.you.updateStatus('poddisruptionbudgets', {
+    ...getBudget(),
+    status: { ...getBudget().status!, disruptedPods },
   });
-  test.pass(5);
-  expect(read().status?.disruptedPods).toEqual({ [name]: time });
-  test.pass(130);
-  expect(read().status?.disruptedPods).toBeUndefined();
+  cluster.pass(5);
+  expect(getBudget().status?.disruptedPods).toEqual({ [name]: time });
+  cluster.pass(130);
+  expect(getBudget().status?.disruptedPods).toBeUndefined();
 });

@@ -13,7 +13,6 @@ import {
 } from 'course/kit';
 import { countHealthy } from './count-healthy.ts';
 
-/** What a DisruptionController works with. */
 export interface DisruptionControllerOptions {
   readonly client: Client;
   readonly clock: Clock;
@@ -21,33 +20,36 @@ export interface DisruptionControllerOptions {
   readonly pods: Lister<Pod>;
 }
 
-/** After so long, a Pod that somebody has let go and that is still there stays. */
-const deletionMs = 120_000;
+/** If an evicted Pod hasn't been deleted after this long, assume that it won't be. */
+const deletionTimeoutMs = 120_000;
 
-/** Says of each budget how many Pods can go now. */
+/**
+ * Updates each PodDisruptionBudget's status with the number of disruptions that it currently
+ * allows.
+ */
 export class DisruptionController implements Controller {
-  readonly #given: DisruptionControllerOptions;
+  readonly #options: DisruptionControllerOptions;
 
-  constructor(given: DisruptionControllerOptions) {
-    this.#given = given;
+  constructor(options: DisruptionControllerOptions) {
+    this.#options = options;
   }
 
   sync(namespace: string): SyncResult {
-    const { budgets, pods, client } = this.#given;
-    const all = pods.list(namespace);
+    const { budgets, pods, client } = this.#options;
+    const namespacePods = pods.list(namespace);
     let requeueAfterMs: number | undefined;
     for (const budget of budgets.list(namespace)) {
-      const status = this.#describe(budget, all);
+      const status = this.#calculateStatus(budget, namespacePods);
       if (!deepEqual(status, budget.status ?? {}))
         client.updateStatus('poddisruptionbudgets', { ...budget, status });
-      if (status.disruptedPods) requeueAfterMs = deletionMs;
+      if (status.disruptedPods) requeueAfterMs = deletionTimeoutMs;
     }
     return requeueAfterMs === undefined ? undefined : { requeueAfterMs };
   }
 
-  #describe(budget: Stored<PodDisruptionBudget>, all: readonly Stored<Pod>[]) {
-    const { expected, healthy, wanted } = countHealthy(budget, all);
-    const allowed = expected === 0 ? 0 : Math.max(0, healthy - wanted);
+  #calculateStatus(budget: Stored<PodDisruptionBudget>, namespacePods: readonly Stored<Pod>[]) {
+    const { expected, healthy, desiredHealthy } = countHealthy(budget, namespacePods);
+    const allowed = expected === 0 ? 0 : Math.max(0, healthy - desiredHealthy);
     const { generation: observedGeneration } = budget.metadata;
     const condition = {
       type: 'DisruptionAllowed',
@@ -56,30 +58,33 @@ export class DisruptionController implements Controller {
       message: '',
       observedGeneration,
     };
-    const before = budget.status?.conditions?.find(({ type }) => type === condition.type);
+    const oldCondition = budget.status?.conditions?.find(({ type }) => type === condition.type);
     const lastTransitionTime =
-      before?.status === condition.status
-        ? before.lastTransitionTime
-        : formatTime(this.#given.clock.now());
-    const disruptedPods = this.#listDisrupted(budget, all);
+      oldCondition?.status === condition.status
+        ? oldCondition.lastTransitionTime
+        : formatTime(this.#options.clock.now());
+    const disruptedPods = this.#listDisrupted(budget, namespacePods);
     return {
       ...(disruptedPods.length > 0 && { disruptedPods: Object.fromEntries(disruptedPods) }),
       expectedPods: expected,
       currentHealthy: healthy,
-      desiredHealthy: wanted,
+      desiredHealthy,
       disruptionsAllowed: allowed,
       observedGeneration,
       conditions: [{ ...condition, lastTransitionTime }],
     };
   }
 
-  /** Which Pods somebody has let go, and when, as long as their deletion can still come. */
-  #listDisrupted({ status }: Stored<PodDisruptionBudget>, all: readonly Stored<Pod>[]) {
-    const since = this.#given.clock.now() - deletionMs;
-    const staying = all.filter(({ metadata }) => !metadata.deletionTimestamp);
+  /**
+   * Returns the `disruptedPods` entries (Pod name and eviction time) whose deletion is still
+   * expected.
+   */
+  #listDisrupted({ status }: Stored<PodDisruptionBudget>, namespacePods: readonly Stored<Pod>[]) {
+    const since = this.#options.clock.now() - deletionTimeoutMs;
+    const notDeleting = namespacePods.filter(({ metadata }) => !metadata.deletionTimestamp);
     return Object.entries(status?.disruptedPods ?? {}).filter(
       ([name, time]) =>
-        parseTime(time) > since && staying.some(({ metadata }) => metadata.name === name),
+        parseTime(time) > since && notDeleting.some(({ metadata }) => metadata.name === name),
     );
   }
 }

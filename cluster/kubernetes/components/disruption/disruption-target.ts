@@ -4,13 +4,18 @@ type PodStatus = NonNullable<Pod['status']>;
 /** One entry of a Pod's `status.conditions`. */
 export type PodCondition = NonNullable<PodStatus['conditions']>[number];
 
-/** Tells whoever controls a Pod that nothing was wrong with it, and who takes it away. */
-export function disruptionTarget(reason: string, message: string, now: number): PodCondition {
+/**
+ * Creates the DisruptionTarget condition, which tells a Pod's controller that the Pod didn't fail
+ * by itself, and why it's being removed.
+ */
+export function createDisruptionTarget(reason: string, message: string, now: number): PodCondition {
   const lastTransitionTime = formatTime(now);
   return { type: 'DisruptionTarget', status: 'True', reason, message, lastTransitionTime };
 }
 
-/** A Pod's conditions with this one, in the place of an older one of its type. */
+/**
+ * Returns a Pod's conditions with `condition` added, replacing any existing one of the same type.
+ */
 export function replaceCondition(status: PodStatus = {}, condition: PodCondition): PodCondition[] {
   const others = (status.conditions ?? []).filter(({ type }) => type !== condition.type);
   return [...others, condition];

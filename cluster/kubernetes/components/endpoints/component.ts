@@ -8,13 +8,14 @@ import {
 } from 'course/kit';
 import { findObject, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
-const serviceName = 'kubernetes.io/service-name';
+const serviceNameLabel = 'kubernetes.io/service-name';
 
 /**
- * Keeps for each Service what `kubectl get endpoints` shows: the addresses of its EndpointSlices, in one object of the old kind.
- * The real endpoints controller looks for the Pods itself. Upstream: kubernetes pkg/controller/endpoint/endpoints_controller.go.
+ * Maintains each Service's legacy Endpoints object, which `kubectl get endpoints` shows, from the
+ * Service's EndpointSlices. The real endpoints controller selects the Pods itself.
+ * Upstream: kubernetes pkg/controller/endpoint/endpoints_controller.go.
  */
 export const component = defineController({
   name: 'endpoints controller',
@@ -23,35 +24,35 @@ export const component = defineController({
   queueName: 'endpoint',
   role: controllerRole(
     'endpoint-controller',
-    allow(read, '', 'services'),
-    allow(read, 'discovery.k8s.io', 'endpointslices'),
-    allow([...read, 'create', 'delete', 'update'], '', 'endpoints'),
+    allow(readVerbs, '', 'services'),
+    allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
+    allow([...readVerbs, 'create', 'delete', 'update'], '', 'endpoints'),
   ),
   tells: {},
   start({ client, queue, informer }) {
     const [services, slices] = [informer('services'), informer('endpointslices')];
     onAnyChange(services, (service) => queue.add(keyOf(service)));
     onAnyChange(slices, ({ metadata: { namespace, labels } }) => {
-      const name = labels?.[serviceName];
+      const name = labels?.[serviceNameLabel];
       if (name) queue.add(keyOf({ metadata: { namespace, name } }));
     });
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const service = services.get(namespace, name);
-      const before = findObject(client, 'endpoints', namespace, name);
+      const existing = findObject(client, 'endpoints', namespace, name);
       if (!service) {
-        if (before) client.delete('endpoints', namespace, name);
+        if (existing) client.delete('endpoints', namespace, name);
         return undefined;
       }
       if (!service.spec?.selector) return undefined;
-      const own = slices
+      const serviceSlices = slices
         .list(namespace)
-        .filter(({ metadata }) => metadata.labels?.[serviceName] === name);
+        .filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === name);
       const { labels } = service.metadata;
-      const subsets = own.flatMap(listAddresses);
-      const endpoints = { metadata: { ...before?.metadata, namespace, name, labels }, subsets };
-      if (!before) client.create('endpoints', endpoints);
-      else if (!deepEqual([before.subsets, before.metadata.labels], [subsets, labels]))
+      const subsets = serviceSlices.flatMap(toSubsets);
+      const endpoints = { metadata: { ...existing?.metadata, namespace, name, labels }, subsets };
+      if (!existing) client.create('endpoints', endpoints);
+      else if (!deepEqual([existing.subsets, existing.metadata.labels], [subsets, labels]))
         client.update('endpoints', endpoints);
       return undefined;
     };
@@ -59,19 +60,15 @@ export const component = defineController({
   },
 });
 
-/** The addresses of a slice that are ready, and those that are not. */
-function listAddresses({
-  endpoints,
-  ports = [],
-  metadata,
-}: Stored<EndpointSlice>): EndpointSubset[] {
-  const find = (isReady: boolean) =>
+/** Converts a slice to an Endpoints subset, separating ready from not-ready addresses. */
+function toSubsets({ endpoints, ports = [], metadata }: Stored<EndpointSlice>): EndpointSubset[] {
+  const listAddresses = (isReady: boolean) =>
     endpoints
       .filter(({ conditions }) => (conditions?.ready ?? true) === isReady)
       .flatMap(({ addresses, nodeName, targetRef }) =>
         addresses.map((ip) => ({ ip, nodeName, targetRef })),
       );
-  const [addresses, notReadyAddresses] = [find(true), find(false)];
+  const [addresses, notReadyAddresses] = [listAddresses(true), listAddresses(false)];
   if (endpoints.length === 0 || metadata.deletionTimestamp) return [];
   return [
     {

@@ -2,12 +2,13 @@ import { deepEqual, keyOf, splitKey } from 'course/kit';
 
 import { enqueueOwnersOnChange, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
-import { manager, mirrorEndpoints } from './mirror-endpoints.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
+import { mirrorEndpoints, mirroringControllerName } from './mirror-endpoints.ts';
 
 /**
- * People can say themselves who is behind a Service without a selector, with an Endpoints object. Whoever sends connections reads
- * only EndpointSlices, so they get the same there. Upstream: kubernetes pkg/controller/endpointslicemirroring.
+ * Mirrors user-written Endpoints of selectorless Services into EndpointSlices, because proxies only
+ * read EndpointSlices.
+ * Upstream: kubernetes pkg/controller/endpointslicemirroring.
  */
 export const component = defineController({
   name: 'endpointslice mirroring',
@@ -16,36 +17,36 @@ export const component = defineController({
   queueName: 'endpoint_slice_mirroring',
   role: controllerRole(
     'endpointslicemirroring-controller',
-    allow(read, '', 'endpoints', 'services'),
-    allow([...read, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
+    allow(readVerbs, '', 'endpoints', 'services'),
+    allow([...readVerbs, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
   ),
   tells: {},
   start({ client, queue, informer }) {
-    const [services, all] = [informer('services'), informer('endpoints')];
+    const [services, endpointsInformer] = [informer('services'), informer('endpoints')];
     const slices = informer('endpointslices');
-    enqueueOwnersOnChange(queue, 'Endpoints', all, slices);
+    enqueueOwnersOnChange(queue, 'Endpoints', endpointsInformer, slices);
     onAnyChange(services, (service) => queue.add(keyOf(service)));
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const service = services.get(namespace, name);
-      const endpoints = all.get(namespace, name);
-      const isOwn = service?.spec && Object.keys(service.spec.selector ?? {}).length === 0;
-      const wanted = isOwn && endpoints ? mirrorEndpoints(endpoints) : [];
-      const present = client
+      const endpoints = endpointsInformer.get(namespace, name);
+      const isSelectorless = service?.spec && Object.keys(service.spec.selector ?? {}).length === 0;
+      const desired = isSelectorless && endpoints ? mirrorEndpoints(endpoints) : [];
+      const existing = client
         .list('endpointslices', namespace)
         .items.filter(
           ({ metadata: { labels = {} } }) =>
             labels['kubernetes.io/service-name'] === name &&
-            labels['endpointslice.kubernetes.io/managed-by'] === manager,
+            labels['endpointslice.kubernetes.io/managed-by'] === mirroringControllerName,
         );
-      for (const { metadata } of present)
-        if (!wanted.some((each) => each.metadata!.name === metadata.name))
+      for (const { metadata } of existing)
+        if (!desired.some((each) => each.metadata!.name === metadata.name))
           client.delete('endpointslices', namespace, metadata.name);
-      for (const slice of wanted) {
-        const before = present.find(({ metadata }) => metadata.name === slice.metadata!.name);
-        if (!before) client.create('endpointslices', slice);
-        else if (!deepEqual([before.endpoints, before.ports], [slice.endpoints, slice.ports]))
-          client.update('endpointslices', { ...before, ...slice, metadata: before.metadata });
+      for (const slice of desired) {
+        const oldSlice = existing.find(({ metadata }) => metadata.name === slice.metadata!.name);
+        if (!oldSlice) client.create('endpointslices', slice);
+        else if (!deepEqual([oldSlice.endpoints, oldSlice.ports], [slice.endpoints, slice.ports]))
+          client.update('endpointslices', { ...oldSlice, ...slice, metadata: oldSlice.metadata });
       }
       return undefined;
     };

@@ -1,9 +1,9 @@
 import type { EndpointSlice, EndpointSubset, Endpoints, Stored } from 'course/kit';
 
-/** By this name the real controller marks its slices. */
-export const manager = 'endpointslicemirroring-controller.k8s.io';
+/** The `managed-by` label value that upstream's controller puts on its slices. */
+export const mirroringControllerName = 'endpointslicemirroring-controller.k8s.io';
 
-/** The slices that say the same as an object of the old kind, one for each of its subsets that has an address. */
+/** Converts an Endpoints object to EndpointSlices, one for each subset that has an address. */
 export function mirrorEndpoints(endpoints: Stored<Endpoints>): EndpointSlice[] {
   const { name, namespace, uid, labels } = endpoints.metadata;
   const owner = { apiVersion: 'v1', kind: 'Endpoints', name, uid };
@@ -14,7 +14,7 @@ export function mirrorEndpoints(endpoints: Stored<Endpoints>): EndpointSlice[] {
       labels: {
         ...labels,
         'kubernetes.io/service-name': name,
-        'endpointslice.kubernetes.io/managed-by': manager,
+        'endpointslice.kubernetes.io/managed-by': mirroringControllerName,
       },
       ownerReferences: [{ ...owner, controller: true, blockOwnerDeletion: true }],
     },
@@ -25,8 +25,8 @@ export function mirrorEndpoints(endpoints: Stored<Endpoints>): EndpointSlice[] {
       ...rest,
     })),
     endpoints: [
-      ...listPlaces(subset.addresses, true),
-      ...listPlaces(subset.notReadyAddresses, false),
+      ...toSliceEndpoints(subset.addresses, true),
+      ...toSliceEndpoints(subset.notReadyAddresses, false),
     ],
   }));
 }
@@ -35,7 +35,7 @@ function hasAddress({ addresses = [], notReadyAddresses = [] }: EndpointSubset):
   return addresses.length + notReadyAddresses.length > 0;
 }
 
-function listPlaces(addresses: EndpointSubset['addresses'] = [], ready: boolean) {
+function toSliceEndpoints(addresses: EndpointSubset['addresses'] = [], ready: boolean) {
   return addresses.map(({ ip, hostname, nodeName, targetRef }) => ({
     addresses: [ip],
     conditions: { ready },

@@ -1,6 +1,6 @@
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
-import { tellSlice } from './tell-slice.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
+import { summarizeSliceWrite } from './tell-slice.ts';
 
 export const component = defineController({
   name: 'endpointslice controller',
@@ -9,10 +9,10 @@ export const component = defineController({
   queueName: 'endpoint_slice',
   role: controllerRole(
     'endpointslice-controller',
-    allow(read, '', 'nodes', 'pods', 'services'),
-    allow([...read, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
+    allow(readVerbs, '', 'nodes', 'pods', 'services'),
+    allow([...readVerbs, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
   ),
-  tells: { endpointslices: tellSlice },
+  tells: { endpointslices: summarizeSliceWrite },
   start({ parts, client, queue, informer, expectations }) {
     const controller = new parts['proxy/endpointslice-controller'].EndpointSliceController({
       client,

@@ -3,26 +3,26 @@ import type { Write, WriteSummary } from '#small-cluster';
 import { shortName } from '#small-cluster';
 import { listNames } from '../../../../text/words.ts';
 
-/** What is worth telling of a write of an EndpointSlice: who is ready in it now, and who no longer is. */
-export function tellSlice({ before, after }: Write): WriteSummary | undefined {
+/** Summarizes an EndpointSlice write: which Pods became ready and which no longer are. */
+export function summarizeSliceWrite({ before, after }: Write): WriteSummary | undefined {
   const [old, slice] = [before as EndpointSlice | undefined, after as EndpointSlice | undefined];
   const label = `${old ? (slice ? 'update' : 'delete') : 'create'} slices`;
   const subject = slice?.metadata?.name ?? old?.metadata?.name ?? '';
-  const [was, is] = [readyNames(old), readyNames(slice)];
-  if (!old && is.length === 0)
+  const [readyBefore, readyAfter] = [listReadyNames(old), listReadyNames(slice)];
+  if (!old && readyAfter.length === 0)
     return { subject, label, one: 'creates the EndpointSlice %, which has no ready Pods yet' };
-  const came = is.filter((name) => !was.includes(name));
-  const went = was.filter((name) => !is.includes(name));
-  const told = [
-    ...(came.length > 0 ? [`lists ${listNames(came)} as ready`] : []),
-    ...(went.length > 0 ? [`no longer lists ${listNames(went)} as ready`] : []),
+  const added = readyAfter.filter((name) => !readyBefore.includes(name));
+  const removed = readyBefore.filter((name) => !readyAfter.includes(name));
+  const changes = [
+    ...(added.length > 0 ? [`lists ${listNames(added)} as ready`] : []),
+    ...(removed.length > 0 ? [`no longer lists ${listNames(removed)} as ready`] : []),
   ];
-  if (told.length === 0) return undefined;
-  return { subject, label, one: `${told.join(' and ')} in %` };
+  if (changes.length === 0) return undefined;
+  return { subject, label, one: `${changes.join(' and ')} in %` };
 }
 
-/** The Pods that take connections, by the ends of their names. */
-function readyNames(slice: EndpointSlice | undefined): string[] {
+/** Returns the short names of the Pods that accept connections. */
+function listReadyNames(slice: EndpointSlice | undefined): string[] {
   return (slice?.endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false)
     .map(({ targetRef }) => shortName(targetRef?.name ?? ''))

@@ -5,93 +5,102 @@ import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 let parts: ClusterParts;
-let test: TestCluster;
+let cluster: TestCluster;
 beforeAll(async () => {
   parts = await loadReferences();
 });
 beforeEach(() => {
-  test = new TestCluster(parts);
-  test.deploy('web', 2);
-  test.pass(10);
+  cluster = new TestCluster(parts);
+  cluster.deploy('web', 2);
+  cluster.pass(10);
 });
 
-const names = (resource: ResourceName) =>
-  test.you.list(resource, 'default').items.map(({ metadata }) => metadata.name);
-const remove = (propagationPolicy: string) =>
-  test.you.delete('deployments', 'default', 'web', { propagationPolicy });
+const listNames = (resource: ResourceName) =>
+  cluster.you.list(resource, 'default').items.map(({ metadata }) => metadata.name);
+const deleteDeployment = (propagationPolicy: string) =>
+  cluster.you.delete('deployments', 'default', 'web', { propagationPolicy });
 
 describe('when a Deployment is deleted', () => {
-  it('its ReplicaSet and Pods go as well', () => {
-    remove('Background');
-    expect(names('deployments')).toEqual([]);
-    expect(test.pass(40)).toEqual([]);
-    expect([...names('replicasets'), ...names('pods')]).toEqual([]);
+  it('deletes its ReplicaSet and Pods too', () => {
+    deleteDeployment('Background');
+    expect(listNames('deployments')).toEqual([]);
+    expect(cluster.pass(40)).toEqual([]);
+    expect([...listNames('replicasets'), ...listNames('pods')]).toEqual([]);
   });
 
-  it('in the foreground, it stays until they are gone', () => {
-    remove('Foreground');
-    test.pass(1);
-    const { metadata } = test.you.get('deployments', 'default', 'web');
+  it('keeps it until its dependents are gone with foreground deletion', () => {
+    deleteDeployment('Foreground');
+    cluster.pass(1);
+    const { metadata } = cluster.you.get('deployments', 'default', 'web');
     expect(metadata).toMatchObject({ finalizers: ['foregroundDeletion'] });
-    expect(names('pods')).toHaveLength(2);
+    expect(listNames('pods')).toHaveLength(2);
     const seen = new Set<string>();
-    for (let second = 0; second < 60 && names('deployments').length > 0; second++) {
-      seen.add(`${names('replicasets').length} ${names('pods').length}`);
-      expect(test.pass(1)).toEqual([]);
+    for (let second = 0; second < 60 && listNames('deployments').length > 0; second++) {
+      seen.add(`${listNames('replicasets').length} ${listNames('pods').length}`);
+      expect(cluster.pass(1)).toEqual([]);
     }
     expect(seen).toContain('1 2');
-    expect([...names('deployments'), ...names('replicasets'), ...names('pods')]).toEqual([]);
+    expect([
+      ...listNames('deployments'),
+      ...listNames('replicasets'),
+      ...listNames('pods'),
+    ]).toEqual([]);
   });
 
-  it('in the foreground, it no longer waits when it is deleted again without', () => {
-    remove('Foreground');
-    expect(names('deployments')).toEqual(['web']);
-    remove('Background');
-    expect(names('deployments')).toEqual([]);
+  it('stops waiting when a foreground deletion is followed by a background one', () => {
+    deleteDeployment('Foreground');
+    expect(listNames('deployments')).toEqual(['web']);
+    deleteDeployment('Background');
+    expect(listNames('deployments')).toEqual([]);
   });
 
-  it('leaving orphans, they stay and forget it', () => {
-    remove('Orphan');
-    expect(test.pass(40)).toEqual([]);
-    expect(names('deployments')).toEqual([]);
-    expect(names('pods')).toHaveLength(2);
-    const [set] = test.you.list('replicasets', 'default').items;
+  it('keeps its dependents and removes their owner references with the Orphan policy', () => {
+    deleteDeployment('Orphan');
+    expect(cluster.pass(40)).toEqual([]);
+    expect(listNames('deployments')).toEqual([]);
+    expect(listNames('pods')).toHaveLength(2);
+    const [set] = cluster.you.list('replicasets', 'default').items;
     expect(set?.metadata.ownerReferences ?? []).toEqual([]);
   });
 });
 
 describe('an object with owners', () => {
-  const owner = (name: string, uid: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', name, uid });
-  const makeOwner = (name: string) => {
-    const { metadata } = test.you.create('configmaps', { metadata: { name } });
-    return owner(name, metadata.uid);
+  const ownerReference = (name: string, uid: string) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    name,
+    uid,
+  });
+  const createOwner = (name: string) => {
+    const { metadata } = cluster.you.create('configmaps', { metadata: { name } });
+    return ownerReference(name, metadata.uid);
   };
 
-  it('stays as long as one of them does', () => {
-    const ownerReferences = [makeOwner('a'), makeOwner('b')];
-    test.you.create('secrets', { metadata: { name: 'owned', ownerReferences } });
-    test.pass(2);
-    test.you.delete('configmaps', 'default', 'a');
-    test.pass(2);
-    const { metadata } = test.you.get('secrets', 'default', 'owned');
+  it('is kept until its last owner is deleted', () => {
+    const ownerReferences = [createOwner('a'), createOwner('b')];
+    cluster.you.create('secrets', { metadata: { name: 'owned', ownerReferences } });
+    cluster.pass(2);
+    cluster.you.delete('configmaps', 'default', 'a');
+    cluster.pass(2);
+    const { metadata } = cluster.you.get('secrets', 'default', 'owned');
     expect(metadata.ownerReferences).toEqual([ownerReferences[1]]);
-    test.you.delete('configmaps', 'default', 'b');
-    test.pass(2);
-    expect(names('secrets')).toEqual([]);
+    cluster.you.delete('configmaps', 'default', 'b');
+    cluster.pass(2);
+    expect(listNames('secrets')).toEqual([]);
   });
 
-  it('goes when its owner is another object that has taken the name', () => {
-    const { name } = makeOwner('a');
-    const ownerReferences = [owner(name, 'somebody-else')];
-    test.you.create('secrets', { metadata: { name: 'owned', ownerReferences } });
-    test.pass(2);
-    expect(names('secrets')).toEqual([]);
+  it("is deleted if the object with its owner's name has a different uid", () => {
+    const { name } = createOwner('a');
+    const ownerReferences = [ownerReference(name, 'somebody-else')];
+    cluster.you.create('secrets', { metadata: { name: 'owned', ownerReferences } });
+    cluster.pass(2);
+    expect(listNames('secrets')).toEqual([]);
   });
 
-  it('stays when nobody knows what its owner is', () => {
+  it("is kept if its owner's kind is unknown", () => {
     const cup = { apiVersion: 'example.com/v1', kind: 'Cup', name: 'cup', uid: '1' };
-    test.you.create('secrets', { metadata: { name: 'owned', ownerReferences: [cup] } });
-    test.pass(2);
-    expect(names('secrets')).toEqual(['owned']);
+    cluster.you.create('secrets', { metadata: { name: 'owned', ownerReferences: [cup] } });
+    cluster.pass(2);
+    expect(listNames('secrets')).toEqual(['owned']);
   });
 });

@@ -3,8 +3,10 @@ import { summarizePodWrite, summarizeReplicaSetWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole } from '../roles.ts';
 
-/** Events come and go by themselves. */
-const collected = (Object.keys(apiResources) as ResourceName[]).filter((name) => name !== 'events');
+/** Events are excluded because they expire on their own. */
+const collectedResources = (Object.keys(apiResources) as ResourceName[]).filter(
+  (name) => name !== 'events',
+);
 
 export const component = defineController({
   name: 'garbage collector',
@@ -18,8 +20,9 @@ export const component = defineController({
   tells: { pods: summarizePodWrite, replicasets: summarizeReplicaSetWrite },
   start({ parts, client, queue, informer, discovery: defined }) {
     const { GarbageCollector } = parts['controllers/garbage-collector'];
-    const open = (name: ResourceName) => [name, informer(name) as unknown as Informer] as const;
-    const informers = Object.fromEntries(collected.map(open));
+    const toInformerEntry = (name: ResourceName) =>
+      [name, informer(name) as unknown as Informer] as const;
+    const informers = Object.fromEntries(collectedResources.map(toInformerEntry));
     return { controller: new GarbageCollector({ client, queue, informers, defined }) };
   },
 });

@@ -1,35 +1,40 @@
 import { isObject, type JsonObject, type UpgradePlan } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import type { HelmAnswers, HelmQuestion, UpgradeQuestion, ValuesQuestion } from './question.ts';
+import type { HelmRequest, HelmResponses, UpgradeRequest, ValuesRequest } from './question.ts';
 
 type HelmValues = ClusterParts['addons/helm-values'];
 
-/** Lets the exercise's file answer. Throws if its answer makes no sense, because objects would be deleted for it. */
-export function answerQuestion(
+/**
+ * Handles a Helm request with the exercise's module. Throws if the result is invalid, because
+ * acting on it could delete objects.
+ */
+export function handleHelmRequest(
   part: HelmValues,
-  question: HelmQuestion,
-): HelmAnswers[HelmQuestion['about']] {
-  return question.about === 'values' ? findValues(part, question) : planUpgrade(part, question);
+  request: HelmRequest,
+): HelmResponses[HelmRequest['about']] {
+  return request.about === 'values' ? computeValues(part, request) : planUpgrade(part, request);
 }
 
-function findValues(
+function computeValues(
   part: HelmValues,
-  { chart, files, settings }: ValuesQuestion,
-): HelmAnswers['values'] {
-  const lie = (lower: JsonObject, upper: JsonObject) => part.layValues(lower, upper);
-  let given = files.reduce(lie, {});
+  { chart, files, settings }: ValuesRequest,
+): HelmResponses['values'] {
+  const merge = (base: JsonObject, override: JsonObject) => part.layValues(base, override);
+  let userValues = files.reduce(merge, {});
   try {
-    for (const { text, asText } of settings) given = part.applySettings(given, text, asText);
+    for (const { text, asText } of settings)
+      userValues = part.applySettings(userValues, text, asText);
   } catch (error) {
     if ((error as Error).name === 'SettingError') return { refused: (error as Error).message };
     throw error;
   }
-  const all = part.chartValues(chart, given);
-  if (!isObject(given) || !isObject(all)) throw new Error("a chart's values must be a map");
-  return { given, all };
+  const mergedValues = part.chartValues(chart, userValues);
+  if (!isObject(userValues) || !isObject(mergedValues))
+    throw new Error("a chart's values must be a map");
+  return { given: userValues, all: mergedValues };
 }
 
-function planUpgrade(part: HelmValues, { installed, wanted }: UpgradeQuestion): UpgradePlan {
+function planUpgrade(part: HelmValues, { installed, wanted }: UpgradeRequest): UpgradePlan {
   const plan = part.planUpgrade(installed, wanted);
   const { created, changed, deleted } = plan;
   if (![created, changed, deleted].every(Array.isArray))

@@ -1,9 +1,12 @@
 import { defineController } from '../../component.ts';
 import { controllerRole } from '../roles.ts';
-import { answerQuestion } from './answer-question.ts';
-import type { HelmQuestion } from './question.ts';
+import { handleHelmRequest } from './answer-question.ts';
+import type { HelmRequest } from './question.ts';
 
-/** Helm is no part of a cluster: it runs where people install something. Here, the exercise's file runs beside the others. */
+/**
+ * Hosts the Helm exercise's module. Real Helm is a client and not part of a cluster, but here the
+ * module runs alongside the other exercises.
+ */
 export const component = defineController({
   name: 'helm',
   parts: ['addons/helm-values'],
@@ -12,6 +15,6 @@ export const component = defineController({
   tells: {},
   start({ parts }) {
     const part = parts['addons/helm-values'];
-    return { answer: (question) => answerQuestion(part, question as HelmQuestion) };
+    return { answer: (request) => handleHelmRequest(part, request as HelmRequest) };
   },
 });

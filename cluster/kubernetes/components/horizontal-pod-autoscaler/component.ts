@@ -1,6 +1,6 @@
 import { deepEqual, keyOf } from 'course/kit';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { tellScaling } from './tell-scaling.ts';
 
 /** Numbers are measured every 15 seconds, so looking more often would show nothing new. */
@@ -13,7 +13,7 @@ export const component = defineController({
   queueName: 'horizontalpodautoscaler',
   role: controllerRole(
     'horizontal-pod-autoscaler',
-    allow(read, 'autoscaling', 'horizontalpodautoscalers'),
+    allow(readVerbs, 'autoscaling', 'horizontalpodautoscalers'),
     allow(['update'], 'autoscaling', 'horizontalpodautoscalers/status'),
     allow(['get'], 'apps', 'deployments', 'replicasets', 'statefulsets'),
     allow(['patch'], 'apps', 'deployments/scale', 'replicasets/scale', 'statefulsets/scale'),

@@ -2,7 +2,7 @@ import { type Ingress, keyOf } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { answerQuestion } from './answer-question.ts';
 import { findCertificate } from './find-certificate.ts';
 import { type GatewayObject, translateRoutes } from './http-routes.ts';
@@ -19,10 +19,10 @@ export const component = defineController({
   rank: 60,
   role: controllerRole(
     'ingress-router',
-    allow(read, '', 'services'),
+    allow(readVerbs, '', 'services'),
     allow(['get'], '', 'secrets'),
-    allow(read, 'networking.k8s.io', 'ingressclasses', 'ingresses'),
-    allow(read, gatewayGroup, 'gateways', 'httproutes'),
+    allow(readVerbs, 'networking.k8s.io', 'ingressclasses', 'ingresses'),
+    allow(readVerbs, gatewayGroup, 'gateways', 'httproutes'),
     allow(['update'], 'networking.k8s.io', 'ingresses/status'),
   ),
   tells: { ingresses: tellIngress },

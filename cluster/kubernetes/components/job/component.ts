@@ -7,7 +7,7 @@ import {
   summarizePodWrite,
 } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { applyFailurePolicy } from './apply-failure-policy.ts';
 import { IndexedPods } from './indexed-pods.ts';
 import { LeavingPods } from './leaving-pods.ts';
@@ -26,9 +26,9 @@ export const component = defineController({
   queueName: 'job',
   role: controllerRole(
     'job-controller',
-    allow([...read, 'patch', 'update'], 'batch', 'jobs'),
+    allow([...readVerbs, 'patch', 'update'], 'batch', 'jobs'),
     allow(['update'], 'batch', 'jobs/status'),
-    allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
+    allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
   tells: { jobs: tellJob, pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {

@@ -1,5 +1,5 @@
 import type { ComponentFacts } from '../../component.ts';
-import { allow, groupSubject, read } from '../roles.ts';
+import { allow, groupSubject, readVerbs } from '../roles.ts';
 
 /** There is one for each node, which shares the identity and the caches of the kubelet there. It writes nothing. */
 export const component: ComponentFacts = {
@@ -9,8 +9,8 @@ export const component: ComponentFacts = {
     name: 'system:node-proxier',
     to: groupSubject('system:nodes'),
     rules: [
-      allow(read, '', 'services', 'nodes'),
-      allow(read, 'discovery.k8s.io', 'endpointslices'),
+      allow(readVerbs, '', 'services', 'nodes'),
+      allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
     ],
   },
   tells: {},

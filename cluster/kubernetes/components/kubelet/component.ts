@@ -1,6 +1,6 @@
 import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
-import { allow, groupSubject, read } from '../roles.ts';
+import { allow, groupSubject, readVerbs } from '../roles.ts';
 import { tellLease } from './tell-lease.ts';
 
 /** There is one for each node. The name is that of none of them: each speaks as its node, `node-1`. */
@@ -19,10 +19,10 @@ export const component: ComponentFacts = {
     name: 'system:node',
     to: groupSubject('system:nodes'),
     rules: [
-      allow([...read, 'create', 'patch', 'update'], '', 'nodes'),
-      allow([...read, 'delete'], '', 'pods'),
+      allow([...readVerbs, 'create', 'patch', 'update'], '', 'nodes'),
+      allow([...readVerbs, 'delete'], '', 'pods'),
       allow(
-        read,
+        readVerbs,
         '',
         'configmaps',
         'persistentvolumeclaims',
@@ -32,7 +32,7 @@ export const component: ComponentFacts = {
         'services',
       ),
       allow(['patch', 'update'], '', 'nodes/status', 'pods/status'),
-      allow([...read, 'create', 'update'], 'coordination.k8s.io', 'leases'),
+      allow([...readVerbs, 'create', 'update'], 'coordination.k8s.io', 'leases'),
     ],
   },
   tells: { leases: tellLease, nodes: summarizeNodeWrite, pods: summarizePodWrite },

@@ -1,7 +1,7 @@
 import { keyOf, type Service, type Stored, splitKey } from 'course/kit';
 import { findObject, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 /**
  * Gives Services of the type LoadBalancer an address outside. In a real cluster, the cloud does it. Here people can call the
@@ -13,7 +13,7 @@ export const component = defineController({
   rank: 81,
   role: controllerRole(
     'service-controller',
-    allow(read, '', 'services'),
+    allow(readVerbs, '', 'services'),
     allow(['update'], '', 'services/status'),
   ),
   tells: {},

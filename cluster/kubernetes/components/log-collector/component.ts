@@ -1,5 +1,5 @@
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { collectLogs } from './collect-logs.ts';
 import { readLogPath } from './log-owner.ts';
 import type { LogAnswer, LogOwner, LogQuestion } from './question.ts';
@@ -9,7 +9,7 @@ export const component = defineController({
   name: 'log collector',
   parts: ['addons/log-collector'],
   rank: 200,
-  role: controllerRole('log-collector', allow(read, '', 'pods')),
+  role: controllerRole('log-collector', allow(readVerbs, '', 'pods')),
   tells: {},
   start({ parts, informer }) {
     const pods = informer('pods');

@@ -1,5 +1,5 @@
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { NamespaceController } from './namespace-controller.ts';
 
 export const component = defineController({
@@ -9,7 +9,7 @@ export const component = defineController({
   queueName: 'namespace',
   role: controllerRole(
     'namespace-controller',
-    allow([...read, 'patch', 'update'], '', 'namespaces'),
+    allow([...readVerbs, 'patch', 'update'], '', 'namespaces'),
     allow(['patch', 'update'], '', 'namespaces/status', 'namespaces/finalize'),
     allow(['delete', 'deletecollection', 'get', 'list'], '*', '*'),
   ),

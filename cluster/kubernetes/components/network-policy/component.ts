@@ -1,5 +1,5 @@
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { PolicyJudge } from './policy-judge.ts';
 import type { PolicyAnswer, PolicyQuestion } from './question.ts';
 
@@ -10,9 +10,9 @@ export const component = defineController({
   rank: 82,
   role: controllerRole(
     'network-plugin',
-    allow(read, '', 'namespaces', 'pods', 'services'),
-    allow(read, 'discovery.k8s.io', 'endpointslices'),
-    allow(read, 'networking.k8s.io', 'networkpolicies'),
+    allow(readVerbs, '', 'namespaces', 'pods', 'services'),
+    allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
+    allow(readVerbs, 'networking.k8s.io', 'networkpolicies'),
   ),
   tells: {},
   start({ parts, informer, catchUp }) {

@@ -1,6 +1,6 @@
 import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 export const component = defineController({
   name: 'node lifecycle controller',
@@ -9,8 +9,8 @@ export const component = defineController({
   queueName: 'node_lifecycle_controller',
   role: controllerRole(
     'node-controller',
-    allow([...read, 'delete', 'patch', 'update'], '', 'nodes'),
-    allow([...read, 'delete'], '', 'pods'),
+    allow([...readVerbs, 'delete', 'patch', 'update'], '', 'nodes'),
+    allow([...readVerbs, 'delete'], '', 'pods'),
     allow(['patch', 'update'], '', 'nodes/status', 'pods/status'),
   ),
   tells: { nodes: summarizeNodeWrite, pods: summarizePodWrite },

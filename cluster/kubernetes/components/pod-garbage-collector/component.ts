@@ -1,7 +1,7 @@
 import { keyOf } from 'course/kit';
 import { onAnyChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { isOutOfService, LostPods, unscheduledKey } from './lost-pods.ts';
 
 export const component = defineController({
@@ -10,9 +10,9 @@ export const component = defineController({
   rank: 52,
   role: controllerRole(
     'pod-garbage-collector',
-    allow([...read, 'delete'], '', 'pods'),
+    allow([...readVerbs, 'delete'], '', 'pods'),
     allow(['update'], '', 'pods/status'),
-    allow(read, '', 'nodes'),
+    allow(readVerbs, '', 'nodes'),
   ),
   tells: { pods: summarizePodWrite },
   start({ client, clock, queue, informer }) {

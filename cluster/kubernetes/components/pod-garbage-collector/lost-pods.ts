@@ -1,6 +1,6 @@
 import type { Client, Clock, Controller, Lister, Node, Pod, Stored, SyncResult } from 'course/kit';
 import {
-  disruptionTarget,
+  createDisruptionTarget,
   type PodCondition,
   replaceCondition,
 } from '../disruption/disruption-target.ts';
@@ -56,7 +56,11 @@ export class LostPods implements Controller {
     this.#missing.set(node, since);
     const left = since + patienceMs - clock.now();
     if (left > 0) return { requeueAfterMs: left };
-    const why = disruptionTarget('DeletionByPodGC', 'PodGC: node no longer exists', clock.now());
+    const why = createDisruptionTarget(
+      'DeletionByPodGC',
+      'PodGC: node no longer exists',
+      clock.now(),
+    );
     for (const pod of lost) this.#delete(pod, why);
     return undefined;
   }

@@ -1,8 +1,8 @@
 import { keyOf } from 'course/kit';
 import { findObject, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { protectUsed } from '../protect-used.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { createProtectionController } from '../protect-used.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { setFinalizer } from '../set-finalizer.ts';
 
 const resource = 'persistentvolumes';
@@ -19,8 +19,8 @@ export const component = defineController({
   queueName: 'pvprotection',
   role: controllerRole(
     'pv-protection-controller',
-    allow([...read, 'patch', 'update'], '', resource),
-    allow(read, '', 'persistentvolumeclaims'),
+    allow([...readVerbs, 'patch', 'update'], '', resource),
+    allow(readVerbs, '', 'persistentvolumeclaims'),
   ),
   tells: {},
   start({ client, queue, informer }) {
@@ -29,14 +29,14 @@ export const component = defineController({
     onAnyChange(informer('persistentvolumeclaims'), ({ spec }) => {
       if (spec?.volumeName) queue.add(keyOf({ metadata: { name: spec.volumeName } }));
     });
-    const controller = protectUsed({
+    const controller = createProtectionController({
       find: (_, name) => volumes.get('', name),
       isUsed({ spec }) {
         const { namespace = '', name = '', uid } = spec?.claimRef ?? {};
         if (!uid) return false;
         return findObject(client, 'persistentvolumeclaims', namespace, name)?.metadata.uid === uid;
       },
-      hold: (volume, stays) =>
+      setProtected: (volume, stays) =>
         setFinalizer(client, resource, volume, 'kubernetes.io/pv-protection', stays),
     });
     return { controller };

@@ -1,8 +1,8 @@
 import { claimsOf, keyOf } from 'course/kit';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { protectUsed } from '../protect-used.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { createProtectionController } from '../protect-used.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { setFinalizer } from '../set-finalizer.ts';
 
 const resource = 'persistentvolumeclaims';
@@ -19,8 +19,8 @@ export const component = defineController({
   queueName: 'pvcprotection',
   role: controllerRole(
     'pvc-protection-controller',
-    allow([...read, 'patch', 'update'], '', resource),
-    allow(read, '', 'pods'),
+    allow([...readVerbs, 'patch', 'update'], '', resource),
+    allow(readVerbs, '', 'pods'),
   ),
   tells: {},
   start({ client, queue, informer }) {
@@ -30,13 +30,13 @@ export const component = defineController({
       const { namespace } = pod.metadata;
       for (const name of claimsOf(pod)) queue.add(keyOf({ metadata: { namespace, name } }));
     });
-    const controller = protectUsed({
+    const controller = createProtectionController({
       find: (namespace, name) => claims.get(namespace, name),
       isUsed: ({ metadata: { namespace, name } }) =>
         client
           .list('pods', namespace)
           .items.some((pod) => pod.spec?.nodeName && claimsOf(pod).includes(name)),
-      hold: (claim, stays) =>
+      setProtected: (claim, stays) =>
         setFinalizer(client, resource, claim, 'kubernetes.io/pvc-protection', stays),
     });
     return { controller };

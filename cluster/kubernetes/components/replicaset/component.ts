@@ -1,6 +1,6 @@
 import { summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 export const component = defineController({
   name: 'replicaset controller',
@@ -9,9 +9,9 @@ export const component = defineController({
   queueName: 'replicaset',
   role: controllerRole(
     'replicaset-controller',
-    allow([...read, 'update'], 'apps', 'replicasets'),
+    allow([...readVerbs, 'update'], 'apps', 'replicasets'),
     allow(['update'], 'apps', 'replicasets/status'),
-    allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
+    allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
   tells: { pods: summarizePodWrite },
   start({ parts, informer, expectations, ...given }) {

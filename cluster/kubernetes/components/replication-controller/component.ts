@@ -1,6 +1,6 @@
 import { enqueueOwnersOnChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { ReplicationManager } from './replication-manager.ts';
 
 export const component = defineController({
@@ -10,9 +10,9 @@ export const component = defineController({
   queueName: 'replicationmanager',
   role: controllerRole(
     'replication-controller',
-    allow(read, '', 'replicationcontrollers'),
+    allow(readVerbs, '', 'replicationcontrollers'),
     allow(['update'], '', 'replicationcontrollers/status'),
-    allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
+    allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
   tells: { pods: summarizePodWrite },
   start({ client, clock, events, queue, informer }) {

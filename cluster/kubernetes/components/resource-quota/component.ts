@@ -1,7 +1,7 @@
 import { keyOf } from 'course/kit';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { QuotaController } from './quota-controller.ts';
 
 export const component = defineController({
@@ -12,7 +12,7 @@ export const component = defineController({
   role: controllerRole(
     'resourcequota-controller',
     allow(['list'], '*', '*'),
-    allow(read, '', 'resourcequotas'),
+    allow(readVerbs, '', 'resourcequotas'),
     allow(['update'], '', 'resourcequotas/status'),
   ),
   tells: {},

@@ -9,7 +9,7 @@ import {
 } from 'course/kit';
 import { enqueueOwnersOnChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 const revision = 'deployment.kubernetes.io/revision';
 
@@ -34,7 +34,7 @@ export const component = defineController({
   rank: 12,
   role: controllerRole(
     'deployment-controller',
-    allow([...read, 'patch'], 'apps', 'deployments', 'replicasets'),
+    allow([...readVerbs, 'patch'], 'apps', 'deployments', 'replicasets'),
   ),
   tells: {},
   start({ client, queue, informer }) {

@@ -1,6 +1,6 @@
 import { summarizePodWrite } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
-import { allow, read, userSubject } from '../roles.ts';
+import { allow, readVerbs, userSubject } from '../roles.ts';
 
 export const component: ComponentFacts = {
   name: 'scheduler',
@@ -17,11 +17,11 @@ export const component: ComponentFacts = {
     name: 'system:kube-scheduler',
     to: userSubject('system:kube-scheduler'),
     rules: [
-      allow(read, '', 'nodes', 'pods'),
+      allow(readVerbs, '', 'nodes', 'pods'),
       allow(['create'], '', 'pods/binding'),
       allow(['update', 'patch'], '', 'pods/status'),
       allow(['delete'], '', 'pods'),
-      allow(read, 'policy', 'poddisruptionbudgets'),
+      allow(readVerbs, 'policy', 'poddisruptionbudgets'),
       allow(['get'], '', 'persistentvolumeclaims', 'persistentvolumes'),
       allow(['get'], 'storage.k8s.io', 'storageclasses'),
     ],

@@ -9,7 +9,7 @@ import {
 } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
 import { unlessRefused } from '../../unless-refused.ts';
-import { disruptionTarget } from '../disruption/disruption-target.ts';
+import { createDisruptionTarget } from '../disruption/disruption-target.ts';
 import { priorityOf, replaceNode } from './nominations.ts';
 
 /** What a Preemptor works with. */
@@ -83,7 +83,7 @@ export class Preemptor {
     const { namespace = '', name = '', uid, deletionTimestamp } = victim.metadata ?? {};
     if (deletionTimestamp) return;
     const why = 'default-scheduler: preempting to accommodate a higher priority pod';
-    const condition = disruptionTarget('PreemptionByScheduler', why, clock.now());
+    const condition = createDisruptionTarget('PreemptionByScheduler', why, clock.now());
     const patch = { status: { conditions: [condition] } };
     unlessRefused(() => {
       client.patch('pods', namespace, name, { type: 'strategic', patch }, 'status');

@@ -2,7 +2,7 @@ import { keyOf, splitKey } from 'course/kit';
 import { findObject, StatefulSetController, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { adoptRevisions } from '../adopt-revisions.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { restoreClaims } from './restore-claims.ts';
 
 export const component = defineController({
@@ -12,10 +12,10 @@ export const component = defineController({
   queueName: 'statefulset',
   role: controllerRole(
     'statefulset-controller',
-    allow(read, 'apps', 'statefulsets'),
+    allow(readVerbs, 'apps', 'statefulsets'),
     allow(['update'], 'apps', 'statefulsets/status'),
-    allow([...read, 'create', 'delete', 'patch', 'update'], 'apps', 'controllerrevisions'),
-    allow([...read, 'create', 'delete', 'patch', 'update'], '', 'pods'),
+    allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'apps', 'controllerrevisions'),
+    allow([...readVerbs, 'create', 'delete', 'patch', 'update'], '', 'pods'),
     allow(['create', 'get'], '', 'persistentvolumeclaims'),
   ),
   tells: { pods: summarizePodWrite },

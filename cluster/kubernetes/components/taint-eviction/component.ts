@@ -1,6 +1,6 @@
 import { summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 export const component = defineController({
   name: 'taint eviction controller',
@@ -10,8 +10,8 @@ export const component = defineController({
   // The real one uses the account of the node lifecycle controller, too.
   role: controllerRole(
     'node-controller',
-    allow(read, '', 'nodes'),
-    allow([...read, 'delete'], '', 'pods'),
+    allow(readVerbs, '', 'nodes'),
+    allow([...readVerbs, 'delete'], '', 'pods'),
     allow(['patch', 'update'], '', 'pods/status'),
   ),
   tells: { pods: summarizePodWrite },

@@ -1,7 +1,7 @@
 import { keyOf } from 'course/kit';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { TtlController } from './ttl-controller.ts';
 
 export const component = defineController({
@@ -11,7 +11,7 @@ export const component = defineController({
   queueName: 'ttl_jobs_to_delete',
   role: controllerRole(
     'ttl-after-finished-controller',
-    allow([...read, 'delete'], 'batch', 'jobs'),
+    allow([...readVerbs, 'delete'], 'batch', 'jobs'),
   ),
   tells: {},
   start({ client, clock, queue, informer }) {

@@ -2,7 +2,7 @@ import { claimsOf } from 'course/kit';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { provisioners } from '../../objects/provisioners.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { tellClaim, tellVolume } from './tell-volumes.ts';
 
 export const component = defineController({
@@ -12,11 +12,11 @@ export const component = defineController({
   queueName: 'claims',
   role: controllerRole(
     'persistent-volume-binder',
-    allow([...read, 'create', 'delete', 'update'], '', 'persistentvolumes'),
-    allow([...read, 'update'], '', 'persistentvolumeclaims'),
+    allow([...readVerbs, 'create', 'delete', 'update'], '', 'persistentvolumes'),
+    allow([...readVerbs, 'update'], '', 'persistentvolumeclaims'),
     allow(['update'], '', 'persistentvolumes/status', 'persistentvolumeclaims/status'),
-    allow(read, '', 'pods'),
-    allow(read, 'storage.k8s.io', 'storageclasses'),
+    allow(readVerbs, '', 'pods'),
+    allow(readVerbs, 'storage.k8s.io', 'storageclasses'),
   ),
   tells: { persistentvolumes: tellVolume, persistentvolumeclaims: tellClaim },
   start({ parts, client, events, queue, informer }) {

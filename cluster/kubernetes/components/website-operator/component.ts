@@ -1,10 +1,10 @@
 import { type Informer, type OperatorClient, type Website, websiteResource } from 'course/kit';
 import { nameDefined } from '../../apiserver/catalog/resource-names.ts';
 import { defineController } from '../../component.ts';
-import { allow, read } from '../roles.ts';
+import { allow, readVerbs } from '../roles.ts';
 import { AbandonedFinalizers } from './abandoned-finalizers.ts';
 
-const manage = [...read, 'create', 'delete', 'patch', 'update'];
+const manage = [...readVerbs, 'create', 'delete', 'patch', 'update'];
 const { group } = websiteResource;
 
 export const component = defineController({
@@ -16,7 +16,7 @@ export const component = defineController({
     name: 'website-operator',
     to: { kind: 'ServiceAccount', namespace: 'kube-system', name: 'website-operator' },
     rules: [
-      allow([...read, 'patch', 'update'], group, 'websites'),
+      allow([...readVerbs, 'patch', 'update'], group, 'websites'),
       allow(['patch', 'update'], group, 'websites/status', 'websites/finalizers'),
       allow(manage, '', 'configmaps', 'services'),
       allow(manage, 'apps', 'deployments'),

@@ -9,9 +9,9 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { countHealthy, runs } from '../../components/disruption/count-healthy.ts';
+import { countHealthy, isRunningPod } from '../../components/disruption/count-healthy.ts';
 import {
-  disruptionTarget,
+  createDisruptionTarget,
   replaceCondition,
 } from '../../components/disruption/disruption-target.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
@@ -34,7 +34,7 @@ export function evictPod(call: ApiCall): WebAnswer {
   const { deleteOptions = {} } = eviction as { deleteOptions?: DeleteOptions };
   const options = normalizeDeleteOptions(deleteOptions);
   const pod = call.registry.get(namespace, name) as Stored<Pod>;
-  if (runs(pod)) requireBudget(call, pod);
+  if (isRunningPod(pod)) requireBudget(call, pod);
   const registry = getDeleteRegistry(call, options);
   registry.updateStatus(withDisruptionCondition(pod, call.door.clock.now()));
   registry.delete(namespace, name, options);
@@ -42,7 +42,7 @@ export function evictPod(call: ApiCall): WebAnswer {
 }
 
 function withDisruptionCondition({ status, ...pod }: Stored<Pod>, now: number): Unstructured {
-  const condition = disruptionTarget('EvictionByEvictionAPI', 'Eviction API: evicting', now);
+  const condition = createDisruptionTarget('EvictionByEvictionAPI', 'Eviction API: evicting', now);
   return { ...pod, status: { ...status, conditions: replaceCondition(status, condition) } };
 }
 
@@ -55,11 +55,12 @@ function requireBudget(call: ApiCall, pod: Stored<Pod>): void {
   if (budgets.length > 1) throw multipleBudgetsError();
   const [budget] = budgets;
   if (!budget) return;
-  const { wanted, healthy } = countHealthy(
+  const { desiredHealthy, healthy } = countHealthy(
     budget,
     call.registry.list(namespace).items as Stored<Pod>[],
   );
-  if (healthy <= wanted && isPodReady(pod)) throw budgetViolationError(budget, wanted, healthy);
+  if (healthy <= desiredHealthy && isPodReady(pod))
+    throw budgetViolationError(budget, desiredHealthy, healthy);
 }
 
 function budgetViolationError(budget: Stored, desired: number, healthy: number): ApiError {

@@ -11,7 +11,7 @@ import { filterNodeAffinity } from '#reference/scheduler/node-affinity';
 import { toleratesTaint } from '#reference/scheduler/taints-tolerations';
 import { FakeCluster, readyPod } from '#suite';
 import { DaemonSetController } from '../../../../cluster/kubernetes/components/daemonset/daemonset-controller.ts';
-import { viewNode } from '../../../../cluster/kubernetes/components/daemonset/view-node.ts';
+import { toDaemonNode } from '../../../../cluster/kubernetes/components/daemonset/view-node.ts';
 import { newControllerRef } from '../../../../exercises/small-cluster/workloads/owned-pods.ts';
 import {
   recordRevision,
@@ -147,7 +147,7 @@ describe('the reference solution and its controller pass the upstream Kubernetes
         metadata: { name: 'test-node', labels },
         spec: { ...(unschedulable && { unschedulable }) },
       });
-      const eligibility = part.judgeNode(viewNode(template as PodSpec, node, rules));
+      const eligibility = part.judgeNode(toDaemonNode(template as PodSpec, node, rules));
       expect(eligibility).toEqual({ shouldRun: expected, shouldContinue: expected });
     });
 
