@@ -2,7 +2,7 @@ import { systemAddresses } from '../../kubernetes/apiserver/system-addresses.ts'
 import type {
   ClusterDnsQuery,
   ClusterDnsResponse,
-} from '../../kubernetes/components/cluster-dns/question.ts';
+} from '../../kubernetes/components/cluster-dns/query.ts';
 import type { Addon } from '../addon.ts';
 import { answerDatagrams, answerStream, listen } from './listen.ts';
 

@@ -13,7 +13,7 @@ import type {
   ClusterDnsQuery,
   ClusterDnsResponse,
   NamedRecord,
-} from '../../kubernetes/components/cluster-dns/question.ts';
+} from '../../kubernetes/components/cluster-dns/query.ts';
 
 /** Asks the cluster for a name. */
 export type AskName = (question: ClusterDnsQuery) => Promise<ClusterDnsResponse>;

@@ -1,5 +1,5 @@
 import type { Chart, JsonObject } from 'course/kit';
-import type { HelmResponses } from '../../kubernetes/components/helm/question.ts';
+import type { HelmResponses } from '../../kubernetes/components/helm/request.ts';
 import type { LoadedChart } from './charts/loaded-chart.ts';
 import { readTable } from './charts/read-chart.ts';
 import type { ClusterApi } from './cluster/cluster-api.ts';

@@ -1,5 +1,5 @@
 import type { Service } from 'course/kit';
-import type { ClusterDnsResponse } from '../../kubernetes/components/cluster-dns/question.ts';
+import type { ClusterDnsResponse } from '../../kubernetes/components/cluster-dns/query.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { deploymentsUrl, listPods, makeDeployment } from '../objects.ts';
 

@@ -1,4 +1,4 @@
-import type { HelmRequest, HelmResponses } from '../../kubernetes/components/helm/question.ts';
+import type { HelmRequest, HelmResponses } from '../../kubernetes/components/helm/request.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const ask = <Q extends HelmRequest>(cluster: DiagnosisCluster, question: Q) =>

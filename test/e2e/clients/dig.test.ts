@@ -7,7 +7,7 @@ import { decode, encode } from 'dns-packet';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { AskName } from '../../../cluster/addons/cluster-dns/answer-packet.ts';
 import { type Listening, listen } from '../../../cluster/addons/cluster-dns/listen.ts';
-import type { NamedRecord } from '../../../cluster/kubernetes/components/cluster-dns/question.ts';
+import type { NamedRecord } from '../../../cluster/kubernetes/components/cluster-dns/query.ts';
 
 const run = promisify(execFile);
 const hasDig = canDig();

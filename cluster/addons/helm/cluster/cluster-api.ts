@@ -1,5 +1,5 @@
 import type { ReleaseObject } from 'course/kit';
-import type { HelmRequest, HelmResponses } from '../../../kubernetes/components/helm/question.ts';
+import type { HelmRequest, HelmResponses } from '../../../kubernetes/components/helm/request.ts';
 import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import type { NewRequest } from '../../../supervisor/request-queue.ts';
 import { HelmError } from '../helm-error.ts';

@@ -1,7 +1,7 @@
 // Follows a call through the name server, kube-proxy and the network plugin. Only a call that all of them let through is really made.
 import { isIPv4 } from 'node:net';
 import type { Pod, Stored } from 'course/kit';
-import type { ClusterDnsResponse } from '../../../kubernetes/components/cluster-dns/question.ts';
+import type { ClusterDnsResponse } from '../../../kubernetes/components/cluster-dns/query.ts';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { callFrom } from '../trials/inside.ts';

@@ -1,7 +1,7 @@
 import { defineController } from '../../component.ts';
 import { allow } from '../roles.ts';
-import { resolveQuery } from './answer-name.ts';
-import type { ClusterDnsQuery, ClusterDnsResponse } from './question.ts';
+import type { ClusterDnsQuery, ClusterDnsResponse } from './query.ts';
+import { resolveQuery } from './resolve-query.ts';
 
 /** The cluster's DNS server. It only responds to queries and never writes to the API. */
 export const component = defineController({

@@ -13,8 +13,8 @@ import {
 import type { DaemonPod } from '#exercise/controllers/daemonset';
 import { buildPod, isActive, listOwnedPods, msUntilAvailable, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
+import { getDaemonPodTolerations } from './daemon-node.ts';
 import type { FailedPodBackOff } from './failed-pod-back-off.ts';
-import { getDaemonPodTolerations } from './view-node.ts';
 
 export interface DaemonPodsOptions {
   readonly client: Client;

@@ -2,11 +2,11 @@ import { type Controller, deepEqual, type SyncResult, splitKey } from 'course/ki
 import { claimObjects, findObject, recordRevision, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import { adoptRevisions } from '../adopt-revisions.ts';
+import { type PlacementRules, toDaemonNode } from './daemon-node.ts';
 import { DaemonPods, type DaemonPodsOptions } from './daemon-pods.ts';
 import { calculateDaemonSetStatus } from './daemonset-status.ts';
 import { FailedPodBackOff } from './failed-pod-back-off.ts';
 import { resolveMaxUnavailable } from './max-unavailable.ts';
-import { type PlacementRules, toDaemonNode } from './view-node.ts';
 
 export interface DaemonSetControllerOptions extends DaemonPodsOptions {
   readonly rules: PlacementRules;

@@ -1,6 +1,6 @@
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { summarizeSliceWrite } from './tell-slice.ts';
+import { summarizeSliceWrite } from './summarize-slice-write.ts';
 
 export const component = defineController({
   name: 'endpointslice controller',

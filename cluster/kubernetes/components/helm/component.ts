@@ -1,7 +1,7 @@
 import { defineController } from '../../component.ts';
 import { controllerRole } from '../roles.ts';
-import { handleHelmRequest } from './answer-question.ts';
-import type { HelmRequest } from './question.ts';
+import { handleHelmRequest } from './handle-request.ts';
+import type { HelmRequest } from './request.ts';
 
 /**
  * Hosts the Helm exercise's module. Real Helm is a client and not part of a cluster, but here the

@@ -1,7 +1,7 @@
 import { claimsOf, keyOf } from 'course/kit';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
-import { createProtectionController } from '../protect-used.ts';
+import { createProtectionController } from '../protection-controller.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { setFinalizer } from '../set-finalizer.ts';
 

@@ -10,8 +10,8 @@ import { describe, expect, it } from 'vitest';
 import { filterNodeAffinity } from '#reference/scheduler/node-affinity';
 import { toleratesTaint } from '#reference/scheduler/taints-tolerations';
 import { FakeCluster, readyPod } from '#suite';
+import { toDaemonNode } from '../../../../cluster/kubernetes/components/daemonset/daemon-node.ts';
 import { DaemonSetController } from '../../../../cluster/kubernetes/components/daemonset/daemonset-controller.ts';
-import { toDaemonNode } from '../../../../cluster/kubernetes/components/daemonset/view-node.ts';
 import { newControllerRef } from '../../../../exercises/small-cluster/workloads/owned-pods.ts';
 import {
   recordRevision,

@@ -1,6 +1,6 @@
 import type { ClusterParts } from '../../parts.ts';
-import { findPtrNames, parseReverseName, type ReverseLookupListers } from './find-pointers.ts';
-import type { ClusterDnsQuery, ClusterDnsResponse, NamedRecord } from './question.ts';
+import type { ClusterDnsQuery, ClusterDnsResponse, NamedRecord } from './query.ts';
+import { findPtrNames, parseReverseName, type ReverseLookupListers } from './reverse-lookup.ts';
 
 type DnsServer = InstanceType<ClusterParts['addons/cluster-dns']['ClusterDns']>;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import * as reference from '#reference/addons/helm-values';
-import { handleHelmRequest } from './answer-question.ts';
+import { handleHelmRequest } from './handle-request.ts';
 
 const chart = { name: 'web', values: { a: 1, b: { c: 2 } }, subcharts: [] };
 const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' } };

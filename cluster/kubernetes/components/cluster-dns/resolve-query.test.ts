@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import type { ClusterDnsResponse } from './question.ts';
+import type { ClusterDnsResponse } from './query.ts';
 
 const testCluster = new TestCluster(await loadReferences());
 const domain = 'default.svc.cluster.local';

@@ -1,6 +1,6 @@
 import { isObject, type JsonObject, type UpgradePlan } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import type { HelmRequest, HelmResponses, UpgradeRequest, ValuesRequest } from './question.ts';
+import type { HelmRequest, HelmResponses, UpgradeRequest, ValuesRequest } from './request.ts';
 
 type HelmValues = ClusterParts['addons/helm-values'];
 
