@@ -179,7 +179,7 @@ const classes = fc.record({
   gap: fc.constantFrom('_', '-', ' - ', ' ', '.', '+'),
 });
 
-type GeneratedClass = typeof classes extends fc.Arbitrary<infer Value> ? Made : never;
+type GeneratedClass = typeof classes extends fc.Arbitrary<infer Value> ? Value : never;
 
 /**
  * An unenrolled person's name and login can spell a student's full name, and a few entries aren't

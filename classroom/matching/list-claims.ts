@@ -79,12 +79,12 @@ function createStatementReader(
     matchOwner(index, { ids: [text], name: text }, [], extractor);
   return ({ rows = [], signatures = [] }) => [
     ...rows.map((row) => ({
-      why: `an accompanying list says "${row}"`,
+      reason: `an accompanying list says "${row}"`,
       match: match(row, rowExtractor),
       names: '',
     })),
     ...signatures.map((text) => ({
-      why: `the submission says it's from "${text}"`,
+      reason: `the submission says it's from "${text}"`,
       match: match(text, signatureExtractor),
       names: signatureExtractor.findNames(text),
     })),

@@ -16,11 +16,11 @@ export class NameSearch {
   readonly #byFirstName = new Map<string, string[]>();
   readonly #rows = new WeakMap<readonly string[], string[]>();
 
-  constructor(learners: readonly { person: RosterLearner; handIns?: readonly HandIn[] }[]) {
+  constructor(learners: readonly { person: RosterLearner; submissions?: readonly HandIn[] }[]) {
     this.#index = new RosterIndex(learners.map(({ person }) => person));
-    for (const { person, handIns = [] } of learners) {
-      const accounts = handIns.flatMap(({ owners }) => owners.flatMap((one) => one.accounts ?? []));
-      const entries = handIns.flatMap(({ names }) => names);
+    for (const { person, submissions = [] } of learners) {
+      const accounts = submissions.flatMap(({ owners }) => owners.flatMap((one) => one.accounts ?? []));
+      const entries = submissions.flatMap(({ names }) => names);
       const stems = entries.map((name) => name.replace(/(?:\.tar)?\.\w+$/, ''));
       for (const key of [...entries, ...stems, ...accounts.map(({ name }) => name)].map(
         normalizeId,
