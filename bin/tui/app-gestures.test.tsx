@@ -31,7 +31,7 @@ const front = () => frontScreen(stage.session.current());
 
 /** Where these words stand in the picture, the lowest place. */
 async function find(words: string): Promise<Cell> {
-  const picture = await stage.picture();
+  const picture = await stage.lastFrame();
   expect(picture).toContain(words);
   const rows = picture.split('\n');
   const row = rows.findLastIndex((text) => text.includes(words));
@@ -40,12 +40,12 @@ async function find(words: string): Promise<Cell> {
 
 async function click(words: string, how: { focuses?: true; repeats?: true } = {}) {
   stage.session.gesture({ type: 'click', at: await find(words), ...how });
-  return stage.picture();
+  return stage.lastFrame();
 }
 
 function turnWheel(by: 1 | -1, column = 10) {
   stage.session.gesture({ type: 'wheel', at: { column, row: 8 }, by });
-  return stage.picture();
+  return stage.lastFrame();
 }
 
 it('a row of the map opens, and a key in the footer leads back', async () => {
@@ -98,7 +98,7 @@ it('below a question nothing takes a click', async () => {
 it('the wheel scrolls the pane under the pointer by three lines', async () => {
   openExercise({ columns: 120, rows: 16 });
   await turnWheel(1, 10);
-  expect(await stage.picture()).toMatch(/Brief ─+ ▲ 3 lines above/);
+  expect(await stage.lastFrame()).toMatch(/Brief ─+ ▲ 3 lines above/);
   stage.press('tab', 'g', 'tab');
   expect(await turnWheel(1, 100)).toMatch(/Verdict.*▲ 3 lines above/);
 });
@@ -135,9 +135,9 @@ it('a simulation opens, and a choice is taken', async () => {
 it('a row of the live screen is selected, in a pane that had no keys', async () => {
   openHome(large);
   stage.press('K');
-  await stage.picture();
+  await stage.lastFrame();
   await click('node-2');
-  expect(await stage.picture()).toMatch(/▸ .*node-2/);
+  expect(await stage.lastFrame()).toMatch(/▸ .*node-2/);
 });
 
 it('a paste goes into an open field as one line, and a result opens', async () => {
@@ -160,9 +160,9 @@ it('a paste elsewhere and a drag only get a word', async () => {
   openExercise();
   const before = front();
   stage.session.gesture({ type: 'paste', text: '// hhh' });
-  expect(await stage.picture()).toContain('Paste ignored');
+  expect(await stage.lastFrame()).toContain('Paste ignored');
   stage.session.gesture({ type: 'drag' });
-  expect(await stage.picture()).toContain('hold Shift');
+  expect(await stage.lastFrame()).toContain('hold Shift');
   expect(front()).toBe(before);
 });
 

@@ -145,7 +145,7 @@ async function statesOf([facts, ...presses]: (typeof walks)[number], size: typeo
   for (const press of presses) {
     if (typeof press === 'string') stage.press(press);
     else press();
-    await stage.picture();
+    await stage.lastFrame();
     states.push(stage.session.current());
   }
   stage.unmount();

@@ -24,7 +24,7 @@ const answers = () => stage.ports.done.filter((deed) => deed.startsWith('keep an
 it('the words of f do not hide what is next in a lesson', async () => {
   stage = renderApp({ progress: begunProgress });
   stage.press('f', ...'tombstone', 'enter', 'G');
-  expect(await stage.picture()).toMatch(/Next: MVCC store \(press \]\) +\/tombstone/);
+  expect(await stage.lastFrame()).toMatch(/Next: MVCC store \(press \]\) +\/tombstone/);
 });
 
 it('a search in the brief does not hide what is next after a pass', async () => {
@@ -34,7 +34,7 @@ it('a search in the brief does not hide what is next after a pass', async () => 
   stage.press('/', ...'key', 'enter');
   stage.ports.save();
   stage.ports.verdict(passedRecord);
-  expect(await stage.picture()).not.toContain('/key');
+  expect(await stage.lastFrame()).not.toContain('/key');
 });
 
 it('after a long walk with x and ], one Esc leads to the map', () => {
@@ -55,7 +55,7 @@ it('after many searches, three times Esc lead to the map', () => {
 it('a digit answers a question, and one that is no choice does not', async () => {
   stage = renderApp(inLesson());
   stage.press('tab', '6');
-  expect(await stage.picture()).toMatch(/Choose a number from 1 to \d\./);
+  expect(await stage.lastFrame()).toMatch(/Choose a number from 1 to \d\./);
   expect(answers()).toEqual([]);
   stage.press('2');
   expect(answers()).toEqual([expect.stringMatching(/ 1$/)]);
@@ -77,7 +77,7 @@ it.each([
   stage = renderApp(inLesson(before));
   stage.press('G');
   const next = nextFromPlace(fixtureOutline, stage.ports.progress.read())!;
-  expect(await stage.picture()).toContain(`Next: ${titleOf(next)} (press ])`);
+  expect(await stage.lastFrame()).toContain(`Next: ${titleOf(next)} (press ])`);
 });
 
 it('behind what was just finished, ] skips what is done, as c and the next start do', () => {
@@ -94,11 +94,11 @@ it.each(['enter', 'space'])(
     stage = renderApp(inLesson());
     for (const each of ['p', 'enter']) {
       stage.press(each);
-      await stage.picture();
+      await stage.lastFrame();
     }
-    expect(await stage.picture()).toContain('Enter apply');
+    expect(await stage.lastFrame()).toContain('Enter apply');
     stage.press(key);
-    expect(await stage.picture()).toContain('Enter choices');
+    expect(await stage.lastFrame()).toContain('Enter choices');
   },
 );
 

@@ -40,7 +40,7 @@ async function gradeWith(line: string): Promise<ResultRecord> {
 /** The picture once nothing in it changes any more. */
 async function stillPicture(): Promise<string> {
   for (let before = ''; ; ) {
-    const now = await stage.picture();
+    const now = await stage.lastFrame();
     if (now === before) return now;
     before = now;
     await new Promise((resolve) => setTimeout(resolve, 200));
@@ -49,7 +49,7 @@ async function stillPicture(): Promise<string> {
 
 /** What the file does is played after its verdict, in a moment of its own. */
 async function showsPods(says: string): Promise<void> {
-  await expect.poll(() => stage.picture()).toContain(says);
+  await expect.poll(() => stage.lastFrame()).toContain(says);
 }
 
 function openDesk() {
@@ -105,7 +105,7 @@ it('the first evening of a new learner: little to read and few keys before the f
   await see('The map offers the scene', 'down');
   expect(frames.at(-1)).toContain('New scene: press w to watch');
   await see('] opens the first lesson', ']');
-  expect(await stage.picture()).toContain('The whole picture ›');
+  expect(await stage.lastFrame()).toContain('The whole picture ›');
   expectGolden(import.meta.dirname, 'walk-first-evening', frames.join('\n\n'));
 });
 

@@ -51,7 +51,7 @@ function open(item: ItemRef): void {
     ...item,
     address: item.id,
     title: item.id,
-    open: () => ({ go: { to: 'item', item, closes: 'all' } }),
+    open: () => ({ navigation: { to: 'item', item, closes: 'all' } }),
   });
   if (item.kind === 'lesson') session.press('m');
 }

@@ -18,25 +18,25 @@ function openExercise(): TestApp {
 it.each(['K', 'D', 'ctrl+z'])(
   "without a shell, %s only explains why it's unavailable",
   async (key) => {
-    const { press, picture } = openExercise();
+    const { press, lastFrame } = openExercise();
     press(key);
-    expect(await picture()).toContain(noShell);
+    expect(await lastFrame()).toContain(noShell);
   },
 );
 
 it("without a shell, a scene plays but can't open the cluster screen", async () => {
-  const { press, picture } = openExercise();
+  const { press, lastFrame } = openExercise();
   press('w');
-  expect(await picture()).toContain('Your code in action');
+  expect(await lastFrame()).toContain('Your code in action');
   press('K');
-  expect(await picture()).toContain(noShell);
+  expect(await lastFrame()).toContain(noShell);
 });
 
 it('without a shell, keys that need one are hidden from the footer and listed separately in the help', async () => {
-  const { press, picture } = openExercise();
-  expect(await picture()).not.toContain('K cluster');
+  const { press, lastFrame } = openExercise();
+  expect(await lastFrame()).not.toContain('K cluster');
   press('?');
-  const [available, unavailable] = (await picture()).split('Only in the installed course');
+  const [available, unavailable] = (await lastFrame()).split('Only in the installed course');
   expect(available).not.toContain('Ctrl+Z');
   expect(unavailable).toContain('Ctrl+Z');
 });

@@ -69,7 +69,7 @@ const unclippedSize = { columns: 400, rows: 1000 };
  * For an exercise, that's both the brief and the verdict.
  */
 export function getScreenReaderLines(state: AppState): string[] {
-  const context = { ...state.world, spoken: true, keepBackticks: false, size: unclippedSize };
+  const context = { ...state.world, spoken: true, ticks: false, size: unclippedSize };
   const screen = activeScreen({ ...state, world: context });
   const [header, body, footer] = drawFrame({ ...state, world: context }).parts.map(
     ({ lines }) => lines,

@@ -107,10 +107,10 @@ it.each([
   for (const { label, keys = [], trigger } of steps) {
     app.press(...keys);
     trigger?.();
-    frames.push(`##### ${frames.length + 1}. ${label}\n${withEndMarker(await app.picture())}`);
+    frames.push(`##### ${frames.length + 1}. ${label}\n${withEndMarker(await app.lastFrame())}`);
   }
   expectGolden(import.meta.dirname, `walk-${name}`, frames.join('\n\n'));
-  expect(await app.picture()).toContain('Your cluster is complete');
+  expect(await app.lastFrame()).toContain('Your cluster is complete');
   app.press('q');
   expect(app.quitCount()).toBe(1);
 });

@@ -1,7 +1,7 @@
 import { storyId } from '../../../cluster/index.ts';
 import { warmUp } from '../../../content/index.ts';
 import type { ItemRef } from '../ports.ts';
-import { openedCluster } from '../screens/cluster/cluster-state.ts';
+import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { openedFind } from '../screens/find/find-state.ts';
 import { showCompleted } from '../screens/part/completed.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
@@ -47,7 +47,7 @@ export function clusterKey<State>(
     description: 'Watch your live cluster',
     needsShell: true,
     footer: { rank, label: 'cluster' },
-    press: (state, context) => leave(state, { to: 'screen', screen: openedCluster }, context),
+    press: (state, context) => leave(state, { to: 'screen', screen: initialClusterState }, context),
   };
 }
 

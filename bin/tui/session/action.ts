@@ -41,7 +41,7 @@ export type Action =
       readonly exercise: string;
       readonly record: ResultRecord;
       /** Does the verdict come to the front? */
-      readonly turn: boolean;
+      readonly focusVerdict: boolean;
     }
   | { readonly type: 'not-begun'; readonly exercise: string }
   /** What the learner's file does in the exercise's simulation; null if it cannot run there. */
@@ -50,7 +50,7 @@ export type Action =
       readonly exercise: string;
       readonly moment: Pick<SimulationMoment, 'picture' | 'sentences'> | null;
     }
-  | { readonly type: 'grading-failed'; readonly exercise: string; readonly trouble: string }
+  | { readonly type: 'grading-failed'; readonly exercise: string; readonly error: string }
   | {
       readonly type: 'diff-made';
       readonly exercise: string;
@@ -74,7 +74,7 @@ export type Action =
       readonly run: number;
       readonly moments: readonly SimulationMoment[];
     }
-  | { readonly type: 'simulation-failed'; readonly run: number; readonly trouble: string }
+  | { readonly type: 'simulation-failed'; readonly run: number; readonly error: string }
   | { readonly type: 'scene-told'; readonly event: SceneEvent }
   | { readonly type: 'scene-beat' }
   /** A save has begun it anew. */
@@ -82,7 +82,7 @@ export type Action =
   | { readonly type: 'built-measured'; readonly figures: Figures }
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
   /** None runs; `trouble` says why none could be started. */
-  | { readonly type: 'cluster-absent'; readonly trouble: string | null }
+  | { readonly type: 'cluster-absent'; readonly error: string | null }
   | { readonly type: 'interfered'; readonly note: string }
   | {
       readonly type: 'goal-seen';
@@ -91,5 +91,5 @@ export type Action =
       readonly news: string | null;
     }
   | { readonly type: 'news'; readonly news: readonly string[] }
-  | { readonly type: 'not-created'; readonly trouble: string }
-  | { readonly type: 'said'; readonly says: string };
+  | { readonly type: 'not-created'; readonly error: string }
+  | { readonly type: 'said'; readonly message: string };

@@ -11,14 +11,17 @@ import type { ScreenContext } from './world.ts';
 export interface Destination extends ScreenState {
   readonly address: string;
   readonly title: string;
-  readonly open: (context: ScreenContext) => { readonly go: Navigation; readonly says?: string };
+  readonly open: (context: ScreenContext) => {
+    readonly navigation: Navigation;
+    readonly message?: string;
+  };
 }
 
 const map: Destination = {
   kind: 'home',
   address: 'map',
   title: 'The map',
-  open: () => ({ go: { to: 'map' } }),
+  open: () => ({ navigation: { to: 'map' } }),
 };
 
 /** All screens that have an address. */
@@ -64,6 +67,6 @@ function toScene(id: string, title: string): Destination {
     id,
     address: `scene/${id}`,
     title,
-    open: (context) => ({ go: { to: 'screen', screen: createSceneState(id, context) } }),
+    open: (context) => ({ navigation: { to: 'screen', screen: createSceneState(id, context) } }),
   };
 }

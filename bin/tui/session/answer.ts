@@ -22,8 +22,8 @@ export function answer(effect: Effect, helpers: Helpers): void {
 function tellTrouble({ effect }: Effect, error: Error, helpers: Helpers): void {
   const message = troubleText(error, helpers.ports.log);
   if (effect === 'read-lesson' || effect === 'read-exercise') helpers.giveUp();
-  if (effect === 'create-workspace') helpers.tell({ type: 'not-created', trouble: message });
-  else helpers.tell({ type: 'said', says: message });
+  if (effect === 'create-workspace') helpers.tell({ type: 'not-created', error: message });
+  else helpers.tell({ type: 'said', message });
 }
 
 type Answers = {
@@ -67,12 +67,12 @@ const answers: Answers = {
   reset: ({ exercise }, { ports, tell }) => {
     ports.workspace.reset(exercise);
     tell({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    tell({ type: 'said', says: words.wasReset });
+    tell({ type: 'said', message: words.wasReset });
   },
   undo: ({ exercise }, { ports, tell }) => {
     const undone = ports.workspace.undo(exercise);
     tell({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    tell({ type: 'said', says: undone ? words.wasUndone : words.nothingUndone });
+    tell({ type: 'said', message: undone ? words.wasUndone : words.nothingUndone });
   },
   'keep-brief': ({ exercise, position }, { keeping }) =>
     keeping.keepSoon((progress) => progress.keepBrief(exercise, position)),
@@ -100,18 +100,18 @@ const answers: Answers = {
   'measure-built': (_, { ports, tell }) =>
     tell({ type: 'built-measured', figures: ports.workspace.measureBuilt() }),
   'save-built': (_, { ports, tell }) =>
-    tell({ type: 'said', says: builtWords.savedHere(ports.workspace.saveBuilt()) }),
+    tell({ type: 'said', message: builtWords.savedHere(ports.workspace.saveBuilt()) }),
   'follow-cluster': ({ goal }, { live }) => live.follow(goal),
   'leave-cluster': (_, { live }) => live.leave(),
   'start-cluster': (_, { live }) => live.start(),
-  interfere: ({ deed, note }, { live }) => live.interfere(deed, note),
+  interfere: ({ action, note }, { live }) => live.interfere(action, note),
   'follow-goal': ({ goal }, { goals }) => goals.follow(goal),
   'set-up-goal': ({ goal }, { goals }) => goals.setUp(goal),
   'leave-goal': ({ goal }, { goals }) => goals.leave(goal),
   'open-shell': ({ goal }, { ports, terminal }) => terminal.lend(() => ports.goals.runShell(goal)),
   'open-pane': async (_, { ports, tell }) => {
     await ports.goals.openPane();
-    tell({ type: 'said', says: goalWords.paneOpened });
+    tell({ type: 'said', message: goalWords.paneOpened });
   },
   'keep-goal-hint': ({ goal, hints }, { keeping }) =>
     keeping.keepNow((progress) => progress.keepGoalHint(goal, hints)),
@@ -121,7 +121,7 @@ const answers: Answers = {
     begin();
     tell({
       type: 'said',
-      says: `Your code is in ${ports.workspace.storageName ?? ports.workspace.path}.`,
+      message: `Your code is in ${ports.workspace.storageName ?? ports.workspace.path}.`,
     });
   },
   suspend: (_, { terminal, keeping }) => {
@@ -135,15 +135,15 @@ const answers: Answers = {
 async function turnLanguage(helpers: Helpers): Promise<void> {
   const { ports, tell, screens } = helpers;
   if (!ports.language)
-    return tell({ type: 'said', says: "Use the page's language setting instead." });
-  const says = await ports.language.switchToNext();
+    return tell({ type: 'said', message: "Use the page's language setting instead." });
+  const message = await ports.language.switchToNext();
   tell({ type: 'outline-read', outline: ports.content.outline() });
   for (const { kind, id } of screens()) {
     if (id && kind === 'lesson') answer({ effect: 'read-lesson', id }, helpers);
     if (id && kind === 'exercise')
       tell({ type: 'text-read', exercise: id, text: ports.content.exercise(id) });
   }
-  tell({ type: 'said', says });
+  tell({ type: 'said', message });
 }
 
 /** Replays a failing test; meanwhile the verdict stays. */
@@ -154,9 +154,9 @@ async function replayTest(
   try {
     const trace = await ports.grader.trace(exercise, test);
     if (trace) tell({ type: 'trace-made', exercise, trace });
-    else tell({ type: 'said', says: words.failsNoMore });
+    else tell({ type: 'said', message: words.failsNoMore });
   } catch (error) {
-    tell({ type: 'said', says: troubleText(error as Error, ports.log) });
+    tell({ type: 'said', message: troubleText(error as Error, ports.log) });
   }
 }
 

@@ -50,7 +50,7 @@ function isPass(action: Action): boolean {
 }
 
 function sayingOf(action: Action): string | null {
-  if (action.type === 'said') return action.says;
+  if (action.type === 'said') return action.message;
   return action.type === 'news' ? action.news.join(' ') : null;
 }
 

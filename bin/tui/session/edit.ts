@@ -14,10 +14,10 @@ export async function edit(
     const open = () => editor.open(path, at);
     await (editor.inTerminal ? terminal.lend(open) : open());
     if (!editor.inTerminal && !editor.isEmbedded)
-      tell({ type: 'said', says: `Opened ${path} in ${editor.name}.` });
+      tell({ type: 'said', message: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
     const why = troubleText(error as Error, log);
-    tell({ type: 'said', says: `Couldn't open ${editor.name}: ${why}` });
+    tell({ type: 'said', message: `Couldn't open ${editor.name}: ${why}` });
   }
 }
 

@@ -61,7 +61,7 @@ export type Effect =
   | { readonly effect: 'leave-cluster' }
   | { readonly effect: 'start-cluster' }
   /** Once it is done, `note` says what to watch for. */
-  | { readonly effect: 'interfere'; readonly deed: MachineAction; readonly note: string }
+  | { readonly effect: 'interfere'; readonly action: MachineAction; readonly note: string }
   /** Checks the goal until it is reached, and no other. */
   | { readonly effect: 'follow-goal'; readonly goal: Goal | null }
   | { readonly effect: 'set-up-goal'; readonly goal: Goal }

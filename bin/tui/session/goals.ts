@@ -39,7 +39,7 @@ export class Goals {
   leave(goal: Goal): Promise<void> {
     return this.change(goal, async () => {
       await this.ports.goals.leave(goal);
-      this.tell({ type: 'said', says: words.removed });
+      this.tell({ type: 'said', message: words.removed });
     });
   }
 
@@ -58,7 +58,7 @@ export class Goals {
       this.follow(this.followed);
     } catch (error) {
       if (this.followed === goal) this.stop();
-      else this.tell({ type: 'said', says: words.failed(goal) });
+      else this.tell({ type: 'said', message: words.failed(goal) });
       this.show(goal, 'absent', troubleText(error as Error, this.ports.log));
     }
   }

@@ -76,10 +76,10 @@ export class Gradings {
   }
 
   /** It is shown and not kept, and the grading is still seen to be under way. */
-  private tellEarly(record: ResultRecord, turn: boolean): void {
+  private tellEarly(record: ResultRecord, focusVerdict: boolean): void {
     const { exercise } = record;
     this.isShown = true;
-    this.tell({ type: 'graded', exercise, record, turn });
+    this.tell({ type: 'graded', exercise, record, focusVerdict });
     this.tell({ type: 'grading-started', exercise });
     this.tell({ type: 'grading-took-long', exercise });
   }
@@ -112,12 +112,17 @@ export class Gradings {
     const { exercise, status } = record;
     if (status === 'failed' && this.ports.workspace.isUntouched(exercise))
       return { type: 'not-begun', exercise };
-    return { type: 'graded', exercise, record, turn: turn && this.pending && !this.isShown };
+    return {
+      type: 'graded',
+      exercise,
+      record,
+      focusVerdict: turn && this.pending && !this.isShown,
+    };
   }
 
   private tellFailure(exercise: string, error: Error): void {
     this.cancelSlow();
     const trouble = troubleText(error, this.ports.log);
-    this.tell({ type: 'grading-failed', exercise, trouble });
+    this.tell({ type: 'grading-failed', exercise, error: trouble });
   }
 }

@@ -42,7 +42,7 @@ export class LiveView {
       await this.starting;
     } catch (error) {
       const trouble = troubleText(error as Error, this.ports.log);
-      this.tell({ type: 'cluster-absent', trouble });
+      this.tell({ type: 'cluster-absent', error: trouble });
       return;
     } finally {
       this.starting = undefined;
@@ -65,7 +65,7 @@ export class LiveView {
     });
     if (visit !== this.visit) return cluster?.close();
     if (cluster) return this.show(cluster);
-    if (isFirst) this.tell({ type: 'cluster-absent', trouble: null });
+    if (isFirst) this.tell({ type: 'cluster-absent', error: null });
     this.stop = this.ports.clock.after(lookEveryMs, () => void this.look(false));
   }
 

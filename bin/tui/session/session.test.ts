@@ -227,6 +227,6 @@ it('after the end nothing is heard any more', () => {
   session.close();
   const state = session.current();
   press('enter');
-  session.dispatch({ type: 'said', says: 'late' });
+  session.dispatch({ type: 'said', message: 'late' });
   expect(session.current()).toBe(state);
 });

@@ -102,7 +102,7 @@ export class Simulations {
     } catch (error) {
       if (opened !== this.opened || run !== this.run) return;
       const trouble = troubleText(error as Error, this.ports.log);
-      this.tell({ type: 'simulation-failed', run, trouble });
+      this.tell({ type: 'simulation-failed', run, error: trouble });
       this.closePlayer();
     }
   }

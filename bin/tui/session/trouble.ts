@@ -25,6 +25,6 @@ export function tellRefusal(act: () => void, tell: (action: Action) => void): vo
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const what = error.message.replace(/^\/[^:]*\//, '');
-    tell({ type: 'said', says: `${what} Run npx course doctor.` });
+    tell({ type: 'said', message: `${what} Run npx course doctor.` });
   }
 }

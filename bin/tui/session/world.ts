@@ -79,7 +79,7 @@ export interface ScreenContext {
   /** Colors code, once it is loaded. */
   readonly highlight: Setting['highlight'];
   /** No color tells anything: inline code keeps its backticks. */
-  readonly keepBackticks: boolean;
+  readonly ticks: boolean;
   /** A screen reader reads: words instead of drawings, one column. */
   readonly spoken: boolean;
   /** Nothing moves by itself: a simulation is stepped, never run. */

@@ -12,7 +12,7 @@ const buttons = { left: 0, anyReleased: 3, wheelUp: 64, wheelDown: 65 } as const
 export class Mouse {
   /** Infinity while another window has the focus. */
   private focusedAt = -Infinity;
-  private pressed: { at: Cell; focuses: boolean; repeats: boolean } | null = null;
+  private pressed: { at: Cell; focusesWindow: boolean; isDoubleClick: boolean } | null = null;
   private clicked: { at: Cell; time: number } | null = null;
 
   noteFocus(hasFocus: boolean): void {
@@ -33,8 +33,8 @@ export class Mouse {
   private press(at: Cell): void {
     const now = performance.now();
     const { clicked } = this;
-    const repeats = !!clicked && now - clicked.time < doubleClickMs && isNear(clicked.at, at);
-    this.pressed = { at, focuses: now - this.focusedAt < focusMs, repeats };
+    const isDoubleClick = !!clicked && now - clicked.time < doubleClickMs && isNear(clicked.at, at);
+    this.pressed = { at, focusesWindow: now - this.focusedAt < focusMs, isDoubleClick };
     this.focusedAt = -Infinity;
   }
 
@@ -44,7 +44,7 @@ export class Mouse {
     if (!pressed) return null;
     if (!isNear(pressed.at, at)) return { type: 'drag' };
     // After a click that only gave the focus, the next one is the first that counts.
-    this.clicked = pressed.focuses ? null : { at, time: performance.now() };
+    this.clicked = pressed.focusesWindow ? null : { at, time: performance.now() };
     return { type: 'click', ...pressed };
   }
 }

@@ -12,7 +12,7 @@ export interface TestApp {
   readonly ports: FixturePorts;
   readonly session: Session;
   /** The picture once everything that is known is drawn, letters only. */
-  picture(): Promise<string>;
+  lastFrame(): Promise<string>;
   /** Presses keys, named as the table of keys names them. */
   press(...keys: string[]): void;
   /** Sends bytes as a terminal does. */
@@ -64,7 +64,7 @@ export function renderApp(
   return {
     ports,
     session,
-    picture: async () => {
+    lastFrame: async () => {
       await waitForDrawing();
       return letters(paper.pictures.at(-1) ?? '');
     },

@@ -1,9 +1,9 @@
 import type { MachineAction } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
-import { isStill } from './cluster-picture.ts';
-import { type ClusterState, type Pane, paneBeside, selectedAt } from './cluster-state.ts';
-import { keysOf, rowsOf } from './pane-rows.ts';
-import { namespacesOf, resourcesOf } from './panes/object-rows.ts';
+import { isManualRefresh } from './cluster-picture.ts';
+import { adjacentPane, type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';
+import { getPaneRows, getRowKeys } from './pane-rows.ts';
+import { listNamespaces, listResources } from './panes/object-rows.ts';
 
 /** The values that the cluster screen's key bindings depend on. */
 export interface ClusterKeyContext {
@@ -36,25 +36,25 @@ export function getClusterKeyContext(
   context: ScreenContext,
 ): ClusterKeyContext {
   const { view, pane, paused } = state;
-  const rows = rowsOf(state, pane);
-  const index = selectedAt(state, keysOf(rows));
+  const rows = getPaneRows(state, pane);
+  const index = getSelectedIndex(state, getRowKeys(rows));
   const row = rows[index];
   return {
     atTop: index <= 0,
     // Moving down at the end of a paused log resumes it.
     atEnd: index >= rows.length - 1 && !(pane === 'log' && paused),
     pane,
-    nextPane: paneBeside(pane, 1),
+    nextPane: adjacentPane(pane, 1),
     paused,
     onlyMine: state.onlyMine,
-    manualRefresh: isStill(context),
+    manualRefresh: isManualRefresh(context),
     hasExercise: Boolean(row?.exercise && lookUpExercise(context.outline, row.exercise)),
-    hasLocation: row?.place !== undefined,
-    hasEditor: row?.place !== undefined && context.editor() !== null,
-    machineAction: row?.turn?.deed.do ?? null,
+    hasLocation: row?.errorLocation !== undefined,
+    hasEditor: row?.errorLocation !== undefined && context.editor() !== null,
+    machineAction: row?.toggle?.action.do ?? null,
     hasLeader: view?.members.some(({ leads }) => leads) ?? false,
-    resourceCount: view ? resourcesOf(view).length : 0,
-    namespaceCount: view ? namespacesOf(view).length : 0,
-    starting: state.standing === 'starting',
+    resourceCount: view ? listResources(view).length : 0,
+    namespaceCount: view ? listNamespaces(view).length : 0,
+    starting: state.status === 'starting',
   };
 }

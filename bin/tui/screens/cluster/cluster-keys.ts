@@ -6,13 +6,13 @@ import type { ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
 import type { ClusterKeyContext } from './cluster-key-context.ts';
 import { clusterLayout } from './cluster-layout.ts';
-import { isStill } from './cluster-picture.ts';
-import { type ClusterState, updateCluster } from './cluster-state.ts';
-import { keysOf, rowsOf, selectedRow } from './pane-rows.ts';
+import { isManualRefresh } from './cluster-picture.ts';
+import { type ClusterState, clusterReducer } from './cluster-state.ts';
+import { getPaneRows, getRowKeys, selectedRow } from './pane-rows.ts';
 import { machineRows } from './panes/machine-rows.ts';
-import { namespacesOf, resourcesOf } from './panes/object-rows.ts';
+import { listNamespaces, listResources } from './panes/object-rows.ts';
 import type { Row } from './row.ts';
-import { interferenceWords, paneWords } from './wording.ts';
+import { machineActionLabels, paneLabels } from './wording.ts';
 
 type ClusterKey = KeyBinding<ClusterState, ClusterKeyContext>;
 type ClusterOutcome = Outcome<ClusterState>;
@@ -23,20 +23,20 @@ export const clusterKeys: readonly ClusterKey[] = [
   {
     keys: ['tab', 'right', 'l'],
     description: 'Next pane',
-    footer: ({ nextPane }) => ({ rank: 1, label: paneWords[nextPane] }),
-    press: (state) => ({ state: updateCluster(state, { type: 'go-to-pane', by: 1 }) }),
+    footer: ({ nextPane }) => ({ rank: 1, label: paneLabels[nextPane] }),
+    press: (state) => ({ state: clusterReducer(state, { type: 'go-to-pane', by: 1 }) }),
   },
   {
     keys: ['shift+tab', 'left', 'h'],
     description: 'Previous pane',
-    press: (state) => ({ state: updateCluster(state, { type: 'go-to-pane', by: -1 }) }),
+    press: (state) => ({ state: clusterReducer(state, { type: 'go-to-pane', by: -1 }) }),
   },
   {
     keys: ['s'],
     description: 'Stop or restore the selected node or etcd member',
     footer: ({ machineAction }) => ({
       rank: 1,
-      label: machineAction ? interferenceWords[machineAction] : '',
+      label: machineAction ? machineActionLabels[machineAction] : '',
     }),
     disabledReason: ({ machineAction }) =>
       machineAction === null && 'Press Tab to select a node or an etcd member first.',
@@ -67,8 +67,8 @@ export const clusterKeys: readonly ClusterKey[] = [
       (!hasLocation && "This line doesn't point to any of your files.") ||
       (!hasEditor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.'),
     press: (state) => {
-      const { place, exercise } = selectedRow(state)!;
-      const target = { at: place!, name: null };
+      const { errorLocation, exercise } = selectedRow(state)!;
+      const target = { at: errorLocation!, name: null };
       return { state, effects: [{ effect: 'edit', exercise: exercise!, place: target }] };
     },
   },
@@ -92,7 +92,7 @@ export const clusterKeys: readonly ClusterKey[] = [
     keys: ['a'],
     description: 'Show everything, or only changes',
     footer: ({ pane }) => (pane === 'log' ? { rank: 6, label: 'all' } : null),
-    press: (state) => ({ state: { ...state, all: !state.all } }),
+    press: (state) => ({ state: { ...state, showsAll: !state.showsAll } }),
   },
   {
     keys: ['r'],
@@ -120,7 +120,7 @@ export const noClusterKeys: readonly ClusterKey[] = [
     footer: { rank: 1, label: 'start' },
     disabledReason: ({ starting }) => starting && 'The cluster is already starting.',
     press: (state) => ({
-      state: { ...state, standing: 'starting', trouble: null },
+      state: { ...state, status: 'starting', error: null },
       effects: [{ effect: 'start-cluster' }],
     }),
   },
@@ -129,16 +129,16 @@ export const noClusterKeys: readonly ClusterKey[] = [
 ];
 
 function move(state: ClusterState, context: ScreenContext, to: Movement): ClusterOutcome {
-  const rows = keysOf(rowsOf(state, state.pane));
+  const rows = getRowKeys(getPaneRows(state, state.pane));
   const height = clusterLayout(context, state.pane).rows[state.pane]!;
-  return { state: updateCluster(state, { type: 'move', to, rows, height }) };
+  return { state: clusterReducer(state, { type: 'move', to, rows, height }) };
 }
 
 function toggleMachine(state: ClusterState, row: Row | undefined): ClusterOutcome {
-  if (!row?.turn) return { state };
+  if (!row?.toggle) return { state };
   return {
-    state: updateCluster(state, { type: 'go-on' }),
-    effects: [{ effect: 'interfere', ...row.turn }],
+    state: clusterReducer(state, { type: 'go-on' }),
+    effects: [{ effect: 'interfere', ...row.toggle }],
   };
 }
 
@@ -153,19 +153,19 @@ function stopLeader(state: ClusterState): ClusterOutcome {
 
 /** Pauses or resumes updates. If the screen only updates on request, refreshes it once instead. */
 function togglePause(state: ClusterState, context: ScreenContext): ClusterOutcome {
-  if (isStill(context)) {
-    const latest = updateCluster(state, { type: 'go-on' });
-    return { state: updateCluster(latest, { type: 'pause' }) };
+  if (isManualRefresh(context)) {
+    const latest = clusterReducer(state, { type: 'go-on' });
+    return { state: clusterReducer(latest, { type: 'pause' }) };
   }
-  return { state: updateCluster(state, { type: state.paused ? 'go-on' : 'pause' }) };
+  return { state: clusterReducer(state, { type: state.paused ? 'go-on' : 'pause' }) };
 }
 
 function nextResource({ view, resource }: ClusterState): string {
-  const resources = resourcesOf(view!);
+  const resources = listResources(view!);
   return resources[(resources.indexOf(resource) + 1) % resources.length]!;
 }
 
 function nextNamespace({ view, namespace }: ClusterState): string | null {
-  const namespaces = [null, ...namespacesOf(view!)];
+  const namespaces = [null, ...listNamespaces(view!)];
   return namespaces[(namespaces.indexOf(namespace) + 1) % namespaces.length]!;
 }

@@ -19,36 +19,42 @@ import type { ClusterView } from '../../ports.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { ScreenView } from '../screen.ts';
 import { clusterLayout, rightColumns } from './cluster-layout.ts';
-import { type ClusterState, type Pane, selectedAt } from './cluster-state.ts';
-import { livePicture, programs } from './live-picture.ts';
-import { keysOf, rowsOf, selectedRow } from './pane-rows.ts';
-import { commandLines, emptyPane, paneNote, paneTitle } from './pane-texts.ts';
-import { words } from './wording.ts';
+import { type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';
+import { pictureRowNames, toClusterPicture } from './live-picture.ts';
+import { getPaneRows, getRowKeys, selectedRow } from './pane-rows.ts';
+import { commandLines, emptyPane, paneFilterNote, paneTitle } from './pane-texts.ts';
+import { messages } from './wording.ts';
 
-/** How the running cluster looks. */
-export const clusterPicture: ScreenView<ClusterState> = {
-  header: ({ view, standing, goal }) => [
+/** Renders the live cluster screen. */
+export const clusterScreenView: ScreenView<ClusterState> = {
+  header: ({ view, status, goal }) => [
     [
       span(`${goal?.throwaway ? 'temporary cluster' : 'my-cluster'} › `, 'muted'),
-      span(words.standings[standing], 'title'),
+      span(messages.statuses[status], 'title'),
     ],
-    view && standing === 'live' ? summary(view) : [],
+    view && status === 'live' ? healthSummary(view) : [],
   ],
-  status: ({ paused, standing }, context) => {
-    if (standing !== 'live') return [];
-    if (isStill(context)) return [span(words.still, 'muted')];
-    return paused ? [span(words.paused, 'warning')] : [];
+  status: ({ paused, status }, context) => {
+    if (status !== 'live') return [];
+    if (isManualRefresh(context)) return [span(messages.manualRefresh, 'muted')];
+    return paused ? [span(messages.paused, 'warning')] : [];
   },
   body: drawBody,
 };
 
-/** Does nothing move by itself, because a screen reader reads or the learner wants it so? */
-export function isStill({ spoken, still }: Pick<ScreenContext, 'spoken' | 'still'>): boolean {
+/**
+ * Returns whether the screen only updates on request, which is the case with a screen reader or
+ * reduced motion.
+ */
+export function isManualRefresh({
+  spoken,
+  still,
+}: Pick<ScreenContext, 'spoken' | 'still'>): boolean {
   return spoken || still;
 }
 
-/** How much of it is well. */
-function summary({ nodes, members }: ClusterView): Line {
+/** Summarizes how many nodes and etcd members are healthy. */
+function healthSummary({ nodes, members }: ClusterView): Line {
   const ready = nodes.filter((node) => node.ready).length;
   const running = members.filter((member) => member.runs).length;
   return [
@@ -60,11 +66,11 @@ function summary({ nodes, members }: ClusterView): Line {
 
 function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   const { columns } = context.size;
-  if (state.standing !== 'live') return drawWaiting(state, context);
+  if (state.status !== 'live') return drawPlaceholder(state, context);
   const layout = clusterLayout(context, state.pane);
-  if (context.spoken) return speakPane(state, layout.rows[state.pane]!, context);
-  const about = fillBlock(
-    fitAbout(aboutLines(state, columns), layout.description),
+  if (context.spoken) return drawPaneForScreenReader(state, layout.rows[state.pane]!, context);
+  const description = fillBlock(
+    fitDescription(descriptionLines(state, columns), layout.description),
     columns,
     layout.description,
   );
@@ -74,86 +80,100 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   };
   if (!layout.sideBySide && layout.picture > 0 && hasPods(state))
     return [
-      ruleLine(words.titles.picture, paneNote(state, 'objects'), columns, false),
+      ruleLine(messages.titles.picture, paneFilterNote(state, 'objects'), columns, false),
       ...fillBlock(
-        indentLines(drawLive(state, columns - 2, layout.picture), ' '),
+        indentLines(drawClusterPicture(state, columns - 2, layout.picture), ' '),
         columns,
         layout.picture,
       ),
       ...draw('log', columns),
-      ...about,
+      ...description,
     ];
   if (!layout.sideBySide)
     return [
       ...(['objects', 'machines', 'parts', 'log'] as const).flatMap((pane) => draw(pane, columns)),
-      ...about,
+      ...description,
     ];
-  const left = columns - rightColumns - 1;
+  const leftWidth = columns - rightColumns - 1;
   const picture = panel({
     spoken: false,
-    title: [span(words.titles.picture, 'strong')],
-    lines: drawLive(state, left - panelBorder.columns, layout.picture),
-    width: left,
+    title: [span(messages.titles.picture, 'strong')],
+    lines: drawClusterPicture(state, leftWidth - panelBorder.columns, layout.picture),
+    width: leftWidth,
     height: layout.picture + panelBorder.rows,
   });
-  const [first, second] = [
-    [...picture, ...draw('objects', left), ...draw('log', left)],
+  const [leftColumn, rightColumn] = [
+    [...picture, ...draw('objects', leftWidth), ...draw('log', leftWidth)],
     [...draw('machines', rightColumns), ...draw('parts', rightColumns)],
   ];
-  return [...joinHorizontally(first, fillBlock([], 1, first.length), second), ...about];
+  return [
+    ...joinHorizontally(leftColumn, fillBlock([], 1, leftColumn.length), rightColumn),
+    ...description,
+  ];
 }
 
-/** Without Pods, their pane says how to get some. Other resources are only listed. */
+/**
+ * Returns whether there are Pods to draw. If there are none, the objects pane explains how to
+ * create some. Other resources are only listed.
+ */
 function hasPods(state: ClusterState): boolean {
-  return state.resource === 'pods' && rowsOf(state, 'objects').length > 0;
+  return state.resource === 'pods' && getPaneRows(state, 'objects').length > 0;
 }
 
-/** Where rows are short, the nodes come first: the log tells the calls, too. */
-function drawLive(state: ClusterState, columns: number, rows: number): Line[] {
+/**
+ * Draws the cluster picture. If space is short, only the nodes are kept, since the log shows the
+ * requests anyway.
+ */
+function drawClusterPicture(state: ClusterState, columns: number, rows: number): Line[] {
   if (!state.view) return [];
-  const whole = livePicture(state.view, state);
-  const { nodes, waiting } = whole;
-  const fits = programs.length + nodes.length + 2 <= rows;
-  const shown = fits ? whole : { parts: [], nodes, waiting };
+  const fullPicture = toClusterPicture(state.view, state);
+  const { nodes, waiting } = fullPicture;
+  const fits = pictureRowNames.length + nodes.length + 2 <= rows;
+  const shown = fits ? fullPicture : { parts: [], nodes, waiting };
   return pictureLines({ picture: drawCluster(shown, { columns, rows }) });
 }
 
-/** Which Pods are on which node, for people who listen. */
-function tellLive(state: ClusterState, columns: number): Line[] {
+/** Describes which Pods are on which node, for screen readers. */
+function narratePodPlacement(state: ClusterState, columns: number): Line[] {
   if (!state.view || state.pane !== 'machines') return [];
-  const { nodes, waiting } = livePicture(state.view, state);
+  const { nodes, waiting } = toClusterPicture(state.view, state);
   return narrateCluster({ parts: [], nodes, waiting }).flatMap((text) =>
     wrapLine([span(text)], columns),
   );
 }
 
-/** There is none yet. */
-function drawWaiting({ standing, trouble }: ClusterState, { size, cd }: ScreenContext): Line[] {
+/** Renders the placeholder that is shown until a cluster is connected. */
+function drawPlaceholder({ status, error }: ClusterState, { size, cd }: ScreenContext): Line[] {
   const width = Math.min(72, size.columns - 4);
-  const says = standing === 'live' ? '' : words[standing];
+  const message = status === 'live' ? '' : messages[status];
   const lines = [
-    ...wrapLine([span(says)], width),
-    ...(standing === 'absent' ? [[], ...commandLines(words.up(cd()), width, 'strong')] : []),
-    ...(trouble ? [[], ...wrapLine([span(trouble, 'fail')], width)] : []),
+    ...wrapLine([span(message)], width),
+    ...(status === 'absent'
+      ? [[], ...commandLines(messages.startCommand(cd()), width, 'strong')]
+      : []),
+    ...(error ? [[], ...wrapLine([span(error, 'fail')], width)] : []),
   ];
   return fillBlock([[], ...indentLines(lines, '  ')], size.columns, bodyRows(size));
 }
 
-/** What to watch for, else what is selected. */
-function aboutLines(state: ClusterState, columns: number): Line[] {
-  const text = state.note ?? selectedRow(state)?.about() ?? '';
+/** Renders the note about the last machine action, or else the selected row's description. */
+function descriptionLines(state: ClusterState, columns: number): Line[] {
+  const text = state.note ?? selectedRow(state)?.describe() ?? '';
   const spans = markCode(text);
   return indentLines(wrapLine(state.note ? meaning(spans, 'note') : spans, columns - 2), ' ');
 }
 
-/** With an empty line above. A long text takes this line, too, and a longer one ends with an ellipsis. */
-function fitAbout(lines: readonly Line[], rows: number): readonly Line[] {
+/**
+ * Fits the description into `rows`. It gets a blank line above it if there is space, and an
+ * ellipsis if it's too long.
+ */
+function fitDescription(lines: readonly Line[], rows: number): readonly Line[] {
   if (lines.length < rows) return [[], ...lines];
   if (lines.length === rows) return lines;
   return [...lines.slice(0, rows - 1), [...lines[rows - 1]!, span('…')]];
 }
 
-/** One pane: with a border where all are seen, else below a line. */
+/** Renders one pane, either with a border (side-by-side layout) or below a horizontal rule. */
 function drawPane(
   state: ClusterState,
   pane: Pane,
@@ -164,9 +184,9 @@ function drawPane(
 ): Line[] {
   const focused = state.pane === pane;
   const title = paneTitle(state, pane);
-  const note = paneNote(state, pane);
-  const inner = width - (isBordered ? panelBorder.columns : 2);
-  const lines = paneLines(state, pane, inner, height, context);
+  const note = paneFilterNote(state, pane);
+  const innerWidth = width - (isBordered ? panelBorder.columns : 2);
+  const lines = paneLines(state, pane, innerWidth, height, context);
   if (isBordered)
     return panel({
       spoken: false,
@@ -183,16 +203,16 @@ function drawPane(
   ];
 }
 
-/** The line above a pane that has no border. */
+/** Renders the titled rule above a pane that has no border. */
 export function ruleLine(title: string, note: string, width: number, focused: boolean): Line {
-  const look = focused ? 'focus' : 'border';
-  const left = [span('─ ', look), span(`${title} `, focused ? 'strong' : 'muted')];
-  const right = note ? [span(` ${note} `, 'muted'), span('─', look)] : [];
-  const room = width - lineWidth(left) - lineWidth(right);
-  return fillLine([...left, span('─'.repeat(Math.max(0, room)), look), ...right], width);
+  const style = focused ? 'focus' : 'border';
+  const left = [span('─ ', style), span(`${title} `, focused ? 'strong' : 'muted')];
+  const right = note ? [span(` ${note} `, 'muted'), span('─', style)] : [];
+  const fillWidth = width - lineWidth(left) - lineWidth(right);
+  return fillLine([...left, span('─'.repeat(Math.max(0, fillWidth)), style), ...right], width);
 }
 
-/** The rows around the selected one; the log shows its end. */
+/** Renders the rows around the selection. By default, the log shows its last rows. */
 function paneLines(
   state: ClusterState,
   pane: Pane,
@@ -200,12 +220,12 @@ function paneLines(
   height: number,
   { cd }: ScreenContext,
 ): Line[] {
-  const rows = rowsOf(state, pane);
+  const rows = getPaneRows(state, pane);
   if (rows.length === 0) return emptyPane(state, pane, columns, cd);
-  const at = selectedAt({ ...state, pane }, keysOf(rows));
-  const top = Math.max(0, Math.min(at - Math.floor(height / 2), rows.length - height));
+  const selectedIndex = getSelectedIndex({ ...state, pane }, getRowKeys(rows));
+  const top = Math.max(0, Math.min(selectedIndex - Math.floor(height / 2), rows.length - height));
   return rows.slice(top, top + height).map((row, index) => {
-    const isSelected = state.pane === pane && top + index === at;
+    const isSelected = state.pane === pane && top + index === selectedIndex;
     const line = [span(isSelected ? '▸ ' : '  ', 'accent'), ...row.draw(columns - 2)];
     return pickable(
       isSelected ? meaning(fillLine(line, columns), 'selected') : line,
@@ -215,14 +235,18 @@ function paneLines(
   });
 }
 
-/** For people who listen: the pane that has the keys, and the words about what is selected. */
-function speakPane(state: ClusterState, height: number, context: ScreenContext): Line[] {
+/** Renders the focused pane and the selected row's description for screen readers. */
+function drawPaneForScreenReader(
+  state: ClusterState,
+  height: number,
+  context: ScreenContext,
+): Line[] {
   const { pane } = state;
   const { columns } = context.size;
   return [
-    [span(paneTitle(state, pane)), span(`  ${paneNote(state, pane)}`)],
+    [span(paneTitle(state, pane)), span(`  ${paneFilterNote(state, pane)}`)],
     ...paneLines(state, pane, columns - 2, height, context),
-    ...aboutLines(state, columns),
-    ...tellLive(state, columns),
+    ...descriptionLines(state, columns),
+    ...narratePodPlacement(state, columns),
   ];
 }

@@ -1,32 +1,35 @@
 import type { Screen } from '../screen.ts';
 import { type ClusterKeyContext, getClusterKeyContext } from './cluster-key-context.ts';
 import { clusterKeys, noClusterKeys } from './cluster-keys.ts';
-import { clusterPicture, isStill } from './cluster-picture.ts';
-import { type ClusterState, type Pane, selectRow, showView } from './cluster-state.ts';
+import { clusterScreenView, isManualRefresh } from './cluster-picture.ts';
+import { type ClusterState, type Pane, receiveSnapshot, selectRow } from './cluster-state.ts';
 
-/** The learner's running cluster: what is in it, who asks for what, and whose code that was. */
+/**
+ * Shows the learner's live cluster: its objects, the requests to its apiserver, and whose code made
+ * them.
+ */
 export const clusterScreen: Screen<ClusterState, ClusterKeyContext, 'cluster' | 'no-cluster'> = {
   kind: 'cluster',
   modes: {
     cluster: { title: 'Live cluster', keys: clusterKeys },
     'no-cluster': { title: 'Cluster not running', keys: noClusterKeys },
   },
-  mode: ({ standing }) => (standing === 'live' ? 'cluster' : 'no-cluster'),
+  mode: ({ status }) => (status === 'live' ? 'cluster' : 'no-cluster'),
   keyContext: getClusterKeyContext,
   reducers: {
     'cluster-seen': (state, { view }, context) => {
-      const shown = showView(state, view);
-      return isStill(context) ? { ...shown, paused: true } : shown;
+      const updated = receiveSnapshot(state, view);
+      return isManualRefresh(context) ? { ...updated, paused: true } : updated;
     },
-    // One that is being started is not there yet, which is no news.
-    'cluster-absent': (state, { trouble }) =>
-      state.standing === 'starting' && trouble === null
+    // While a cluster is starting, it's expected to be absent.
+    'cluster-absent': (state, { error }) =>
+      state.status === 'starting' && error === null
         ? state
-        : { ...state, standing: 'absent', trouble: trouble ?? state.trouble },
+        : { ...state, status: 'absent', error: error ?? state.error },
     interfered: (state, { note }) => ({ ...state, note }),
   },
   foreground: ({ goal }) => ({ showsLiveCluster: true, goal }),
-  view: clusterPicture,
+  view: clusterScreenView,
   mouse: {
     focus: (state, pane) => ({ ...state, pane: pane as Pane }),
     onClick: { row: (state, _, key) => ({ state: selectRow(state, key) }) },

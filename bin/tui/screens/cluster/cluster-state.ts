@@ -1,36 +1,38 @@
 import type { ClusterView, Goal } from '../../ports.ts';
 import { type Movement, stepsBy } from '../../text/page.ts';
 
-/** What the keys can be on, in the order of Tab. */
+/** The focusable panes, in Tab order. */
 export const panes = ['log', 'objects', 'machines', 'parts'] as const;
 export type Pane = (typeof panes)[number];
 
-/** The running cluster as a person looks at it. */
+/** The state of the live cluster screen. */
 export interface ClusterState {
   readonly kind: 'cluster';
-  /** Is it looked for, is there none, is one being started, is it seen? */
-  readonly standing: 'looking' | 'absent' | 'starting' | 'live';
-  /** Why none could be started. */
-  readonly trouble: string | null;
-  /** What is shown; while it is paused, not the latest. */
+  /** `looking` means that the screen is still trying to connect. */
+  readonly status: 'looking' | 'absent' | 'starting' | 'live';
+  /** Why the cluster couldn't be started. */
+  readonly error: string | null;
+  /** The snapshot on screen. It lags behind `latest` while paused. */
   readonly view: ClusterView | null;
   readonly latest: ClusterView | null;
   readonly paused: boolean;
   readonly pane: Pane;
-  /** The selected row of each pane by its key; without one the first, in the log the last. */
+  /**
+   * The key of each pane's selected row. Defaults to the first row, or to the last one in the log.
+   */
   readonly selected: Readonly<Partial<Record<Pane, string>>>;
-  /** Only what the learner and their code did. */
+  /** Whether the log only shows activity from the learner and their code. */
   readonly onlyMine: boolean;
-  /** The exercise that the learner came to watch, and the time of its first pass. */
+  /** The exercise that the learner opened this screen to watch, and when it first passed. */
   readonly watched?: { readonly id: string; readonly since: number };
-  /** The goal whose cluster the learner came to watch. */
+  /** The goal whose cluster is shown, if any. */
   readonly goal?: Goal;
-  /** Reads, heartbeats and events, too. */
-  readonly all: boolean;
+  /** Whether the log also includes reads, heartbeats and events. */
+  readonly showsAll: boolean;
   readonly resource: string;
-  /** Null for all. */
+  /** Null means all namespaces. */
   readonly namespace: string | null;
-  /** What to watch for after something was done to a machine. */
+  /** What to watch for after the last action on a machine. */
   readonly note: string | null;
 }
 
@@ -38,82 +40,90 @@ export type ClusterAction =
   | {
       readonly type: 'move';
       readonly to: Movement;
-      /** The keys of the rows, and how many are visible. */
+      /** The keys of all rows, and how many rows are visible. */
       readonly rows: readonly string[];
       readonly height: number;
     }
   | { readonly type: 'go-to-pane'; readonly by: 1 | -1 }
   | { readonly type: 'pause' | 'go-on' };
 
-/** The screen as it is when it opens. */
-export const openedCluster: ClusterState = {
+export const initialClusterState: ClusterState = {
   kind: 'cluster',
-  standing: 'looking',
-  trouble: null,
+  status: 'looking',
+  error: null,
   view: null,
   latest: null,
   paused: false,
   pane: 'log',
   selected: {},
   onlyMine: false,
-  all: false,
+  showsAll: false,
   resource: 'pods',
   namespace: null,
   note: null,
 };
 
-/** The screen after an action. */
-export function updateCluster(state: ClusterState, action: ClusterAction): ClusterState {
+export function clusterReducer(state: ClusterState, action: ClusterAction): ClusterState {
   switch (action.type) {
     case 'move':
       return move(state, action);
     case 'go-to-pane':
-      return { ...state, pane: paneBeside(state.pane, action.by) };
+      return { ...state, pane: adjacentPane(state.pane, action.by) };
     case 'pause':
       return { ...state, paused: true };
     case 'go-on':
-      return { ...state, paused: false, view: state.latest, selected: withoutLog(state) };
+      return { ...state, paused: false, view: state.latest, selected: clearLogSelection(state) };
   }
 }
 
-/** A picture that stands still keeps standing; the latest one is kept for later. */
-export function showView(state: ClusterState, latest: ClusterView): ClusterState {
+/** Stores a new snapshot and shows it, unless the screen is paused. */
+export function receiveSnapshot(state: ClusterState, latest: ClusterView): ClusterState {
   const view = state.paused && state.view ? state.view : latest;
-  return { ...state, standing: 'live', trouble: null, latest, view };
+  return { ...state, status: 'live', error: null, latest, view };
 }
 
-/** The pane `by` places further, round and round. */
-export function paneBeside(pane: Pane, by: 1 | -1): Pane {
+/** Returns the next or previous pane, wrapping around. */
+export function adjacentPane(pane: Pane, by: 1 | -1): Pane {
   return panes.at((panes.indexOf(pane) + by) % panes.length)!;
 }
 
-/** Where the selected row stands; one that is gone leaves the selection at its end of the list. */
-export function selectedAt({ pane, selected }: ClusterState, rows: readonly string[]): number {
-  const at = rows.indexOf(selected[pane] ?? '');
-  if (at >= 0) return at;
+/**
+ * Returns the index of the selected row. If that row is gone, falls back to the first row, or to
+ * the last one in the log.
+ */
+export function getSelectedIndex(
+  { pane, selected }: ClusterState,
+  rows: readonly string[],
+): number {
+  const index = rows.indexOf(selected[pane] ?? '');
+  if (index >= 0) return index;
   return pane === 'log' ? rows.length - 1 : 0;
 }
 
-/** Who looks back in the log wants it to stand still, and who comes to its end wants it to go on. */
+/**
+ * Moves the selection. Scrolling back in the log pauses updates, and reaching its end resumes them.
+ */
 function move(
   state: ClusterState,
   { to, rows, height }: Extract<ClusterAction, { type: 'move' }>,
 ): ClusterState {
   const last = rows.length - 1;
-  const at = selectedAt(state, rows);
-  const wanted = to === 'top' ? 0 : to === 'bottom' ? last : at + stepsBy(to, height);
-  const next = Math.max(0, Math.min(wanted, last));
+  const index = getSelectedIndex(state, rows);
+  const target = to === 'top' ? 0 : to === 'bottom' ? last : index + stepsBy(to, height);
+  const next = Math.max(0, Math.min(target, last));
   if (state.pane === 'log' && next === last)
-    return updateCluster({ ...state, note: null }, { type: 'go-on' });
+    return clusterReducer({ ...state, note: null }, { type: 'go-on' });
   return selectRow(state, rows[next]);
 }
 
-/** Selects a row of the pane that has the keys. */
+/** Selects a row in the focused pane. */
 export function selectRow(state: ClusterState, key: string | undefined): ClusterState {
   const selected = { ...state.selected, [state.pane]: key };
   return { ...state, note: null, selected, paused: state.paused || state.pane === 'log' };
 }
 
-function withoutLog({ selected: { log: _, ...others } }: ClusterState): ClusterState['selected'] {
+function clearLogSelection({
+  selected: { log: _, ...others },
+}: ClusterState): ClusterState['selected'] {
   return others;
 }

@@ -15,168 +15,170 @@ const sizes = [
   ['120x40', large],
 ] as const;
 
-/** Home, with K pressed. */
-async function openCluster(facts: FixtureFacts, size: Size = small, spoken = false, env = {}) {
-  app = renderApp({ progress: begunProgress, ...facts }, size, spoken, env);
+/** Opens the cluster screen from home and returns its frame. */
+async function openCluster(options: FixtureFacts, size: Size = small, spoken = false, env = {}) {
+  app = renderApp({ progress: begunProgress, ...options }, size, spoken, env);
   app.press('K');
-  await app.picture();
-  return app.picture();
+  await app.lastFrame();
+  return app.lastFrame();
 }
 
-/** Lives through so many moments of the rollout. */
-function pass(cluster: FixtureCluster, moments = 99): void {
-  for (let left = moments; left > 0 && cluster.pass(); left--);
+/** Advances the fixture's rollout by up to `steps` steps. */
+function advanceRollout(cluster: FixtureCluster, steps = 99): void {
+  for (let remaining = steps; remaining > 0 && cluster.pass(); remaining--);
 }
 
-it.each(sizes)('a rollout is seen request by request, at %s', async (name, size) => {
+it.each(sizes)('shows a rollout request by request at %s', async (name, size) => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, size);
-  pass(cluster);
-  expectGolden(folder, `rollout-${name}`, await app.picture());
+  advanceRollout(cluster);
+  expectGolden(folder, `rollout-${name}`, await app.lastFrame());
 });
 
-it('before anything happens, it says what to type', async () => {
+it('suggests commands to run before anything has happened', async () => {
   expectGolden(folder, 'quiet-80x24', await openCluster({ cluster: fixtureCluster() }));
 });
 
 it.each(sizes)(
-  'without Pods it says how to get some, also while the parts speak, at %s',
+  'explains how to create Pods while there are none, even once requests are logged, at %s',
   async (_, size) => {
     const cluster = fixtureCluster();
     await openCluster({ cluster }, size);
     cluster.pass();
-    const picture = await app.picture();
-    expect(picture).toContain('create Deployment web');
-    expect(picture).toContain('npx course cluster shell');
-    expect(picture).toContain('kubectl create deployment web --image=web --replicas=2');
+    const frame = await app.lastFrame();
+    expect(frame).toContain('create Deployment web');
+    expect(frame).toContain('npx course cluster shell');
+    expect(frame).toContain('kubectl create deployment web --image=web --replicas=2');
   },
 );
 
-it.each(sizes)('Tab leads to objects, machines and code, at %s', async (name, size) => {
+it.each(sizes)('Tab focuses the objects, machines and code panes at %s', async (name, size) => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, size);
-  pass(cluster);
+  advanceRollout(cluster);
   cluster.fail();
   for (const pane of ['objects', 'machines', 'code']) {
     app.press('tab');
-    expectGolden(folder, `${pane}-${name}`, await app.picture());
+    expectGolden(folder, `${pane}-${name}`, await app.lastFrame());
   }
 });
 
-it('without a cluster it says how to start one, and Enter does it', async () => {
+it('explains how to start a cluster when none is running, and Enter starts it', async () => {
   const cluster = fixtureCluster();
   expectGolden(folder, 'absent-80x24', await openCluster({ cluster, clusterWaits: true }));
   app.press('enter');
-  expect(await app.picture()).toContain('2 of 2 nodes ready');
+  expect(await app.lastFrame()).toContain('2 of 2 nodes ready');
   expect(app.ports.done).toContain('start cluster');
 });
 
-it('a cluster that cannot be started says why', async () => {
+it('shows the error when the cluster fails to start', async () => {
   await openCluster({});
   app.press('enter');
-  const picture = await app.picture();
-  expect(picture).toContain('Port 6443 is in use.');
-  expect(picture).toContain('npx course cluster up');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('Port 6443 is in use.');
+  expect(frame).toContain('npx course cluster up');
 });
 
-it('a cluster that starts or stops in another window is noticed', async () => {
+it('notices a cluster that is started or stopped in another window', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster, clusterWaits: true });
   await app.ports.cluster.start();
   app.ports.pass();
-  await app.picture();
-  expect(await app.picture()).toContain('2 of 2 nodes ready');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('2 of 2 nodes ready');
   app.ports.stopCluster();
   cluster.end();
-  await app.picture();
-  expect(await app.picture()).toContain("Your cluster isn't running.");
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain("Your cluster isn't running.");
 });
 
-it('nothing is drawn while nothing happens', async () => {
+it("doesn't redraw while nothing changes", async () => {
   await openCluster({});
   const before = app.frameCount();
-  for (let looks = 0; looks < 5; looks++) {
+  for (let polls = 0; polls < 5; polls++) {
     app.ports.pass();
-    await app.picture();
+    await app.lastFrame();
   }
   expect(app.frameCount()).toBe(before);
 });
 
-it('a node is cut off and comes back, and each time it says what to watch for', async () => {
+it('disconnects and reconnects a node, and says what to watch for each time', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   app.press('tab', 'tab', 's');
-  await app.picture();
-  const cut = await app.picture();
-  expect(cut).toContain('Ready, cut off');
-  expect(cut).toContain('Watch node-1: after 50 seconds without heartbeats it becomes NotReady');
-  expect(cut).toContain('s connect');
+  await app.lastFrame();
+  const disconnectedFrame = await app.lastFrame();
+  expect(disconnectedFrame).toContain('Ready, cut off');
+  expect(disconnectedFrame).toContain(
+    'Watch node-1: after 50 seconds without heartbeats it becomes NotReady',
+  );
+  expect(disconnectedFrame).toContain('s connect');
   app.press('s');
-  await app.picture();
-  expect(await app.picture()).toContain('its kubelet is sending heartbeats again');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('its kubelet is sending heartbeats again');
 });
 
-it('L stops the leader of etcd, the next one is seen, and without a majority it warns', async () => {
+it('L stops the etcd leader, shows the new one, and warns when the majority is lost', async () => {
   await openCluster({ cluster: fixtureCluster() });
   app.press('L');
-  await app.picture();
-  expectGolden(folder, 'new-leader-80x24', await app.picture());
+  await app.lastFrame();
+  expectGolden(folder, 'new-leader-80x24', await app.lastFrame());
   app.press('L');
-  await app.picture();
-  expect(await app.picture()).toContain('etcd needs a majority');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('etcd needs a majority');
   app.press('s');
-  await app.picture();
-  expect(await app.picture()).toContain('catch up with the leader');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('catch up with the leader');
 });
 
-it('whoever looks back sees the log stand still, until its end is reached', async () => {
+it('freezes the log while scrolled back, until its end is reached', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
-  pass(cluster, 4);
+  advanceRollout(cluster, 4);
   app.press('k');
-  const back = await app.picture();
-  expect(back).toContain('Paused. Press p to resume.');
-  pass(cluster);
-  expect(await app.picture()).toBe(back);
+  const pausedFrame = await app.lastFrame();
+  expect(pausedFrame).toContain('Paused. Press p to resume.');
+  advanceRollout(cluster);
+  expect(await app.lastFrame()).toBe(pausedFrame);
   app.press('G');
-  expect(await app.picture()).toContain('reports on Deployment web');
+  expect(await app.lastFrame()).toContain('reports on Deployment web');
 });
 
-it('the arrow of the picture is the request that is selected', async () => {
+it('draws the selected request as an arrow in the cluster picture', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
-  pass(cluster);
-  expect(await app.picture()).toContain('╰── controllers  “report on Deployment web”');
+  advanceRollout(cluster);
+  expect(await app.lastFrame()).toContain('╰── controllers  “report on Deployment web”');
   app.press('k', 'k', 'k', 'k');
-  expect(await app.picture()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt”]');
+  expect(await app.lastFrame()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt”]');
 });
 
-it('m shows only the learner and their code, a shows reads, heartbeats and events', async () => {
+it('m shows only the learner and their code, and a adds reads, heartbeats and events', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, large);
-  pass(cluster);
+  advanceRollout(cluster);
   app.press('m');
-  const mine = await app.picture();
-  expect(mine).toContain('you                        create Deployment web');
-  expect(mine).toContain('your scheduler');
-  expect(mine).not.toContain('creates ReplicaSet');
+  const filteredFrame = await app.lastFrame();
+  expect(filteredFrame).toContain('you                        create Deployment web');
+  expect(filteredFrame).toContain('your scheduler');
+  expect(filteredFrame).not.toContain('creates ReplicaSet');
   app.press('m', 'a');
-  expect(await app.picture()).toContain('lists Nodes');
-  expect(await app.picture()).toContain('changes Lease node-1');
-  expect(await app.picture()).toContain('event for Pod x7k2p        Started container web');
+  expect(await app.lastFrame()).toContain('lists Nodes');
+  expect(await app.lastFrame()).toContain('changes Lease node-1');
+  expect(await app.lastFrame()).toContain('event for Pod x7k2p        Started container web');
 });
 
-it('r goes through the resources', async () => {
+it('r cycles through the resources', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
-  pass(cluster);
+  advanceRollout(cluster);
   app.press('tab', 'r');
-  expect(await app.picture()).toContain('─ Deployments ─');
+  expect(await app.lastFrame()).toContain('─ Deployments ─');
   app.press('r');
-  expect(await app.picture()).toContain('─ ReplicaSets ─');
+  expect(await app.lastFrame()).toContain('─ ReplicaSets ─');
 });
 
-it('a fault leads to the line of the learner’s file', async () => {
+it("e opens the learner's file at the line that failed", async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   cluster.fail();
@@ -184,31 +186,31 @@ it('a fault leads to the line of the learner’s file', async () => {
   expect(app.ports.done).toContain('edit /home/ada/my-cluster/scheduler/scheduling-cycle.ts:41:7');
 });
 
-it('the cluster is let go when its screen is left, and found again on the way back', async () => {
+it('disconnects from the cluster when the screen closes and reconnects when it reopens', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster });
   app.press('esc');
   const before = app.frameCount();
-  pass(cluster);
-  await app.picture();
+  advanceRollout(cluster);
+  await app.lastFrame();
   expect(app.frameCount()).toBe(before + 1);
   app.press('K');
-  await app.picture();
-  expect(await app.picture()).toContain('reports on Deployment web');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('reports on Deployment web');
 });
 
-it('a reader hears one part of the picture, and news only when asked', async () => {
+it('with a screen reader, shows one pane and only refreshes on request', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, small, true);
-  pass(cluster);
-  expect(await app.picture()).toContain('Nothing has happened yet.');
+  advanceRollout(cluster);
+  expect(await app.lastFrame()).toContain('Nothing has happened yet.');
   app.press('p');
-  expectGolden(folder, 'spoken-80x24', await app.picture());
+  expectGolden(folder, 'spoken-80x24', await app.lastFrame());
 });
 
-it('a terminal that knows only ASCII shows the same', async () => {
+it('renders the same screen in an ASCII-only terminal', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, small, false, { COURSE_ASCII: '1' });
-  pass(cluster);
-  expectGolden(folder, 'ascii-80x24', await app.picture());
+  advanceRollout(cluster);
+  expectGolden(folder, 'ascii-80x24', await app.lastFrame());
 });

@@ -1,10 +1,15 @@
 import type { FilePlace } from '../../ports.ts';
 
-/** The first place in a learner's file that an error names: `scheduler/node-affinity.ts, line 41`, or `...ts:41:7`. */
-export function findPlace(error: string): (FilePlace & { readonly exercise: string }) | undefined {
-  const found = /([\w-]+\/[\w-]+)\.ts(?:, line |:)(\d+)(?::(\d+))?/.exec(error);
-  if (!found) return undefined;
-  const [, exercise, line, column = 1] = found;
+/**
+ * Finds the first learner file location in an error message, written as
+ * `scheduler/node-affinity.ts, line 41` or `...ts:41:7`.
+ */
+export function parseErrorLocation(
+  error: string,
+): (FilePlace & { readonly exercise: string }) | undefined {
+  const match = /([\w-]+\/[\w-]+)\.ts(?:, line |:)(\d+)(?::(\d+))?/.exec(error);
+  if (!match) return undefined;
+  const [, exercise, line, column = 1] = match;
   return {
     exercise: exercise!,
     file: `${exercise}.ts`,
@@ -13,8 +18,10 @@ export function findPlace(error: string): (FilePlace & { readonly exercise: stri
   };
 }
 
-/** The place says more than the message, where there is room for only one of them. */
-export function faultWords(error: string): string {
-  const place = findPlace(error);
-  return place ? `failed at ${place.file.split('/')[1]}:${place.line}` : `failed: ${error}`;
+/** Summarizes an error in a few words, preferring its location to its message. */
+export function summarizeError(error: string): string {
+  const location = parseErrorLocation(error);
+  return location
+    ? `failed at ${location.file.split('/')[1]}:${location.line}`
+    : `failed: ${error}`;
 }

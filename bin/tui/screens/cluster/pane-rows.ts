@@ -1,13 +1,13 @@
 import type { ClusterState, Pane } from './cluster-state.ts';
-import { selectedAt } from './cluster-state.ts';
+import { getSelectedIndex } from './cluster-state.ts';
 import { logRows } from './log/log-rows.ts';
 import { machineRows } from './panes/machine-rows.ts';
 import { objectRows } from './panes/object-rows.ts';
 import { partRows } from './panes/part-rows.ts';
 import type { Row } from './row.ts';
 
-/** The rows of a pane; none until the cluster is seen. */
-export function rowsOf(state: ClusterState, pane: Pane): readonly Row[] {
+/** Returns a pane's rows. There are none until the first snapshot arrives. */
+export function getPaneRows(state: ClusterState, pane: Pane): readonly Row[] {
   const { view } = state;
   if (!view) return [];
   if (pane === 'log') return logRows(view, state);
@@ -15,12 +15,12 @@ export function rowsOf(state: ClusterState, pane: Pane): readonly Row[] {
   return pane === 'machines' ? machineRows(view) : partRows(view);
 }
 
-/** The row that the keys are about. */
+/** Returns the selected row of the focused pane. */
 export function selectedRow(state: ClusterState): Row | undefined {
-  const rows = rowsOf(state, state.pane);
-  return rows[selectedAt(state, keysOf(rows))];
+  const rows = getPaneRows(state, state.pane);
+  return rows[getSelectedIndex(state, getRowKeys(rows))];
 }
 
-export function keysOf(rows: readonly Row[]): string[] {
+export function getRowKeys(rows: readonly Row[]): string[] {
   return rows.map(({ key }) => key);
 }

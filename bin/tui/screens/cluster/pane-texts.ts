@@ -1,21 +1,24 @@
 import { breakCommand } from '../../../../content/index.ts';
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
 import type { ClusterState, Pane } from './cluster-state.ts';
-import { kindsOf } from './log/read-request.ts';
-import { words } from './wording.ts';
+import { pluralKindOf } from './log/read-request.ts';
+import { messages } from './wording.ts';
 
 export function paneTitle({ resource }: ClusterState, pane: Pane): string {
-  return pane === 'objects' ? kindsOf(resource) : words.titles[pane];
+  return pane === 'objects' ? pluralKindOf(resource) : messages.titles[pane];
 }
 
-/** What of all is shown. */
-export function paneNote({ namespace, onlyMine, all }: ClusterState, pane: Pane): string {
-  if (pane === 'objects') return words.inNamespace(namespace);
+/** Describes the pane's active filters. */
+export function paneFilterNote(
+  { namespace, onlyMine, showsAll }: ClusterState,
+  pane: Pane,
+): string {
+  if (pane === 'objects') return messages.inNamespace(namespace);
   if (pane !== 'log') return '';
-  return [onlyMine && words.onlyMine, all && words.all].filter(Boolean).join(', ');
+  return [onlyMine && messages.onlyMine, showsAll && messages.all].filter(Boolean).join(', ');
 }
 
-/** What stands where there is nothing. */
+/** Renders the placeholder for a pane without rows. */
 export function emptyPane(
   { resource, onlyMine }: ClusterState,
   pane: Pane,
@@ -23,15 +26,18 @@ export function emptyPane(
   cd: () => string,
 ): Line[] {
   if (pane === 'log')
-    return wrapLine([span(onlyMine ? words.nothingMine : words.nothingYet, 'muted')], columns);
-  if (resource !== 'pods') return [[span(words.nothingOf(resource), 'muted')]];
+    return wrapLine(
+      [span(onlyMine ? messages.noLearnerRequests : messages.noRequests, 'muted')],
+      columns,
+    );
+  if (resource !== 'pods') return [[span(messages.noObjects(resource), 'muted')]];
   return [
-    [span(words.noPods)],
-    ...words.tryThis(cd()).flatMap((command) => commandLines(command, columns)),
+    [span(messages.noPods)],
+    ...messages.suggestedCommands(cd()).flatMap((command) => commandLines(command, columns)),
   ];
 }
 
-/** A command, in rows that can be copied together. */
-export function commandLines(command: string, columns: number, ...looks: 'strong'[]): Line[] {
-  return breakCommand(command, columns - 2).map((row) => [span(`  ${row}`, 'accent', ...looks)]);
+/** Renders a shell command, wrapped so that it can still be copied as a whole. */
+export function commandLines(command: string, columns: number, ...styles: 'strong'[]): Line[] {
+  return breakCommand(command, columns - 2).map((row) => [span(`  ${row}`, 'accent', ...styles)]);
 }

@@ -1,20 +1,20 @@
 import type { Line } from '../../../../text/index.ts';
 import type { FilePlace, MachineAction } from '../../ports.ts';
-import type { AnsweredRequest } from './log/read-request.ts';
+import type { LoggedRequest } from './log/read-request.ts';
 
-/** A line of a pane, and what can be done with it. */
+/** A row in a pane of the cluster screen. */
 export interface Row {
-  /** Stays the same as long as the thing is there. */
+  /** Stable for as long as the row's subject exists. */
   readonly key: string;
   readonly draw: (columns: number) => Line;
-  /** What a beginner wants to know about it. */
-  readonly about: () => string;
-  /** The request that it tells. */
-  readonly request?: AnsweredRequest;
-  /** The exercise whose code it is. */
+  /** Returns a beginner-friendly explanation of the row. */
+  readonly describe: () => string;
+  /** The request that the row shows. */
+  readonly request?: LoggedRequest;
+  /** The exercise that the row's code belongs to. */
   readonly exercise?: string | undefined;
-  /** Where the learner's code went wrong. */
-  readonly place?: FilePlace | undefined;
-  /** What `s` does to the machine, and what to watch for then. */
-  readonly turn?: { readonly deed: MachineAction; readonly note: string };
+  /** Where the learner's code failed. */
+  readonly errorLocation?: FilePlace | undefined;
+  /** What `s` does to the machine, and what to watch for afterwards. */
+  readonly toggle?: { readonly action: MachineAction; readonly note: string };
 }

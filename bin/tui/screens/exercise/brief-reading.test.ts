@@ -4,7 +4,7 @@ import { plainText } from '../../../../text/line.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
 import { worldOf } from '../../session/world-of.ts';
 import { topOf } from '../../text/page.ts';
-import { turnToStep } from './brief-reading.ts';
+import { scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
@@ -23,23 +23,23 @@ const step = (number: number, title: string, state: EvaluatedStep['state']): Eva
   state,
   groups: [title],
 });
-const first = step(1, 'Put', 'now');
+const firstStep = step(1, 'Put', 'now');
 const opened: ExerciseState = {
   ...createExerciseState('etcd/mvcc-store', null),
   text: { brief, hints: [] },
   steps: [step(1, 'Put', 'works'), step(2, 'Get', 'now')],
 };
 
-/** The first line of the brief that is seen. */
+/** Returns the first visible line of the brief. */
 function topLine(state: ExerciseState): string {
   const page = exercisePages(state, context).brief;
   return plainText(page.lines[topOf(state.reading.position, page)]!);
 }
 
-it('once a step works, the brief shows what the next one asks for', () => {
-  expect(topLine(turnToStep(opened, first, context))).toMatch(/^Get \(step 2/);
+it('scrolls the brief to the next step once a step passes', () => {
+  expect(topLine(scrollToCurrentStep(opened, firstStep, context))).toMatch(/^Get \(step 2/);
 });
 
-it('a reader who scrolls is left alone while the step stays the same', () => {
-  expect(turnToStep(opened, opened.steps[1], context)).toBe(opened);
+it('keeps the scroll position while the current step stays the same', () => {
+  expect(scrollToCurrentStep(opened, opened.steps[1], context)).toBe(opened);
 });

@@ -8,17 +8,16 @@ import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseAction, type ExerciseState, updateExercise } from './exercise-state.ts';
 import { stepAtHand } from './step-at-hand.ts';
 
-/** Searches the brief. */
 export function searchBrief(
   state: ExerciseState,
   context: ScreenContext,
   search: SearchAction,
 ): Outcome<ExerciseState> {
-  return actInBrief(state, context, { type: 'search', search });
+  return applyBriefAction(state, context, { type: 'search', search });
 }
 
-/** The exercise after an action that can move its brief; where it is read is kept. */
-export function actInBrief(
+/** Applies an action that may scroll the brief, and saves the reading position if it changed. */
+export function applyBriefAction(
   before: ExerciseState,
   context: ScreenContext,
   action: ExerciseAction,
@@ -30,24 +29,27 @@ export function actInBrief(
 }
 
 /**
- * Turns the brief to the step at hand when that is another one than `before`: what the earlier steps ask for is done. A
- * reader who has scrolled is left alone until then.
+ * Scrolls the brief to the current step if that differs from `previousStep`, since the earlier
+ * steps are done. Until then, the reader's scroll position is left alone.
  */
-export function turnToStep(
+export function scrollToCurrentStep(
   state: ExerciseState,
-  before: EvaluatedStep | undefined,
+  previousStep: EvaluatedStep | undefined,
   context: ScreenContext,
 ): ExerciseState {
   const step = stepAtHand(state);
-  if (!state.text || !step || step.number === (before?.number ?? 1)) return state;
+  if (!state.text || !step || step.number === (previousStep?.number ?? 1)) return state;
   const { brief } = exercisePages(state, context);
   const line = brief.lines.findIndex((row) => plainText(row).startsWith(`${step.title} (step `));
   if (line < 0) return state;
   return { ...state, reading: { ...state.reading, position: positionAt(line, brief) } };
 }
 
-/** An exercise that was opened for some words shows them in its brief, once that is read. */
-export function showSoughtWords(state: ExerciseState, context: ScreenContext): ExerciseState {
+/**
+ * Scrolls the brief to the search text that the exercise was opened with, once the brief has
+ * loaded.
+ */
+export function applyPendingSearch(state: ExerciseState, context: ScreenContext): ExerciseState {
   if (!state.text || state.seek === null) return state;
   const reading = seekWords(state.reading, state.seek, exercisePages(state, context).brief);
   return { ...state, reading, pane: 'brief', seek: null };

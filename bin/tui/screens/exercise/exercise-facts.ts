@@ -17,45 +17,46 @@ import { rungsOf } from './sheet-blocks.ts';
 import type { Folds } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
 
-/** What the keys of an exercise look at. */
-export interface ExerciseFacts
+/** The values that the exercise screen's key bindings depend on. */
+export interface ExerciseKeyContext
   extends MoveKeyContext,
     SearchKeyContext,
     StepKeyContext,
     PlayKeyContext,
     WatchFacts {
-  /** Is there no verdict yet, does a test fail? */
+  /** Whether there is no verdict yet. */
   readonly untouched: boolean;
-  readonly failing: boolean;
-  /** Is there a reset to be undone, an editor, a lesson of this exercise? */
-  readonly undo: boolean;
-  readonly editor: boolean;
-  readonly lesson: boolean;
-  /** Which pane has the keys, is something selected in it that unfolds, and is that unfolded? */
+  readonly hasFailingTest: boolean;
+  readonly canUndo: boolean;
+  readonly hasEditor: boolean;
+  readonly hasLesson: boolean;
+  /** The focused pane, whether its selection can be expanded, and whether it already is. */
   readonly pane: ExerciseState['pane'];
-  readonly foldable: boolean;
-  readonly unfolded: boolean;
-  /** Has it hints; which group would h help with that has none; has the open ladder more rungs? */
-  readonly hints: boolean;
-  readonly hintless: string | null;
-  readonly rungs: boolean;
-  /** Has it a guide, and is that open with its answer? */
-  readonly guide: boolean;
-  readonly answered: boolean;
-  /** The sheet that lies over brief and verdict. */
-  readonly sheet: Sheet['kind'] | null;
-  /** Does d compare with the solution? */
-  readonly compares: boolean;
+  readonly canExpand: boolean;
+  readonly isExpanded: boolean;
+  readonly hasHints: boolean;
+  /** The name of the group that `h` would help with, if that group has no hints. */
+  readonly groupWithoutHints: string | null;
+  readonly hasMoreHints: boolean;
+  readonly hasGuide: boolean;
+  /** Whether the guide is open with its answer revealed. */
+  readonly isAnswerShown: boolean;
+  /** The overlay that covers the brief and the verdict, if any. */
+  readonly overlay: Sheet['kind'] | null;
+  /** Whether `d` would compare with the solution instead of the stub. */
+  readonly comparesWithSolution: boolean;
 }
 
-/** The facts about an exercise as it is now. */
-export function exerciseFacts(state: ExerciseState, context: ScreenContext): ExerciseFacts {
+export function getExerciseKeyContext(
+  state: ExerciseState,
+  context: ScreenContext,
+): ExerciseKeyContext {
   const { id, text, record, reading, folds, pane, sheet } = state;
   const exercise = lookUpExercise(context.outline, id);
   const pages = exercisePages(state, context);
   const lesson = exercise && findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
   return {
-    ...edgesOf(state, pages),
+    ...getScrollEdges(state, pages),
     ...getAdjacentSteps(state, context),
     done: record?.status === 'passed',
     matches: reading.search ? matchesIn(pages.brief.lines, reading.search.query).length : null,
@@ -64,25 +65,25 @@ export function exerciseFacts(state: ExerciseState, context: ScreenContext): Exe
     noShell: context.noShell,
     showing: showingOf(id, context),
     untouched: record === null,
-    failing: testToReplay(state) !== undefined,
-    undo: state.canUndo,
-    editor: context.editor() !== null,
-    lesson: lesson !== undefined,
+    hasFailingTest: testToReplay(state) !== undefined,
+    canUndo: state.canUndo,
+    hasEditor: context.editor() !== null,
+    hasLesson: lesson !== undefined,
     pane,
-    foldable: pane === 'verdict' && folds.selected !== null,
-    unfolded: folds.unfolded.some((fold) => fold === folds.selected),
-    hints: (text?.hints.length ?? 0) > 0,
-    hintless: sheet?.kind === 'hints' ? null : findHintlessGroup(state),
-    rungs: sheet?.kind === 'hints' && sheet.rungs < rungsOf(text, sheet.group).length,
-    guide: text?.guide !== undefined,
-    answered: sheet?.kind === 'guide' && sheet.isAnswered,
-    sheet: sheet?.kind ?? null,
-    compares: nextDiff(state, context) === 'reference',
+    canExpand: pane === 'verdict' && folds.selected !== null,
+    isExpanded: folds.unfolded.some((fold) => fold === folds.selected),
+    hasHints: (text?.hints.length ?? 0) > 0,
+    groupWithoutHints: sheet?.kind === 'hints' ? null : findHintlessGroup(state),
+    hasMoreHints: sheet?.kind === 'hints' && sheet.rungs < rungsOf(text, sheet.group).length,
+    hasGuide: text?.guide !== undefined,
+    isAnswerShown: sheet?.kind === 'guide' && sheet.isAnswered,
+    overlay: sheet?.kind ?? null,
+    comparesWithSolution: nextDiffTarget(state, context) === 'reference',
   };
 }
 
-/** Where the text in front is, or of the verdict what is selected in it. */
-function edgesOf(
+/** Returns whether the visible text, or the selection in the verdict, is at its top or its end. */
+function getScrollEdges(
   { sheet, sheetTop, pane, reading, folds }: ExerciseState,
   pages: ExercisePages,
 ): MoveKeyContext {
@@ -93,20 +94,23 @@ function edgesOf(
   return { atTop: !canMove('up'), atEnd: !canMove('down') };
 }
 
-function areSameFolds(one: Folds, other: Folds): boolean {
-  return one.selected === other.selected && one.top === other.top;
+function areSameFolds(a: Folds, b: Folds): boolean {
+  return a.selected === b.selected && a.top === b.top;
 }
 
-/** d compares with the stub; after a pass with the solution, and d again with the stub. */
-export function nextDiff(
+/**
+ * Returns what `d` compares with next. That's the stub until the exercise passes, and then
+ * alternately the solution and the stub.
+ */
+export function nextDiffTarget(
   { id, sheet }: ExerciseState,
   { progress }: ScreenContext,
 ): 'stub' | 'reference' {
-  const compared = sheet?.kind === 'diff' && sheet.against === 'reference';
-  return hasPassed(progress, id) && !compared ? 'reference' : 'stub';
+  const isComparingWithSolution = sheet?.kind === 'diff' && sheet.against === 'reference';
+  return hasPassed(progress, id) && !isComparingWithSolution ? 'reference' : 'stub';
 }
 
-/** The selected failure, else the first. */
+/** Returns the id of the selected failing test, or else of the first one. */
 export function testToReplay({ record, folds }: ExerciseState): string | undefined {
   const failing = record?.tests.filter(isFailure);
   return (failing?.find((test) => isSelected(test, folds)) ?? failing?.[0])?.id;

@@ -16,8 +16,8 @@ import { leaveCompleted } from '../part/completed.ts';
 import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { openedTypes } from '../types/types-state.ts';
-import { actInBrief, searchBrief } from './brief-reading.ts';
-import { type ExerciseFacts, nextDiff, testToReplay } from './exercise-facts.ts';
+import { applyBriefAction, searchBrief } from './brief-reading.ts';
+import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-facts.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseState, showGrading, updateExercise } from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';
@@ -25,14 +25,14 @@ import { takeHint } from './hint-ladder.ts';
 import { placeToEdit } from './place-to-edit.ts';
 import { words } from './wording.ts';
 
-type ExerciseKey = KeyBinding<ExerciseState, ExerciseFacts>;
+type ExerciseKey = KeyBinding<ExerciseState, ExerciseKeyContext>;
 
 const hintKey: ExerciseKey = {
   keys: ['h'],
   description: 'Show the next hint',
-  footer: ({ done, sheet }) =>
-    done ? null : { rank: 3, label: sheet === 'hints' ? 'next hint' : 'hint' },
-  disabledReason: noMoreHints,
+  footer: ({ done, overlay }) =>
+    done ? null : { rank: 3, label: overlay === 'hints' ? 'next hint' : 'hint' },
+  disabledReason: ifNoMoreHints,
   press: takeHint,
 };
 
@@ -40,8 +40,8 @@ const solutionKey: ExerciseKey = {
   keys: ['s'],
   description: 'Show the solution (once you pass)',
   footer: ({ done }) => ({ rank: done ? 3 : 7, label: 'solution' }),
-  disabledReason: ({ sheet, passed }) => {
-    if (sheet === 'solution') return "You're already viewing the solution.";
+  disabledReason: ({ overlay, passed }) => {
+    if (overlay === 'solution') return "You're already viewing the solution.";
     return !passed && 'The solution unlocks once your code passes.';
   },
   press: (state) => ({ state, effects: [{ effect: 'solution', exercise: state.id }] }),
@@ -50,20 +50,25 @@ const solutionKey: ExerciseKey = {
 const diffKey: ExerciseKey = {
   keys: ['d'],
   description: 'Diff against the stub, or against the solution once you pass',
-  footer: ({ untouched, compares, done }) => {
+  footer: ({ untouched, comparesWithSolution, done }) => {
     if (untouched) return null;
-    return compares ? { rank: 4, label: 'compare' } : { rank: done ? 4 : 5, label: 'my changes' };
+    return comparesWithSolution
+      ? { rank: 4, label: 'compare' }
+      : { rank: done ? 4 : 5, label: 'my changes' };
   },
-  disabledReason: ({ sheet, passed }) =>
-    sheet === 'diff' && !passed && 'Once you pass, d also compares your file with the solution.',
+  disabledReason: ({ overlay, passed }) =>
+    overlay === 'diff' && !passed && 'Once you pass, d also compares your file with the solution.',
   press: (state, context) => ({
     state,
-    effects: [{ effect: 'diff', exercise: state.id, against: nextDiff(state, context) }],
+    effects: [{ effect: 'diff', exercise: state.id, against: nextDiffTarget(state, context) }],
   }),
 };
 
-/** The footer beside a verdict has more important keys than the one that quits. */
-const lastKeys: readonly ExerciseKey[] = [
+/**
+ * The app-wide keys. While the verdict has focus, `q` gives up its footer space to more useful
+ * keys.
+ */
+const commonKeys: readonly ExerciseKey[] = [
   languageKey,
   helpKey,
   suspendKey,
@@ -73,7 +78,7 @@ const lastKeys: readonly ExerciseKey[] = [
   },
 ];
 
-/** The keys of brief and verdict. */
+/** The bindings for the brief and the verdict. */
 export const exerciseKeys: readonly ExerciseKey[] = [
   ...listKeys(move, 7),
   {
@@ -95,9 +100,9 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     keys: ['enter'],
     description: 'Expand or collapse details',
-    footer: ({ unfolded }) => ({ rank: 1, label: unfolded ? 'hide' : 'expand' }),
-    disabledReason: ({ foldable }) => !foldable && 'Nothing to expand here.',
-    press: unfoldOrFold,
+    footer: ({ isExpanded }) => ({ rank: 1, label: isExpanded ? 'hide' : 'expand' }),
+    disabledReason: ({ canExpand }) => !canExpand && 'Nothing to expand here.',
+    press: toggleFold,
   },
   watchKey(),
   nextStepKey(),
@@ -105,8 +110,8 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     keys: ['e'],
     description: 'Open your file in your editor',
     footer: ({ done }) => ({ rank: done ? 6 : 2, label: 'edit' }),
-    disabledReason: ({ editor }) =>
-      !editor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.',
+    disabledReason: ({ hasEditor }) =>
+      !hasEditor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.',
     press: (state, context) => ({
       state,
       effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state, context) }],
@@ -124,8 +129,8 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     keys: ['t'],
     description: 'Replay the failing test step by step',
     footer: { rank: 4, label: 'trace' },
-    disabledReason: ({ failing }) =>
-      !failing && "No tests are failing, so there's nothing to replay.",
+    disabledReason: ({ hasFailingTest }) =>
+      !hasFailingTest && "No tests are failing, so there's nothing to replay.",
     press: (state) => ({
       state,
       effects: [{ effect: 'trace', exercise: state.id, test: testToReplay(state)! }],
@@ -136,8 +141,8 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     description: 'Run the failing test in your debugger, with your breakpoints',
     needsShell: true,
     footer: { rank: 8, label: 'debug' },
-    disabledReason: ({ failing }) =>
-      !failing && "No tests are failing, so there's nothing to debug.",
+    disabledReason: ({ hasFailingTest }) =>
+      !hasFailingTest && "No tests are failing, so there's nothing to debug.",
     press: (state) => ({
       state,
       effects: [{ effect: 'debug', exercise: state.id, test: testToReplay(state)! }],
@@ -167,13 +172,14 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     keys: ['u'],
     description: 'Undo the last reset',
-    disabledReason: ({ undo }) => !undo && "Nothing to undo: this exercise hasn't been reset.",
+    disabledReason: ({ canUndo }) =>
+      !canUndo && "Nothing to undo: this exercise hasn't been reset.",
     press: (state) => ({ state, effects: [{ effect: 'undo', exercise: state.id }] }),
   },
   {
     keys: ['L'],
     description: "Open the exercise's lesson",
-    disabledReason: ({ lesson }) => !lesson && "This exercise's lesson isn't in the course.",
+    disabledReason: ({ hasLesson }) => !hasLesson && "This exercise's lesson isn't in the course.",
     press: (state, { outline }) => {
       const { lesson } = lookUpExercise(outline, state.id)!;
       return { state, navigation: { to: 'item', item: { kind: 'lesson', id: lesson } } };
@@ -189,11 +195,11 @@ export const exerciseKeys: readonly ExerciseKey[] = [
         ? searchBrief(state, context, { type: 'forget-search' })
         : leaveCompleted(state, context),
   },
-  ...lastKeys,
+  ...commonKeys,
 ];
 
-/** The keys of a sheet that lies over brief and verdict. */
-export const sheetKeys: readonly ExerciseKey[] = [
+/** The bindings while an overlay covers the brief and the verdict. */
+export const overlayKeys: readonly ExerciseKey[] = [
   ...pagerKeys(move),
   hintKey,
   guideKey,
@@ -201,11 +207,11 @@ export const sheetKeys: readonly ExerciseKey[] = [
   solutionKey,
   diffKey,
   { ...backKey, press: (state) => ({ state: { ...state, sheet: null, unseen: false } }) },
-  ...lastKeys,
+  ...commonKeys,
 ];
 
-/** The answers to the question whether the stub shall be put back. */
-export const confirmKeys: readonly ExerciseKey[] = [
+/** The bindings for confirming a reset to the stub. */
+export const confirmResetKeys: readonly ExerciseKey[] = [
   {
     keys: ['y', 'enter'],
     description: 'Yes',
@@ -224,32 +230,39 @@ export const confirmKeys: readonly ExerciseKey[] = [
       message: 'Nothing was changed.',
     }),
   },
-  ...lastKeys,
+  ...commonKeys,
 ];
 
-function noMoreHints({ hints, hintless, sheet, rungs }: ExerciseFacts): DisabledReason {
-  if (!hints) return 'This exercise has no hints.';
-  if (hintless) return `There are no hints for “${hintless}”.`;
-  return sheet === 'hints' && !rungs && 'That was the last hint for this group.';
+function ifNoMoreHints({
+  hasHints,
+  groupWithoutHints,
+  overlay,
+  hasMoreHints,
+}: ExerciseKeyContext): DisabledReason {
+  if (!hasHints) return 'This exercise has no hints.';
+  if (groupWithoutHints) return `There are no hints for “${groupWithoutHints}”.`;
+  return overlay === 'hints' && !hasMoreHints && 'That was the last hint for this group.';
 }
 
 function move(state: ExerciseState, context: ScreenContext, to: Movement): Outcome<ExerciseState> {
-  return actInBrief(state, context, { type: 'move', to });
+  return applyBriefAction(state, context, { type: 'move', to });
 }
 
-function unfoldOrFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
-  const turned = updateExercise(state, { type: 'unfold-or-fold' }, exercisePages(state, context));
-  const pages = exercisePages(turned, context);
-  return { state: updateExercise(turned, { type: 'show-selected' }, pages) };
+function toggleFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
+  const toggled = updateExercise(state, { type: 'unfold-or-fold' }, exercisePages(state, context));
+  const pages = exercisePages(toggled, context);
+  return { state: updateExercise(toggled, { type: 'show-selected' }, pages) };
 }
 
-/** The key stays in the footer during a grading, so that nothing flickers with each save. */
+/**
+ * Starts grading unless it's already running. The key stays enabled during grading, so that the
+ * footer doesn't flicker on every save.
+ */
 function gradeNow(state: ExerciseState): Outcome<ExerciseState> {
   if (state.grading !== 'no') return { state: showGrading(state) };
   return { state, effects: [{ effect: 'grade', exercise: state.id }] };
 }
 
-/** Plays the exercise's simulation. */
 function playSimulation(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
   const { simulation } = lookUpExercise(context.outline, state.id)!;
   return { state, ...openSimulation(simulation!, context) };

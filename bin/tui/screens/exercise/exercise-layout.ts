@@ -3,16 +3,16 @@ import { panelBorder } from '../../components/panel.ts';
 import type { ScreenContext } from '../../session/world.ts';
 
 export interface ExerciseLayout {
-  /** Are brief and verdict side by side? */
+  /** Whether the brief and the verdict are shown side by side. */
   readonly both: boolean;
-  /** Outer widths of the panels. */
+  /** The outer widths of the panels. */
   readonly brief: number;
   readonly verdict: number;
-  readonly sheet: number;
+  readonly overlay: number;
   readonly height: number;
 }
 
-/** Where the panels of an exercise stand. */
+/** Computes the panel sizes of the exercise screen. */
 export function exerciseLayout({
   size,
   spoken,
@@ -20,15 +20,15 @@ export function exerciseLayout({
   const { columns } = size;
   const height = bodyRows(size);
   if (!isWide(size) || spoken)
-    return { both: false, brief: columns, verdict: columns, sheet: columns, height };
+    return { both: false, brief: columns, verdict: columns, overlay: columns, height };
   const brief = Math.floor((columns - 1) / 2);
-  return { both: true, brief, verdict: columns - 1 - brief, sheet: columns, height };
+  return { both: true, brief, verdict: columns - 1 - brief, overlay: columns, height };
 }
 
-/** Columns inside a panel of this width. */
-export function inner(width: number): number {
+/** Returns the usable width inside a panel. */
+export function panelInnerWidth(width: number): number {
   return width - panelBorder.columns;
 }
 
-/** Columns before the verdict's lines, for the mark of what is selected. */
+/** The gutter to the left of the verdict, which holds the selection marker. */
 export const cursorWidth = 2;

@@ -5,7 +5,7 @@ import type { MouseHandlers } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 
-/** What the mouse does in an exercise. A click on a tab or a remark closes a sheet. */
+/** Mouse handlers for the exercise screen. Clicking a tab or a verdict entry closes any overlay. */
 export const exerciseMouse: MouseHandlers<ExerciseState> = {
   focus: (state, pane) => (state.sheet ? state : showPane(state, pane)),
   onClick: {
@@ -22,7 +22,7 @@ function showPane(state: ExerciseState, pane: string): ExerciseState {
   return { ...state, pane: pane === 'brief' ? 'brief' : 'verdict', sheet: null, unseen: false };
 }
 
-/** The verdict scrolls by lines, where its keys go from remark to remark. */
+/** Scrolls by lines, even in the verdict, where the keys jump from entry to entry. */
 function scroll(
   state: ExerciseState,
   context: ScreenContext,

@@ -1,7 +1,7 @@
 import type { ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { Reducers } from '../screen.ts';
-import { showSoughtWords, turnToStep } from './brief-reading.ts';
+import { applyPendingSearch, scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import {
   createExerciseState,
@@ -17,82 +17,102 @@ import { stepAtHand } from './step-at-hand.ts';
 import type { Folds } from './verdict/fold-page.ts';
 import { failsIn, showFailure } from './verdict/fold-page.ts';
 
-/** What an open exercise does with news from the disk and from the grader. */
-export const exerciseNews: Reducers<ExerciseState> = {
+/** Updates the exercise screen in response to actions from the disk and the grader. */
+export const exerciseReducers: Reducers<ExerciseState> = {
   'exercise-read': ({ id, reading, seek, pane, picture }, { text, record, canUndo }, context) => {
-    const stepped = readBySteps(record, context);
-    const opened = { ...createExerciseState(id, stepped.record), steps: stepped.steps, picture };
-    const first = startsWithPicture(id) ? 'verdict' : opened.pane;
-    const read = { ...opened, text, canUndo, reading, seek, pane: record ? pane : first };
+    const byStep = readBySteps(record, context);
+    const opened = { ...createExerciseState(id, byStep.record), steps: byStep.steps, picture };
+    const initialPane = startsWithPicture(id) ? 'verdict' : opened.pane;
+    const loaded = { ...opened, text, canUndo, reading, seek, pane: record ? pane : initialPane };
     const isAtTop = reading.position.block === 0 && reading.position.line === 0;
-    return showSoughtWords(isAtTop ? turnToStep(read, undefined, context) : read, context);
+    return applyPendingSearch(
+      isAtTop ? scrollToCurrentStep(loaded, undefined, context) : loaded,
+      context,
+    );
   },
   'text-read': (state, { text }) => ({ ...state, text }),
   pictured: (state, { moment }) => ({ ...state, picture: moment }),
   'undo-changed': (state, { canUndo }) => ({ ...state, canUndo }),
   'grading-started': (state) => ({ ...state, grading: 'started' }),
   'grading-took-long': showGrading,
-  graded: (state, { record, turn }, context) => showVerdict(state, record, turn, context),
+  graded: (state, { record, focusVerdict }, context) =>
+    showVerdict(state, record, focusVerdict, context),
   'not-begun': (state) => ({
     ...state,
     record: null,
     steps: [],
-    picture: pictureAfter(state, true),
+    picture: previewAfterGrading(state, true),
     grading: 'no',
     trouble: null,
     folds: foldsOf(null),
   }),
-  'grading-failed': (state, { trouble }) => ({ ...state, grading: 'no', trouble }),
-  'diff-made': (state, { against, lines }) => openSheet(state, { kind: 'diff', against, lines }),
-  'solution-read': (state, { text }) => openSheet(state, { kind: 'solution', text }),
-  'trace-made': (state, { trace }) => openSheet(state, { kind: 'trace', ...trace }),
+  'grading-failed': (state, { error }) => ({ ...state, grading: 'no', trouble: error }),
+  'diff-made': (state, { against, lines }) => openOverlay(state, { kind: 'diff', against, lines }),
+  'solution-read': (state, { text }) => openOverlay(state, { kind: 'solution', text }),
+  'trace-made': (state, { trace }) => openOverlay(state, { kind: 'trace', ...trace }),
 };
 
-function openSheet(state: ExerciseState, sheet: Sheet): ExerciseState {
+function openOverlay(state: ExerciseState, sheet: Sheet): ExerciseState {
   return { ...state, sheet, sheetTop: 0 };
 }
 
-/** Shows a verdict; with `turn` it comes to the front. */
+/** Stores a new verdict, and focuses the verdict pane if `focusVerdict` is set. */
 function showVerdict(
   state: ExerciseState,
   graded: ResultRecord,
-  turn: boolean,
+  focusVerdict: boolean,
   context: ScreenContext,
 ): ExerciseState {
   const { record, steps } = readBySteps(graded, context);
   if (addsTypeErrors(state, graded)) return { ...state, record, steps };
-  const judged: ExerciseState = {
+  const updated: ExerciseState = {
     ...state,
     record,
     steps,
-    picture: pictureAfter(state, graded.tests.length > 0),
+    picture: previewAfterGrading(state, graded.tests.length > 0),
     grading: 'no',
     trouble: null,
-    folds: foldsAfter(state.folds, record!),
-    pane: turn ? 'verdict' : state.pane,
-    unseen: state.unseen || (turn && state.sheet !== null),
+    folds: foldsAfterGrading(state.folds, record!),
+    pane: focusVerdict ? 'verdict' : state.pane,
+    unseen: state.unseen || (focusVerdict && state.sheet !== null),
   };
-  const shown = turnToStep(judged, stepAtHand(state), context);
-  // Where there is a picture, it changes before the words do, so it stays in sight.
-  if (startsWithPicture(state.id)) return shown;
-  return { ...shown, folds: showFailure(shown.folds, exercisePages(shown, context).verdict) };
+  const scrolled = scrollToCurrentStep(updated, stepAtHand(state), context);
+  // Don't scroll to the failure if there is a preview, because the preview changes first and should
+  // stay visible.
+  if (startsWithPicture(state.id)) return scrolled;
+  return {
+    ...scrolled,
+    folds: showFailure(scrolled.folds, exercisePages(scrolled, context).verdict),
+  };
 }
 
-/** Type errors that come after a verdict are no other grading, so nothing moves. */
+/**
+ * Returns whether `graded` only adds type errors to the current verdict. That isn't a new grading,
+ * so nothing should move.
+ */
 function addsTypeErrors({ record, grading }: ExerciseState, graded: ResultRecord): boolean {
   const isSameFile = record?.submission.hash === graded.submission.hash;
   return grading === 'no' && isSameFile && !record?.typeErrors && graded.typeErrors !== null;
 }
 
-/** What the file did before is no news of it as it is now. */
-function pictureAfter({ picture, grading }: ExerciseState, runs: boolean): Pictured | null {
-  if (!picture || !runs) return null;
+/**
+ * Returns the simulation preview to keep. After a save, it's marked stale, because it shows the
+ * previous version of the file.
+ */
+function previewAfterGrading(
+  { picture, grading }: ExerciseState,
+  canRun: boolean,
+): Pictured | null {
+  if (!picture || !canRun) return null;
   return grading === 'no' ? picture : { ...picture, isOld: true };
 }
 
-/** The first failure is open after every save. Others that were unfolded stay so while they fail. */
-function foldsAfter(folds: Folds, record: ResultRecord): Folds {
-  const first = foldsOf(record);
-  const left = folds.unfolded.filter((id) => failsIn(record, id));
-  return { ...first, unfolded: [...new Set([...first.unfolded, ...left])] };
+/**
+ * Expands the first failure after every save. Other expanded entries stay open while they still
+ * fail.
+ */
+function foldsAfterGrading(folds: Folds, record: ResultRecord): Folds {
+  const initial = foldsOf(record);
+  const stillFailing = folds.unfolded.filter((id) => failsIn(record, id));
+  return { ...initial, unfolded: [...new Set([...initial.unfolded, ...stillFailing])] };
 }

@@ -8,7 +8,7 @@ import { findItem, lookUpExercise, type ScreenContext } from '../../session/worl
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { type Showing, showingOf } from '../scene/watch-key.ts';
-import { cursorWidth, exerciseLayout, inner } from './exercise-layout.ts';
+import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Sheet } from './exercise-state.ts';
 import { sheetBlocks } from './sheet-blocks.ts';
 import type { Folds } from './verdict/fold-page.ts';
@@ -16,7 +16,7 @@ import { type FoldPage, foldPageOf } from './verdict/fold-page.ts';
 import { typeNote } from './verdict/type-note.ts';
 import { verdictParts } from './verdict/verdict-parts.ts';
 
-/** Lays brief, verdict and sheet out for the terminal's size, each when it is asked for. */
+/** Lazily lays out the brief, the verdict and the overlay for the current terminal size. */
 export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {
   return {
     get brief() {
@@ -26,22 +26,22 @@ export function exercisePages(state: ExerciseState, context: ScreenContext): Exe
       return verdictPage(state, context);
     },
     get sheet() {
-      return sheetPage(state, context);
+      return overlayPage(state, context);
     },
   };
 }
 
-const briefs = new WeakMap<ExerciseText, readonly Block[]>();
+const parsedBriefs = new WeakMap<ExerciseText, readonly Block[]>();
 const typesetBriefs = new WeakMap<ExerciseText, { key: string; blocks: readonly Line[][] }>();
 
 function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
   const layout = exerciseLayout(context);
   const height = layout.height - 2;
   if (!text) return pageOf([], height);
-  const width = inner(layout.brief);
+  const width = panelInnerWidth(layout.brief);
   const key = `${width} ${context.highlight ? 'colored' : ''}`;
-  const known = typesetBriefs.get(text);
-  if (known?.key === key) return pageOf(known.blocks, height);
+  const cached = typesetBriefs.get(text);
+  if (cached?.key === key) return pageOf(cached.blocks, height);
   const setting = { ...context, width, wording: text.wordings?.brief };
   const [head, [first = [], ...rest]] = splitBrief(
     text,
@@ -53,12 +53,12 @@ function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
 }
 
 /**
- * A translated title, and the blocks that a stored position counts: these are the same in each language. A title that the screen
- * shows anyway is left out.
+ * Splits a brief into its translated title and the blocks that saved positions refer to, which are
+ * the same in every language. Drops the title if the screen already shows it.
  */
 function splitBrief(text: ExerciseText, title: string | undefined): (readonly Block[])[] {
-  const blocks = briefs.get(text) ?? parseMarkdown(text.brief);
-  briefs.set(text, blocks);
+  const blocks = parsedBriefs.get(text) ?? parseMarkdown(text.brief);
+  parsedBriefs.set(text, blocks);
   const [first, ...rest] = blocks;
   if (first?.kind !== 'heading' || first.level !== 1) return [[], blocks];
   if (plainText(first.text) === title) return [[], rest];
@@ -75,7 +75,7 @@ function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   );
 }
 
-const rulesOf = rememberLast(
+const getRules = rememberLast(
   ({ brief, originalBrief }: ExerciseText, exercise: ExerciseItem['exercise']) => {
     const rules = parseRules(originalBrief ?? brief, getExerciseSteps(exercise));
     return originalBrief ? translateRules(rules, brief) : rules;
@@ -103,13 +103,13 @@ const layOutVerdict = rememberLast(
     const exercise = lookUpExercise(outline, id);
     if (!record) return foldPageOf([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
-    const width = inner(layout.verdict) - cursorWidth;
+    const width = panelInnerWidth(layout.verdict) - cursorWidth;
     const parts = verdictParts(record, folds, {
       width,
       height: layout.height - 2,
       points: exercise?.points ?? {},
       isAssigned: findAssignmentOf(outline, id) !== undefined,
-      rules: text && exercise ? rulesOf(text, exercise) : [],
+      rules: text && exercise ? getRules(text, exercise) : [],
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,
       milestone,
@@ -126,18 +126,18 @@ const layOutVerdict = rememberLast(
   },
 );
 
-function sheetPage({ sheet, text }: ExerciseState, context: ScreenContext): Page {
-  return layOutSheet(sheet, text, context);
+function overlayPage({ sheet, text }: ExerciseState, context: ScreenContext): Page {
+  return layOutOverlay(sheet, text, context);
 }
 
-const layOutSheet = rememberLast(
+const layOutOverlay = rememberLast(
   (sheet: Sheet | null, text: ExerciseText | null, context: ScreenContext) => {
     const layout = exerciseLayout(context);
-    const blocks = sheet ? sheetBlocks(sheet, text, inner(layout.sheet), context) : [];
+    const blocks = sheet ? sheetBlocks(sheet, text, panelInnerWidth(layout.overlay), context) : [];
     const page = pageOf(blocks, layout.height - 2);
     if ((sheet?.kind !== 'hints' && sheet?.kind !== 'term') || context.spoken) return page;
-    // What a hint or a term is about stays in sight above it.
-    const most = Math.floor(layout.height * 0.6) - 2;
-    return { ...page, height: Math.min(page.lines.length, most) };
+    // Limit the height, so that the text that the hint or term refers to stays visible above it.
+    const maxHeight = Math.floor(layout.height * 0.6) - 2;
+    return { ...page, height: Math.min(page.lines.length, maxHeight) };
   },
 );

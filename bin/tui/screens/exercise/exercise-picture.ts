@@ -35,7 +35,7 @@ import { clampTop, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import { completedLine } from '../part/completed.ts';
 import type { ScreenView } from '../screen.ts';
-import { exerciseLayout, inner } from './exercise-layout.ts';
+import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Sheet } from './exercise-state.ts';
 import { fileAddress } from './file-address.ts';
@@ -155,10 +155,10 @@ function verdictPanel(
     ...verdictEdges(state, verdict, context),
     lines: state.record
       ? [
-          ...foldLines(state, verdict, inner(layout.verdict), context),
+          ...foldLines(state, verdict, panelInnerWidth(layout.verdict), context),
           ...footLines(verdict, context),
         ]
-      : notGraded(state, context, inner(layout.verdict)),
+      : notGraded(state, context, panelInnerWidth(layout.verdict)),
     width: layout.verdict,
     height: layout.height,
     focused: state.pane === 'verdict',
@@ -300,7 +300,7 @@ function sheetPanel(
     title: [span(sheetTitle(sheet, state), 'strong')],
     ...scrollIndicators(page, top, context.spoken),
     lines: visibleLines(page, top),
-    width: layout.sheet,
+    width: layout.overlay,
     height: page.height + panelBorder.rows,
     focused: true,
   });

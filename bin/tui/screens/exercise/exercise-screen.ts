@@ -1,23 +1,23 @@
 import { searchKeymap } from '../../input/search-keys.ts';
 import { exerciseProgress } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
-import { searchBrief, showSoughtWords } from './brief-reading.ts';
-import { type ExerciseFacts, exerciseFacts } from './exercise-facts.ts';
-import { confirmKeys, exerciseKeys, sheetKeys } from './exercise-keys.ts';
+import { applyPendingSearch, searchBrief } from './brief-reading.ts';
+import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-facts.ts';
+import { confirmResetKeys, exerciseKeys, overlayKeys } from './exercise-keys.ts';
 import { exerciseMouse } from './exercise-mouse.ts';
-import { exerciseNews } from './exercise-news.ts';
+import { exerciseReducers } from './exercise-news.ts';
 import { exercisePicture } from './exercise-picture.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
 type ExerciseMode = 'exercise' | 'sheet' | 'confirm' | 'search';
 
 /** An exercise: its brief, its verdict, and sheets over them. */
-export const exerciseScreen: Screen<ExerciseState, ExerciseFacts, ExerciseMode> = {
+export const exerciseScreen: Screen<ExerciseState, ExerciseKeyContext, ExerciseMode> = {
   kind: 'exercise',
   modes: {
     exercise: { title: 'Exercise', keys: exerciseKeys },
-    sheet: { title: 'Hints, changes, solution, guide', keys: sheetKeys },
-    confirm: { title: 'Confirmation', keys: confirmKeys, ignoresUnboundKeys: true },
+    sheet: { title: 'Hints, changes, solution, guide', keys: overlayKeys },
+    confirm: { title: 'Confirmation', keys: confirmResetKeys, ignoresUnboundKeys: true },
     search: searchKeymap(searchBrief, ({ reading }) => reading.search?.query),
   },
   mode: ({ confirming, reading, sheet }) => {
@@ -25,15 +25,15 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseFacts, ExerciseMode> 
     if (reading.search?.typing) return 'search';
     return sheet ? 'sheet' : 'exercise';
   },
-  keyContext: exerciseFacts,
+  keyContext: getExerciseKeyContext,
   open: (id, { progress }, place) => {
     const state = createExerciseState(id, null, exerciseProgress(progress, id).brief);
     return { ...state, pane: place?.pane ?? state.pane };
   },
   initialEffects: ({ id }) => [{ effect: 'read-exercise', id }],
-  scrollToText: (state, seek, context) => showSoughtWords({ ...state, seek }, context),
+  scrollToText: (state, seek, context) => applyPendingSearch({ ...state, seek }, context),
   acceptsAction: ({ id }, event) => 'exercise' in event && event.exercise === id,
-  reducers: exerciseNews,
+  reducers: exerciseReducers,
   foreground: ({ kind, id, pane }) => ({
     item: { kind, id },
     place: { screen: kind, id, pane },

@@ -28,8 +28,8 @@ const hear =
   (action: Action): Change =>
   (state) =>
     tellScreen(state, action, context);
-const verdict = (record = failedRecord, turn = false) =>
-  hear({ type: 'graded', exercise, record, turn });
+const verdict = (record = failedRecord, focusVerdict = false) =>
+  hear({ type: 'graded', exercise, record, focusVerdict });
 
 it('the first failure is unfolded and selected', () => {
   const { folds } = after(verdict());
@@ -61,7 +61,7 @@ it('only a grading that is still under way takes long', () => {
 });
 
 it('our trouble leaves the verdict before it, and the next verdict ends it', () => {
-  const trouble = hear({ type: 'grading-failed', exercise, trouble: 'no box' });
+  const trouble = hear({ type: 'grading-failed', exercise, error: 'no box' });
   expect(after(verdict(), trouble)).toMatchObject({ trouble: 'no box', record: failedRecord });
   expect(after(verdict(), trouble, verdict()).trouble).toBeNull();
 });
@@ -93,7 +93,7 @@ it('tests of later steps wait, and what broke comes first', () => {
   };
   const { record, steps: judged } = tellScreen(
     opened,
-    { type: 'graded', exercise, record: failedRecord, turn: true },
+    { type: 'graded', exercise, record: failedRecord, focusVerdict: true },
     stepped,
   );
   expect(judged.map(({ state }) => state)).toEqual(['works', 'now', 'later']);

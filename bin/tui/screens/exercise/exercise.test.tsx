@@ -47,10 +47,10 @@ it.each(sizes)('every sheet has its place, at %s', async (name, size) => {
     verdict();
     verdict(record);
     app.press(...keys);
-    await app.picture();
-    expectGolden(folder, `${sheet}-${name}`, await app.picture());
+    await app.lastFrame();
+    expectGolden(folder, `${sheet}-${name}`, await app.lastFrame());
     app.press('esc');
-    expect(await app.picture()).toContain(record === passedRecord ? 'Passed' : 'Not passing yet');
+    expect(await app.lastFrame()).toContain(record === passedRecord ? 'Passed' : 'Not passing yet');
   }
 });
 
@@ -58,14 +58,14 @@ it('the guide opens after a pass, and its answer after one more key', async () =
   app = renderApp(inExercise, small);
   verdict();
   app.press('o');
-  expect(await app.picture()).toContain('The guide unlocks once your code passes.');
+  expect(await app.lastFrame()).toContain('The guide unlocks once your code passes.');
   verdict(passedRecord);
-  expect(await app.picture()).toContain('Press o to see the real code');
+  expect(await app.lastFrame()).toContain('Press o to see the real code');
   app.press('o', 'G');
-  expect(await app.picture()).toContain('Press a to see the answer.');
-  expect(await app.picture()).not.toContain('tombstone');
+  expect(await app.lastFrame()).toContain('Press a to see the answer.');
+  expect(await app.lastFrame()).not.toContain('tombstone');
   app.press('g', 'a');
-  expect(await app.picture()).toContain('It keeps a tombstone.');
+  expect(await app.lastFrame()).toContain('It keeps a tombstone.');
 });
 
 it('a pass without a guide invites to none', async () => {
@@ -74,14 +74,14 @@ it('a pass without a guide invites to none', async () => {
   verdict({ ...failedRecord, exercise: place.id });
   verdict({ ...passedRecord, exercise: place.id });
   app.press('o');
-  expect(await app.picture()).toContain('Passed');
-  expect(await app.picture()).toContain('This exercise has no guide.');
-  expect(await app.picture()).not.toContain('Press o to see the real code');
+  expect(await app.lastFrame()).toContain('Passed');
+  expect(await app.lastFrame()).toContain('This exercise has no guide.');
+  expect(await app.lastFrame()).not.toContain('Press o to see the real code');
 });
 
 it('before the first verdict it says how to begin', async () => {
   app = renderApp(inExercise, large);
-  expectGolden(folder, 'new-120x40', await app.picture());
+  expectGolden(folder, 'new-120x40', await app.lastFrame());
 });
 
 it.each([
@@ -93,30 +93,30 @@ it.each([
   async (name, size) => {
     app = renderApp({ ...inExercise, untouched: true }, size);
     verdict(begunRecord);
-    expectGolden(folder, `begun-${name}`, await app.picture());
+    expectGolden(folder, `begun-${name}`, await app.lastFrame());
     app.press('enter');
-    expect(await app.picture()).toContain('3 tests waiting for step 2: range');
+    expect(await app.lastFrame()).toContain('3 tests waiting for step 2: range');
     app.press('e');
     expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:40:11');
     app.press('h');
-    expect(await app.picture()).toContain('Hints for “Ranges”');
+    expect(await app.lastFrame()).toContain('Hints for “Ranges”');
   },
 );
 
 it('a long failure tells its last calls, and what differs between expected and received', async () => {
   app = renderApp({ ...inExercise, untouched: true }, small);
   verdict(longRecord);
-  expectGolden(folder, 'long-80x24', await app.picture());
+  expectGolden(folder, 'long-80x24', await app.lastFrame());
 });
 
 it('of what fails only that is red which is written', async () => {
   app = renderApp({ ...inExercise, untouched: true }, small);
   verdict(halfRecord);
-  expectGolden(folder, 'half-80x24', await app.picture());
+  expectGolden(folder, 'half-80x24', await app.lastFrame());
   app.press('j');
-  expect(await app.picture()).toContain('┃ ▸ ○ Deleting');
+  expect(await app.lastFrame()).toContain('┃ ▸ ○ Deleting');
   app.press('t');
-  await app.picture();
+  await app.lastFrame();
   expect(app.ports.done.at(-1)).toContain('the end of a range is not part of it');
 });
 
@@ -124,66 +124,66 @@ it('the untouched stub gets no verdict, only the goals', async () => {
   app = renderApp({ ...inExercise, untouched: true, lastVerdict: failedRecord }, large);
   app.ports.start();
   app.ports.verdict(failedRecord);
-  expectGolden(folder, 'new-120x40', await app.picture());
+  expectGolden(folder, 'new-120x40', await app.lastFrame());
   app.ports.save();
   app.ports.verdict(failedRecord);
-  expect(await app.picture()).toContain('Not passing yet');
+  expect(await app.lastFrame()).toContain('Not passing yet');
 });
 
 it('brief and verdict stand side by side, the first failure unfolded, the others folded', async () => {
   app = renderApp(inExercise, large);
   verdict();
-  expectGolden(folder, 'failed-120x40', await app.picture());
+  expectGolden(folder, 'failed-120x40', await app.lastFrame());
 });
 
 it('in a small terminal a save brings the verdict to the front', async () => {
   app = renderApp(inExercise, small);
   verdict(brokenRecord);
   verdict();
-  expectGolden(folder, 'failed-80x24', await app.picture());
+  expectGolden(folder, 'failed-80x24', await app.lastFrame());
 });
 
 it('the verdict at the beginning leaves the brief in front', async () => {
   app = renderApp(inExercise, small);
   verdict();
-  expectGolden(folder, 'brief-80x24', await app.picture());
+  expectGolden(folder, 'brief-80x24', await app.lastFrame());
 });
 
 it('Enter unfolds the selected failure and folds it again', async () => {
   app = renderApp(inExercise, large);
   verdict();
   app.press('tab', 'j', 'enter', 'j', 'enter');
-  expectGolden(folder, 'second-unfolded-120x40', await app.picture());
+  expectGolden(folder, 'second-unfolded-120x40', await app.lastFrame());
   app.press('enter', 'k', 'k', 'enter');
-  expect(await app.picture()).not.toContain('calls  ');
+  expect(await app.lastFrame()).not.toContain('calls  ');
 });
 
 it('what is unfolded at the lower edge comes into view', async () => {
   app = renderApp(inExercise, small);
   verdict();
   app.press('tab', 'j', 'enter', 'j', 'enter');
-  expectGolden(folder, 'unfolded-80x24', await app.picture());
+  expectGolden(folder, 'unfolded-80x24', await app.lastFrame());
 });
 
 it('type errors and printed text unfold as well', async () => {
   app = renderApp(inExercise, large);
   verdict();
   app.press('tab', 'G', 'enter', 'k', 'enter');
-  expectGolden(folder, 'types-and-output-120x40', await app.picture());
+  expectGolden(folder, 'types-and-output-120x40', await app.lastFrame());
 });
 
 it('a pass stays on the screen until the learner moves on', async () => {
   app = renderApp(inExercise, large);
   verdict(passedRecord);
   app.ports.pass();
-  expectGolden(folder, 'passed-120x40', await app.picture());
+  expectGolden(folder, 'passed-120x40', await app.lastFrame());
 });
 
 it('a file that is not TypeScript says where', async () => {
   app = renderApp(inExercise, small);
   verdict();
   verdict(brokenRecord);
-  expectGolden(folder, 'broken-80x24', await app.picture());
+  expectGolden(folder, 'broken-80x24', await app.lastFrame());
 });
 
 it('a failing test is replayed step by step', async () => {
@@ -191,38 +191,38 @@ it('a failing test is replayed step by step', async () => {
   verdict();
   verdict();
   app.press('t');
-  await app.picture();
-  expect(await app.picture()).toContain('1. Tick 1: node 1 asks nodes 2 and 3');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('1. Tick 1: node 1 asks nodes 2 and 3');
 });
 
 it('without a failing test there is nothing to replay', async () => {
   app = renderApp(inExercise, small);
   verdict(passedRecord);
   app.press('t');
-  expect(await app.picture()).toContain("No tests are failing, so there's nothing to replay.");
+  expect(await app.lastFrame()).toContain("No tests are failing, so there's nothing to replay.");
 });
 
 it('/ searches the brief, n goes on, Esc forgets the search and then leaves', async () => {
   app = renderApp(inExercise, small);
   app.press('/', ...'revision', 'enter', 'n');
-  expectGolden(folder, 'search-80x24', await app.picture());
+  expectGolden(folder, 'search-80x24', await app.lastFrame());
   app.press('tab', '/');
-  expect(await app.picture()).toContain(
+  expect(await app.lastFrame()).toContain(
     'Search only works in the brief. Press Tab to switch to it.',
   );
   app.press('esc');
-  expect(await app.picture()).not.toContain('/revision');
+  expect(await app.lastFrame()).not.toContain('/revision');
   app.press('esc');
-  expect(await app.picture()).toContain('my-cluster');
+  expect(await app.lastFrame()).toContain('my-cluster');
 });
 
 it('the brief opens where it was left', async () => {
   app = renderApp(inExercise, small);
   app.press('G');
-  const left = await app.picture();
+  const left = await app.lastFrame();
   app.press('esc', 'enter');
   app.ports.pass();
-  expect(await app.picture()).toBe(left);
+  expect(await app.lastFrame()).toBe(left);
   expect(app.ports.done.some((words) => words.startsWith('keep brief'))).toBe(true);
 });
 
@@ -233,7 +233,7 @@ it('an exercise that was left in its verdict opens there again', async () => {
   expect(app.ports.done).toContain('keep place exercise etcd/mvcc-store verdict');
   const place = { ...progress.place, pane: 'verdict' } as const;
   app = renderApp({ progress: { ...progress, place }, lastVerdict: failedRecord }, small);
-  expect(await app.picture()).toContain('[Verdict] ✗ 30 of 100');
+  expect(await app.lastFrame()).toContain('[Verdict] ✗ 30 of 100');
 });
 
 it('a verdict that comes while a sheet is open is told, and Esc leads to it', async () => {
@@ -241,29 +241,29 @@ it('a verdict that comes while a sheet is open is told, and Esc leads to it', as
   verdict();
   app.press('h');
   verdict();
-  expect(await app.picture()).toContain(
+  expect(await app.lastFrame()).toContain(
     '✗ Graded: 30 of 100 points. Press Esc to see the verdict.',
   );
   app.press('h');
-  expect(await app.picture()).toContain('✗ Graded: 30 of 100 points.');
+  expect(await app.lastFrame()).toContain('✗ Graded: 30 of 100 points.');
   app.press('esc');
-  expect(await app.picture()).toContain('[Verdict]');
-  expect(await app.picture()).not.toContain('Graded');
+  expect(await app.lastFrame()).toContain('[Verdict]');
+  expect(await app.lastFrame()).not.toContain('Graded');
 });
 
 it('found words are shown in the brief', async () => {
   app = renderApp(inExercise, small);
   app.press('esc', 'f', ...'deleting', 'down', 'enter');
-  expect(await app.picture()).toContain('/deleting  match 1 of');
+  expect(await app.lastFrame()).toContain('/deleting  match 1 of');
 });
 
 it('hints come one rung at a time, for the group that fails', async () => {
   app = renderApp(inExercise, small);
   verdict();
   app.press('h');
-  expect(await app.picture()).toContain('Hints for “Ranges”, 1 of 3');
+  expect(await app.lastFrame()).toContain('Hints for “Ranges”, 1 of 3');
   app.press('h', 'h', 'h');
-  expect(await app.picture()).toContain('That was the last hint for this group.');
+  expect(await app.lastFrame()).toContain('That was the last hint for this group.');
   expect(app.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
     'keep hint Ranges 1',
     'keep hint Ranges 2',
@@ -276,11 +276,11 @@ it('h helps with the failure that is selected, or says that there is no hint on 
   verdict();
   verdict();
   app.press('j', 'enter', 'j', 'h');
-  expect(await app.picture()).toContain('Hints for “Deleting”, 1 of 1');
+  expect(await app.lastFrame()).toContain('Hints for “Deleting”, 1 of 1');
   app.press('esc', 'j', 'h');
-  expect(await app.picture()).toContain('There are no hints for “Compaction”.');
+  expect(await app.lastFrame()).toContain('There are no hints for “Compaction”.');
   app.press('enter', 'j', 'enter');
-  expect(await app.picture()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
+  expect(await app.lastFrame()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
   expect(app.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
     'keep hint Deleting 1',
   ]);
@@ -290,7 +290,7 @@ it('in a small pane what differs stands before the calls, and the edge tells wha
   app = renderApp(inExercise, narrow);
   verdict();
   verdict();
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture.indexOf('received')).toBeLessThan(picture.indexOf('calls  '));
   expect(picture).toMatch(/▼ \d+ lines below, 2 more failures/);
   expect(picture).toContain('h hint');
@@ -302,7 +302,7 @@ it.each(sizes)('j and Enter come to the same remark, at %s', async (_, size) => 
   if (size === large) app.press('tab');
   verdict();
   app.press('j', 'enter', 'j', 'enter');
-  expect(await app.picture()).toContain('┃   ▾ ✗ deleting a missing key makes no revision');
+  expect(await app.lastFrame()).toContain('┃   ▾ ✗ deleting a missing key makes no revision');
 });
 
 it.each(sizes)(
@@ -310,11 +310,11 @@ it.each(sizes)(
   async (_, size) => {
     app = renderApp({ ...inExercise, untouched: true }, size);
     const how = /Press e to open etcd\/mvcc-store\.ts in vim.*Save to (run the tests|test)\./;
-    expect(await app.picture()).toMatch(how);
+    expect(await app.lastFrame()).toMatch(how);
     verdict();
-    expect(await app.picture()).toMatch(how);
+    expect(await app.lastFrame()).toMatch(how);
     verdict(passedRecord);
-    expect(await app.picture()).not.toMatch(how);
+    expect(await app.lastFrame()).not.toMatch(how);
   },
 );
 
@@ -322,9 +322,9 @@ it('each grading is another attempt, also when nothing else is new', async () =>
   app = renderApp(inExercise, small);
   verdict();
   verdict();
-  expect(await app.picture()).toContain('attempt 2');
+  expect(await app.lastFrame()).toContain('attempt 2');
   verdict();
-  expect(await app.picture()).toContain('attempt 3');
+  expect(await app.lastFrame()).toContain('attempt 3');
 });
 
 it('a hint leaves what it is about in sight', async () => {
@@ -332,7 +332,7 @@ it('a hint leaves what it is about in sight', async () => {
   verdict();
   verdict();
   app.press('h');
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toContain('the end of a range is not part of it');
   expect(picture).toContain('Hints for “Ranges”, 1 of 3');
   expect(picture).toContain('h next hint');
@@ -340,34 +340,34 @@ it('a hint leaves what it is about in sight', async () => {
 
 it('a small terminal names the key that leads to the cluster, before and after a pass', async () => {
   app = renderApp(inExercise, small);
-  expect(await app.picture()).toContain('K cluster');
+  expect(await app.lastFrame()).toContain('K cluster');
   for (const record of [failedRecord, failedRecord, passedRecord]) {
     verdict(record);
-    expect(await app.picture()).toContain('K cluster');
+    expect(await app.lastFrame()).toContain('K cluster');
   }
 });
 
 it('the footer calls d by what it does: my changes before a pass, compare after it', async () => {
   app = renderApp({ ...inExercise, untouched: true }, large);
-  expect(await app.picture()).not.toMatch(/d (my changes|compare)/);
+  expect(await app.lastFrame()).not.toMatch(/d (my changes|compare)/);
   verdict();
-  expect(await app.picture()).toContain('d my changes');
+  expect(await app.lastFrame()).toContain('d my changes');
   verdict(passedRecord);
-  expect(await app.picture()).toContain('d compare');
-  expect(await app.picture()).not.toContain('h hint');
+  expect(await app.lastFrame()).toContain('d compare');
+  expect(await app.lastFrame()).not.toContain('h hint');
   app.press('d');
-  await app.picture();
-  expect(await app.picture()).toContain('Your file compared with the solution');
-  expect(await app.picture()).toContain('d my changes');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('Your file compared with the solution');
+  expect(await app.lastFrame()).toContain('d my changes');
   app.press('d');
-  await app.picture();
-  expect(await app.picture()).toContain('Your changes');
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain('Your changes');
 });
 
 it('d shows the changes', async () => {
   app = renderApp(inExercise, large);
   app.press('d', 'd');
-  expect(await app.picture()).toContain(
+  expect(await app.lastFrame()).toContain(
     'Once you pass, d also compares your file with the solution.',
   );
 });
@@ -375,45 +375,45 @@ it('d shows the changes', async () => {
 it('the solution opens only after a pass', async () => {
   app = renderApp(inExercise, small);
   app.press('s');
-  expect(await app.picture()).toContain('The solution unlocks once your code passes.');
+  expect(await app.lastFrame()).toContain('The solution unlocks once your code passes.');
   verdict(passedRecord);
   app.press('s');
-  expect(await app.picture()).toContain('Reference solution');
+  expect(await app.lastFrame()).toContain('Reference solution');
 });
 
 it('a pasted word does not put the stub back', async () => {
   app = renderApp(inExercise, small);
-  await app.picture();
+  await app.lastFrame();
   app.type('Registry');
-  expect(await app.picture()).toContain('Reset to the stub?');
+  expect(await app.lastFrame()).toContain('Reset to the stub?');
   expect(app.ports.done).not.toContain('reset');
 });
 
 it('a reset is asked for first, and Esc takes it back', async () => {
   app = renderApp(inExercise, small);
   app.press('R', 'Z');
-  expect(await app.picture()).toContain(
+  expect(await app.lastFrame()).toContain(
     'Reset to the stub? Your file is backed up; u restores it.',
   );
   app.press('esc');
   expect(app.ports.done).not.toContain('reset');
   app.press('R', 'y');
   expect(app.ports.done).toContain('reset');
-  expect(await app.picture()).toContain('Reset to the stub. Your file was backed up');
+  expect(await app.lastFrame()).toContain('Reset to the stub. Your file was backed up');
 });
 
 it('without a reset there is nothing to undo', async () => {
   app = renderApp(inExercise, small);
   app.press('u');
-  expect(await app.picture()).toContain("Nothing to undo: this exercise hasn't been reset.");
+  expect(await app.lastFrame()).toContain("Nothing to undo: this exercise hasn't been reset.");
 });
 
 it('a reset can be undone, once', async () => {
   app = renderApp(inExercise, small);
   app.press('R', 'y', 'u');
-  expect(await app.picture()).toContain('Your file has been restored.');
+  expect(await app.lastFrame()).toContain('Your file has been restored.');
   app.press('u');
-  expect(await app.picture()).toContain('Nothing to undo');
+  expect(await app.lastFrame()).toContain('Nothing to undo');
 });
 
 it('type errors that come after the verdict complete it and turn no page', async () => {
@@ -421,9 +421,9 @@ it('type errors that come after the verdict complete it and turn no page', async
   app.ports.save();
   app.ports.verdict({ ...failedRecord, typeErrors: null });
   app.ports.verdict(failedRecord);
-  expect(await app.picture()).toContain('[Brief]');
+  expect(await app.lastFrame()).toContain('[Brief]');
   app.press('tab', 'G');
-  expect(await app.picture()).toContain('1 type error');
+  expect(await app.lastFrame()).toContain('1 type error');
   expect(app.ports.done.filter((words) => words === 'keep verdict failed')).toHaveLength(1);
 });
 
@@ -432,7 +432,7 @@ it('the likely type error comes at the lower edge, and nothing else moves', asyn
   verdict();
   verdict({ ...failedRecord, typeErrors: null });
   app.press('j');
-  const rows = async () => (await app.picture()).split('\n');
+  const rows = async () => (await app.lastFrame()).split('\n');
   const before = await rows();
   app.ports.verdict(failedRecord);
   const after = await rows();
@@ -445,7 +445,7 @@ it.each(sizes)('the score stands once, at %s', async (_, size) => {
   app = renderApp(inExercise, size);
   verdict();
   verdict();
-  expect((await app.picture()).match(/\d+ of \d+/g)).toEqual(['30 of 100']);
+  expect((await app.lastFrame()).match(/\d+ of \d+/g)).toEqual(['30 of 100']);
 });
 
 it('advice stands right below a pass', async () => {
@@ -453,19 +453,19 @@ it('advice stands right below a pass', async () => {
   const tests = passedRecord.tests.with(0, { ...passedRecord.tests[0]!, advice: 'Keep less.' });
   verdict({ ...passedRecord, tests });
   app.press('tab');
-  expect(await app.picture()).toContain('Tip (no points lost): Keep less.');
+  expect(await app.lastFrame()).toContain('Tip (no points lost): Keep less.');
 });
 
 it('a slow grading is seen, and leaves the verdict before it readable', async () => {
   app = renderApp(inExercise, large);
   verdict();
-  const [footer] = (await app.picture()).split('\n').slice(-1);
+  const [footer] = (await app.lastFrame()).split('\n').slice(-1);
   app.ports.save();
-  expect(await app.picture()).not.toContain('grading …');
-  expect(await app.picture()).toContain(footer!);
+  expect(await app.lastFrame()).not.toContain('grading …');
+  expect(await app.lastFrame()).toContain(footer!);
   app.ports.pass();
-  expect(await app.picture()).toContain('grading …');
-  expect(await app.picture()).toContain('the end of a range is not part of it');
+  expect(await app.lastFrame()).toContain('grading …');
+  expect(await app.lastFrame()).toContain('the end of a range is not part of it');
 });
 
 it('the editor opens at the failing line', async () => {
@@ -493,14 +493,14 @@ it('a file that cannot be read is opened at its mistake', async () => {
 it('without an editor e says what to set', async () => {
   app = renderApp({ ...inExercise, editor: null }, small);
   app.press('e');
-  expect(await app.picture()).toContain('No editor found. Set VISUAL or EDITOR');
+  expect(await app.lastFrame()).toContain('No editor found. Set VISUAL or EDITOR');
 });
 
 it('who listens gets the verdict without borders', async () => {
   app = renderApp(inExercise, small, true);
   verdict();
   verdict();
-  expectGolden(folder, 'spoken-80x24', await app.picture());
+  expectGolden(folder, 'spoken-80x24', await app.lastFrame());
   app.press('enter');
-  expect(await app.picture()).toContain('▸ collapsed: ✗ the end of a range');
+  expect(await app.lastFrame()).toContain('▸ collapsed: ✗ the end of a range');
 });

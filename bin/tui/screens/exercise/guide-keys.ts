@@ -1,17 +1,17 @@
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { clampTop } from '../../text/page.ts';
-import type { ExerciseFacts } from './exercise-facts.ts';
+import type { ExerciseKeyContext } from './exercise-facts.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 
 /** Opens the guide, without the answer to its question. */
-export const guideKey: KeyBinding<ExerciseState, ExerciseFacts> = {
+export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   keys: ['o'],
   description: 'Show the guide to the real code (once you pass)',
   footer: ({ done }) => ({ rank: done ? 5 : 7, label: 'guide' }),
-  disabledReason: ({ guide, sheet, passed }) => {
-    if (!guide) return 'This exercise has no guide.';
-    if (sheet === 'guide') return "You're already viewing the guide.";
+  disabledReason: ({ hasGuide, overlay, passed }) => {
+    if (!hasGuide) return 'This exercise has no guide.';
+    if (overlay === 'guide') return "You're already viewing the guide.";
     return !passed && 'The guide unlocks once your code passes.';
   },
   press: (state) => ({
@@ -20,13 +20,13 @@ export const guideKey: KeyBinding<ExerciseState, ExerciseFacts> = {
 };
 
 /** Adds the answer to the open guide, and scrolls to it. */
-export const answerKey: KeyBinding<ExerciseState, ExerciseFacts> = {
+export const answerKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   keys: ['a'],
   description: "Show the answer to the guide's question",
   footer: { rank: 1, label: 'answer' },
-  disabledReason: ({ sheet, answered }) => {
-    if (sheet !== 'guide') return 'Only guides have a question.';
-    return answered && 'The answer is at the end of the guide.';
+  disabledReason: ({ overlay, isAnswerShown }) => {
+    if (overlay !== 'guide') return 'Only guides have a question.';
+    return isAnswerShown && 'The answer is at the end of the guide.';
   },
   press: (state, context) => {
     const offerAt = exercisePages(state, context).sheet.lines.length - 1;

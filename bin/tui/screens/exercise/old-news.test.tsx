@@ -27,23 +27,23 @@ const picture = 'made with your own';
 
 it('the picture of the warm-up belongs to the last grading', async () => {
   open(warmUp);
-  await app.picture();
-  expect(await app.picture()).toContain(picture);
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain(picture);
   save(warmUp);
   expect(app.session.current().screens.at(-1)).toMatchObject({ picture: { isOld: true } });
-  await app.picture();
-  expect(await app.picture()).toContain(picture);
+  await app.lastFrame();
+  expect(await app.lastFrame()).toContain(picture);
   save(warmUp, brokenRecord);
   expect(app.session.current().screens.at(-1)).toMatchObject({ picture: null });
 });
 
 it('a file that cannot be played has no picture', async () => {
   open(warmUp);
-  await app.picture();
+  await app.lastFrame();
   app.ports.simulator.open = () => Promise.reject(new Error('start/warm-up.ts cannot be played'));
   save(warmUp);
-  await app.picture();
-  const shown = await app.picture();
+  await app.lastFrame();
+  const shown = await app.lastFrame();
   expect(shown).toContain('Not passing yet');
   expect(shown).not.toContain(picture);
   expect(shown).not.toContain('Running your code in a small cluster');
@@ -52,17 +52,17 @@ it('a file that cannot be played has no picture', async () => {
 it('why a key could not work is gone with the next verdict', async () => {
   open('etcd/mvcc-store');
   app.press('G', 'G', 'G', 'j');
-  expect(await app.picture()).toContain("You're already at the end.");
+  expect(await app.lastFrame()).toContain("You're already at the end.");
   save('etcd/mvcc-store', longRecord);
-  expect(await app.picture()).not.toContain("You're already at the end.");
+  expect(await app.lastFrame()).not.toContain("You're already at the end.");
   app.press('?', 'z');
-  expect(await app.picture()).toContain('z does nothing here');
+  expect(await app.lastFrame()).toContain('z does nothing here');
 });
 
 it('why a key could not work is gone as soon as it can', async () => {
   open('etcd/mvcc-store');
   app.press('tab', 'G', 'G');
-  expect(await app.picture()).toMatch(/already at the end\.|nothing to scroll\./);
+  expect(await app.lastFrame()).toMatch(/already at the end\.|nothing to scroll\./);
   app.resize({ columns: 60, rows: 16 });
-  expect(await app.picture()).not.toMatch(/already at the end\.|nothing to scroll\./);
+  expect(await app.lastFrame()).not.toMatch(/already at the end\.|nothing to scroll\./);
 });

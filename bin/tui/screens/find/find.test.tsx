@@ -19,42 +19,42 @@ it.each([
 ])('what is found stands with its context, at %s', async (name, size) => {
   openFind(size);
   app.press(...'revision', 'down', 'down');
-  expectGolden(folder, `revision-${name}`, await app.picture());
+  expectGolden(folder, `revision-${name}`, await app.lastFrame());
 });
 
 it('before the first letter it says what it does', async () => {
   openFind();
-  expectGolden(folder, 'empty-80x24', await app.picture());
+  expectGolden(folder, 'empty-80x24', await app.lastFrame());
 });
 
 it('nothing found says what finds more', async () => {
   openFind();
   app.press(...'kubectl apply');
-  expect(await app.picture()).toContain('No results for “kubectl apply”.');
+  expect(await app.lastFrame()).toContain('No results for “kubectl apply”.');
 });
 
 it('Enter opens the lesson at the words, n goes on, and Esc comes back to what was found', async () => {
   openFind();
   app.press(...'tombstone', 'down', 'enter');
-  expectGolden(folder, 'opened-80x24', await app.picture());
+  expectGolden(folder, 'opened-80x24', await app.lastFrame());
   app.press('esc');
-  expect(await app.picture()).toContain('› tombstone');
+  expect(await app.lastFrame()).toContain('› tombstone');
   app.press('esc');
-  expect(await app.picture()).toContain('MVCC store');
+  expect(await app.lastFrame()).toContain('MVCC store');
 });
 
 it('letters that are keys elsewhere are letters here, and Ctrl+U clears them', async () => {
   openFind();
   app.press('q', '?', 'j');
-  expect(await app.picture()).toContain('› q?j');
+  expect(await app.lastFrame()).toContain('› q?j');
   app.press('ctrl+u');
-  expect(await app.picture()).toContain('Type to search');
+  expect(await app.lastFrame()).toContain('Type to search');
   app.press('enter');
-  expect(await app.picture()).toContain('Type something to search for first.');
+  expect(await app.lastFrame()).toContain('Type something to search for first.');
 });
 
 it('who listens gets words instead of signs', async () => {
   openFind(small, true);
   app.press(...'revision');
-  expectGolden(folder, 'spoken-80x24', await app.picture());
+  expectGolden(folder, 'spoken-80x24', await app.lastFrame());
 });

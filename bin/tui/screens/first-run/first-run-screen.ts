@@ -33,7 +33,7 @@ export const firstRunScreen: Screen<FirstRunState> = {
   },
   mode: () => 'first-run',
   keyContext: () => ({}),
-  reducers: { 'not-created': (state, { trouble }) => ({ ...state, trouble }) },
+  reducers: { 'not-created': (state, { error }) => ({ ...state, trouble: error }) },
   view: { header: () => [[span('course', 'title')], []], body: drawBody },
 };
 

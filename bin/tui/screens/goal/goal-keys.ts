@@ -5,7 +5,7 @@ import { pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { clampTop, moveTop } from '../../text/page.ts';
-import { openedCluster } from '../cluster/cluster-state.ts';
+import { initialClusterState } from '../cluster/cluster-state.ts';
 import { goalPage } from './goal-page.ts';
 import {
   createGoalState,
@@ -66,7 +66,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalFacts>[] = [
     disabledReason: notSetUp,
     press: (state) => {
       const { goal } = state;
-      const screen = { ...openedCluster, goal, namespace: goal.name };
+      const screen = { ...initialClusterState, goal, namespace: goal.name };
       return { state, navigation: { to: 'screen', screen } };
     },
   },

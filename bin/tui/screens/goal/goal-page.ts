@@ -13,7 +13,7 @@ import {
 import { bodyRows } from '../../components/layout.ts';
 import { findItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
-import { isStill, ruleLine } from '../cluster/cluster-picture.ts';
+import { isManualRefresh, ruleLine } from '../cluster/cluster-picture.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
 import { type GoalState, goalAfter, seenHints } from './goal-state.ts';
 import { words } from './wording.ts';
@@ -86,7 +86,7 @@ function newsLines(
 
 /** The goal's Pods, those in trouble first. Where nothing may move by itself, `K` shows them. */
 function podLines({ goal, standing, view }: GoalState, context: ScreenContext): Line[] {
-  if (standing !== 'playing' || !view || isStill(context)) return [];
+  if (standing !== 'playing' || !view || isManualRefresh(context)) return [];
   const { columns } = context.size;
   const objects = view.objects.toSorted((one, other) => Number(one.isWell) - Number(other.isWell));
   const rows = objectRows({ ...view, objects }, { resource: 'pods', namespace: goal.name });

@@ -13,9 +13,9 @@ afterEach(() => app.unmount());
 async function press(...keys: string[]): Promise<string> {
   for (const key of keys) {
     app.press(key);
-    await app.picture();
+    await app.lastFrame();
   }
-  return app.picture();
+  return app.lastFrame();
 }
 
 /** Opens the first goal, which is not set up. */
@@ -28,7 +28,7 @@ function openGoal(facts: FixtureFacts = {}, size = small, spoken = false): Promi
 function find(missing: string | undefined | Error): Promise<string> {
   app.ports.goals.missing = missing;
   app.ports.pass();
-  return app.picture();
+  return app.lastFrame();
 }
 
 const kept = () => app.ports.progress.read().goals?.mill;
@@ -78,7 +78,7 @@ it('the Pods of the goal are seen, and K shows its namespace', async () => {
   await openGoal({ cluster, ...withGoals([{ ...content.goals()[0]!, name: 'default' }]) }, narrow);
   await press('enter');
   while (cluster.pass());
-  expectGolden(import.meta.dirname, 'playing-60x20', await app.picture());
+  expectGolden(import.meta.dirname, 'playing-60x20', await app.lastFrame());
   expect(await press('K')).toContain('namespace default');
   expect(await press('esc')).toMatch(/web-.*Not yet/s);
 });
@@ -125,7 +125,7 @@ it('a goal that is half set up is not taken for reached', async () => {
   await press('enter', 'esc', 'enter');
   app.ports.goals.missing = 'No Pod is ready.';
   resolve();
-  expect(await app.picture()).toContain('Not yet: No Pod is ready.');
+  expect(await app.lastFrame()).toContain('Not yet: No Pod is ready.');
   expect(kept()?.reachedAt).toBeUndefined();
 });
 
@@ -144,7 +144,7 @@ it('for a screen reader, only what is missing changes by itself', async () => {
   await openGoal({ cluster, ...goals }, small, true);
   const before = await press('enter');
   while (cluster.pass());
-  expect(await app.picture()).toBe(before);
+  expect(await app.lastFrame()).toBe(before);
   expectGolden(import.meta.dirname, 'spoken-80x24', before);
 });
 

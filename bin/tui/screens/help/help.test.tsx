@@ -16,12 +16,12 @@ it.each(places)(
   async (place) => {
     app = renderApp({ progress: { ...begunProgress, place } }, small);
     app.press('?');
-    const first = await app.picture();
+    const first = await app.lastFrame();
     expect(Number(/▼ (\d+) lines below/.exec(first)?.[1])).toBeLessThan(60);
     const pages = [first];
     for (let page = 0; page < 4; page++) {
       app.press('space');
-      pages.push(await app.picture());
+      pages.push(await app.lastFrame());
     }
     expect(pages.at(-1)).toContain('Each screen has its own keys.');
     expect(pages.join('\n')).not.toMatch(/\S… *│/);

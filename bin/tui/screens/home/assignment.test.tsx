@@ -23,22 +23,22 @@ async function playWith(exercise: string, now: string): Promise<TestApp> {
 
 it('the map has the assignment with its deadline and what is left, and c follows it', async () => {
   app = await playWith('apiserver/registry', '2027-01-10');
-  const map = await app.picture();
+  const map = await app.lastFrame();
   expect(map).toMatch(/assignment .* 0 of 12 points/);
   expect(map).toMatch(/Assignment due .* Jan.*1 exercise left/);
   expect(map).not.toContain('Watching');
   app.press('c');
-  expect((await app.picture()).split('\n')[0]).toContain('Optimistic concurrency');
+  expect((await app.lastFrame()).split('\n')[0]).toContain('Optimistic concurrency');
 });
 
 it('the map offers hand-in when all exercises pass', async () => {
   app = await playWith('etcd/mvcc-store', '2027-01-10');
-  expect(await app.picture()).toContain('To submit it: npx course hand-in');
+  expect(await app.lastFrame()).toContain('To submit it: npx course hand-in');
 });
 
 it('long after the deadline, the map has the core path again', async () => {
   app = await playWith('apiserver/registry', '2027-03-01');
-  expect(await app.picture()).toMatch(/The core path.*Assignment was due/s);
+  expect(await app.lastFrame()).toMatch(/The core path.*Assignment was due/s);
 });
 
 it.each([
@@ -59,7 +59,7 @@ it.each([
     app = renderApp({ outline, progress, untouched: true }, small);
     app.ports.save();
     app.ports.verdict(begunRecord);
-    const picture = await app.picture();
+    const picture = await app.lastFrame();
     expect(picture.match(/[\d.]+ of +\d+ points/g)).toEqual([`${earned} of 12 points`]);
   },
 );

@@ -21,7 +21,7 @@ const offTheWay = 'What etcd is for';
 
 it('at first the map has only the core path, in its own order, and each row names its kind', async () => {
   app = renderApp({ progress: begunProgress }, { columns: 160, rows: 40 });
-  const rows = [...(await app.picture()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
+  const rows = [...(await app.lastFrame()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
     shortWay(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
   );
@@ -30,24 +30,24 @@ it('at first the map has only the core path, in its own order, and each row name
 it('a shows everything, also at the next start, and the bar still counts the core path', async () => {
   app = renderApp({ progress: begunProgress }, small);
   app.press('a');
-  expectGolden(import.meta.dirname, 'all-80x24', await app.picture());
+  expectGolden(import.meta.dirname, 'all-80x24', await app.lastFrame());
   const progress = app.ports.progress.read();
   expect(parseProgress(progressText(progress), '')).toMatchObject({ showsAll: true });
   app.unmount();
   app = renderApp({ progress }, large);
-  expect(await app.picture()).toContain(offTheWay);
-  expect(await app.picture()).toMatch(/core path .* 2 of 5 built/);
+  expect(await app.lastFrame()).toContain(offTheWay);
+  expect(await app.lastFrame()).toMatch(/core path .* 2 of 5 built/);
   app.press('G', 'a');
-  expect(await app.picture()).not.toContain(offTheWay);
-  expect(await app.picture()).toContain('▸ ○ lesson    Watching');
+  expect(await app.lastFrame()).not.toContain(offTheWay);
+  expect(await app.lastFrame()).toContain('▸ ○ lesson    Watching');
 });
 
 it('a learner who works off the core path sees and counts everything, and can choose the core path', async () => {
   app = renderApp({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
-  expect(await app.picture()).toContain(offTheWay);
-  expect(await app.picture()).toMatch(/full course .* 3 of 24 built/);
+  expect(await app.lastFrame()).toContain(offTheWay);
+  expect(await app.lastFrame()).toMatch(/full course .* 3 of 24 built/);
   app.press('a');
-  expect(await app.picture()).not.toContain(offTheWay);
+  expect(await app.lastFrame()).not.toContain(offTheWay);
 });
 
 it('groups the core path by milestone, and counts progress toward the next one', async () => {
@@ -59,7 +59,7 @@ it('groups the core path by milestone, and counts progress toward the next one',
     'controllers/replicaset',
   ].reduce((before, exercise) => recordGrading(before, { ...passed, exercise }, 0), noProgress);
   app = renderApp({ outline, progress }, large);
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toMatch(/milestone 2 of 5 .* 1 of 4 done/);
   expect(picture).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
   expect(picture).not.toMatch(/Milestone 2: .*reached/);
@@ -68,17 +68,17 @@ it('groups the core path by milestone, and counts progress toward the next one',
 it('a search looks through everything, and the map is small again after it', async () => {
   app = renderApp({ progress: begunProgress }, large);
   app.press('/', ...'is for', 'enter');
-  expect(await app.picture()).toContain(`▸   ● lesson    ${offTheWay}`);
+  expect(await app.lastFrame()).toContain(`▸   ● lesson    ${offTheWay}`);
   app.press('esc');
-  expect(await app.picture()).not.toContain(offTheWay);
+  expect(await app.lastFrame()).not.toContain(offTheWay);
 });
 
 it('the goals are at the end of everything, and each opens with its task', async () => {
   app = renderApp({ progress: markGoalReached(begunProgress, 'mill', 0) }, small);
   app.press('a', 'G');
-  expectGolden(import.meta.dirname, 'goals-80x24', await app.picture());
+  expectGolden(import.meta.dirname, 'goals-80x24', await app.lastFrame());
   app.press('enter');
-  expect(await app.picture()).toMatch(/Goals › The ferry.*has no ready Pod/s);
+  expect(await app.lastFrame()).toMatch(/Goals › The ferry.*has no ready Pod/s);
   app.press('esc');
   expect(app.ports.progress.read().place).toEqual({ screen: 'home', id: 'ferry' });
 });

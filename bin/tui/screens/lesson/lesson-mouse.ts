@@ -22,7 +22,7 @@ export const lessonMouse: MouseHandlers<LessonState> = {
       actInLesson(leaveQuiz(state), context, { type: 'show-line', line: Number(line) }),
     simulation: (state, context, id) => {
       const opened = openSimulation(id, context);
-      return { ...leaveLesson(state, opened.go), ...opened };
+      return { ...leaveLesson(state, opened.navigation), ...opened };
     },
   },
   // A question that has scrolled away must not keep the keys.

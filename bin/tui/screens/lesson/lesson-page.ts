@@ -36,7 +36,7 @@ const notRead = Number.MAX_SAFE_INTEGER;
 
 /** Lays the lesson out for the terminal's width; each key asks for it several times. */
 export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
-  const { size, highlight, keepBackticks, spoken, outline, cd, noShell } = context;
+  const { size, highlight, ticks, spoken, outline, cd, noShell } = context;
   const { lesson, quiz } = state;
   return layOutLesson(
     lesson,
@@ -44,7 +44,7 @@ export function lessonPage(state: LessonState, context: ScreenContext): LessonPa
     showsMore(state),
     size,
     highlight,
-    keepBackticks,
+    ticks,
     spoken,
     outline,
     cd,

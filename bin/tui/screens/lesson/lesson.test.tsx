@@ -13,49 +13,49 @@ const folder = import.meta.dirname;
 
 it('a lesson begins with its title and what it is about', async () => {
   app = renderApp(inLesson, small);
-  expectGolden(folder, 'top-80x24', await app.picture());
+  expectGolden(folder, 'top-80x24', await app.lastFrame());
 });
 
 it('where there is room, an outline stands beside the text', async () => {
   app = renderApp(inLesson, large);
   app.press('space');
-  expectGolden(folder, 'middle-120x40', await app.picture());
+  expectGolden(folder, 'middle-120x40', await app.lastFrame());
 });
 
 it('callouts, tables and Chinese keep their columns', async () => {
   app = renderApp(inLesson, large);
   app.press('space', 'space');
-  expectGolden(folder, 'wide-characters-120x40', await app.picture());
+  expectGolden(folder, 'wide-characters-120x40', await app.lastFrame());
 });
 
 it('what stands under More is folded until m is pressed, and a search finds it', async () => {
   app = renderApp(inLesson, small);
   app.press('G');
-  expect(await app.picture()).toContain('▸ Then and now, Sources. Press m to expand.');
+  expect(await app.lastFrame()).toContain('▸ Then and now, Sources. Press m to expand.');
   app.press('m');
-  expect(await app.picture()).toContain('Older sources say');
+  expect(await app.lastFrame()).toContain('Older sources say');
   app.press('m');
-  expect(await app.picture()).not.toContain('Older sources say');
+  expect(await app.lastFrame()).not.toContain('Older sources say');
   app.press('/', ...'older sources', 'enter');
-  expect(await app.picture()).toContain('Older sources say');
+  expect(await app.lastFrame()).toContain('Older sources say');
 });
 
 it('a wrong answer says why, and nothing of the other choices', async () => {
   app = renderApp(inLesson, large);
   app.press('tab', '1', 'enter');
-  expectGolden(folder, 'wrong-answer-120x40', await app.picture());
+  expectGolden(folder, 'wrong-answer-120x40', await app.lastFrame());
 });
 
 it('the right answer explains every choice', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'j', 'enter');
-  expectGolden(folder, 'right-answer-80x24', await app.picture());
+  expectGolden(folder, 'right-answer-80x24', await app.lastFrame());
 });
 
 it('the choice that was wrong keeps its mark when the right one is found, and no other gets one', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toContain('✗ 1. etcd compares');
   expect(picture).toContain('✓ 2. A write');
   expect(picture).toContain('┃   3. It does not');
@@ -65,25 +65,25 @@ it('the choice that was wrong keeps its mark when the right one is found, and no
 it('at the end of the lesson Tab leads to the first question that is open', async () => {
   app = renderApp(inLesson, small);
   app.press('G', 'tab');
-  expect(await app.picture()).toContain('┃ Question 1 of');
+  expect(await app.lastFrame()).toContain('┃ Question 1 of');
   app.press('2', 'esc', 'G', 'tab');
-  expect(await app.picture()).toContain('┃ Question 2 of');
+  expect(await app.lastFrame()).toContain('┃ Question 2 of');
 });
 
 it('after the last question Tab goes on with the text', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'tab');
-  expect(await app.picture()).toContain('Question 2 of 2');
-  expect(await app.picture()).toContain('Tab continue');
+  expect(await app.lastFrame()).toContain('Question 2 of 2');
+  expect(await app.lastFrame()).toContain('Tab continue');
   app.press('tab');
-  expect(await app.picture()).toContain('Build it yourself');
-  expect(await app.picture()).toContain('] next');
+  expect(await app.lastFrame()).toContain('Build it yourself');
+  expect(await app.lastFrame()).toContain('] next');
 });
 
 it('from the last question ] goes on, as the last line says', async () => {
   app = renderApp(inLesson, small);
   app.press('G', 'tab', '2', 'tab', 'enter', ']');
-  expect(await app.picture()).toContain('MVCC store');
+  expect(await app.lastFrame()).toContain('MVCC store');
   expect(app.ports.done).toContain('keep place exercise etcd/mvcc-store brief');
 });
 
@@ -92,42 +92,42 @@ it('an answer is kept, and can be taken again', async () => {
   app.press('tab', 'enter', 'r', '2');
   expect(app.ports.done).toContain('keep answer same-value 0');
   expect(app.ports.done).toContain('keep answer same-value 1');
-  expect(await app.picture()).toContain('✓ Correct.');
+  expect(await app.lastFrame()).toContain('✓ Correct.');
 });
 
 it('t explains the terms in view', async () => {
   app = renderApp(inLesson, small);
   app.press('t');
-  expectGolden(folder, 'terms-80x24', await app.picture());
+  expectGolden(folder, 'terms-80x24', await app.lastFrame());
   app.press('esc');
-  expect(await app.picture()).not.toContain('Terms on screen');
+  expect(await app.lastFrame()).not.toContain('Terms on screen');
 });
 
 it('a search shows how many lines it found, and Esc goes back to where it began', async () => {
   app = renderApp(inLesson, small);
-  const before = await app.picture();
+  const before = await app.lastFrame();
   app.press('/', ...'compact');
-  expectGolden(folder, 'search-80x24', await app.picture());
+  expectGolden(folder, 'search-80x24', await app.lastFrame());
   app.press('esc');
-  expect(await app.picture()).toBe(before);
+  expect(await app.lastFrame()).toBe(before);
 });
 
 it('n and N go from match to match, around the end', async () => {
   app = renderApp(inLesson, small);
   app.press('/', ...'guarantees', 'enter');
-  expect(await app.picture()).toContain('/guarantees  match 1 of 2');
+  expect(await app.lastFrame()).toContain('/guarantees  match 1 of 2');
   app.press('n');
-  expect(await app.picture()).toContain('/guarantees  match 2 of 2');
+  expect(await app.lastFrame()).toContain('/guarantees  match 2 of 2');
   app.press('n', 'N');
-  expect(await app.picture()).toContain('/guarantees  match 2 of 2');
+  expect(await app.lastFrame()).toContain('/guarantees  match 2 of 2');
   app.press('g', '/', ...'nowhere-to-be-found', 'enter', 'n');
-  expect(await app.picture()).toContain('No matches.');
+  expect(await app.lastFrame()).toContain('No matches.');
 });
 
 it('a reader hears the sentence of a diagram instead of the drawing', async () => {
   app = renderApp(inLesson, small, true);
   app.press('space');
-  expectGolden(folder, 'spoken-80x24', await app.picture());
+  expectGolden(folder, 'spoken-80x24', await app.lastFrame());
 });
 
 it('the place in the text is kept once the page stands still, and survives another width', async () => {
@@ -136,9 +136,9 @@ it('the place in the text is kept once the page stands still, and survives anoth
   expect(app.ports.done.join()).not.toContain('keep position');
   app.ports.pass();
   expect(app.ports.done.at(-1)).toMatch(/^keep position \d+:\d+$/);
-  const [first] = (await app.picture()).split('\n').slice(2);
+  const [first] = (await app.lastFrame()).split('\n').slice(2);
   app.resize(large);
-  expect((await app.picture()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
+  expect((await app.lastFrame()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
 });
 
 it('at its end a lesson counts as read', async () => {
@@ -167,20 +167,20 @@ it.each([small, large])(
 it('the result of an answer comes into view, and who is right is not asked again', async () => {
   app = renderApp(inLesson, narrow);
   app.press('tab', 'enter');
-  expect(await app.picture()).toContain('✗ Not quite.');
-  expect(await app.picture()).toContain('r try again');
+  expect(await app.lastFrame()).toContain('✗ Not quite.');
+  expect(await app.lastFrame()).toContain('r try again');
   app.press('r', '2');
-  expect(await app.picture()).toContain('✓ Correct.');
-  expect(await app.picture()).not.toContain('r try again');
+  expect(await app.lastFrame()).toContain('✓ Correct.');
+  expect(await app.lastFrame()).not.toContain('r try again');
 });
 
 it('a lesson that was read says so', async () => {
   app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
-  expect(await app.picture()).not.toContain('✓ read');
+  expect(await app.lastFrame()).not.toContain('✓ read');
   app.press('G');
-  expect(await app.picture()).toContain('✓ read');
+  expect(await app.lastFrame()).toContain('✓ read');
 });
 
 it('a lesson without an exercise says so when one is asked for', async () => {
@@ -188,5 +188,5 @@ it('a lesson without an exercise says so when one is asked for', async () => {
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/what-etcd-is-for' } },
   });
   app.press('x');
-  expect(await app.picture()).toContain('This lesson has no exercise.');
+  expect(await app.lastFrame()).toContain('This lesson has no exercise.');
 });

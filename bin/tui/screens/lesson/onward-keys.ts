@@ -41,5 +41,5 @@ function playSimulation(state: LessonState, context: ScreenContext): Outcome<Les
   const below = page.simulations.find(({ end }) => end > top);
   const id = (below ?? page.simulations.at(-1))?.id ?? simulationsOf(state)[0]!;
   const opened = openSimulation(id, context);
-  return { ...leaveLesson(state, opened.go), ...opened };
+  return { ...leaveLesson(state, opened.navigation), ...opened };
 }

@@ -35,7 +35,7 @@ export function showCompleted<State>(state: State, context: ScreenContext): Outc
 /** Goes back, and tells once more what a pass completed. */
 export function leaveCompleted<State>(state: State, context: ScreenContext): Outcome<State> {
   const { completed } = context;
-  const leaving = { state, go: { to: 'back' } } as const;
+  const leaving = { state, navigation: { to: 'back' } } as const;
   if (!completed) return leaving;
   const { component } = completed;
   const key = component === null ? 'I' : 'i';

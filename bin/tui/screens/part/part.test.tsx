@@ -50,10 +50,10 @@ it.each([
   'a part that has just been completed is shown when the learner moves on, at %s',
   async (name, size) => {
     passLast(passAllBut(last, 'apiserver/patch'), last, size);
-    expect(await app.picture()).toContain('✓ Passed');
-    expect(await app.picture()).toContain('etcd is complete. Press ] for a summary.');
+    expect(await app.lastFrame()).toContain('✓ Passed');
+    expect(await app.lastFrame()).toContain('etcd is complete. Press ] for a summary.');
     app.press(']');
-    expectGolden(folder, `etcd-${name}`, await app.picture());
+    expectGolden(folder, `etcd-${name}`, await app.lastFrame());
   },
 );
 
@@ -64,45 +64,45 @@ it.each([
 ])('the last exercise of all leads to the last screen, at %s', async (name, size) => {
   passLast(passAllBut(last), last, size);
   app.press(']', 'enter');
-  expectGolden(folder, `course-${name}`, await app.picture());
+  expectGolden(folder, `course-${name}`, await app.lastFrame());
 });
 
 it('after the very last exercise ] leads there too', async () => {
   passLast(passAllBut('addons/cluster-dns'), 'addons/cluster-dns');
-  expect(await app.picture()).toContain('] next');
+  expect(await app.lastFrame()).toContain('] next');
   app.press(']', 'enter');
-  expect(await app.picture()).toContain('Your cluster is complete');
+  expect(await app.lastFrame()).toContain('Your cluster is complete');
 });
 
 it('whoever plays first with what has passed sees it afterwards', async () => {
   const { 'etcd/mvcc-store': _, ...exercises } = passAllBut('apiserver/registry').exercises;
   passLast({ ...begunProgress, exercises }, 'etcd/mvcc-store');
   app.press('p');
-  await app.picture();
+  await app.lastFrame();
   expect(app.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store with etcd/watch');
   app.press('esc');
-  expect(await app.picture()).toContain('etcd is complete. Press ] for a summary.');
+  expect(await app.lastFrame()).toContain('etcd is complete. Press ] for a summary.');
   app.press(']');
-  expect(await app.picture()).toContain('✓ etcd is complete');
+  expect(await app.lastFrame()).toContain('✓ etcd is complete');
 });
 
 it('it is shown once: Enter goes on with what is next, and Esc home', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
   app.press(']', 'enter');
-  expect(await app.picture()).toContain('etcd › Watching');
+  expect(await app.lastFrame()).toContain('etcd › Watching');
   app.press('esc');
-  expect(await app.picture()).toContain('my-cluster');
+  expect(await app.lastFrame()).toContain('my-cluster');
 });
 
 it('Esc leads up from a pass that completed something, and tells the key that shows it', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
   app.press('esc');
-  expect(await app.picture()).toContain('etcd is complete. Press i on the map for a summary.');
-  expect(await app.picture()).toContain(' my-cluster   ');
+  expect(await app.lastFrame()).toContain('etcd is complete. Press i on the map for a summary.');
+  expect(await app.lastFrame()).toContain(' my-cluster   ');
   app.press('i');
-  expect(await app.picture()).toContain('✓ etcd is complete');
+  expect(await app.lastFrame()).toContain('✓ etcd is complete');
   app.press('esc');
-  expect(await app.picture()).not.toContain('on the map for a summary');
+  expect(await app.lastFrame()).not.toContain('on the map for a summary');
 });
 
 it('a failure completes nothing', async () => {
@@ -110,16 +110,16 @@ it('a failure completes nothing', async () => {
   app.ports.save();
   app.ports.verdict({ ...failedRecord, exercise: last });
   app.press('esc');
-  expect(await app.picture()).toContain('Raft log replication');
-  expect(await app.picture()).not.toContain('complete');
+  expect(await app.lastFrame()).toContain('Raft log replication');
+  expect(await app.lastFrame()).not.toContain('complete');
 });
 
 it('i at home says how far a part is, I how far the cluster is', async () => {
   app = renderApp({ progress: begunProgress }, small);
   app.press('i');
-  expectGolden(folder, 'begun-80x24', await app.picture());
+  expectGolden(folder, 'begun-80x24', await app.lastFrame());
   app.press('esc', 'I');
-  expect(await app.picture()).toContain('Your cluster');
+  expect(await app.lastFrame()).toContain('Your cluster');
 });
 
 it('I says how many parts the learner has written, and the warm-up is none', async () => {
@@ -132,15 +132,15 @@ it('I says how many parts the learner has written, and the warm-up is none', asy
   const progress = recordGrading(noProgress, warm, may);
   app = renderApp({ progress }, small);
   app.press('I');
-  expect(await app.picture()).toContain("You haven't built any components yet.");
+  expect(await app.lastFrame()).toContain("You haven't built any components yet.");
   app.unmount();
   app = renderApp({ progress: begunProgress }, small);
   app.press('I');
-  expect(await app.picture()).toContain("You've written 3 of its 24 components.");
+  expect(await app.lastFrame()).toContain("You've written 3 of its 24 components.");
   app.unmount();
   app = renderApp({ progress: passAllBut() }, small);
   app.press('I');
-  expect(await app.picture()).toContain('You wrote 24 components');
+  expect(await app.lastFrame()).toContain('You wrote 24 components');
 });
 
 it('an exercise that the cluster does not run is no part of it, as in cluster status', async () => {
@@ -150,11 +150,11 @@ it('an exercise that the cluster does not run is no part of it, as in cluster st
   };
   app = renderApp({ progress: begunProgress, real: { simulator } }, small);
   app.press('I');
-  expect(await app.picture()).toContain("You've written 1 of its 3 components.");
+  expect(await app.lastFrame()).toContain("You've written 1 of its 3 components.");
 });
 
 it('who listens hears it in sentences', async () => {
   app = renderApp({ progress: passAllBut() }, small, true);
   app.press('I');
-  expectGolden(folder, 'spoken-80x24', await app.picture());
+  expectGolden(folder, 'spoken-80x24', await app.lastFrame());
 });

@@ -26,9 +26,9 @@ function passedAt(id: string, facts: FixtureFacts = {}): FixtureFacts {
 
 /** The picture after so many pauses for reading, of sixteen beats each. */
 async function pictureAfter(pauses: number): Promise<string> {
-  await app.picture();
+  await app.lastFrame();
   for (let pause = 0; pause < pauses * 16; pause++) app.ports.pass();
-  return app.picture();
+  return app.lastFrame();
 }
 
 it.each([
@@ -37,7 +37,7 @@ it.each([
   ['120x40', large],
 ])('w plays the scene of a passed exercise, at %s', async (name, size) => {
   app = renderApp(passedAt(store), size);
-  expect(await app.picture()).toContain('Press w to watch your code in action');
+  expect(await app.lastFrame()).toContain('Press w to watch your code in action');
   app.press('w');
   expectGolden(import.meta.dirname, `over-${name}`, await pictureAfter(3));
 });
@@ -72,7 +72,7 @@ it('people can pause, step back and forth, and see the commands', async () => {
   app.press('space');
   expect(await pictureAfter(2)).toContain('Your store keeps the past.');
   app.press('c');
-  expect(await app.picture()).toContain('$ etcdctl put');
+  expect(await app.lastFrame()).toContain('$ etcdctl put');
 });
 
 it.each(['esc', 'enter'])('%s stops a scene that plays', async (key) => {
@@ -87,11 +87,11 @@ it.each(['esc', 'enter'])('%s stops a scene that plays', async (key) => {
 it('Enter goes on to where ] leads from the exercise', async () => {
   app = renderApp(passedAt(store));
   app.press(']');
-  const next = await app.picture();
+  const next = await app.lastFrame();
   app.unmount();
   app = renderApp(passedAt(store));
   app.press('w', 'enter');
-  expect(await app.picture()).toBe(next);
+  expect(await app.lastFrame()).toBe(next);
 });
 
 it.each([
@@ -101,7 +101,7 @@ it.each([
   app = renderApp(passedAt(store, { scene: [trouble] }));
   app.press('w');
   expect(await pictureAfter(0)).toContain('✗ Port 6443 is in use. Stop the other program.');
-  expect(await app.picture()).toContain('Press r to replay it');
+  expect(await app.lastFrame()).toContain('Press r to replay it');
 });
 
 it('with reduced motion nothing appears until the scene is over', async () => {
@@ -128,39 +128,39 @@ it('a screen reader gets the scene in sentences', async () => {
 
 it('the warm-up is not called a part of the cluster', async () => {
   app = renderApp(passedAt('start/warm-up'), large);
-  expect(await app.picture()).toContain("It isn't part of your cluster");
-  expect(await app.picture()).not.toContain('This part of your cluster');
+  expect(await app.lastFrame()).toContain("It isn't part of your cluster");
+  expect(await app.lastFrame()).not.toContain('This part of your cluster');
 });
 
 it('without a scene, w starts the cluster and shows only you and your code', async () => {
   const facts = { cluster: fixtureCluster(), clusterWaits: true };
   app = renderApp(passedAt('scheduler/node-affinity', facts));
   app.press('w');
-  expect(await app.picture()).toContain('only you and your code');
+  expect(await app.lastFrame()).toContain('only you and your code');
   expect(app.ports.done).toContain('start cluster');
 });
 
 it('a cluster that does not start is told', async () => {
   app = renderApp(passedAt('scheduler/node-affinity'));
   app.press('w');
-  expect(await app.picture()).toContain('Port 6443 is in use.');
+  expect(await app.lastFrame()).toContain('Port 6443 is in use.');
 });
 
 it('before a pass, w plays the scene, and Enter leads back to the file', async () => {
   const scene = [{ kind: 'end', ok: false, outcome: 'wrong', text: 'It wanted 3.' } as const];
   app = renderApp({ ...passedAt('etcd/watch', { scene }), lastVerdict: null });
-  const exercise = await app.picture();
+  const exercise = await app.lastFrame();
   app.press('w');
   expect(await pictureAfter(0)).toMatch(/It wanted 3[\s\S]*Save your file/);
   app.press('enter');
-  expect(await app.picture()).toBe(exercise);
+  expect(await app.lastFrame()).toBe(exercise);
 });
 
 it('a file that the cluster does not run gets no invitation', async () => {
   const simulator = { parts: () => [], open: () => Promise.reject(new Error('not played')) };
   app = renderApp(passedAt('scheduler/node-affinity', { real: { simulator } }));
-  expect(await app.picture()).toContain('Your code works.');
-  expect(await app.picture()).not.toContain('watch');
+  expect(await app.lastFrame()).toContain('Your code works.');
+  expect(await app.lastFrame()).not.toContain('watch');
 });
 
 it('a picture beside the screens follows the scene, and the screen does not draw it again', async () => {
@@ -168,15 +168,15 @@ it('a picture beside the screens follows the scene, and the screen does not draw
   const picture = { isBeside: () => true, show };
   app = renderApp(passedAt(store, { real: { picture } }), small);
   app.press('w');
-  await app.picture();
+  await app.lastFrame();
   const [, step, call] = fixtureScene(store);
   expect(show).toHaveBeenLastCalledWith(step!.picture);
   app.press('l');
-  const text = await app.picture();
+  const text = await app.lastFrame();
   expect(show).toHaveBeenLastCalledWith(call!.picture);
   expect(text).toContain('Your code runs');
   expect(text).not.toContain('node-1');
   app.press('esc');
-  await app.picture();
+  await app.lastFrame();
   expect(show).toHaveBeenLastCalledWith(undefined);
 });

@@ -9,7 +9,7 @@ import {
   lookUpExercise,
   type ScreenContext,
 } from '../../session/world.ts';
-import { openedCluster } from '../cluster/cluster-state.ts';
+import { initialClusterState } from '../cluster/cluster-state.ts';
 import { createSceneState } from './scene-state.ts';
 import { words } from './wording.ts';
 
@@ -67,7 +67,7 @@ export function watchLive<State extends { readonly id: string }>(
   { progress }: ScreenContext,
 ): Outcome<State> {
   const watched = { id: state.id, since: exerciseProgress(progress, state.id).firstPassedAt ?? 0 };
-  const screen = { ...openedCluster, standing: 'starting', onlyMine: true, watched };
+  const screen = { ...initialClusterState, status: 'starting', onlyMine: true, watched };
   return { state, navigation: { to: 'screen', screen }, effects: [{ effect: 'start-cluster' }] };
 }
 

@@ -7,14 +7,14 @@ import { words } from './wording.ts';
 export function openSimulation(
   id: string,
   context: ScreenContext,
-): { readonly go: Navigation; readonly says?: string } {
+): { readonly navigation: Navigation; readonly message?: string } {
   const parts = context.partsOf(id);
   const passed = parts.filter((part) => hasPassed(context.progress, part));
   const kept = Object.hasOwn(context.runs, id) ? context.runs[id] : undefined;
   const goesOn = kept?.passed.join() === passed.join();
   const run = goesOn ? kept : { own: passed, passed, seed: 1, inputs: [], at: 0 };
   return {
-    go: { to: 'screen', screen: createSimulationState(id, run, parts) },
-    ...(!goesOn && passed.length > 0 && { says: words.ownPlay(passed) }),
+    navigation: { to: 'screen', screen: createSimulationState(id, run, parts) },
+    ...(!goesOn && passed.length > 0 && { message: words.ownPlay(passed) }),
   };
 }

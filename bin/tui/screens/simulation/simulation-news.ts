@@ -7,9 +7,9 @@ export const simulationNews: Reducers<SimulationState> = {
   'simulation-ready': (state, { about }) => ({ ...state, about }),
   'simulation-begun': (state, { moments }) => showRun(state, moments),
   'simulation-gone-on': (state, { moments }) => showMoments(state, moments),
-  'simulation-failed': (state, { trouble }) => ({
+  'simulation-failed': (state, { error }) => ({
     ...state,
-    trouble,
+    trouble: error,
     beginning: false,
     running: false,
   }),

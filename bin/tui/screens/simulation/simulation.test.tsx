@@ -27,14 +27,14 @@ const inExercise: FixtureFacts = {
 async function press(...keys: string[]) {
   for (const key of keys) {
     app.press(key);
-    await app.picture();
+    await app.lastFrame();
   }
 }
 
 it('a simulation opens from its lesson and says what is to be seen', async () => {
   app = renderApp(inLesson, small);
   await press('p');
-  expectGolden(folder, 'beginning-80x24', await app.picture());
+  expectGolden(folder, 'beginning-80x24', await app.lastFrame());
 });
 
 it.each([
@@ -44,44 +44,44 @@ it.each([
 ])('picture, sentences and choices have their places, at %s', async (name, size) => {
   app = renderApp(inLesson, size);
   await press('p', 'space', 'space', 'j', 'j');
-  expectGolden(folder, `choosing-${name}`, await app.picture());
+  expectGolden(folder, `choosing-${name}`, await app.lastFrame());
 });
 
 it('a step goes on, and what happened before stays in sight', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'space');
-  expectGolden(folder, 'stepped-80x24', await app.picture());
+  expectGolden(folder, 'stepped-80x24', await app.lastFrame());
 });
 
 it('the choices lie over the rest, and Esc takes them away', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'j', 'j', 'j');
-  expectGolden(folder, 'choices-80x24', await app.picture());
+  expectGolden(folder, 'choices-80x24', await app.lastFrame());
   await press('enter');
-  expect(await app.picture()).toContain(
+  expect(await app.lastFrame()).toContain(
     'Unavailable: compact at 2. There is nothing to forget yet.',
   );
   await press('k', 'enter');
-  expect(await app.picture()).toContain('moment 2');
-  expect(await app.picture()).toContain('Revision 3: You delete a.');
+  expect(await app.lastFrame()).toContain('moment 2');
+  expect(await app.lastFrame()).toContain('Revision 3: You delete a.');
   await press('enter', 'esc');
-  expect(await app.picture()).toContain('moment 2');
-  expect(await app.picture()).not.toContain('Choices');
+  expect(await app.lastFrame()).toContain('moment 2');
+  expect(await app.lastFrame()).not.toContain('Choices');
 });
 
 it('where there is room, picture, sentences and choices stand beside each other', async () => {
   app = renderApp(inLesson, large);
   await press('p', 'space', 'j', 'enter', 'space');
-  expectGolden(folder, 'stepped-120x40', await app.picture());
+  expectGolden(folder, 'stepped-120x40', await app.lastFrame());
 });
 
 it('in a narrow terminal as much of the picture is drawn as has room, and said', async () => {
   app = renderApp(inLesson, narrow);
   await press('p', 'space', 'space');
-  expectGolden(folder, 'narrow-60x20', await app.picture());
-  expect(await app.picture()).not.toContain('diagram is cut off');
+  expectGolden(folder, 'narrow-60x20', await app.lastFrame());
+  expect(await app.lastFrame()).not.toContain('diagram is cut off');
   for (let step = 0; step < 8; step++) await press('space');
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toContain('The diagram is cut off. It needs 80 columns.');
   expect(picture).toContain('revision  1');
 });
@@ -89,54 +89,54 @@ it('in a narrow terminal as much of the picture is drawn as has room, and said',
 it('the reader goes back, and what they do there begins another future', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'space', 'left', 'left');
-  expectGolden(folder, 'looking-back-80x24', await app.picture());
+  expectGolden(folder, 'looking-back-80x24', await app.lastFrame());
   await press('enter', 'j', 'enter');
-  const forked = await app.picture();
+  const forked = await app.lastFrame();
   expect(forked).toContain('moment 2');
   expect(forked).not.toContain('rewound');
   await press('g');
-  expect(await app.picture()).toContain('moment 0 of 2');
+  expect(await app.lastFrame()).toContain('moment 0 of 2');
   await press('G');
-  expect(await app.picture()).toContain('Revision 3: You delete a.');
+  expect(await app.lastFrame()).toContain('Revision 3: You delete a.');
 });
 
 it('it runs by itself, faster and slower, until it is paused or over', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'r');
-  expect(await app.picture()).toContain('Running. Press r to pause.');
+  expect(await app.lastFrame()).toContain('Running. Press r to pause.');
   app.ports.pass();
-  await app.picture();
+  await app.lastFrame();
   app.ports.pass();
-  expect(await app.picture()).toContain('moment 2');
+  expect(await app.lastFrame()).toContain('moment 2');
   await press('+');
-  expect(await app.picture()).toContain('One step every 400 ms.');
+  expect(await app.lastFrame()).toContain('One step every 400 ms.');
   app.ports.pass();
   await press('r');
   app.ports.pass();
-  expect(await app.picture()).toContain('moment 3');
+  expect(await app.lastFrame()).toContain('moment 3');
   await press('r');
   for (let ticks = 0; ticks < 12; ticks++) {
     app.ports.pass();
-    await app.picture();
+    await app.lastFrame();
   }
-  expectGolden(folder, 'over-80x24', await app.picture());
+  expectGolden(folder, 'over-80x24', await app.lastFrame());
   await press('space');
-  expect(await app.picture()).toContain('This run is over');
+  expect(await app.lastFrame()).toContain('This run is over');
 });
 
 it('looking back pauses it', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'r', 'left');
   app.ports.pass();
-  expect(await app.picture()).toContain('moment 1 of 2, rewound');
+  expect(await app.lastFrame()).toContain('moment 1 of 2, rewound');
 });
 
 it('another seed is another course of events', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space');
-  expect(await app.picture()).toContain('Client A puts a');
+  expect(await app.lastFrame()).toContain('Client A puts a');
   await press('n', 'space');
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toContain('seed 2');
   expect(picture).toContain('Client B puts a');
 });
@@ -145,20 +145,20 @@ it('it goes on where it was left', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'left', 'esc');
   expect(app.ports.done).toContain('end etcd/mvcc-store');
-  expect(await app.picture()).toContain('The problem');
+  expect(await app.lastFrame()).toContain('The problem');
   await press('p');
-  expect(await app.picture()).toContain('moment 1 of 2, rewound');
+  expect(await app.lastFrame()).toContain('moment 1 of 2, rewound');
 });
 
 it('after a pass it is played with the learner’s own file', async () => {
   app = renderApp(inExercise, small);
   await press('p', 'space');
   expect(app.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store');
-  const mine = await app.picture();
+  const mine = await app.lastFrame();
   expect(mine).toContain('with your mvcc-store');
   expect(mine).toContain('made with your own');
   await press('w');
-  const reference = await app.picture();
+  const reference = await app.lastFrame();
   expect(reference).toContain('made with the reference');
   expect(reference).toContain('moment 1');
 });
@@ -168,13 +168,13 @@ it('the story is played with what has passed, too, and says so', async () => {
   await press('p');
   const passed = ['etcd/mvcc-store', 'scheduler/node-affinity', 'proxy/service-proxy'];
   expect(app.ports.done).toContain(`play course/story with ${passed.join(' with ')}`);
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toContain('The simulation uses 3 of your files. Press w to switch.');
   await press('w');
   expect(app.ports.done).toContain('play course/story');
-  expect(await app.picture()).toContain('made with the reference');
+  expect(await app.lastFrame()).toContain('made with the reference');
   await press('esc', 'p');
-  expect(await app.picture()).toContain('made with the reference');
+  expect(await app.lastFrame()).toContain('made with the reference');
 });
 
 it('more parts than the headline has room for are counted', () => {
@@ -186,7 +186,7 @@ it('before a pass it is played with the reference, and w says why', async () => 
   const { progress } = inExercise;
   app = renderApp({ progress: { ...progress!, exercises: {} } }, small);
   await press('p', 'w');
-  const picture = await app.picture();
+  const picture = await app.lastFrame();
   expect(picture).toContain('with the reference');
   expect(picture).toContain('You can use your own code here once it passes its exercise.');
 });
@@ -196,30 +196,30 @@ it('an exercise without one says so', async () => {
     progress: { ...begunProgress, place: { screen: 'exercise', id: 'etcd/watch' } },
   });
   await press('p');
-  expect(await app.picture()).toContain("There's no simulation here.");
+  expect(await app.lastFrame()).toContain("There's no simulation here.");
 });
 
 it('trouble is told, and Esc leads out', async () => {
   const simulationTrouble = 'etcd/mvcc-store.ts cannot be played: etcd/mvcc-store.ts:3:1.';
   app = renderApp({ ...inExercise, simulationTrouble }, small);
   await press('p');
-  expect(await app.picture()).toContain(simulationTrouble);
-  expect(await app.picture()).toMatch(/Or press w to\s+run\s+it\s+without\s+your files\./);
+  expect(await app.lastFrame()).toContain(simulationTrouble);
+  expect(await app.lastFrame()).toMatch(/Or press w to\s+run\s+it\s+without\s+your files\./);
   await press('esc');
-  expect(await app.picture()).toContain('Brief');
+  expect(await app.lastFrame()).toContain('Brief');
 });
 
 it('a reader hears numbered sentences, and nothing runs by itself', async () => {
   app = renderApp(inLesson, small, true);
   await press('p', 'space', 'space', 'r');
-  expectGolden(folder, 'spoken-80x24', await app.picture());
+  expectGolden(folder, 'spoken-80x24', await app.lastFrame());
   await press('enter');
-  expectGolden(folder, 'spoken-choices-80x24', await app.picture());
+  expectGolden(folder, 'spoken-choices-80x24', await app.lastFrame());
 });
 
 it('with reduced motion it is stepped, and never runs by itself', async () => {
   app = renderApp(inLesson, small, false, { REDUCED_MOTION: '1' });
   await press('p', 'r');
-  expect(await app.picture()).toContain('Autoplay is off because REDUCED_MOTION is set');
-  expect(await app.picture()).not.toContain('r run');
+  expect(await app.lastFrame()).toContain('Autoplay is off because REDUCED_MOTION is set');
+  expect(await app.lastFrame()).not.toContain('r run');
 });

@@ -6,14 +6,14 @@ afterEach(() => app.unmount());
 
 async function after(...keys: string[]): Promise<string> {
   app.press(...keys);
-  return app.picture();
+  return app.lastFrame();
 }
 
 it.each([false, true])(
   'a field leads to its type, and Esc leads back (spoken: %s)',
   async (spoken) => {
     app = renderApp({}, small, spoken);
-    const exercise = await app.picture();
+    const exercise = await app.lastFrame();
     expect(await after('T')).toMatch(/PutResponse +The answer to a put\./);
     expect(await after('enter')).toContain('prevKv?: KeyValue;');
     expect(await after('enter')).toContain('Types used by PutResponse');
@@ -26,7 +26,7 @@ it.each([false, true])(
 
 it('typing searches the whole kit, also for a field', async () => {
   app = renderApp({}, small);
-  await app.picture();
+  await app.lastFrame();
   expect(await after('T')).not.toContain('KeyValue');
   expect(await after(...'modrevision')).toContain('▸ KeyValue');
   expect(await after('(', 'enter')).toContain('The list is empty.');

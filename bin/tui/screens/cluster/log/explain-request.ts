@@ -1,9 +1,10 @@
-import { type AnsweredRequest, type Request, readRequest } from './read-request.ts';
+import { type LoggedRequest, type ParsedRequest, parseRequest } from './read-request.ts';
 
-const olderList = 'Endpoints is the predecessor of EndpointSlice. Some programs still read it.';
+const endpointsExplanation =
+  'Endpoints is the predecessor of EndpointSlice. Some programs still read it.';
 
-/** What follows from a request that was carried out, by verb and path. */
-const meanings: Readonly<Record<string, string>> = {
+/** Explanations of successful requests, keyed by action and resource path. */
+const successExplanations: Readonly<Record<string, string>> = {
   'create deployments':
     'A Deployment only declares the desired state. The Deployment controller sees it and creates a ReplicaSet.',
   'create replicasets':
@@ -28,8 +29,8 @@ const meanings: Readonly<Record<string, string>> = {
     'An EndpointSlice lists the Pods behind a Service. kube-proxy routes connections to them.',
   'change endpointslices':
     'An EndpointSlice lists the Pods behind a Service. kube-proxy routes connections to them.',
-  'create endpoints': olderList,
-  'change endpoints': olderList,
+  'create endpoints': endpointsExplanation,
+  'change endpoints': endpointsExplanation,
   'create services':
     "The DNS server now knows this Service's name, and kube-proxy knows its address.",
   'create ingresses':
@@ -43,8 +44,8 @@ const meanings: Readonly<Record<string, string>> = {
     'This is a heartbeat. After 50 seconds without one, the node is considered lost.',
 };
 
-/** Why a request was refused. */
-const refusals: Readonly<Record<number, string>> = {
+/** Explanations of rejected requests, keyed by HTTP status. */
+const errorExplanations: Readonly<Record<number, string>> = {
   401: "The apiserver couldn't authenticate the sender.",
   403: 'No role allows this request.',
   404: "The object doesn't exist.",
@@ -54,22 +55,22 @@ const refusals: Readonly<Record<number, string>> = {
   503: 'The apiserver is unavailable. Check whether etcd has a leader.',
 };
 
-/** Why this request was made, or refused. */
-export function explainRequest(request: AnsweredRequest): string {
+/** Explains what a request does or why it was rejected, and whose code sent it. */
+export function explainRequest(request: LoggedRequest): string {
   const { status, part, own } = request;
-  const code = part ? `${own ? 'Your code' : 'Reference'}: ${part}.` : '';
-  const why =
+  const attribution = part ? `${own ? 'Your code' : 'Reference'}: ${part}.` : '';
+  const explanation =
     status >= 400
-      ? `Rejected with ${status}. ${refusals[status] ?? 'The request failed.'}`
-      : explainSuccess(readRequest(request));
-  return [why, code].filter(Boolean).join(' ');
+      ? `Rejected with ${status}. ${errorExplanations[status] ?? 'The request failed.'}`
+      : explainSuccess(parseRequest(request));
+  return [explanation, attribution].filter(Boolean).join(' ');
 }
 
-function explainSuccess({ verb, resource, subresource }: Request): string {
+function explainSuccess({ verb, resource, subresource }: ParsedRequest): string {
   if (verb === 'watch') return 'From now on, the apiserver streams every change to these objects.';
   if (verb === 'get' || verb === 'list') return "Reads don't change anything.";
   const isChange = verb === 'update' || verb === 'patch';
-  const deed = isChange ? (subresource === 'status' ? 'report' : 'change') : verb;
+  const action = isChange ? (subresource === 'status' ? 'report' : 'change') : verb;
   const path = subresource === 'status' || !subresource ? resource : `${resource}/${subresource}`;
-  return meanings[`${deed} ${path}`] ?? 'The apiserver stored it in etcd.';
+  return successExplanations[`${action} ${path}`] ?? 'The apiserver stored it in etcd.';
 }

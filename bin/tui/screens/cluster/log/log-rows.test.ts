@@ -3,11 +3,11 @@ import { plainText } from '../../../../../text/line.ts';
 import type { ClusterView } from '../../../ports.ts';
 import { logRows } from './log-rows.ts';
 
-it('"only you and your code" shows files that never ask the apiserver', () => {
+it('the "only you and your code" filter includes files that never call the apiserver', () => {
   const calls = { 'etcd/mvcc-store': 40, 'etcd/watch': 12 };
   const happenings: ClusterView['happenings'] = [{ at: 0, kind: 'work', component: 'etcd', calls }];
   const draw = (onlyMine: boolean) =>
-    logRows({ happenings } as ClusterView, { onlyMine, all: false }).map((row) =>
+    logRows({ happenings } as ClusterView, { onlyMine, showsAll: false }).map((row) =>
       plainText(row.draw(60)),
     );
   expect(draw(true)).toEqual([
@@ -17,7 +17,7 @@ it('"only you and your code" shows files that never ask the apiserver', () => {
   expect(draw(false)).toEqual([]);
 });
 
-it('who watches a file sees its row last, and no rows from before its pass', () => {
+it("lists a watched exercise's row last and hides rows from before it passed", () => {
   const happenings: ClusterView['happenings'] = [
     { at: 1, kind: 'work', component: 'etcd', calls: { 'etcd/lease': 1 } },
     { at: 6, kind: 'work', component: 'etcd', calls: { 'etcd/watch': 1, 'etcd/mvcc-store': 1 } },

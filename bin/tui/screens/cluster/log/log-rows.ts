@@ -2,122 +2,137 @@ import { fillLine, type Line, span } from '../../../../../text/index.ts';
 import type { ClusterHappening, ClusterView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
-import { faultWords, findPlace } from '../find-place.ts';
+import { parseErrorLocation, summarizeError } from '../find-place.ts';
 import type { Row } from '../row.ts';
 import { explainRequest } from './explain-request.ts';
 import { isRoutine } from './read-request.ts';
-import { askerOf, requestWords } from './request-words.ts';
+import { formatRequest, formatSender } from './request-words.ts';
 
-type Filter = Pick<ClusterState, 'onlyMine' | 'all' | 'watched'>;
+type Filter = Pick<ClusterState, 'onlyMine' | 'showsAll' | 'watched'>;
 
-/** What happened, the latest last. Who watches a file sees nothing from before its pass, and its latest row at the end. */
+/**
+ * Returns the log's rows, oldest first. If an exercise is being watched, hides everything from
+ * before it passed and moves its latest row to the end.
+ */
 export function logRows({ happenings }: ClusterView, filter: Filter): Row[] {
   const watched = filter.onlyMine ? filter.watched : undefined;
-  const rows = happenings.flatMap((happening, index) =>
-    isShown(happening, filter) && !isOld(happening, watched)
-      ? splitByFile(happening).map((each, file) => rowOf(each, `${index}.${file}`))
+  const rows = happenings.flatMap((entry, index) =>
+    isShown(entry, filter) && !predatesPass(entry, watched)
+      ? splitByFile(entry).map((each, file) => toRow(each, `${index}.${file}`))
       : [],
   );
-  const at = watched ? rows.findLastIndex(({ exercise }) => exercise === watched.id) : -1;
-  return at < 0 ? rows : [...rows.toSpliced(at, 1), rows[at]!];
+  const watchedIndex = watched ? rows.findLastIndex(({ exercise }) => exercise === watched.id) : -1;
+  return watchedIndex < 0 ? rows : [...rows.toSpliced(watchedIndex, 1), rows[watchedIndex]!];
 }
 
-/** A line of work has the time of its first call, so the watched file may have joined it later. */
-function isOld(happening: ClusterHappening, watched: Filter['watched']): boolean {
-  if (!watched || (happening.kind === 'work' && watched.id in happening.calls)) return false;
-  return happening.at < watched.since;
+/**
+ * A `work` entry is timestamped with its first call, so the watched file may have been added to it
+ * later.
+ */
+function predatesPass(entry: ClusterHappening, watched: Filter['watched']): boolean {
+  if (!watched || (entry.kind === 'work' && watched.id in entry.calls)) return false;
+  return entry.at < watched.since;
 }
 
-/** Each file's calls have a row of their own, so that no name is cut. */
-function splitByFile(happening: ClusterHappening): ClusterHappening[] {
-  if (happening.kind !== 'work') return [happening];
-  return Object.entries(happening.calls).map(([id, count]) => ({
-    ...happening,
+/** Gives each file's call count its own row, so that no name is truncated. */
+function splitByFile(entry: ClusterHappening): ClusterHappening[] {
+  if (entry.kind !== 'work') return [entry];
+  return Object.entries(entry.calls).map(([id, count]) => ({
+    ...entry,
     calls: { [id]: count },
   }));
 }
 
-function isShown(happening: ClusterHappening, { onlyMine, all }: Filter): boolean {
-  if (happening.kind === 'fault') return true;
-  if (happening.kind === 'work') return onlyMine;
-  // An event tells in other words what a request has told already; a warning tells more.
-  if (happening.kind === 'event') return !onlyMine && (all || happening.warning);
-  if (onlyMine && happening.who !== 'you' && !happening.own) return false;
-  return all || !isRoutine(happening);
+function isShown(entry: ClusterHappening, { onlyMine, showsAll }: Filter): boolean {
+  if (entry.kind === 'fault') return true;
+  if (entry.kind === 'work') return onlyMine;
+  // Normal events only repeat what a request already showed, but warnings add information.
+  if (entry.kind === 'event') return !onlyMine && (showsAll || entry.warning);
+  if (onlyMine && entry.who !== 'you' && !entry.own) return false;
+  return showsAll || !isRoutine(entry);
 }
 
-function rowOf(happening: ClusterHappening, key: string): Row {
-  const draw = (columns: number) => drawHappening(happening, columns);
-  if (happening.kind === 'request')
+function toRow(entry: ClusterHappening, key: string): Row {
+  const draw = (columns: number) => drawEntry(entry, columns);
+  if (entry.kind === 'request')
     return {
       key,
       draw,
-      about: () => explainRequest(happening),
-      exercise: happening.part,
-      request: happening,
+      describe: () => explainRequest(entry),
+      exercise: entry.part,
+      request: entry,
     };
-  if (happening.kind === 'event') {
-    const { object, reason, message } = happening;
-    return { key, draw, about: () => `Event for ${object}. ${reason}: ${message}` };
+  if (entry.kind === 'event') {
+    const { object, reason, message } = entry;
+    return { key, draw, describe: () => `Event for ${object}. ${reason}: ${message}` };
   }
-  if (happening.kind === 'work') {
-    const about = () => `Your code handled this change. ${tellCalls(happening.calls)}.`;
-    return { key, draw, about, exercise: Object.keys(happening.calls)[0] };
+  if (entry.kind === 'work') {
+    const describe = () => `Your code handled this change. ${formatCallCounts(entry.calls)}.`;
+    return { key, draw, describe, exercise: Object.keys(entry.calls)[0] };
   }
-  const place = findPlace(happening.message);
-  return { key, draw, about: () => happening.message, place, exercise: place?.exercise };
+  const errorLocation = parseErrorLocation(entry.message);
+  return {
+    key,
+    draw,
+    describe: () => entry.message,
+    errorLocation,
+    exercise: errorLocation?.exercise,
+  };
 }
 
-/** Columns of the time and of who it was. */
+/** The widths of the time and sender columns. */
 const timeColumns = 9;
-const whoColumns = 27;
+const senderColumns = 27;
 
-/** In a narrow terminal the time gives way. */
-function drawHappening(happening: ClusterHappening, columns: number): Line {
-  const time = span(formatClockTime(happening.at), 'muted');
-  const [who, ...what] = wordsOf(happening);
+/** Renders a log entry, omitting the time in narrow terminals. */
+function drawEntry(entry: ClusterHappening, columns: number): Line {
+  const time = span(formatClockTime(entry.at), 'muted');
+  const [who, ...details] = entryColumns(entry);
   return [
     ...(columns >= 64 ? fillLine([time], timeColumns) : []),
-    ...fillLine(who, whoColumns - 1),
+    ...fillLine(who, senderColumns - 1),
     span(' '),
-    ...what,
+    ...details,
   ];
 }
 
-function wordsOf(happening: ClusterHappening): readonly [who: Line, ...what: Line] {
-  if (happening.kind === 'fault') {
-    const { component, message } = happening;
-    return [[span(component)], span('✗ ', 'fail'), span(faultWords(message))];
+function entryColumns(entry: ClusterHappening): readonly [who: Line, ...what: Line] {
+  if (entry.kind === 'fault') {
+    const { component, message } = entry;
+    return [[span(component)], span('✗ ', 'fail'), span(summarizeError(message))];
   }
-  if (happening.kind === 'event') {
-    const { warning, object, message } = happening;
-    const look = warning ? 'warning' : 'muted';
+  if (entry.kind === 'event') {
+    const { warning, object, message } = entry;
+    const style = warning ? 'warning' : 'muted';
     return [
-      [span(`${warning ? 'warning' : 'event'} for ${shortObject(object)}`, look)],
-      span(message, look),
+      [span(`${warning ? 'warning' : 'event'} for ${shortenObjectName(object)}`, style)],
+      span(message, style),
     ];
   }
-  if (happening.kind === 'work')
+  if (entry.kind === 'work')
     return [
-      [span(`your ${happening.component}`, 'accent', 'strong')],
-      span(tellCalls(happening.calls)),
+      [span(`your ${entry.component}`, 'accent', 'strong')],
+      span(formatCallCounts(entry.calls)),
     ];
-  const { own, who: asker, status } = happening;
+  const { own, who: sender, status } = entry;
   const who = span(
-    askerOf(happening),
-    ...(own || asker === 'you' ? (['accent', 'strong'] as const) : []),
+    formatSender(entry),
+    ...(own || sender === 'you' ? (['accent', 'strong'] as const) : []),
   );
-  const refused = status >= 400 ? [span(`✗ ${status} `, 'fail')] : [];
-  return [[who], ...refused, span(requestWords(happening))];
+  const errorStatus = status >= 400 ? [span(`✗ ${status} `, 'fail')] : [];
+  return [[who], ...errorStatus, span(formatRequest(entry))];
 }
 
-/** `Calls: watch 12`. */
-function tellCalls(calls: Readonly<Record<string, number>>): string {
+/** Formats call counts, such as `Calls: watch 12`. */
+function formatCallCounts(calls: Readonly<Record<string, number>>): string {
   const counts = Object.entries(calls).map(([id, count]) => `${id.split('/')[1]} ${count}`);
   return `Calls: ${counts.join(', ')}`;
 }
 
-/** `Pod x7k2p`: the end of a Pod's name is what tells it from the others. `HPA shop`: kubectl knows it by this name, too. */
-function shortObject(object: string): string {
+/**
+ * Shortens an object's name. A Pod keeps only its unique suffix (`Pod x7k2p`), and an autoscaler
+ * gets kubectl's short name (`HPA shop`).
+ */
+function shortenObjectName(object: string): string {
   return object.replace(/^(Pod ).*-/, '$1').replace(/^HorizontalPodAutoscaler /, 'HPA ');
 }

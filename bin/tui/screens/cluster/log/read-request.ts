@@ -1,14 +1,14 @@
 import { apiResources, websiteResource } from 'course/kit';
 import type { ClusterHappening } from '../../../ports.ts';
 
-export type AnsweredRequest = Extract<ClusterHappening, { readonly kind: 'request' }>;
+export type LoggedRequest = Extract<ClusterHappening, { readonly kind: 'request' }>;
 
-/** What was asked for, taken apart. */
-export interface Request {
+/** A logged request, split into its parts. */
+export interface ParsedRequest {
   readonly verb: string;
   readonly resource: string;
   readonly subresource: string;
-  /** `Pod web-1`, or `Pods` where there is no name. */
+  /** For example `Pod web-1`, or `Pods` if the request has no name. */
   readonly object: string;
 }
 
@@ -17,30 +17,30 @@ const kinds = new Map<string, string>([
   [`${websiteResource.resource}.${websiteResource.group}`, websiteResource.kind],
 ]);
 
-/** The kind of a resource's objects, as people write it: `Pod`. */
+/** Returns a resource's kind, such as `Pod`. */
 export function kindOf(resource: string): string {
   return kinds.get(resource) ?? resource;
 }
 
-/** More than one of them: `Pods`, `Ingresses`. */
-export function kindsOf(resource: string): string {
+/** Returns the plural of a resource's kind, such as `Pods` or `Ingresses`. */
+export function pluralKindOf(resource: string): string {
   const kind = kindOf(resource);
   if (kind === resource || kind.endsWith('ts')) return kind;
   if (kind.endsWith('y')) return `${kind.slice(0, -1)}ies`;
   return `${kind}${kind.endsWith('s') ? 'es' : 's'}`;
 }
 
-/** Reads `create pods/binding web-1`. */
-export function readRequest({ what }: Pick<AnsweredRequest, 'what'>): Request {
+/** Parses a request summary such as `create pods/binding web-1`. */
+export function parseRequest({ what }: Pick<LoggedRequest, 'what'>): ParsedRequest {
   const [verb = '', path = '', name] = what.split(' ');
   const [resource = '', subresource = ''] = path.split('/');
-  const object = name ? `${kindOf(resource)} ${name}` : kindsOf(resource);
+  const object = name ? `${kindOf(resource)} ${name}` : pluralKindOf(resource);
   return { verb, resource, subresource, object };
 }
 
-/** Reads, heartbeats and the writing of events come all the time; nothing follows from them. */
-export function isRoutine(request: AnsweredRequest): boolean {
-  const { verb, resource } = readRequest(request);
-  const isReading = ['get', 'list', 'watch'].includes(verb);
-  return request.part !== undefined && (isReading || ['leases', 'events'].includes(resource));
+/** Returns whether a request is background noise: a component's read, heartbeat or event write. */
+export function isRoutine(request: LoggedRequest): boolean {
+  const { verb, resource } = parseRequest(request);
+  const isRead = ['get', 'list', 'watch'].includes(verb);
+  return request.part !== undefined && (isRead || ['leases', 'events'].includes(resource));
 }

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { explainRequest } from './explain-request.ts';
-import { type AnsweredRequest, isRoutine } from './read-request.ts';
-import { askerOf, requestWords } from './request-words.ts';
+import { isRoutine, type LoggedRequest } from './read-request.ts';
+import { formatRequest, formatSender } from './request-words.ts';
 
-const ask = (what: string, more: Partial<AnsweredRequest> = {}): AnsweredRequest => ({
+const request = (what: string, overrides: Partial<LoggedRequest> = {}): LoggedRequest => ({
   at: 0,
   kind: 'request',
   who: 'scheduler',
   what,
   status: 200,
   own: false,
-  ...more,
+  ...overrides,
 });
 
 it.each([
@@ -23,24 +23,26 @@ it.each([
   ['list endpoints', 'lists Endpoints'],
   ['get widgets blue', 'reads widgets blue'],
   ['update websites.course.example/status menu', 'reports on Website menu'],
-])('%s reads as: %s', (what, words) => {
-  expect(requestWords(ask(what))).toBe(words);
+])('formats "%s" as "%s"', (what, expected) => {
+  expect(formatRequest(request(what))).toBe(expected);
 });
 
-it('you do something, and your code is called yours', () => {
-  expect(requestWords(ask('create deployments web', { who: 'you' }))).toBe('create Deployment web');
+it('uses the base verb for the learner\'s requests and "your" for their code', () => {
+  expect(formatRequest(request('create deployments web', { who: 'you' }))).toBe(
+    'create Deployment web',
+  );
   const kubelet = { who: 'node-1', part: 'kubelet/compute-pod-actions', own: true };
-  expect(askerOf(ask('patch pods/status web-1', kubelet))).toBe('your kubelet on node-1');
-  expect(askerOf(ask('list pods'))).toBe('scheduler');
+  expect(formatSender(request('patch pods/status web-1', kubelet))).toBe('your kubelet on node-1');
+  expect(formatSender(request('list pods'))).toBe('scheduler');
 });
 
-it('what components read is routine, what people read is not', () => {
-  expect(isRoutine(ask('list pods', { part: 'scheduler/scheduling-cycle' }))).toBe(true);
-  expect(isRoutine(ask('list pods', { who: 'you' }))).toBe(false);
+it('treats reads by components as routine, but not reads by users', () => {
+  expect(isRoutine(request('list pods', { part: 'scheduler/scheduling-cycle' }))).toBe(true);
+  expect(isRoutine(request('list pods', { who: 'you' }))).toBe(false);
 });
 
-it('a refusal says why', () => {
-  expect(explainRequest(ask('create pods web-1', { status: 403 }))).toBe(
+it('explains why a request was rejected', () => {
+  expect(explainRequest(request('create pods web-1', { status: 403 }))).toBe(
     'Rejected with 403. No role allows this request.',
   );
 });

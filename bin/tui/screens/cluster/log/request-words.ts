@@ -1,4 +1,4 @@
-import { type AnsweredRequest, type Request, readRequest } from './read-request.ts';
+import { type LoggedRequest, type ParsedRequest, parseRequest } from './read-request.ts';
 
 const verbs: Readonly<Record<string, string>> = {
   get: 'read',
@@ -11,8 +11,8 @@ const verbs: Readonly<Record<string, string>> = {
   deletecollection: 'delete',
 };
 
-/** What a request of a subresource does; `%` is the object. */
-const subresources: Readonly<Record<string, string>> = {
+/** Phrases for requests to subresources. `%` stands for the object. */
+const subresourcePhrases: Readonly<Record<string, string>> = {
   binding: 'bind %',
   status: 'report on %',
   scale: 'scale %',
@@ -21,25 +21,25 @@ const subresources: Readonly<Record<string, string>> = {
   exec: 'run a command in %',
 };
 
-/** What was asked for, as the end of a sentence: `creates Pod web-1`. */
-export function requestWords(request: AnsweredRequest): string {
-  const read = readRequest(request);
-  const [verb, ...others] = phraseOf(read).replace('%', read.object).split(' ');
-  return [request.who === 'you' ? verb : addS(verb!), ...others].join(' ');
+/** Formats a request as a verb phrase, such as `creates Pod web-1`. */
+export function formatRequest(request: LoggedRequest): string {
+  const parsed = parseRequest(request);
+  const [verb, ...others] = phraseOf(parsed).replace('%', parsed.object).split(' ');
+  return [request.who === 'you' ? verb : toThirdPerson(verb!), ...others].join(' ');
 }
 
-function phraseOf({ verb, subresource }: Request): string {
-  const isReading = verb === 'get' && subresource === 'status';
-  const known = isReading ? undefined : subresources[subresource];
-  return known ?? `${verbs[verb] ?? verb} %`;
+function phraseOf({ verb, subresource }: ParsedRequest): string {
+  const isStatusRead = verb === 'get' && subresource === 'status';
+  const phrase = isStatusRead ? undefined : subresourcePhrases[subresource];
+  return phrase ?? `${verbs[verb] ?? verb} %`;
 }
 
-function addS(verb: string): string {
+function toThirdPerson(verb: string): string {
   return `${verb}${verb.endsWith('ch') ? 'es' : 's'}`;
 }
 
-/** Who asked: `you`, `scheduler`, `your kubelet on node-1`. */
-export function askerOf({ who, part, own }: AnsweredRequest): string {
+/** Formats the sender of a request, such as `you`, `scheduler` or `your kubelet on node-1`. */
+export function formatSender({ who, part, own }: LoggedRequest): string {
   const name = part?.startsWith('kubelet/') ? `kubelet on ${who}` : who;
   return own ? `your ${name}` : name;
 }

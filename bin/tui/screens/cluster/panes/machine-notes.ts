@@ -1,23 +1,25 @@
+// One-sentence notes that tell the learner what to watch for after an action on a machine.
 import type { MemberView } from '../../../ports.ts';
 
-// What to watch for after something was done to a machine, one sentence each.
-
-export function cutNote(node: string): string {
+export function nodeDisconnectedNote(node: string): string {
   return `Watch ${node}: after 50 seconds without heartbeats it becomes NotReady, and 5 minutes later its Pods are replaced on other nodes.`;
 }
 
-export function joinNote(node: string): string {
+export function nodeReconnectedNote(node: string): string {
   return `Watch ${node}: its kubelet is sending heartbeats again, so it will be Ready in a few seconds.`;
 }
 
-export function startNote(member: number): string {
+export function memberStartedNote(member: number): string {
   return `Watch the revision of etcd ${member} catch up with the leader.`;
 }
 
-/** Without a majority nothing can be written. */
-export function stopNote({ id, leads }: MemberView, members: readonly MemberView[]): string {
-  const left = members.filter((each) => each.runs && each.id !== id).length;
-  if (2 * left <= members.length)
+/** Warns if stopping this member leaves etcd without the majority that it needs to write. */
+export function memberStoppedNote(
+  { id, leads }: MemberView,
+  members: readonly MemberView[],
+): string {
+  const remaining = members.filter((each) => each.runs && each.id !== id).length;
+  if (2 * remaining <= members.length)
     return 'Your next `kubectl create` will fail, because etcd needs a majority of its members to write.';
   return leads
     ? 'Watch the other members elect a new leader in a new term. Requests wait until they do.'

@@ -1,9 +1,14 @@
 import { fillLine, type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ClusterView, MemberView, NodeView } from '../../../ports.ts';
 import type { Row } from '../row.ts';
-import { cutNote, joinNote, startNote, stopNote } from './machine-notes.ts';
+import {
+  memberStartedNote,
+  memberStoppedNote,
+  nodeDisconnectedNote,
+  nodeReconnectedNote,
+} from './machine-notes.ts';
 
-/** The nodes, then the members of etcd. */
+/** Returns a row for each node, followed by one for each etcd member. */
 export function machineRows({ nodes, members }: ClusterView): Row[] {
   return [...nodes.map(nodeRow), ...members.map((member) => memberRow(member, members))];
 }
@@ -13,13 +18,13 @@ function nodeRow(node: NodeView): Row {
   return {
     key: name,
     draw: () => drawMachine(name, nodeState(node)),
-    about: () =>
+    describe: () =>
       cut
         ? `The kubelet on ${name} can't reach the apiserver, but its containers keep running. Press s to reconnect it.`
         : `${name} runs Pods. Press s to disconnect it from the apiserver.`,
-    turn: cut
-      ? { deed: { do: 'reconnect-node', node: name }, note: joinNote(name) }
-      : { deed: { do: 'cut-node', node: name }, note: cutNote(name) },
+    toggle: cut
+      ? { action: { do: 'reconnect-node', node: name }, note: nodeReconnectedNote(name) }
+      : { action: { do: 'cut-node', node: name }, note: nodeDisconnectedNote(name) },
   };
 }
 
@@ -36,14 +41,17 @@ function memberRow(member: MemberView, members: readonly MemberView[]): Row {
   return {
     key: `etcd ${id}`,
     draw: (columns) => drawMachine(`etcd ${id}`, memberState(member, columns)),
-    about: () => explainMember(member),
-    turn: runs
-      ? { deed: { do: 'stop-member', member: id }, note: stopNote(member, members) }
-      : { deed: { do: 'start-member', member: id }, note: startNote(id) },
+    describe: () => explainMember(member),
+    toggle: runs
+      ? { action: { do: 'stop-member', member: id }, note: memberStoppedNote(member, members) }
+      : { action: { do: 'start-member', member: id }, note: memberStartedNote(id) },
   };
 }
 
-/** Beside the other panes there is room for one number: the term tells a new leader, the revision who is behind. */
+/**
+ * A narrow pane only fits one number: the term for the leader (it reveals an election) or the
+ * revision for a follower (it reveals lag).
+ */
 function memberState({ runs, leads, term, revision }: MemberView, columns: number): Span[] {
   if (!runs) return [span('stopped', 'fail')];
   const numbers = [`, term ${term}`, `, revision ${revision}`];

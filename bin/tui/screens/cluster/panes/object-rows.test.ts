@@ -13,18 +13,18 @@ const view = {
   ],
 } as unknown as ClusterView;
 
-it('Pods of one Deployment can be told apart in a narrow terminal', () => {
+it("keeps a Deployment's Pods distinguishable in a narrow terminal", () => {
   const rows = objectRows(view, { resource: 'pods', namespace: null });
   const lines = rows.map(({ draw }) => plainText(draw(76)));
   expect(lines[0]).toContain('web-44b1617ce6-9brwn ');
   expect(lines[1]).toContain('web-44b1617ce6-9brzz ');
 });
 
-it('the namespace is named only where there are several', () => {
-  const drawn = (objects: ClusterView['objects']) =>
+it('shows namespaces only when there is more than one', () => {
+  const render = (objects: ClusterView['objects']) =>
     objectRows({ ...view, objects }, { resource: 'pods', namespace: null }).map(({ draw }) =>
       plainText(draw(76)),
     );
-  expect(drawn(view.objects)[2]).toMatch(/^bakery\/oven /);
-  expect(drawn(view.objects.slice(2))[0]).toMatch(/^oven /);
+  expect(render(view.objects)[2]).toMatch(/^bakery\/oven /);
+  expect(render(view.objects.slice(2))[0]).toMatch(/^oven /);
 });

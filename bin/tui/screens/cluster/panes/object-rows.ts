@@ -5,37 +5,38 @@ import type { ClusterState } from '../cluster-state.ts';
 import { kindOf } from '../log/read-request.ts';
 import type { Row } from '../row.ts';
 
-/** In this order `r` goes through them; others follow. */
-const firstResources = ['pods', 'deployments', 'replicasets', 'services'];
+/** `r` cycles through these first, and then through the rest alphabetically. */
+const preferredResources = ['pods', 'deployments', 'replicasets', 'services'];
 
-/** The resources of which there are objects, Pods always. */
-export function resourcesOf({ objects }: ClusterView): string[] {
-  const found = [...new Set(objects.map(({ resource }) => resource))].sort();
-  const known = firstResources.filter((each) => each === 'pods' || found.includes(each));
-  return [...known, ...found.filter((each) => !known.includes(each))];
+/** Returns the resources that have objects. Pods are always included. */
+export function listResources({ objects }: ClusterView): string[] {
+  const present = [...new Set(objects.map(({ resource }) => resource))].sort();
+  const preferred = preferredResources.filter((each) => each === 'pods' || present.includes(each));
+  return [...preferred, ...present.filter((each) => !preferred.includes(each))];
 }
 
-/** The namespaces in which there is something. */
-export function namespacesOf({ objects }: ClusterView): string[] {
+/** Returns the namespaces that have objects. */
+export function listNamespaces({ objects }: ClusterView): string[] {
   return [...new Set(objects.map(({ namespace }) => namespace))].filter(Boolean).sort();
 }
 
-/** The objects of the chosen resource and namespace. */
+/** Returns a row for each object of the selected resource and namespace. */
 export function objectRows(
   view: ClusterView,
   { resource, namespace }: Pick<ClusterState, 'resource' | 'namespace'>,
 ): Row[] {
   const shown = view.objects
-    .filter((each) => each.resource === resource)
-    .filter((each) => namespace === null || !each.namespace || each.namespace === namespace);
-  // Where all are in one namespace, its name would only take the room of theirs.
-  const isNamed = new Set(shown.map((each) => each.namespace)).size > 1;
-  return shown.map((each) => {
-    const name = isNamed && each.namespace ? `${each.namespace}/${each.name}` : each.name;
+    .filter((object) => object.resource === resource)
+    .filter((object) => namespace === null || !object.namespace || object.namespace === namespace);
+  // If all objects share a namespace, showing it would only take space from their names.
+  const showsNamespace = new Set(shown.map((object) => object.namespace)).size > 1;
+  return shown.map((object) => {
+    const name =
+      showsNamespace && object.namespace ? `${object.namespace}/${object.name}` : object.name;
     return {
-      key: `${each.namespace}/${each.name}`,
-      draw: (columns) => drawObject(each, name, columns, view.at),
-      about: () => explainObject(each),
+      key: `${object.namespace}/${object.name}`,
+      draw: (columns) => drawObject(object, name, columns, view.at),
+      about: () => explainObject(object),
     };
   });
 }
@@ -44,32 +45,32 @@ const stateColumns = 25;
 const nodeColumns = 9;
 const timeColumns = 14;
 
-/** In a narrow terminal the time gives way. */
+/** Renders an object, omitting the time in narrow terminals. */
 function drawObject(object: ObjectView, name: string, columns: number, now: number) {
   const { state, isWell, node = '', ageMs } = object;
-  const time = columns >= 64 ? timeColumns : 0;
-  const room = Math.min(40, columns - stateColumns - nodeColumns - time);
+  const timeWidth = columns >= 64 ? timeColumns : 0;
+  const nameWidth = Math.min(40, columns - stateColumns - nodeColumns - timeWidth);
   return [
-    ...fillLine([span(keepEnd(name, room - 1))], room - 1),
+    ...fillLine([span(truncateStart(name, nameWidth - 1))], nameWidth - 1),
     span(' '),
     ...fillLine([span(state, isWell ? 'pass' : 'warning')], stateColumns - 1),
     span(' '),
     ...fillLine([span(node)], nodeColumns),
-    ...(time > 0 ? [span(`since ${formatSince(now - ageMs, now)}`, 'muted')] : []),
+    ...(timeWidth > 0 ? [span(`since ${formatSince(now - ageMs, now)}`, 'muted')] : []),
   ];
 }
 
-/** The Pods of one Deployment differ in the end of their names. */
-export function keepEnd(name: string, columns: number): string {
+/** Truncates a name from the start, because a Deployment's Pods only differ in their suffix. */
+export function truncateStart(name: string, columns: number): string {
   return name.length <= columns ? name : `…${name.slice(1 - columns)}`;
 }
 
 function explainObject({ resource, namespace, name, node, isWell }: ObjectView): string {
   const command = `kubectl describe ${kindOf(resource).toLowerCase()} ${name}`;
-  const where = namespace && namespace !== 'default' ? ` -n ${namespace}` : '';
-  const more = `Run \`${command}${where}\` for details.`;
-  if (resource !== 'pods' || isWell) return more;
+  const namespaceFlag = namespace && namespace !== 'default' ? ` -n ${namespace}` : '';
+  const detailsHint = `Run \`${command}${namespaceFlag}\` for details.`;
+  if (resource !== 'pods' || isWell) return detailsHint;
   return node
-    ? `The kubelet on ${node} manages this Pod. ${more}`
-    : `This Pod is waiting for the scheduler to pick a node. ${more}`;
+    ? `The kubelet on ${node} manages this Pod. ${detailsHint}`
+    : `This Pod is waiting for the scheduler to pick a node. ${detailsHint}`;
 }

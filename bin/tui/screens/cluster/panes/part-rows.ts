@@ -2,50 +2,62 @@ import { fillLine, type Line, type Span, span } from '../../../../../text/index.
 import { listNames } from '../../../../../text/words.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
-import { faultWords, findPlace } from '../find-place.ts';
+import { parseErrorLocation, summarizeError } from '../find-place.ts';
 import type { Row } from '../row.ts';
 
 type Part = ClusterView['parts'][number];
 
-/** The programs of the cluster: whose code each runs, and what went wrong in it. */
+/**
+ * Returns a row for each component, showing whose code it runs and its last error. A part is one
+ * exercise's module: the learner's file or the reference solution.
+ */
 export function partRows({ components, parts, at }: ClusterView): Row[] {
   return components.map((component) => {
-    const made = parts.filter(({ exercise }) => component.parts.includes(exercise));
-    const place = findPlace(component.fault ?? '');
+    const componentParts = parts.filter(({ exercise }) => component.parts.includes(exercise));
+    const location = parseErrorLocation(component.fault ?? '');
     return {
       key: component.name,
-      draw: (columns) => drawComponent(component, made, columns),
-      about: () => [...faultTexts(component, at), ...partTexts(made)].join(' '),
-      exercise: place?.exercise ?? (made.find(({ own }) => !own) ?? made[0])?.exercise,
-      place,
+      draw: (columns) => drawComponent(component, componentParts, columns),
+      about: () => [...describeFailure(component, at), ...describeParts(componentParts)].join(' '),
+      exercise:
+        location?.exercise ??
+        (componentParts.find(({ own }) => !own) ?? componentParts[0])?.exercise,
+      place: location,
     };
   });
 }
 
-/** Beside the other panes there is room either for whose code it is, or for its trouble. */
+/** A narrow pane shows either whose code is running or that it failed, but not both. */
 function drawComponent(
   { name, fault }: ComponentView,
-  made: readonly Part[],
+  componentParts: readonly Part[],
   columns: number,
 ): Line {
-  const trouble = fault ? [span('✗ ', 'fail'), span(faultWords(fault))] : [];
+  const errorSpans = fault ? [span('✗ ', 'fail'), span(summarizeError(fault))] : [];
   if (columns < 40)
     return [
       ...fillLine([span(name)], columns - 10),
       span(' '),
-      fault ? span('✗ failed', 'fail') : ownership(made),
+      fault ? span('✗ failed', 'fail') : ownership(componentParts),
     ];
-  return [...fillLine([span(name)], 26), ...fillLine([ownership(made)], 11), ...trouble];
+  return [
+    ...fillLine([span(name)], 26),
+    ...fillLine([ownership(componentParts)], 11),
+    ...errorSpans,
+  ];
 }
 
-function ownership(made: readonly Part[]): Span {
-  const own = made.filter((part) => part.own).length;
-  if (own === 0) return span('reference', 'muted');
-  const text = own === made.length ? 'your code' : `${own}/${made.length} yours`;
+function ownership(componentParts: readonly Part[]): Span {
+  const learnerCount = componentParts.filter((part) => part.own).length;
+  if (learnerCount === 0) return span('reference', 'muted');
+  const text =
+    learnerCount === componentParts.length
+      ? 'your code'
+      : `${learnerCount}/${componentParts.length} yours`;
   return span(text, 'accent', 'strong');
 }
 
-function faultTexts({ fault, backsOffUntil = 0 }: ComponentView, now: number): string[] {
+function describeFailure({ fault, backsOffUntil = 0 }: ComponentView, now: number): string[] {
   if (!fault) return [];
   return [
     fault,
@@ -53,13 +65,13 @@ function faultTexts({ fault, backsOffUntil = 0 }: ComponentView, now: number): s
   ];
 }
 
-function partTexts(made: readonly Part[]): string[] {
-  const namesOf = (parts: readonly Part[]) =>
+function describeParts(componentParts: readonly Part[]): string[] {
+  const formatParts = (parts: readonly Part[]) =>
     listNames(parts.map(({ exercise, note }) => (note ? `${exercise} (${note})` : exercise)));
-  const own = made.filter((part) => part.own);
-  const others = made.filter((part) => !part.own);
+  const learnerParts = componentParts.filter((part) => part.own);
+  const referenceParts = componentParts.filter((part) => !part.own);
   return [
-    ...(own.length > 0 ? [`Yours: ${namesOf(own)}.`] : []),
-    ...(others.length > 0 ? [`Reference: ${namesOf(others)}.`] : []),
+    ...(learnerParts.length > 0 ? [`Yours: ${formatParts(learnerParts)}.`] : []),
+    ...(referenceParts.length > 0 ? [`Reference: ${formatParts(referenceParts)}.`] : []),
   ];
 }
