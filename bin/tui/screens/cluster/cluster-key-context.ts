@@ -1,6 +1,6 @@
 import type { MachineAction } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
-import { isManualRefresh } from './cluster-picture.ts';
+import { isManualRefresh } from './cluster-screen-view.ts';
 import { adjacentPane, type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';
 import { getPaneRows, getRowKeys } from './pane-rows.ts';
 import { listNamespaces, listResources } from './panes/object-rows.ts';

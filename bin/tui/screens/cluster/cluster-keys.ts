@@ -6,7 +6,7 @@ import type { ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
 import type { ClusterKeyContext } from './cluster-key-context.ts';
 import { clusterLayout } from './cluster-layout.ts';
-import { isManualRefresh } from './cluster-picture.ts';
+import { isManualRefresh } from './cluster-screen-view.ts';
 import { type ClusterState, clusterReducer } from './cluster-state.ts';
 import { getPaneRows, getRowKeys, selectedRow } from './pane-rows.ts';
 import { machineRows } from './panes/machine-rows.ts';

@@ -1,7 +1,7 @@
 import type { Screen } from '../screen.ts';
 import { type ClusterKeyContext, getClusterKeyContext } from './cluster-key-context.ts';
 import { clusterKeys, noClusterKeys } from './cluster-keys.ts';
-import { clusterScreenView, isManualRefresh } from './cluster-picture.ts';
+import { clusterScreenView, isManualRefresh } from './cluster-screen-view.ts';
 import { type ClusterState, type Pane, receiveSnapshot, selectRow } from './cluster-state.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { breakCommand } from '../../../../content/index.ts';
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
 import type { ClusterState, Pane } from './cluster-state.ts';
-import { pluralKindOf } from './log/read-request.ts';
+import { pluralKindOf } from './log/parse-request.ts';
 import { messages } from './wording.ts';
 
 export function paneTitle({ resource }: ClusterState, pane: Pane): string {

@@ -1,6 +1,6 @@
 import type { Line } from '../../../../text/index.ts';
 import type { FilePlace, MachineAction } from '../../ports.ts';
-import type { LoggedRequest } from './log/read-request.ts';
+import type { LoggedRequest } from './log/parse-request.ts';
 
 /** A row in a pane of the cluster screen. */
 export interface Row {

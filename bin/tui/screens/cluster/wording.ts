@@ -1,6 +1,6 @@
 import type { MachineAction } from '../../ports.ts';
 import type { Pane } from './cluster-state.ts';
-import { pluralKindOf } from './log/read-request.ts';
+import { pluralKindOf } from './log/parse-request.ts';
 
 /** User-facing text for the cluster screen. */
 export const messages = {

@@ -17,7 +17,7 @@ import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { openedTypes } from '../types/types-state.ts';
 import { applyBriefAction, searchBrief } from './brief-reading.ts';
-import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-facts.ts';
+import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseState, showGrading, updateExercise } from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';

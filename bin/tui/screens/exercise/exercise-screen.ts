@@ -2,11 +2,11 @@ import { searchKeymap } from '../../input/search-keys.ts';
 import { exerciseProgress } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import { applyPendingSearch, searchBrief } from './brief-reading.ts';
-import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-facts.ts';
+import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-key-context.ts';
 import { confirmResetKeys, exerciseKeys, overlayKeys } from './exercise-keys.ts';
 import { exerciseMouse } from './exercise-mouse.ts';
-import { exerciseReducers } from './exercise-news.ts';
 import { exercisePicture } from './exercise-picture.ts';
+import { exerciseReducers } from './exercise-reducers.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
 type ExerciseMode = 'exercise' | 'sheet' | 'confirm' | 'search';

@@ -1,6 +1,6 @@
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { clampTop } from '../../text/page.ts';
-import type { ExerciseKeyContext } from './exercise-facts.ts';
+import type { ExerciseKeyContext } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 

@@ -13,7 +13,7 @@ import {
 import { bodyRows } from '../../components/layout.ts';
 import { findItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
-import { isManualRefresh, ruleLine } from '../cluster/cluster-picture.ts';
+import { isManualRefresh, ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
 import { type GoalState, goalAfter, seenHints } from './goal-state.ts';
 import { words } from './wording.ts';

@@ -1,4 +1,4 @@
-import { type LoggedRequest, type ParsedRequest, parseRequest } from './read-request.ts';
+import { type LoggedRequest, type ParsedRequest, parseRequest } from './parse-request.ts';
 
 const endpointsExplanation =
   'Endpoints is the predecessor of EndpointSlice. Some programs still read it.';

@@ -2,11 +2,11 @@ import { fillLine, type Line, span } from '../../../../../text/index.ts';
 import type { ClusterHappening, ClusterView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
-import { parseErrorLocation, summarizeError } from '../find-place.ts';
+import { parseErrorLocation, summarizeError } from '../error-location.ts';
 import type { Row } from '../row.ts';
 import { explainRequest } from './explain-request.ts';
-import { isRoutine } from './read-request.ts';
-import { formatRequest, formatSender } from './request-words.ts';
+import { formatRequest, formatSender } from './format-request.ts';
+import { isRoutine } from './parse-request.ts';
 
 type Filter = Pick<ClusterState, 'onlyMine' | 'showsAll' | 'watched'>;
 

@@ -2,7 +2,7 @@ import { fillLine, span } from '../../../../../text/index.ts';
 import type { ClusterView, ObjectView } from '../../../ports.ts';
 import { formatSince } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
-import { kindOf } from '../log/read-request.ts';
+import { kindOf } from '../log/parse-request.ts';
 import type { Row } from '../row.ts';
 
 /** `r` cycles through these first, and then through the rest alphabetically. */

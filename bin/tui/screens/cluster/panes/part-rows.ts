@@ -2,7 +2,7 @@ import { fillLine, type Line, type Span, span } from '../../../../../text/index.
 import { listNames } from '../../../../../text/words.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
-import { parseErrorLocation, summarizeError } from '../find-place.ts';
+import { parseErrorLocation, summarizeError } from '../error-location.ts';
 import type { Row } from '../row.ts';
 
 type Part = ClusterView['parts'][number];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { explainRequest } from './explain-request.ts';
-import { isRoutine, type LoggedRequest } from './read-request.ts';
-import { formatRequest, formatSender } from './request-words.ts';
+import { formatRequest, formatSender } from './format-request.ts';
+import { isRoutine, type LoggedRequest } from './parse-request.ts';
 
 const request = (what: string, overrides: Partial<LoggedRequest> = {}): LoggedRequest => ({
   at: 0,

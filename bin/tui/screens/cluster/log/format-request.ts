@@ -1,4 +1,4 @@
-import { type LoggedRequest, type ParsedRequest, parseRequest } from './read-request.ts';
+import { type LoggedRequest, type ParsedRequest, parseRequest } from './parse-request.ts';
 
 const verbs: Readonly<Record<string, string>> = {
   get: 'read',

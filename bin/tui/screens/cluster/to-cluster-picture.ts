@@ -7,8 +7,8 @@ import type {
 } from '../../../../exercises/simulation/index.ts';
 import type { ClusterView, NodeView, ObjectView } from '../../ports.ts';
 import type { ClusterState } from './cluster-state.ts';
-import { type LoggedRequest, parseRequest } from './log/read-request.ts';
-import { formatRequest } from './log/request-words.ts';
+import { formatRequest } from './log/format-request.ts';
+import { type LoggedRequest, parseRequest } from './log/parse-request.ts';
 import { selectedRow } from './pane-rows.ts';
 
 /** The rows that the picture shows above the nodes. */

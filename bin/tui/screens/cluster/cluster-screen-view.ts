@@ -20,9 +20,9 @@ import type { ScreenContext } from '../../session/world.ts';
 import type { ScreenView } from '../screen.ts';
 import { clusterLayout, rightColumns } from './cluster-layout.ts';
 import { type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';
-import { pictureRowNames, toClusterPicture } from './live-picture.ts';
 import { getPaneRows, getRowKeys, selectedRow } from './pane-rows.ts';
 import { commandLines, emptyPane, paneFilterNote, paneTitle } from './pane-texts.ts';
+import { pictureRowNames, toClusterPicture } from './to-cluster-picture.ts';
 import { messages } from './wording.ts';
 
 /** Renders the live cluster screen. */
