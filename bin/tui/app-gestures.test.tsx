@@ -38,7 +38,7 @@ async function find(words: string): Promise<Cell> {
   return { row, column: widthOf(rows[row]!.slice(0, rows[row]!.indexOf(words))) };
 }
 
-async function click(words: string, how: { focuses?: true; repeats?: true } = {}) {
+async function click(words: string, how: { focusesWindow?: true; isDoubleClick?: true } = {}) {
   stage.session.gesture({ type: 'click', at: await find(words), ...how });
   return stage.lastFrame();
 }
@@ -64,19 +64,19 @@ it.each([small, large])('a part of the map is selected, at $columns columns', as
 it('each of two arrows in the footer is its own key, also in quick succession', async () => {
   openHome();
   expect(await click('↑')).toMatch(/▸ . exercise +MVCC store/);
-  expect(await click('↓', { repeats: true })).toMatch(/▸ . lesson +Watching/);
+  expect(await click('↓', { isDoubleClick: true })).toMatch(/▸ . lesson +Watching/);
 });
 
 it('the click that gives the focus only selects', async () => {
   openHome();
-  expect(await click('Revisions', { focuses: true })).toMatch(/▸ . lesson +Revisions/);
+  expect(await click('Revisions', { focusesWindow: true })).toMatch(/▸ . lesson +Revisions/);
 });
 
 it('neither the click that gives the focus nor half of a double click takes a hint', async () => {
   openExercise();
-  expect(await click('h hint', { focuses: true })).not.toContain('Hints for');
+  expect(await click('h hint', { focusesWindow: true })).not.toContain('Hints for');
   await click('h hint');
-  await click('h next hint', { repeats: true });
+  await click('h next hint', { isDoubleClick: true });
   expect(front()).toMatchObject({ sheet: { kind: 'hints', rungs: 1 } });
 });
 
@@ -113,7 +113,7 @@ it('the wheel scrolls the help, and says nothing at its beginning', async () => 
 it('a choice answers its question, and the wheel leaves a question that is out of view', async () => {
   openLesson();
   stage.press('tab', 'esc');
-  expect(await click('A write is an event', { focuses: true })).not.toContain('✓ Correct.');
+  expect(await click('A write is an event', { focusesWindow: true })).not.toContain('✓ Correct.');
   expect(await click('A write is an event')).toContain('✓ Correct.');
   for (let notch = 0; notch < 10; notch++) await turnWheel(-1);
   expect(front()).toMatchObject({ quiz: { at: null } });

@@ -114,7 +114,7 @@ it('opens a multi-word term at the spelling that the lesson uses', () => {
   const state = { ...openedFind, query: 'Pod 反亲和性' };
   const enter = findKeys.find(({ keys }) => keys.includes('enter'))!;
   expect(enter.press(state, session.current().world, 'enter')).toMatchObject({
-    go: { seek: expect.stringMatching(/^pod (反亲和性|anti-affinity)$/i) },
+    navigation: { seek: expect.stringMatching(/^pod (反亲和性|anti-affinity)$/i) },
   });
 });
 

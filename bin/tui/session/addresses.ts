@@ -29,7 +29,7 @@ export function listDestinations({ outline }: Pick<ScreenContext, 'outline'>): D
   const fromItems = itemsOf(outline).flatMap((item): Destination[] => {
     const { kind, id } = item;
     const title = titleOf(item);
-    const open = () => ({ go: { to: 'item', item } }) as const;
+    const open = () => ({ navigation: { to: 'item', item } }) as const;
     if (item.kind === 'lesson') return [{ kind, id, title, open, address: `lesson/${id}` }];
     return [
       { kind, id, title, open, address: id },

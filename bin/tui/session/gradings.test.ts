@@ -60,7 +60,7 @@ it('a verdict that cannot be kept is told, and then why it was not kept', () => 
   expect(verdict()).toMatchObject({ type: 'graded' });
   expect(told.at(-1)).toEqual({
     type: 'said',
-    says: 'progress.json: cannot be written to (EACCES). Run npx course doctor.',
+    message: 'progress.json: cannot be written to (EACCES). Run npx course doctor.',
   });
 });
 

@@ -50,7 +50,7 @@ it('other keys do not wait', async () => {
 
 const click = '\u001b[<0;5;3M\u001b[<0;5;3m';
 const at = { column: 4, row: 2 };
-const clicked = { type: 'click', at, focuses: false, repeats: false };
+const clicked = { type: 'click', at, focusesWindow: false, isDoubleClick: false };
 
 it('reports and pastes keep their turn between the keys, wherever the input is cut', async () => {
   const input = `j${click}\u001b[B\u001b[<65;5;3M\u001b[200~h\u001b[Ah\u001b[201~k`;
@@ -107,9 +107,9 @@ it('the click that gave the focus, a double click and a drag are told apart', as
   await send(`\u001b[I${click}${click}${click}`);
   await send('\u001b[<0;20;3M\u001b[<0;30;3m');
   expect(heard).toEqual([
-    { ...clicked, focuses: true },
+    { ...clicked, focusesWindow: true },
     clicked,
-    { ...clicked, repeats: true },
+    { ...clicked, isDoubleClick: true },
     { type: 'drag' },
   ]);
 });

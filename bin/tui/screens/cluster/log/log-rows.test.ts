@@ -22,7 +22,7 @@ it("lists a watched exercise's row last and hides rows from before it passed", (
     { at: 1, kind: 'work', component: 'etcd', calls: { 'etcd/lease': 1 } },
     { at: 6, kind: 'work', component: 'etcd', calls: { 'etcd/watch': 1, 'etcd/mvcc-store': 1 } },
   ];
-  const filter = { onlyMine: true, all: false, watched: { id: 'etcd/watch', since: 5 } };
+  const filter = { onlyMine: true, showsAll: false, watched: { id: 'etcd/watch', since: 5 } };
   const rows = logRows({ happenings } as ClusterView, filter);
   expect(rows.map(({ exercise }) => exercise)).toEqual(['etcd/mvcc-store', 'etcd/watch']);
 });

@@ -36,7 +36,7 @@ export function objectRows(
     return {
       key: `${object.namespace}/${object.name}`,
       draw: (columns) => drawObject(object, name, columns, view.at),
-      about: () => explainObject(object),
+      describe: () => explainObject(object),
     };
   });
 }

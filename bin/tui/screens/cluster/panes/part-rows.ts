@@ -18,11 +18,11 @@ export function partRows({ components, parts, at }: ClusterView): Row[] {
     return {
       key: component.name,
       draw: (columns) => drawComponent(component, componentParts, columns),
-      about: () => [...describeFailure(component, at), ...describeParts(componentParts)].join(' '),
+      describe: () => [...describeFailure(component, at), ...describeParts(componentParts)].join(' '),
       exercise:
         location?.exercise ??
         (componentParts.find(({ own }) => !own) ?? componentParts[0])?.exercise,
-      place: location,
+      errorLocation: location,
     };
   });
 }
