@@ -14,7 +14,7 @@ export class SceneMachine extends FakeMachine {
 
   override takeEvents(): MachineEvent[] {
     const now = this.#clock.now();
-    const ends = this.ordered('start-container').flatMap(({ id, container }) => {
+    const ends = this.commandsOfType('start-container').flatMap(({ id, container }) => {
       const [, seconds, code] =
         /^sleep (\d+); exit (\d+)$/.exec(container.command?.at(-1) ?? '') ?? [];
       if (!seconds || !this.running.includes(id)) return [];

@@ -50,7 +50,7 @@ it(
       await cluster.backend.pass(12 * 60);
       expect(cluster.backend.faults).toEqual([]);
       expect(await script.findDifferences()).toEqual([]);
-      for (const machine of Object.values(cluster.backend.machines)) machine.orders.length = 0;
+      for (const machine of Object.values(cluster.backend.machines)) machine.commands.length = 0;
       heaps.push(Math.round(measureHeap()));
       const { user, system } = process.cpuUsage(started);
       console.log(

@@ -39,7 +39,7 @@ it('the work of a component’s files within some seconds is one line', () => {
 
 it('what a scene asks for is not told as the learner’s', () => {
   const happenings = new Happenings(() => false);
-  const write = { at: 0, by: 'admin', byPerson: true, verb: 'create', revision: 1 } as const;
+  const write = { at: 0, by: 'admin', byUser: true, verb: 'create', revision: 1 } as const;
   const keys = ['scene-0a1f/web', 'default/web'];
   happenings.noteWrites(keys.map((key) => ({ ...write, resource: 'pods', key })));
   expect(happenings.latest).toMatchObject([{ who: 'a scene' }, { who: 'you' }]);

@@ -44,7 +44,7 @@ export const jobChecks: readonly DiagnosisCheck[] = [
 function listContainers({ machines }: DiagnosisCluster): string[] {
   const machine = machines[node]!;
   return machine
-    .ordered('start-container')
+    .commandsOfType('start-container')
     .filter(({ pod, id }) => pod.name.startsWith(`${name}-`) && machine.running.includes(id))
     .map(({ id }) => id);
 }

@@ -108,7 +108,9 @@ function createPod(
 }
 
 function ordersOf(cluster: DiagnosisCluster, name: string) {
-  return cluster.machines[node]!.ordered('start-container').filter(({ pod }) => pod.name === name);
+  return cluster.machines[node]!.commandsOfType('start-container').filter(
+    ({ pod }) => pod.name === name,
+  );
 }
 
 /** Which containers the machine was told to start, in this order. */

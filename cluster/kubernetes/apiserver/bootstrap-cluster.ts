@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 import { findObject } from '#small-cluster';
 import type { ComponentFacts } from '../component.ts';
-import { ownProvisioner } from '../objects/provisioners.ts';
+import { builtInProvisioner } from '../objects/provisioners.ts';
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts';
 import { firstNamespaces } from './defaults-and-validation/namespaces.ts';
 
@@ -53,7 +53,7 @@ export const defaultStorageClass: StorageClass = {
     name: 'standard',
     annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' },
   },
-  provisioner: ownProvisioner,
+  provisioner: builtInProvisioner,
   reclaimPolicy: 'Delete',
   volumeBindingMode: 'Immediate',
 };

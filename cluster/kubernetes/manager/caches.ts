@@ -114,7 +114,7 @@ export class Caches {
       resource,
       objectPool: this.#objectPool,
       delivery: this.#delivery,
-      open: this.#watches,
+      openWatches: this.#watches,
     });
     return new this.#part.SharedInformer(source as never, { clock: this.#clock });
   }
@@ -130,7 +130,7 @@ interface ListWatchOptions {
   readonly objectPool: ObjectPool;
   readonly delivery: EventDelivery;
   /** The watches that are currently open. */
-  readonly open: Set<Watch>;
+  readonly openWatches: Set<Watch>;
 }
 
 /**
@@ -151,7 +151,7 @@ class ListWatch {
   }
 
   watch(options: ResourceWatchOptions): Watch {
-    const { client, resource, open: openWatches } = this.#config;
+    const { client, resource, openWatches } = this.#config;
     const watch: Watch = client.watch(resource, '', options);
     const pooled = new PooledWatch(watch, this.#config, () => openWatches.delete(pooled));
     openWatches.add(pooled);

@@ -9,25 +9,25 @@ const workloads = [
   'statefulsets',
 ];
 
-/** Where the spec of Pods is, by the resource that is one or makes them. */
-const places: Readonly<Record<string, readonly string[]>> = {
+/** The path to the Pod spec, by resource. */
+const podSpecPaths: Readonly<Record<string, readonly string[]>> = {
   pods: ['spec'],
   cronjobs: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
   ...Object.fromEntries(workloads.map((each) => [each, ['spec', 'template', 'spec']])),
 };
 
-/** Whether objects of a resource are Pods or make some. */
-export function makesPods(resource: string): boolean {
-  return Object.hasOwn(places, resource);
+/** Returns true for Pods and for workloads that create Pods. */
+export function hasPodSpec(resource: string): boolean {
+  return Object.hasOwn(podSpecPaths, resource);
 }
 
-/** What the Pods of an object shall be, and where it says so. */
+/** Returns an object's Pod spec and its path, or undefined if it has none. */
 export function findPodSpec(
   resource: string,
   object: Unstructured,
 ): { readonly path: string; readonly spec: PodSpec } | undefined {
-  const place = makesPods(resource) ? places[resource]! : [];
-  let value: unknown = place.length > 0 ? object : undefined;
-  for (const key of place) value = (value as Record<string, unknown> | undefined)?.[key];
-  return value ? { path: place.join('.'), spec: value as PodSpec } : undefined;
+  const keys = hasPodSpec(resource) ? podSpecPaths[resource]! : [];
+  let value: unknown = keys.length > 0 ? object : undefined;
+  for (const key of keys) value = (value as Record<string, unknown> | undefined)?.[key];
+  return value ? { path: keys.join('.'), spec: value as PodSpec } : undefined;
 }

@@ -1,9 +1,12 @@
-/** The provisioner of the cluster's own StorageClass. */
-export const ownProvisioner = 'course/folder';
+/** The provisioner of the built-in StorageClass. */
+export const builtInProvisioner = 'course/folder';
 
-/** The provisioners that create volumes here: ours, and those of kind, k3s, minikube, Docker Desktop and MicroK8s, which tutorials name. */
+/**
+ * The provisioners that this cluster serves: its own, plus those of kind, k3s, minikube, Docker
+ * Desktop and MicroK8s, because tutorials use them.
+ */
 export const provisioners: readonly string[] = [
-  ownProvisioner,
+  builtInProvisioner,
   'rancher.io/local-path',
   'k8s.io/minikube-hostpath',
   'docker.io/hostpath',

@@ -77,7 +77,7 @@ it('a Pod gets its ConfigMap, Secret and Services, and people see what it uses',
   pass(15);
   const web = you.get('pods', 'default', 'web');
   expect(web.status).toMatchObject({ phase: 'Running', hostIP: '127.0.0.1' });
-  const [order] = machine.ordered('start-container');
+  const [order] = machine.commandsOfType('start-container');
   const env = Object.fromEntries(order!.container.env!.map(({ name, value }) => [name, value]));
   expect(env).toMatchObject({ COLOR: 'red', user: 'ann', DB_SERVICE_HOST: '10.96.1.1' });
 

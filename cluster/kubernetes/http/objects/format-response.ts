@@ -7,7 +7,7 @@ import {
 } from 'course/kit';
 import { dropGeneration } from '../../apiserver/defaults-and-validation/uncounted.ts';
 import { isBuiltIn } from '../../apiserver/registries/registries.ts';
-import { writeEmptyFields } from '../../objects/empty-fields.ts';
+import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import {
   type IncludeObject,
   type TableOptions,
@@ -80,7 +80,7 @@ export function respondWithList(call: ApiCall, list: KubernetesList<Stored>): We
  */
 function toResponseObject({ resource }: ApiCall, object: Stored): object {
   const copy: Unstructured = { ...object };
-  return writeEmptyFields(isBuiltIn(resource) ? dropGeneration(resource.resource, copy) : copy);
+  return normalizeEmptyFields(isBuiltIn(resource) ? dropGeneration(resource.resource, copy) : copy);
 }
 
 function toPartialMetadata({ metadata }: Stored): object {

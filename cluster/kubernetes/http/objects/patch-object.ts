@@ -1,7 +1,7 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
 import { patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
-import { writeEmptyFields } from '../../objects/empty-fields.ts';
+import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
@@ -20,7 +20,7 @@ export function handlePatch(call: ApiCall): WebAnswer {
   const patch = readPatch(call);
   const view = findView(call);
   const before = view.show(call.registry.get(call.info.namespace, call.info.name));
-  const { object, warnings } = patchView(call, writeEmptyFields(before), patch);
+  const { object, warnings } = patchView(call, normalizeEmptyFields(before), patch);
   call.warn(warnings);
   return storeChanged(call, normalizeMetadata(call, object), before);
 }

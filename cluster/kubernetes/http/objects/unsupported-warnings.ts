@@ -1,5 +1,5 @@
 import type { Unstructured } from 'course/kit';
-import { ownProvisioner, provisioners } from '../../objects/provisioners.ts';
+import { builtInProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
 import { getFsGroupWarnings } from './fs-group-warnings.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
@@ -41,6 +41,6 @@ function getProvisionerWarnings({ provisioner }: Unstructured): string[] {
   )
     return [];
   return [
-    `this cluster doesn't support the provisioner ${provisioner}, so claims of this class stay Pending until you create volumes. Use the provisioner ${ownProvisioner} to have them created for you`,
+    `this cluster doesn't support the provisioner ${provisioner}, so claims of this class stay Pending until you create volumes. Use the provisioner ${builtInProvisioner} to have them created for you`,
   ];
 }

@@ -1,7 +1,7 @@
 import { ApiError, type Stored, type Unstructured } from 'course/kit';
 import { refuseRequest } from '../../apiserver/auth/refusal.ts';
 import { hasHabit } from '../../apiserver/catalog/habits.ts';
-import { keepEmptyFields } from '../../objects/empty-fields.ts';
+import { restoreEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
@@ -71,7 +71,7 @@ export function storeChanged(
 ): WebAnswer {
   validateMetadataUpdate(call, changed, before);
   const view = findView(call);
-  const written = view.store(call, keepEmptyFields(changed, before));
+  const written = view.store(call, restoreEmptyFields(changed, before));
   call.warn(getUnsupportedWarnings(call, changed, before));
   return respondWithObject(call, view.show(written));
 }

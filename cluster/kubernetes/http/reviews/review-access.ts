@@ -10,7 +10,7 @@ import {
   type User,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
-import { writeEmptyFields } from '../../objects/empty-fields.ts';
+import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -61,7 +61,7 @@ function respondToReview(
   if (errors.length > 0) throw invalid({ group, kind: '' }, '', errors);
   const { allowed, reason } = call.door.guards.authorize(toRequestAttributes(review.spec, user));
   const status = { allowed, ...(reason && { reason }) };
-  return answerObject(writeEmptyFields({ ...review, kind, apiVersion, status }), 201);
+  return answerObject(normalizeEmptyFields({ ...review, kind, apiVersion, status }), 201);
 }
 
 /**

@@ -7,7 +7,7 @@ import {
   type User,
 } from 'course/kit';
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
-import { writeEmptyFields } from '../../objects/empty-fields.ts';
+import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -33,7 +33,7 @@ export function reviewToken(call: ApiCall): WebAnswer {
     spec.token,
     spec.audiences?.length ? spec.audiences : [tokenIssuer],
   );
-  return answerObject(writeEmptyFields({ kind, apiVersion, metadata: {}, spec, status }), 201);
+  return answerObject(normalizeEmptyFields({ kind, apiVersion, metadata: {}, spec, status }), 201);
 }
 
 function authenticateToken(

@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
-import { writeEmptyFields } from '../../objects/empty-fields.ts';
+import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -52,7 +52,7 @@ export function requestToken(call: ApiCall): WebAnswer {
     expirationTimestamp: formatTime(now + seconds * 1000),
   };
   const headers = writeWarnings([...warnings, ...getUidWarnings(sent, account)]);
-  return answerObject(writeEmptyFields({ ...request, status }), 201, headers);
+  return answerObject(normalizeEmptyFields({ ...request, status }), 201, headers);
 }
 
 /**

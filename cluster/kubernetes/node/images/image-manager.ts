@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 import type { ImageErrorReason, ImageGate, PodEvent } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import { type Run, requestImage } from '../ordering/pod-record.ts';
+import { type Run, toImageRequest } from '../ordering/pod-record.ts';
 import type { RuntimeState } from '../ordering/runtime-state.ts';
 import { isImageName } from './is-image-name.ts';
 import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
@@ -41,7 +41,7 @@ export class ImageManager implements ImageGate {
   }
 
   findError(container: Container): ImageErrorReason | undefined {
-    const request = requestImage(container);
+    const request = toImageRequest(container);
     if (!isImageName(request.image)) return 'InvalidImageName';
     const { outcome } = this.#ensure(request);
     return outcome === 'Present' || outcome === 'Pulled' ? undefined : outcome;

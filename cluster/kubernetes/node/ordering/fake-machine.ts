@@ -1,7 +1,7 @@
 import type { Clock } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
 
-type Order<Do extends MachineCommand['do']> = Extract<MachineCommand, { do: Do }>;
+type CommandOf<Type extends MachineCommand['do']> = Extract<MachineCommand, { do: Type }>;
 
 /**
  * A machine that runs no processes. It completes pending commands the next time it's polled for
@@ -9,44 +9,44 @@ type Order<Do extends MachineCommand['do']> = Extract<MachineCommand, { do: Do }
  */
 export class FakeMachine {
   readonly images = new Set(['web']);
-  readonly orders: MachineCommand[] = [];
-  /** What containers say to probes; '' is a success. */
+  readonly commands: MachineCommand[] = [];
+  /** The failure message for all probes. If empty, probes succeed. */
   probeFailure = '';
-  /** While it is true, nothing that was ordered is done. */
+  /** While true, no commands are executed. */
   isStalled = false;
-  /** What each container uses. While it is 0, nobody measures anything. */
+  /** The memory usage of every container. If 0, no usage is reported. */
   memoryBytes = 0;
   readonly #clock: Clock;
   readonly #running = new Set<string>();
-  #waiting: MachineCommand[] = [];
+  #pending: MachineCommand[] = [];
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  carryOut(orders: readonly MachineCommand[]): void {
-    this.orders.push(...orders);
-    this.#waiting.push(...orders);
+  carryOut(commands: readonly MachineCommand[]): void {
+    this.commands.push(...commands);
+    this.#pending.push(...commands);
   }
 
   takeEvents(): MachineEvent[] {
     if (this.isStalled) return [];
-    const orders = this.#waiting;
-    this.#waiting = [];
-    return orders.flatMap((order) => this.#carryOut(order));
+    const commands = this.#pending;
+    this.#pending = [];
+    return commands.flatMap((command) => this.#execute(command));
   }
 
-  /** The ids of the containers that run. */
+  /** The ids of the running containers. */
   get running(): string[] {
     return [...this.#running];
   }
 
-  /** The orders of one kind that were given so far. */
-  ordered<Do extends MachineCommand['do']>(what: Do): Order<Do>[] {
-    return this.orders.filter((order): order is Order<Do> => order.do === what);
+  /** Returns all commands of one type received so far. */
+  commandsOfType<Type extends MachineCommand['do']>(type: Type): CommandOf<Type>[] {
+    return this.commands.filter((command): command is CommandOf<Type> => command.do === type);
   }
 
-  /** A container ends by itself. */
+  /** Simulates a container exiting on its own. */
   end(id: string, exitCode: number): MachineEvent {
     this.#running.delete(id);
     const reason = exitCode === 0 ? 'Completed' : 'Error';
@@ -57,19 +57,19 @@ export class FakeMachine {
     return this.end(id, 1);
   }
 
-  #carryOut(order: MachineCommand): MachineEvent[] {
+  #execute(command: MachineCommand): MachineEvent[] {
     const at = this.#clock.now();
-    if (order.do === 'start-container') {
-      const { id, container } = order;
+    if (command.do === 'start-container') {
+      const { id, container } = command;
       const message = `available images: ${[...this.images].join(', ')}`;
       if (!this.images.has(container.image ?? '')) return [{ news: 'no-image', id, at, message }];
       this.#running.add(id);
       return [{ news: 'started', id, at }];
     }
-    if (order.do === 'stop-container' && this.#running.delete(order.id))
-      return [{ news: 'ended', id: order.id, at, exitCode: 143, reason: 'Error' }];
-    if (order.do !== 'probe') return [];
-    const { question } = order;
+    if (command.do === 'stop-container' && this.#running.delete(command.id))
+      return [{ news: 'ended', id: command.id, at, exitCode: 143, reason: 'Error' }];
+    if (command.do !== 'probe') return [];
+    const { question } = command;
     const result = this.probeFailure ? 'failure' : 'success';
     return [{ news: 'answered', question, result, message: this.probeFailure }];
   }

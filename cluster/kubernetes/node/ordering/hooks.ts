@@ -12,7 +12,7 @@ const postStartTimeoutSeconds = 3600;
 /** A hook that has started, and the machine command that runs it. A sleep hook has no command. */
 export interface StartedHook {
   readonly hook: RunningHook;
-  readonly order?: MachineCommand;
+  readonly command?: MachineCommand;
 }
 
 /**
@@ -34,7 +34,7 @@ export function startHook(
   const hook = { type, question: probeId, since: now, until: now + durationSeconds * 1000 };
   if (sleep) return { hook };
   const request = { question: probeId, container: id, type, probe: { ...probe, timeoutSeconds } };
-  return { hook, order: { do: 'probe', ...request, ports: wishes?.ports } };
+  return { hook, command: { do: 'probe', ...request, ports: wishes?.ports } };
 }
 
 /** Returns the grace period that remains after a preStop hook, in seconds. */

@@ -1,3 +1,5 @@
+// The runtime's record of a Pod. These types are saved to disk, so their field names must not
+// change.
 import type {
   Container,
   ImageRequest,
@@ -13,27 +15,30 @@ import {
   type PodIdentity,
 } from '#small-cluster';
 
-/** One run of a container, as the books have it. */
+/** One run of a container. Each restart is a new run. */
 export interface Run extends RuntimeContainer {
-  /** True for an ephemeral container, which the Pod can do without. */
+  /** True for an ephemeral container. */
   readonly isGuest?: true;
-  /** Absent in the books of older versions. */
+  /** Missing from state saved by older versions. */
   readonly request?: ImageRequest;
-  /** Known once it has started: `docker.io/library/web@sha256:4c0f...`. */
+  /** Set once the container has started, for example `docker.io/library/web@sha256:4c0f...`. */
   readonly imageID?: string;
-  /** What it said when it ended. */
+  /** The termination message. */
   readonly message?: string;
-  /** What it wants to be done, as in its spec, with the ports by which that can name them. */
+  /** The container's lifecycle hooks, and the ports that they can refer to by name. */
   readonly wishes?: Pick<Container, 'lifecycle' | 'ports'>;
-  /** What it got at its start. Absent if its spec has all values. */
+  /** The resolved environment at startup. Absent if the spec has only literal values. */
   readonly env?: Container['env'];
-  /** It was told to end, with so many seconds to do it. */
+  /** The grace period. Set once the container has been told to stop. */
   readonly graceSeconds?: number;
-  /** The hook that is at work. */
+  /** The hook that's currently running. */
   readonly hook?: RunningHook | undefined;
 }
 
-/** A hook that is at work: when it began, and when nobody waits for it any longer. */
+/**
+ * A hook in progress. `question` is its request id, `since` its start time and `until` its
+ * deadline.
+ */
 export interface RunningHook {
   readonly type: HookType;
   readonly question: string;
@@ -41,48 +46,52 @@ export interface RunningHook {
   readonly until: number;
 }
 
-/** What is known of one Pod; newest first. */
+/** A Pod's sandboxes and container runs, newest first. */
 export interface PodRecord {
   readonly pod: PodIdentity;
   readonly sandboxes: readonly RuntimeSandbox[];
   readonly runs: readonly Run[];
-  /** Runs that never came to be, by the name of their container, until the next try. */
-  readonly refusals: Readonly<Record<string, Refusal>>;
+  /** Failed starts by container name, kept until the next attempt. */
+  readonly refusals: Readonly<Record<string, StartFailure>>;
 }
 
-type End = Extract<MachineEvent, { news: 'ended' }>;
+type ExitEvent = Extract<MachineEvent, { news: 'ended' }>;
 
-/** Why a run never came to be. */
-export interface Refusal {
+/** The reason that a run failed to start. */
+export interface StartFailure {
   readonly id: string;
   readonly message: string;
 }
 
-/** Whether something of it may use the machine: it runs, or is about to. */
+/** Returns true if a container is running or about to run. */
 export function isAlive({ state }: Pick<RuntimeContainer, 'state'>): boolean {
   return state === 'Running' || state === 'Created';
 }
 
-/** Whether the spec of this container does not tell all values of its variables. */
+/** Returns true if a container uses `envFrom` or `valueFrom`. */
 export function hasVariableSources({ spec }: Pod, name: string): boolean {
   const { env = [], envFrom = [] } = spec?.containers.find((each) => each.name === name) ?? {};
   return envFrom.length > 0 || env.some(({ valueFrom }) => valueFrom);
 }
 
-/** The room after a container turned out to have no image, or to lack a volume. */
-export function refuseRun(room: PodRecord, { id, name }: Run, message: string): PodRecord {
-  const runs = room.runs.filter((run) => run.id !== id);
-  return { ...room, runs, refusals: { ...room.refusals, [name]: { id, message } } };
+/** Replaces a run with a start failure, for a missing image or volume. */
+export function recordStartFailure(
+  record: PodRecord,
+  { id, name }: Run,
+  message: string,
+): PodRecord {
+  const runs = record.runs.filter((run) => run.id !== id);
+  return { ...record, runs, refusals: { ...record.refusals, [name]: { id, message } } };
 }
 
-/** Whether a run never came to be because the machine could not mount a volume. */
-export function lacksVolume({ reason, message = '' }: End): boolean {
+/** Returns true if a run failed to start because the machine couldn't mount a volume. */
+export function isMountFailure({ reason, message = '' }: ExitEvent): boolean {
   return reason === 'StartError' && message.startsWith(mountFailurePrefix);
 }
 
-/** What changes about a run that has ended. */
-export function endRun(run: Run, news: End): Partial<Run> {
-  const { at, exitCode, reason, message = run.message } = news;
+/** Returns the fields to update when a run exits. */
+export function getExitFields(run: Run, event: ExitEvent): Partial<Run> {
+  const { at, exitCode, reason, message = run.message } = event;
   const { startedAt = at } = run;
   return {
     state: 'Exited',
@@ -95,25 +104,28 @@ export function endRun(run: Run, news: End): Partial<Run> {
   };
 }
 
-/** The room after its machine was switched off and on. Containers end then as containerd tells it. */
-export function rebootRoom(room: PodRecord, finishedAt: number): PodRecord {
+/**
+ * Returns the record as it is after a machine reboot. Running containers get the exit status that
+ * containerd reports in that case.
+ */
+export function afterReboot(record: PodRecord, finishedAt: number): PodRecord {
   const lost = { state: 'Exited', exitCode: 255, reason: 'Unknown', finishedAt } as const;
   return {
-    ...room,
-    runs: room.runs
+    ...record,
+    runs: record.runs
       .filter(({ state }) => state !== 'Created')
       .map((run) => (isAlive(run) ? { ...run, ...lost, hook: undefined } : run)),
-    sandboxes: closeSandboxes(room),
+    sandboxes: closeSandboxes(record),
   };
 }
 
-/** Its sandboxes, none of which can be used any more. */
+/** Returns the Pod's sandboxes, all marked NotReady. */
 export function closeSandboxes({ sandboxes }: PodRecord): RuntimeSandbox[] {
   return sandboxes.map((sandbox) => ({ ...sandbox, state: 'NotReady' }));
 }
 
-/** What a container asks of its node's images. */
-export function requestImage({ image = '', imagePullPolicy }: Container): ImageRequest {
+/** Returns a container's image and pull policy. */
+export function toImageRequest({ image = '', imagePullPolicy }: Container): ImageRequest {
   return { image, policy: (imagePullPolicy ?? 'IfNotPresent') as ImageRequest['policy'] };
 }
 

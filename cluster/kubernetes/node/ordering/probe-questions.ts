@@ -1,46 +1,48 @@
 import type { Container, Probe, ProbeType } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
 
-type ProbeOrder = Extract<MachineCommand, { do: 'probe' }>;
-type ProbeNews = Extract<MachineEvent, { news: 'answered' }>;
+type ProbeCommand = Extract<MachineCommand, { do: 'probe' }>;
+type ProbeResultEvent = Extract<MachineEvent, { news: 'answered' }>;
 
-const probeOf = {
+const probeFields = {
   startup: 'startupProbe',
   readiness: 'readinessProbe',
   liveness: 'livenessProbe',
 } as const;
 
-/** Remembers what was asked of containers, and gives each answer once. */
-export class ProbeQuestions {
-  /** By container and type. */
-  readonly #asked = new Map<string, { readonly question: string; answer?: ProbeNews }>();
+/** Tracks the probes in flight, and returns each result once. */
+export class PendingProbes {
+  /** Keyed by container id and probe type. */
+  readonly #pending = new Map<string, { readonly question: string; result?: ProbeResultEvent }>();
 
-  /** The answer that has come, or the order to ask; undefined while the machine is still asking. */
-  ask(
+  /**
+   * Returns the probe's result if it has arrived, undefined if it's still running, and otherwise
+   * the command that starts it.
+   */
+  poll(
     id: string,
     container: Container,
     type: ProbeType,
-    newQuestion: () => string,
-  ): ProbeNews | ProbeOrder | undefined {
-    const about = `${id} ${type}`;
-    const known = this.#asked.get(about);
-    if (known?.answer) this.#asked.delete(about);
-    if (known) return known.answer;
-    const question = newQuestion();
-    this.#asked.set(about, { question });
-    const probe: Probe = container[probeOf[type]] ?? {};
+    newProbeId: () => string,
+  ): ProbeResultEvent | ProbeCommand | undefined {
+    const key = `${id} ${type}`;
+    const pending = this.#pending.get(key);
+    if (pending?.result) this.#pending.delete(key);
+    if (pending) return pending.result;
+    const question = newProbeId();
+    this.#pending.set(key, { question });
+    const probe: Probe = container[probeFields[type]] ?? {};
     return { do: 'probe', question, container: id, type, probe, ports: container.ports };
   }
 
-  /** An answer to something that was not asked, or by a container that has ended, is of no use to anybody. */
-  hear(news: ProbeNews): void {
-    for (const asked of this.#asked.values())
-      if (asked.question === news.question) asked.answer = news;
+  /** Stores a result. Ignores it if the probe is unknown or its container has exited. */
+  recordResult(event: ProbeResultEvent): void {
+    for (const pending of this.#pending.values())
+      if (pending.question === event.question) pending.result = event;
   }
 
-  /** The container has ended. */
+  /** Drops the probes of a container that has exited. */
   forget(id: string): void {
-    for (const about of this.#asked.keys())
-      if (about.startsWith(`${id} `)) this.#asked.delete(about);
+    for (const key of this.#pending.keys()) if (key.startsWith(`${id} `)) this.#pending.delete(key);
   }
 }

@@ -10,8 +10,8 @@ import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.
 import { FakeMachine } from './fake-machine.ts';
 import { RemoteRuntime } from './remote-runtime.ts';
 
-/** One node whose containers are started elsewhere, with the Pod `web`. */
-class Node {
+/** A kubelet with a RemoteRuntime and a fake machine, and a Pod named `web`. */
+class TestNode {
   readonly cluster = new SmallCluster();
   readonly machine = new FakeMachine(this.cluster.clock);
   readonly allocatable = { pods: '2', cpu: '1' };
@@ -19,29 +19,29 @@ class Node {
   kubelet = this.#startKubelet();
 
   constructor(app: Partial<Container> = {}, spec: Partial<PodSpec> = {}) {
-    this.place('web', { ...spec, containers: [{ name: 'app', image: 'web', ...app }] });
+    this.addPod('web', { ...spec, containers: [{ name: 'app', image: 'web', ...app }] });
   }
 
-  place(name: string, spec: PodSpec): void {
+  addPod(name: string, spec: PodSpec): void {
     this.cluster.server.place('pods', { metadata: { name }, spec: { nodeName: 'n1', ...spec } });
   }
 
-  /** Kubelet and runtime are new, and have only what was saved. */
+  /** Recreates the kubelet and the runtime from saved state. */
   restart(): void {
     this.runtime = this.#startRuntime(this.runtime.save());
     this.kubelet = this.#startKubelet();
   }
 
-  /** Lets seconds pass, with one round in each. Gives the Events that people see. */
-  pass(seconds: number): string[] {
+  /** Advances time with one sync per second, and returns the resulting Events. */
+  advance(seconds: number): string[] {
     return Array.from({ length: seconds }, () => {
       this.cluster.clock.advance(1000);
       this.runtime.handleEvents(this.machine.takeEvents());
       const reports = this.kubelet.work(this.cluster.server.list('pods').items);
       postReports(this.cluster.server, reports);
       this.machine.carryOut(this.runtime.takeCommands());
-      const shown = reports.flatMap(({ events }) => events.flatMap((event) => event.apiEvents));
-      return shown.map(({ reason, message }) => `${reason}: ${message}`);
+      const apiEvents = reports.flatMap(({ events }) => events.flatMap((event) => event.apiEvents));
+      return apiEvents.map(({ reason, message }) => `${reason}: ${message}`);
     }).flat();
   }
 
@@ -49,7 +49,7 @@ class Node {
     return this.cluster.server.get('pods', 'default', 'web');
   }
 
-  /** The state of `app` as `kubectl get pods` shows it. */
+  /** The state of container `app`, as `kubectl get pods` shows it. */
   get state(): string {
     const [app] = this.pod.status!.containerStatuses!;
     const { waiting, running, terminated } = app!.state!;
@@ -75,47 +75,50 @@ class Node {
       services: () => [],
       allocatable: () => allocatable,
     });
-    const provisions = { preparer, allocatable, hostIP: '127.0.0.1' };
+    const nodeOptions = { preparer, allocatable, hostIP: '127.0.0.1' };
     const parts = { actions, status, probes };
-    return new SmallKubelet(parts, clock, runtime, runtime.runProbe, provisions);
+    return new SmallKubelet(parts, clock, runtime, runtime.runProbe, nodeOptions);
   }
 }
 
-it('a container is being created until it runs, and people read what was done', () => {
-  const node = new Node();
+it('shows ContainerCreating until the container runs, then emits Events', () => {
+  const node = new TestNode();
   node.machine.isStalled = true;
-  expect(node.pass(3)).toEqual([]);
+  expect(node.advance(3)).toEqual([]);
   expect(node.state).toBe('ContainerCreating');
   node.machine.isStalled = false;
-  expect(node.pass(2)).toEqual([
+  expect(node.advance(2)).toEqual([
     'Created: Created container: app',
     'Started: Started container app',
   ]);
   expect(node.state).toBe('ready');
   expect(node.pod.status).toMatchObject({ podIP: '127.244.1.1', hostIP: '127.0.0.1' });
-  expect(node.machine.ordered('start-container')).toHaveLength(1);
+  expect(node.machine.commandsOfType('start-container')).toHaveLength(1);
 });
 
-it('a kubelet that starts again leaves alone what runs, and what is on its way', () => {
-  const node = new Node();
-  node.pass(1);
+it("doesn't restart running or starting containers when the kubelet restarts", () => {
+  const node = new TestNode();
+  node.advance(1);
   node.restart();
-  node.pass(3);
+  node.advance(3);
   expect(node.state).toBe('ready');
   node.restart();
-  expect(node.pass(5)).toEqual([]);
-  expect(node.machine.orders.map((order) => order.do)).toEqual(['run-sandbox', 'start-container']);
+  expect(node.advance(5)).toEqual([]);
+  expect(node.machine.commands.map((command) => command.do)).toEqual([
+    'run-sandbox',
+    'start-container',
+  ]);
 });
 
-it('without its image a container waits longer and longer, and its status says which there are', () => {
-  const node = new Node({ image: 'wbe' });
-  expect(node.pass(2)).toEqual([
+it('backs off on a missing image, and lists the available images in the status', () => {
+  const node = new TestNode({ image: 'wbe' });
+  expect(node.advance(2)).toEqual([
     'Pulling: Pulling image "wbe"',
     'Failed: Failed to pull image "wbe": available images: web',
     'Failed: Error: ErrImagePull',
   ]);
   expect(node.state).toBe('ErrImagePull');
-  expect(node.pass(3)).toEqual([
+  expect(node.advance(3)).toEqual([
     'BackOff: Back-off pulling image "wbe"',
     'Failed: Error: ImagePullBackOff',
   ]);
@@ -123,78 +126,78 @@ it('without its image a container waits longer and longer, and its status says w
     reason: 'ImagePullBackOff',
     message: 'Back-off pulling image "wbe": ErrImagePull: available images: web',
   });
-  const states = Array.from({ length: 55 }, () => node.pass(1) && node.state);
+  const states = Array.from({ length: 55 }, () => node.advance(1) && node.state);
   expect([...new Set(states)]).toEqual(['ImagePullBackOff', 'ErrImagePull']);
-  expect(node.machine.ordered('start-container')).toHaveLength(3);
+  expect(node.machine.commandsOfType('start-container')).toHaveLength(3);
   node.machine.images.add('wbe');
-  node.pass(30);
+  node.advance(30);
   expect(node.state).toBe('ready');
 });
 
-it('a probe is asked for real, and its failure counts once', () => {
+it('runs probes on the machine and counts each failure once', () => {
   const readinessProbe = { tcpSocket: { port: 80 }, periodSeconds: 5, failureThreshold: 2 };
-  const node = new Node({ readinessProbe });
-  node.pass(2);
+  const node = new TestNode({ readinessProbe });
+  node.advance(2);
   expect(node.state).toBe('running');
-  node.pass(2);
+  node.advance(2);
   expect(node.state).toBe('ready');
   node.machine.probeFailure = 'connection refused';
-  expect(node.pass(6)).toEqual(['Unhealthy: Readiness probe failed: connection refused']);
+  expect(node.advance(6)).toEqual(['Unhealthy: Readiness probe failed: connection refused']);
   expect(node.state).toBe('ready');
-  expect(node.pass(5)).toHaveLength(1);
+  expect(node.advance(5)).toHaveLength(1);
   expect(node.state).toBe('running');
-  expect(node.machine.ordered('probe')).toHaveLength(3);
+  expect(node.machine.commandsOfType('probe')).toHaveLength(3);
 });
 
-it('a container without its ConfigMap starts as soon as that is there', () => {
-  const node = new Node({ envFrom: [{ configMapRef: { name: 'settings' } }] });
-  expect(node.pass(3)).toEqual(['Failed: Error: configmap "settings" not found']);
+it('starts a container as soon as its missing ConfigMap exists', () => {
+  const node = new TestNode({ envFrom: [{ configMapRef: { name: 'settings' } }] });
+  expect(node.advance(3)).toEqual(['Failed: Error: configmap "settings" not found']);
   expect(node.state).toBe('CreateContainerConfigError');
   node.cluster.server.create('configmaps', {
     metadata: { name: 'settings', namespace: 'default' },
     data: { COLOR: 'red' },
   });
-  node.pass(3);
+  node.advance(3);
   expect(node.state).toBe('ready');
-  const [order] = node.machine.ordered('start-container');
-  expect(order!.container.env).toEqual([{ name: 'COLOR', value: 'red' }]);
+  const [command] = node.machine.commandsOfType('start-container');
+  expect(command!.container.env).toEqual([{ name: 'COLOR', value: 'red' }]);
 });
 
-it('a Pod whose volume cannot be filled is not begun', () => {
+it("doesn't start a Pod whose volume refers to a missing ConfigMap", () => {
   const volumes = [{ name: 'conf', configMap: { name: 'settings' } }];
-  const node = new Node({}, { volumes });
-  expect(node.pass(5)).toEqual([
+  const node = new TestNode({}, { volumes });
+  expect(node.advance(5)).toEqual([
     'FailedMount: MountVolume.SetUp failed for volume "conf" : configmap "settings" not found',
   ]);
-  expect([node.state, node.machine.orders]).toEqual(['ContainerCreating', []]);
+  expect([node.state, node.machine.commands]).toEqual(['ContainerCreating', []]);
 });
 
-it('a container waits until the disk has what its volume wants', () => {
-  const node = new Node();
+it('retries a container whose volume failed to mount', () => {
+  const node = new TestNode();
   node.machine.isStalled = true;
-  node.pass(1);
-  const { id } = node.machine.ordered('start-container')[0]!;
+  node.advance(1);
+  const { id } = node.machine.commandsOfType('start-container')[0]!;
   const message = 'MountVolume.SetUp failed for volume "data" : /data is not a directory';
   const ended = { news: 'ended', id, at: 0, exitCode: 128, reason: 'StartError', message } as const;
   node.runtime.handleEvents([ended]);
-  expect(node.pass(1)).toEqual([`FailedMount: ${message}`]);
+  expect(node.advance(1)).toEqual([`FailedMount: ${message}`]);
   expect(node.state).toBe('ContainerCreating');
   node.machine.isStalled = false;
-  node.pass(3);
+  node.advance(3);
   expect(node.state).toBe('ready');
 });
 
-it('a node refuses Pods for which it has no room', () => {
-  const node = new Node();
+it("rejects Pods that don't fit on the node", () => {
+  const node = new TestNode();
   const containers = [{ name: 'app', image: 'web' }];
-  node.pass(3);
-  node.place('large', {
+  node.advance(3);
+  node.addPod('large', {
     containers: [{ name: 'app', image: 'web', resources: { requests: { cpu: '2' } } }],
   });
-  node.place('second', { containers });
-  node.pass(3);
-  node.place('third', { containers });
-  expect(node.pass(3)).toEqual([
+  node.addPod('second', { containers });
+  node.advance(3);
+  node.addPod('third', { containers });
+  expect(node.advance(3)).toEqual([
     "OutOfpods: Node didn't have enough resource: pods, requested: 1, used: 2, capacity: 2",
   ]);
   const { items } = node.cluster.server.list('pods');
@@ -206,17 +209,17 @@ it('a node refuses Pods for which it has no room', () => {
     third: 'OutOfpods',
   });
   node.restart();
-  expect(node.pass(3)).toEqual([]);
+  expect(node.advance(3)).toEqual([]);
 });
 
-it('a Pod that is deleted while its container is on its way ends, and nothing is left', () => {
-  const node = new Node();
-  node.pass(1);
+it('stops and cleans up a Pod that is deleted while its container is starting', () => {
+  const node = new TestNode();
+  node.advance(1);
   node.cluster.server.delete('pods', 'default', 'web');
-  expect(node.pass(1)).toContain('Killing: Stopping container app');
-  node.pass(3);
+  expect(node.advance(1)).toContain('Killing: Stopping container app');
+  node.advance(3);
   expect(node.cluster.server.list('pods').items).toEqual([]);
-  expect(node.machine.orders.map((order) => order.do)).toEqual([
+  expect(node.machine.commands.map((command) => command.do)).toEqual([
     'run-sandbox',
     'start-container',
     'stop-container',
@@ -225,12 +228,12 @@ it('a Pod that is deleted while its container is on its way ends, and nothing is
   ]);
 });
 
-it("a Pod that never restarts fails if its image is changed to one that can't be pulled", () => {
-  const node = new Node({}, { restartPolicy: 'Never' });
-  node.pass(5);
+it("fails a Pod with restartPolicy Never if its image is changed to one that can't be pulled", () => {
+  const node = new TestNode({}, { restartPolicy: 'Never' });
+  node.advance(5);
   const { pod } = node;
   const containers = [{ name: 'app', image: 'typo' }];
   node.cluster.server.update('pods', { ...pod, spec: { ...pod.spec, containers } });
-  node.pass(10);
+  node.advance(10);
   expect(node.pod.status?.phase).toBe('Failed');
 });

@@ -24,7 +24,7 @@ function startRuntime(saved?: string, seed = 1): RemoteRuntime {
   });
 }
 
-/** A runtime in which `app` of the Pod `web` was ordered. */
+/** Creates a runtime that has queued the start of container `app` in Pod `web`. */
 function startWeb() {
   const runtime = startRuntime();
   const web = podOf('web');
@@ -33,7 +33,7 @@ function startWeb() {
   return { runtime, web, sandbox, run, stateOf: () => runtime.podStatus('web').containers[0] };
 }
 
-it('a container is Created until the machine has started it, and ends when the machine says so', () => {
+it('reports a container as Created until the machine starts it, and as Exited once the machine says so', () => {
   const { runtime, run, stateOf, sandbox } = startWeb();
   expect(run.id).toMatch(/^containerd:\/\/[0-9a-f]{64}$/);
   expect(runtime.takeCommands()).toMatchObject([
@@ -53,7 +53,7 @@ it('a container is Created until the machine has started it, and ends when the m
   expect(stateOf()).toMatchObject({ state: 'Exited', finishedAt: 3000, exitCode: 1 });
 });
 
-it('a container without an image never was there, and the runtime tells why', () => {
+it('drops a container whose image is missing, and reports the reason', () => {
   const { runtime, web, run } = startWeb();
   const message = 'there are busybox and web';
   runtime.handleEvents([{ news: 'no-image', id: run.id, at: 2000, message }]);
@@ -63,7 +63,7 @@ it('a container without an image never was there, and the runtime tells why', ()
   expect(runtime.startFailure(run.id)).toBeUndefined();
 });
 
-it('a container is told to end once, and again only to hurry', () => {
+it('sends a second stop command only to shorten the grace period', () => {
   const { runtime, run } = startWeb();
   runtime.takeCommands();
   for (const seconds of [30, 30, 60, 0]) runtime.stopContainer(run.id, seconds);
@@ -73,7 +73,7 @@ it('a container is told to end once, and again only to hurry', () => {
   ]);
 });
 
-it('no two living Pods have the same address, and those of ended ones are used again', () => {
+it('gives each running Pod a unique IP, and reuses the IPs of stopped Pods', () => {
   const runtime = startRuntime();
   const pods = Array.from({ length: 250 }, (_, index) => podOf(`pod-${index}`));
   const addresses = pods.map((pod) => runtime.runSandbox(pod, 0).ip);
@@ -85,25 +85,25 @@ it('no two living Pods have the same address, and those of ended ones are used a
   expect(runtime.runSandbox(podOf('later'), 0).ip).toBe('127.244.1.7');
 });
 
-it('a probe is asked once, and its answer counts once', () => {
+it('requests a probe once and returns its result once', () => {
   const { runtime, web, run } = startWeb();
   runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
   runtime.takeCommands();
-  const ask = () => runtime.runProbe(web, app, 'readiness');
-  expect(ask).toThrow(NotAnsweredYet);
-  expect(ask).toThrow(NotAnsweredYet);
-  const orders = runtime.takeCommands();
-  expect(orders).toMatchObject([{ do: 'probe', container: run.id, probe: app.readinessProbe }]);
-  const { question } = orders[0] as { question: string };
+  const probe = () => runtime.runProbe(web, app, 'readiness');
+  expect(probe).toThrow(NotAnsweredYet);
+  expect(probe).toThrow(NotAnsweredYet);
+  const commands = runtime.takeCommands();
+  expect(commands).toMatchObject([{ do: 'probe', container: run.id, probe: app.readinessProbe }]);
+  const { question } = commands[0] as { question: string };
   runtime.handleEvents([
     { news: 'answered', question, result: 'failure', message: 'connection refused' },
   ]);
-  expect(ask()).toEqual({ failure: 'connection refused' });
-  expect(ask).toThrow(NotAnsweredYet);
+  expect(probe()).toEqual({ failure: 'connection refused' });
+  expect(probe).toThrow(NotAnsweredYet);
   expect(runtime.takeCommands()).toHaveLength(1);
 });
 
-it('a runtime that gets its books back knows what runs, and orders nothing again', () => {
+it('restores running containers from saved state without repeating commands', () => {
   const { runtime, run, sandbox } = startWeb();
   runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
   runtime.takeCommands();
@@ -113,7 +113,7 @@ it('a runtime that gets its books back knows what runs, and orders nothing again
   expect(next.runSandbox(podOf('other'), 0).ip).not.toBe(sandbox.ip);
 });
 
-it('nothing runs any more after a reboot', () => {
+it('marks all sandboxes and containers as stopped after a reboot', () => {
   const { runtime, web, run } = startWeb();
   runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
   runtime.startContainer(web, { name: 'slow' });
@@ -123,7 +123,7 @@ it('nothing runs any more after a reboot', () => {
   expect(containers).toMatchObject([{ name: 'app', state: 'Exited', exitCode: 255 }]);
 });
 
-it('a preStop hook goes before the order to end, and costs of the grace period', () => {
+it('runs the preStop hook before stopping, and deducts its time from the grace period', () => {
   const runtime = startRuntime();
   const web = podOf('web');
   runtime.runSandbox(web, 0);
@@ -132,15 +132,15 @@ it('a preStop hook goes before the order to end, and costs of the grace period',
   runtime.handleEvents([{ news: 'started', id, at: clock.now() }]);
   runtime.takeCommands();
   runtime.stopContainer(id, 30);
-  const [order, ...others] = runtime.takeCommands();
-  expect([order, others]).toMatchObject([{ do: 'probe', type: 'preStop', probe: preStop }, []]);
+  const [command, ...others] = runtime.takeCommands();
+  expect([command, others]).toMatchObject([{ do: 'probe', type: 'preStop', probe: preStop }, []]);
   clock.advance(10_000);
-  const { question } = order as { question: string };
+  const { question } = command as { question: string };
   runtime.handleEvents([{ news: 'answered', question, result: 'failure', message: 'no' }]);
   expect(runtime.takeCommands()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 20 }]);
 });
 
-it('nobody waits for a preStop hook longer than the grace period, or when it has to be quick', () => {
+it('abandons a preStop hook when the grace period expires or is shortened', () => {
   const runtime = startRuntime();
   const web = podOf('web');
   runtime.runSandbox(web, 0);
@@ -160,7 +160,7 @@ it('nobody waits for a preStop hook longer than the grace period, or when it has
   ]);
 });
 
-it('a container runs once its postStart hook has done its work, and has to end when that fails', () => {
+it('keeps a container Created during its postStart hook, and stops it if the hook fails', () => {
   const runtime = startRuntime();
   const web = podOf('web');
   runtime.runSandbox(web, 0);
@@ -170,8 +170,8 @@ it('a container runs once its postStart hook has done its work, and has to end w
   runtime.handleEvents([{ news: 'started', id, at: clock.now() }]);
   const stateOf = () => runtime.podStatus('web').containers[0];
   expect(stateOf()).toMatchObject({ state: 'Created' });
-  const [order] = runtime.takeCommands();
-  const { question } = order as { question: string };
+  const [command] = runtime.takeCommands();
+  const { question } = command as { question: string };
   runtime.handleEvents([{ news: 'answered', question, result: 'failure', message: 'refused' }]);
   expect(runtime.takeCommands()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 30 }]);
   runtime.handleEvents([{ news: 'ended', id, at: clock.now(), exitCode: 143, reason: 'Error' }]);

@@ -21,20 +21,20 @@ import { NotAnsweredYet, type ProbeResponse } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
 import { getRemainingGraceSeconds, isSleepHook, startHook } from './hooks.ts';
 import {
+  afterReboot,
   closeSandboxes,
-  endRun,
+  getExitFields,
   hasVariableSources,
   isAlive,
-  lacksVolume,
+  isMountFailure,
   type Run,
   type RunningHook,
-  rebootRoom,
-  refuseRun,
-  requestImage,
+  recordStartFailure,
+  toImageRequest,
 } from './pod-record.ts';
-import { ProbeQuestions } from './probe-questions.ts';
+import { PendingProbes } from './probe-questions.ts';
 import { RuntimeState } from './runtime-state.ts';
-import { readWishes } from './sandbox-wishes.ts';
+import { getSandboxConfig } from './sandbox-wishes.ts';
 
 export interface RemoteRuntimeOptions {
   readonly clock: Clock;
@@ -54,7 +54,7 @@ export interface RemoteRuntimeOptions {
 export class RemoteRuntime implements ContainerRuntime {
   readonly #options: RemoteRuntimeOptions;
   readonly #state: RuntimeState;
-  readonly #probes = new ProbeQuestions();
+  readonly #probes = new PendingProbes();
   #commands: MachineCommand[] = [];
 
   constructor(options: RemoteRuntimeOptions) {
@@ -79,7 +79,7 @@ export class RemoteRuntime implements ContainerRuntime {
   handleEvents(events: readonly MachineEvent[]): void {
     for (const event of events)
       if (event.news !== 'answered') this.#handleRunEvent(event);
-      else if (!this.#handleHookResult(event)) this.#probes.hear(event);
+      else if (!this.#handleHookResult(event)) this.#probes.recordResult(event);
   }
 
   /**
@@ -93,7 +93,7 @@ export class RemoteRuntime implements ContainerRuntime {
   /** Records that the machine was restarted, so nothing is running anymore. */
   reboot(): void {
     const now = this.#options.clock.now();
-    for (const record of this.#state.pods) this.#state.write(rebootRoom(record, now));
+    for (const record of this.#state.pods) this.#state.write(afterReboot(record, now));
   }
 
   pods(): string[] {
@@ -118,7 +118,7 @@ export class RemoteRuntime implements ContainerRuntime {
     const sandboxes = [sandbox, ...record.sandboxes.slice(0, 1)];
     const runs = record.runs.filter(({ name }) => !initNames.includes(name));
     this.#state.write({ ...record, sandboxes, runs, refusals: {} });
-    const config = readWishes(pod);
+    const config = getSandboxConfig(pod);
     this.#commands.push({ do: 'run-sandbox', sandbox: sandbox.id, pod: record.pod, ip, ...config });
     return sandbox;
   }
@@ -140,7 +140,7 @@ export class RemoteRuntime implements ContainerRuntime {
       createdAt: this.#options.clock.now(),
       specHash: hashContainer(container),
       restartCount,
-      request: requestImage(container),
+      request: toImageRequest(container),
       ...(hasVariableSources(pod, name) && { env: container.env }),
       ...(lifecycle && { wishes: { lifecycle, ports } }),
       ...(pod.spec?.ephemeralContainers?.some((each) => each.name === name) && { isGuest: true }),
@@ -201,7 +201,7 @@ export class RemoteRuntime implements ContainerRuntime {
   readonly runProbe = (pod: Stored<Pod>, container: Container, type: ProbeType): ProbeResponse => {
     const run = this.#state.getOrEmpty(pod).runs.find(({ name }) => name === container.name);
     if (run?.state !== 'Running') throw new NotAnsweredYet(container.name);
-    const outcome = this.#probes.ask(run.id, container, type, () => this.#newId());
+    const outcome = this.#probes.poll(run.id, container, type, () => this.#newId());
     if (outcome && 'do' in outcome) this.#commands.push(outcome);
     if (!outcome || 'do' in outcome) throw new NotAnsweredYet(container.name);
     return outcome.result === 'success' ? 'success' : { failure: outcome.message };
@@ -211,10 +211,10 @@ export class RemoteRuntime implements ContainerRuntime {
     const found = this.#state.findRun(({ id }) => id === event.id);
     if (!found || !isAlive(found.run)) return;
     const { record, run } = found;
-    if (event.news === 'no-image' || (event.news === 'ended' && lacksVolume(event)))
-      this.#state.write(refuseRun(record, run, event.message ?? ''));
+    if (event.news === 'no-image' || (event.news === 'ended' && isMountFailure(event)))
+      this.#state.write(recordStartFailure(record, run, event.message ?? ''));
     else if (event.news === 'ended') {
-      this.#state.updateRun(run.id, endRun(run, event));
+      this.#state.updateRun(run.id, getExitFields(run, event));
       this.#probes.forget(run.id);
     } else if (run.startedAt === undefined) {
       this.#state.updateRun(run.id, { startedAt: event.at });
@@ -228,7 +228,7 @@ export class RemoteRuntime implements ContainerRuntime {
     const started = startHook(run, type, this.#options.clock.now(), this.#newId(), seconds);
     if (!started) return false;
     this.#state.updateRun(run.id, { hook: started.hook });
-    if (started.order) this.#commands.push(started.order);
+    if (started.command) this.#commands.push(started.command);
     return true;
   }
 

@@ -1,11 +1,11 @@
 import type { Pod } from 'course/kit';
 import type { PodSandboxConfig } from '#small-cluster';
 
-/** What a Pod's spec says of its sandbox. */
-export function readWishes({ metadata, spec }: Pod): PodSandboxConfig {
+/** Extracts the sandbox configuration from a Pod's spec. */
+export function getSandboxConfig({ metadata, spec }: Pod): PodSandboxConfig {
   const { hostname, subdomain, hostAliases, dnsPolicy, dnsConfig, volumes = [] } = spec ?? {};
   return {
-    hostname: cutHostname(hostname || metadata!.name!),
+    hostname: truncateHostname(hostname || metadata!.name!),
     ...(subdomain && { subdomain }),
     ...(hostAliases?.length && { hostAliases }),
     ...(dnsPolicy === 'None' && { dnsPolicy }),
@@ -14,7 +14,7 @@ export function readWishes({ metadata, spec }: Pod): PodSandboxConfig {
   };
 }
 
-/** Linux takes no name of more than 64 letters for a computer. */
-function cutHostname(name: string): string {
+/** Linux limits a hostname to 64 characters. */
+function truncateHostname(name: string): string {
   return name.slice(0, 63).replace(/[-.]+$/, '');
 }

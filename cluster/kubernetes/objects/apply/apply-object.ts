@@ -2,33 +2,32 @@ import { ApiError, badRequest, type Unstructured } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { applyConflict } from './conflict.ts';
 import { compareValues } from './fields/compare-values.ts';
-import { type FieldSet, intersect, subtract, unite } from './fields/field-set.ts';
-import { findKeyMistake } from './fields/find-key-mistake.ts';
+import { type FieldSet, intersect, subtract, union } from './fields/field-set.ts';
+import { findKeyError } from './fields/find-key-mistake.ts';
 import { listFields } from './fields/list-fields.ts';
 import { mergeValues } from './fields/merge-values.ts';
-import { type Place, placeOfObject } from './fields/place.ts';
+import { getObjectSchema, type MergeSchema } from './fields/place.ts';
 import { pruneFields } from './fields/remove-fields.ts';
 import { listLastApplied, updateLastApplied } from './last-applied.ts';
 import { keepWritable, keepWritableChanges, stripFields } from './ownable-fields.ts';
 import {
-  describeWriter,
+  createWriter,
   isSameWriter,
   type Owner,
   readOwners,
-  stamp,
+  timeField,
   writeOwners,
 } from './owners.ts';
-import { passOwnership } from './track-fields.ts';
+import { transferOwnership } from './track-fields.ts';
 
-/** A server-side apply. */
-export interface Application {
-  /** What is stored; undefined when the object is new. */
+export interface ApplyRequest {
+  /** The stored object, or undefined if it doesn't exist yet. */
   readonly live: Unstructured | undefined;
-  /** The fields that the client wants to own, and no others. */
+  /** The applied configuration, containing only the fields that the client wants to own. */
   readonly applied: Unstructured;
-  /** The field manager that the request names. */
+  /** The request's field manager. */
   readonly manager: string;
-  /** Whether to take fields from others. */
+  /** Takes over conflicting fields from other managers. */
   readonly force?: boolean;
   /** Undefined for a custom resource. */
   readonly type: ApiType | undefined;
@@ -38,66 +37,78 @@ export interface Application {
 }
 
 /**
- * What the object is after a server-side apply, with its owners in `metadata.managedFields`. 409 when others own a field
- * that would change. Without any change, the owners keep their times.
+ * Performs a server-side apply and returns the merged object with updated `metadata.managedFields`.
+ * Throws ApiError 409 if it would change a field that another manager owns. If nothing changes, the
+ * managers keep their timestamps.
  * Upstream: structured-merge-diff merge/update.go, Apply.
  */
-export function applyObject(application: Application): Unstructured {
-  const { live, applied, manager, force, type, now, subresource } = application;
-  const place = placeOfObject(type);
-  checkApplied(applied, place);
-  const writer = describeWriter(manager, 'Apply', applied.apiVersion, subresource);
-  const known = findOwners(application);
-  const former = known.find((owner) => isSameWriter(owner, writer));
-  const others = known.filter((owner) => owner !== former);
-  const fields = keepWritable(listFields(applied, place), subresource);
+export function applyObject(request: ApplyRequest): Unstructured {
+  const { live, applied, manager, force, type, now, subresource } = request;
+  const schema = getObjectSchema(type);
+  validateApplied(applied, schema);
+  const writer = createWriter(manager, 'Apply', applied.apiVersion, subresource);
+  const owners = findOwners(request);
+  const previousOwner = owners.find((owner) => isSameWriter(owner, writer));
+  const others = owners.filter((owner) => owner !== previousOwner);
+  const fields = keepWritable(listFields(applied, schema), subresource);
 
   const before = writeOwners(live ?? {}, []);
-  const merged = mergeValues(before, applied, place);
-  const owned = unite(fields, ...others.map((owner) => owner.fields));
-  const after = pruneFields(merged, place, former?.fields ?? nothing, owned) as Unstructured;
+  const merged = mergeValues(before, applied, schema);
+  const owned = union(fields, ...others.map((owner) => owner.fields));
+  const after = pruneFields(
+    merged,
+    schema,
+    previousOwner?.fields ?? noFields,
+    owned,
+  ) as Unstructured;
 
-  const changes = keepWritableChanges(compareValues(before, after, place), subresource);
-  const taken = unite(changes.added, changes.modified);
+  const changes = keepWritableChanges(compareValues(before, after, schema), subresource);
+  const claimed = union(changes.added, changes.modified);
   if (!force)
-    refuseConflicts(
+    throwOnConflicts(
       others,
-      taken,
-      manager === 'kubectl' ? listLastApplied(before, place) : nothing,
+      claimed,
+      manager === 'kubectl' ? listLastApplied(before, schema) : noFields,
     );
 
-  const lost = unite(taken, changes.removed);
-  const time = lost.size > 0 ? stamp(now) : former?.time && { time: former.time };
+  const lost = union(claimed, changes.removed);
+  const time = lost.size > 0 ? timeField(now) : previousOwner?.time && { time: previousOwner.time };
   return writeOwners(manager === 'kubectl' ? updateLastApplied(after, applied) : after, [
     ...others.map((owner) => ({ ...owner, fields: subtract(owner.fields, lost) })),
     { ...writer, ...time, fields: stripFields(fields) },
   ]);
 }
 
-const nothing: FieldSet = new Set();
+const noFields: FieldSet = new Set();
 
-function checkApplied(applied: Unstructured, place: Place): void {
+function validateApplied(applied: Unstructured, schema: MergeSchema): void {
   if (applied.metadata?.managedFields) throw badRequest('metadata.managedFields must be nil');
-  const mistake = findKeyMistake(applied, place);
-  if (!mistake) return;
+  const keyError = findKeyError(applied, schema);
+  if (!keyError) return;
   const { apiVersion, kind, metadata: { namespace = '', name = '' } = {} } = applied;
   const object = `${namespace}/${name}; ${apiVersion}, Kind=${kind}`;
-  const message = `failed to create typed patch object (${object}): ${mistake}`;
+  const message = `failed to create typed patch object (${object}): ${keyError}`;
   throw new ApiError({ code: 500, message });
 }
 
-/** Whatever is there before anybody is tracked gets an owner, so that a first apply meets conflicts too. */
-function findOwners({ live, type, now }: Application): Owner[] {
-  const known = readOwners(live) ?? [];
-  if (!live || known.length > 0) return known;
-  const writer = describeWriter('before-first-apply', 'Update', live.apiVersion);
-  return passOwnership([], writer, { before: undefined, after: live, type }, now);
+/**
+ * Assigns the fields of an untracked object to a placeholder manager, so that the first apply can
+ * conflict too.
+ */
+function findOwners({ live, type, now }: ApplyRequest): Owner[] {
+  const owners = readOwners(live) ?? [];
+  if (!live || owners.length > 0) return owners;
+  const writer = createWriter('before-first-apply', 'Update', live.apiVersion);
+  return transferOwnership([], writer, { before: undefined, after: live, type }, now);
 }
 
-/** All conflicts may be fine because of what `kubectl` did before; a part of them helps nobody. */
-function refuseConflicts(others: readonly Owner[], taken: FieldSet, allowed: FieldSet): void {
+/**
+ * Throws ApiError 409 for conflicts, except on the `allowed` fields, which `kubectl` set with
+ * client-side apply.
+ */
+function throwOnConflicts(others: readonly Owner[], claimed: FieldSet, allowed: FieldSet): void {
   const conflicts = others
-    .map((owner) => ({ owner, fields: subtract(intersect(owner.fields, taken), allowed) }))
+    .map((owner) => ({ owner, fields: subtract(intersect(owner.fields, claimed), allowed) }))
     .filter(({ fields }) => fields.size > 0);
   if (conflicts.length > 0) throw applyConflict(conflicts);
 }

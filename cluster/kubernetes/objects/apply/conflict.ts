@@ -1,29 +1,32 @@
 import { ApiError } from 'course/kit';
-import { type FieldSet, tellPath } from './fields/field-set.ts';
+import { type FieldSet, formatPath } from './fields/field-set.ts';
 import type { Owner } from './owners.ts';
 
-/** Fields that somebody else owns, and that would change. */
+/** Fields that an apply would change but another manager owns. */
 export interface Conflict {
   readonly owner: Owner;
   readonly fields: FieldSet;
 }
 
-/** 409: others own what is applied. Upstream: apimachinery pkg/util/managedfields/internal/conflict.go. */
+/**
+ * Creates the 409 error for apply conflicts.
+ * Upstream: apimachinery pkg/util/managedfields/internal/conflict.go.
+ */
 export function applyConflict(conflicts: readonly Conflict[]): ApiError {
-  const found = conflicts
+  const byManager = conflicts
     .map(({ owner, fields }) => ({
-      manager: tellOwner(owner),
-      paths: [...fields].sort().map(tellPath),
+      manager: formatOwner(owner),
+      paths: [...fields].sort().map(formatPath),
     }))
     .sort((a, b) => (a.manager < b.manager ? -1 : 1));
-  const causes = found.flatMap(({ manager, paths }) =>
+  const causes = byManager.flatMap(({ manager, paths }) =>
     paths.map((field) => ({
       reason: 'FieldManagerConflict',
       message: `conflict with ${manager}`,
       field,
     })),
   );
-  const lists = found.map(({ manager, paths }) =>
+  const lists = byManager.map(({ manager, paths }) =>
     [`conflicts with ${manager}:`, ...paths.map((path) => `- ${path}`)].join('\n'),
   );
   const [first] = causes;
@@ -34,8 +37,8 @@ export function applyConflict(conflicts: readonly Conflict[]): ApiError {
   return new ApiError({ code: 409, reason: 'Conflict', message, details: { causes } });
 }
 
-function tellOwner({ manager, operation, apiVersion, subresource }: Owner): string {
+function formatOwner({ manager, operation, apiVersion, subresource }: Owner): string {
   const name = JSON.stringify(manager);
-  const place = subresource ? ` with subresource ${JSON.stringify(subresource)}` : '';
-  return `${name}${place}${operation === 'Update' ? ` using ${apiVersion}` : ''}`;
+  const subresourceText = subresource ? ` with subresource ${JSON.stringify(subresource)}` : '';
+  return `${name}${subresourceText}${operation === 'Update' ? ` using ${apiVersion}` : ''}`;
 }

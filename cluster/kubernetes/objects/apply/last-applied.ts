@@ -1,24 +1,28 @@
 import type { Unstructured } from 'course/kit';
 import { compareValues } from './fields/compare-values.ts';
-import { type FieldSet, subtract, unite } from './fields/field-set.ts';
+import { type FieldSet, subtract, union } from './fields/field-set.ts';
 import { listFields } from './fields/list-fields.ts';
-import type { Place } from './fields/place.ts';
+import type { MergeSchema } from './fields/place.ts';
 
 const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * The fields that `kubectl apply` has set without server-side apply, and that are still as it left them. `kubectl` may take
- * them over. Upstream: apimachinery pkg/util/managedfields/internal/lastappliedmanager.go.
+ * Returns the fields that a client-side `kubectl apply` set and that haven't changed since.
+ * `kubectl` may take them over without a conflict.
+ * Upstream: apimachinery pkg/util/managedfields/internal/lastappliedmanager.go.
  */
-export function listLastApplied(live: Unstructured, place: Place): FieldSet {
+export function listLastApplied(live: Unstructured, schema: MergeSchema): FieldSet {
   const text = live.metadata?.annotations?.[annotation];
   const last = text ? parseObject(text) : undefined;
   if (!last || last.apiVersion !== live.apiVersion) return new Set();
-  const { added, modified, removed } = compareValues(last, live, place);
-  return subtract(listFields(last, place), unite(added, modified, removed));
+  const { added, modified, removed } = compareValues(last, live, schema);
+  return subtract(listFields(last, schema), union(added, modified, removed));
 }
 
-/** Keeps the annotation up to date where there is one, so that `kubectl apply` works with and without `--server-side`. */
+/**
+ * Updates the last-applied annotation if the object has one, so that `kubectl apply` works with and
+ * without `--server-side`.
+ */
 export function updateLastApplied(object: Unstructured, applied: Unstructured): Unstructured {
   const { metadata } = object;
   if (!metadata?.annotations?.[annotation]) return object;
@@ -26,11 +30,11 @@ export function updateLastApplied(object: Unstructured, applied: Unstructured): 
   return { ...object, metadata: { ...metadata, annotations } };
 }
 
-/** As kubectl writes it. With another text, its next `apply` would find a change where there is none. */
+/** Serializes exactly as kubectl does. Otherwise, its next `apply` would see a spurious change. */
 function encodeApplied({ metadata = {}, ...applied }: Unstructured): string {
   const { [annotation]: _, ...annotations } = metadata.annotations ?? {};
-  const own = metadata.annotations ? { ...metadata, annotations } : metadata;
-  const text = JSON.stringify({ ...applied, metadata: own }, (_, value: unknown) =>
+  const cleanedMetadata = metadata.annotations ? { ...metadata, annotations } : metadata;
+  const text = JSON.stringify({ ...applied, metadata: cleanedMetadata }, (_, value: unknown) =>
     sortFields(value),
   );
   return `${text.replace(/[<>&\u2028\u2029]/g, escapeCharacter)}\n`;

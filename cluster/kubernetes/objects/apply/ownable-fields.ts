@@ -1,8 +1,11 @@
 import type { Comparison } from './fields/compare-values.ts';
 import { type FieldSet, isWithin, joinPath, subtract } from './fields/field-set.ts';
 
-/** What the apiserver itself decides. Upstream: apimachinery pkg/util/managedfields/internal/stripmeta.go. */
-const ownedByNobody: FieldSet = new Set([
+/**
+ * Fields that the apiserver controls and no manager can own.
+ * Upstream: apimachinery pkg/util/managedfields/internal/stripmeta.go.
+ */
+const unownableFields: FieldSet = new Set([
   'f:apiVersion',
   'f:kind',
   'f:metadata',
@@ -18,18 +21,21 @@ const ownedByNobody: FieldSet = new Set([
   ].map((name) => joinPath('f:metadata', `f:${name}`)),
 ]);
 
-/** The fields of a set that a manager can own. */
+/** Removes the fields that no manager can own. */
 export function stripFields(set: FieldSet): FieldSet {
-  return subtract(set, ownedByNobody);
+  return subtract(set, unownableFields);
 }
 
-/** The fields that a request can change: all but the status, or all but the specification. */
+/**
+ * Keeps the fields that a request can change: everything but `status` for the main resource, and
+ * everything but `spec` for the status subresource.
+ */
 export function keepWritable(set: FieldSet, subresource: string | undefined): FieldSet {
   const ignored = { '': 'f:status', status: 'f:spec' }[subresource ?? ''];
   return ignored ? new Set([...set].filter((path) => !isWithin(path, ignored))) : set;
 }
 
-/** What a request really changes. */
+/** Applies `keepWritable` to each set of a comparison. */
 export function keepWritableChanges(changes: Comparison, subresource?: string): Comparison {
   const keep = (set: FieldSet) => keepWritable(set, subresource);
   return {

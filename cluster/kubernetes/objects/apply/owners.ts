@@ -1,7 +1,7 @@
 import { formatTime, type ManagedFieldsEntry, type Unstructured } from 'course/kit';
 import { decodeFields, encodeFields, type FieldSet } from './fields/field-set.ts';
 
-/** Who owns which fields of an object, and since when. One entry of `metadata.managedFields`. */
+/** A decoded entry of `metadata.managedFields`: a manager and the fields that it owns. */
 export interface Owner {
   readonly manager: string;
   readonly operation: 'Apply' | 'Update';
@@ -11,11 +11,11 @@ export interface Owner {
   readonly fields: FieldSet;
 }
 
-/** Who writes, and how. */
+/** The identity of a field manager. */
 export type Writer = Omit<Owner, 'fields' | 'time'>;
 
-/** Describes who writes. A main resource has no subresource, and says nothing of it. */
-export function describeWriter(
+/** Creates a manager's identity, omitting `subresource` for the main resource. */
+export function createWriter(
   manager: string,
   operation: Writer['operation'],
   apiVersion = 'v1',
@@ -24,13 +24,16 @@ export function describeWriter(
   return { manager, operation, apiVersion, ...(subresource && { subresource }) };
 }
 
-/** The owners of an object's fields; undefined when `managedFields` makes no sense. */
+/** Decodes an object's `managedFields`. Returns undefined if any entry is invalid. */
 export function readOwners(object: Unstructured | undefined): Owner[] | undefined {
   const entries = object?.metadata?.managedFields ?? [];
-  return entries.every(makesSense) ? entries.map(readOwner) : undefined;
+  return entries.every(isValidEntry) ? entries.map(readOwner) : undefined;
 }
 
-/** The object with these owners, in the order of the apiserver. Those without any field are left out. */
+/**
+ * Returns the object with these owners as its `managedFields`, in upstream's order. Omits owners
+ * without fields.
+ */
 export function writeOwners(object: Unstructured, owners: readonly Owner[]): Unstructured {
   const managedFields = owners
     .filter(({ fields }) => fields.size > 0)
@@ -43,7 +46,7 @@ export function writeOwners(object: Unstructured, owners: readonly Owner[]): Uns
   };
 }
 
-/** Whether both are the same manager. One that applies stays the same with another version of the API. */
+/** Returns true if both are the same manager. For an apply, the API version doesn't matter. */
 export function isSameWriter(a: Writer, b: Writer): boolean {
   return (
     a.manager === b.manager &&
@@ -53,12 +56,12 @@ export function isSameWriter(a: Writer, b: Writer): boolean {
   );
 }
 
-/** A time for `managedFields`. */
-export function stamp(now: number): { time: string } {
+/** Returns the `time` field of a `managedFields` entry. */
+export function timeField(now: number): { time: string } {
   return { time: formatTime(now) };
 }
 
-function makesSense({ operation, apiVersion, fieldsType }: ManagedFieldsEntry): boolean {
+function isValidEntry({ operation, apiVersion, fieldsType }: ManagedFieldsEntry): boolean {
   return ['Apply', 'Update'].includes(operation ?? '') && !!apiVersion && fieldsType === 'FieldsV1';
 }
 
@@ -72,7 +75,7 @@ function writeOwner({ fields, ...owner }: Owner): ManagedFieldsEntry {
 
 /** Upstream: apimachinery pkg/util/managedfields/internal/managedfields.go, sortEncodedManagedFields. */
 function compareOwners(a: Owner, b: Owner): number {
-  const toText = ({ operation, time = '', manager, apiVersion, subresource = '' }: Owner) =>
+  const sortKey = ({ operation, time = '', manager, apiVersion, subresource = '' }: Owner) =>
     [operation, time, manager, apiVersion, subresource].join('\0');
-  return toText(a) < toText(b) ? -1 : 1;
+  return sortKey(a) < sortKey(b) ? -1 : 1;
 }

@@ -7,11 +7,11 @@ import { trackFields } from './track-fields.ts';
 const type = findResourceType('pods');
 const [noon, later] = [Date.UTC(2025, 0, 1, 12), Date.UTC(2025, 0, 1, 13)];
 
-describe('the owners of fields after a write', () => {
-  const made = track(undefined, pod({ labels: { app: 'web' } }, { nodeName: 'a' }));
+describe('tracking managed fields on a write', () => {
+  const created = track(undefined, pod({ labels: { app: 'web' } }, { nodeName: 'a' }));
 
-  it('are noted for a new object, without what the apiserver decides', () => {
-    expect(made.metadata?.managedFields).toEqual([
+  it("records a new object's fields, except those that the apiserver controls", () => {
+    expect(created.metadata?.managedFields).toEqual([
       {
         manager: 'ann',
         operation: 'Update',
@@ -26,14 +26,14 @@ describe('the owners of fields after a write', () => {
     ]);
   });
 
-  it('stay as they are, with their times, when nothing changes', () => {
-    expect(track(made, made, { manager: 'bob', now: later })).toEqual(made);
-    const { managedFields: _, ...metadata } = made.metadata!;
-    expect(track(made, { ...made, metadata }, { now: later })).toEqual(made);
+  it('keeps managers and timestamps when nothing changes', () => {
+    expect(track(created, created, { manager: 'bob', now: later })).toEqual(created);
+    const { managedFields: _, ...metadata } = created.metadata!;
+    expect(track(created, { ...created, metadata }, { now: later })).toEqual(created);
   });
 
-  it('change for the fields that change, and for no others', () => {
-    const moved = track(made, pod({ labels: { app: 'web' } }, { nodeName: 'b' }), {
+  it('transfers only the fields that change', () => {
+    const moved = track(created, pod({ labels: { app: 'web' } }, { nodeName: 'b' }), {
       manager: 'bob',
       now: later,
     });
@@ -43,61 +43,69 @@ describe('the owners of fields after a write', () => {
     ]);
   });
 
-  it('lose what is removed, and go with their last field', () => {
-    const bare = track(made, pod({}, undefined), { manager: 'bob' });
-    expect(bare.metadata).toEqual({ name: 'web' });
+  it('drops removed fields, and a manager along with its last field', () => {
+    const emptied = track(created, pod({}, undefined), { manager: 'bob' });
+    expect(emptied.metadata).toEqual({ name: 'web' });
   });
 
-  it('are noted apart for the status', () => {
-    const running = { ...made, status: { phase: 'Running' } };
-    expect(track(made, running)).toEqual(running);
-    const told = track(made, running, { manager: 'kubelet', subresource: 'status' });
-    expect(told.metadata?.managedFields?.[1]).toMatchObject({
+  it('tracks the status subresource separately', () => {
+    const running = { ...created, status: { phase: 'Running' } };
+    expect(track(created, running)).toEqual(running);
+    const reported = track(created, running, { manager: 'kubelet', subresource: 'status' });
+    expect(reported.metadata?.managedFields?.[1]).toMatchObject({
       manager: 'kubelet',
       subresource: 'status',
       fieldsV1: { 'f:status': { 'f:phase': {} } },
     });
   });
 
-  it('can be written by a client, as kubectl does when it changes to server-side apply', () => {
-    const [entry] = made.metadata!.managedFields!;
+  it('accepts managedFields from a client, as kubectl sends them when it migrates to server-side apply', () => {
+    const [entry] = created.metadata!.managedFields!;
     const managedFields = [{ ...entry, manager: 'kubectl', operation: 'Apply' }];
-    const written = { ...made, metadata: { ...made.metadata, managedFields } };
-    expect(track(made, written)).toEqual(written);
+    const written = { ...created, metadata: { ...created.metadata, managedFields } };
+    expect(track(created, written)).toEqual(written);
     const applied = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' } };
     const next = applyObject({ live: written, applied, manager: 'kubectl', type, now: later });
     expect(next).toEqual({ ...applied });
   });
 
-  it('are not taken from a client that writes nonsense, or writes them along with a status', () => {
+  it('ignores managedFields that are invalid or sent with a status update', () => {
     const managedFields = [{ manager: 'eve', operation: 'Steal' }];
-    const written = { ...made, metadata: { ...made.metadata, managedFields } };
-    expect(track(made, written)).toEqual(made);
-    const good = [{ ...made.metadata!.managedFields![0], manager: 'eve' }];
-    const sneaked = { ...made, metadata: { ...made.metadata, managedFields: good } };
-    expect(track(made, sneaked, { subresource: 'status' })).toEqual(made);
+    const written = { ...created, metadata: { ...created.metadata, managedFields } };
+    expect(track(created, written)).toEqual(created);
+    const validEntries = [{ ...created.metadata!.managedFields![0], manager: 'eve' }];
+    const withStatusUpdate = {
+      ...created,
+      metadata: { ...created.metadata, managedFields: validEntries },
+    };
+    expect(track(created, withStatusUpdate, { subresource: 'status' })).toEqual(created);
   });
 
-  it('are thrown away by an empty list, and then nobody is tracked', () => {
-    const reset = track(made, { ...made, metadata: { ...made.metadata, managedFields: [] } });
+  it('stops tracking after managedFields is set to an empty list', () => {
+    const reset = track(created, {
+      ...created,
+      metadata: { ...created.metadata, managedFields: [] },
+    });
     expect(reset.metadata).not.toHaveProperty('managedFields');
     const changed = track(reset, pod({}, { nodeName: 'c' }));
     expect(changed.metadata).not.toHaveProperty('managedFields');
   });
 
-  it('are noted for entries with the same key as if they were one', () => {
+  it('treats list items with the same key as one field', () => {
     const env = (...values: string[]) =>
       pod({}, { containers: [{ name: 'a', env: values.map((value) => ({ name: 'X', value })) }] });
-    const twice = track(undefined, env('1', '2'));
-    expect(twice.spec).toEqual(env('1', '2').spec);
-    expect(track(twice, env('1', '2'), { manager: 'bob' })).toEqual(twice);
-    expect(track(twice, env('1', '3'), { manager: 'bob' }).metadata?.managedFields).toHaveLength(2);
+    const duplicated = track(undefined, env('1', '2'));
+    expect(duplicated.spec).toEqual(env('1', '2').spec);
+    expect(track(duplicated, env('1', '2'), { manager: 'bob' })).toEqual(duplicated);
+    expect(
+      track(duplicated, env('1', '3'), { manager: 'bob' }).metadata?.managedFields,
+    ).toHaveLength(2);
   });
 });
 
-function track(before: Unstructured | undefined, after: Unstructured, more: object = {}) {
+function track(before: Unstructured | undefined, after: Unstructured, overrides: object = {}) {
   const write = { before, after, manager: 'ann', operation: 'Update', type, now: noon } as const;
-  return trackFields({ ...write, ...more });
+  return trackFields({ ...write, ...overrides });
 }
 
 function pod(metadata: object, spec: object | undefined): Unstructured {

@@ -1,26 +1,26 @@
 import type { Unstructured } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { compareValues } from './fields/compare-values.ts';
-import { subtract, unite } from './fields/field-set.ts';
-import { placeOfObject } from './fields/place.ts';
+import { subtract, union } from './fields/field-set.ts';
+import { getObjectSchema } from './fields/place.ts';
 import { keepWritableChanges, stripFields } from './ownable-fields.ts';
 import {
-  describeWriter,
+  createWriter,
   isSameWriter,
   type Owner,
   readOwners,
-  stamp,
+  timeField,
   type Writer,
   writeOwners,
 } from './owners.ts';
 
-/** A write that is no server-side apply. */
+/** Any write other than a server-side apply. */
 export interface TrackedWrite {
-  /** What is stored; undefined for a create. */
+  /** The stored object, or undefined for a create. */
   readonly before: Unstructured | undefined;
-  /** What shall be stored. */
+  /** The object to store. */
   readonly after: Unstructured;
-  /** The field manager that the request names. */
+  /** The request's field manager. */
   readonly manager: string;
   readonly operation: 'Update';
   /** Undefined for a custom resource. */
@@ -31,42 +31,49 @@ export interface TrackedWrite {
 }
 
 /**
- * Notes in `metadata.managedFields` who owns what after a write. What does not change keeps its owners and their times.
+ * Updates `metadata.managedFields` for a write. Unchanged fields keep their managers and
+ * timestamps.
  * Upstream: apimachinery pkg/util/managedfields/internal/fieldmanager.go, Update.
  */
 export function trackFields(write: TrackedWrite): Unstructured {
   const { before, after, manager, operation, subresource, now } = write;
-  const known = chooseOwners(write);
-  // An object whose owners were thrown away is not tracked again before somebody applies it.
-  if (before && known.length === 0) return writeOwners(after, []);
-  const writer = describeWriter(manager, operation, after.apiVersion, subresource);
-  return writeOwners(after, passOwnership(known, writer, write, now));
+  const currentOwners = chooseOwners(write);
+  // Once its `managedFields` have been cleared, an object isn't tracked again until the next apply.
+  if (before && currentOwners.length === 0) return writeOwners(after, []);
+  const writer = createWriter(manager, operation, after.apiVersion, subresource);
+  return writeOwners(after, transferOwnership(currentOwners, writer, write, now));
 }
 
-/** The owners after a write, by the fields that it changes. */
-export function passOwnership(
-  known: readonly Owner[],
+/** Transfers the fields that a write changes to its writer, and returns the new owners. */
+export function transferOwnership(
+  currentOwners: readonly Owner[],
   writer: Writer,
   { before, after, type }: Pick<TrackedWrite, 'before' | 'after' | 'type'>,
   now: number,
 ): Owner[] {
-  const all = compareValues(before ?? {}, after, placeOfObject(type));
-  const { added, modified, removed } = keepWritableChanges(all, writer.subresource);
-  const taken = stripFields(unite(added, modified));
-  const lost = unite(added, modified, removed);
-  const owners = known.map((owner) => ({ ...owner, fields: subtract(owner.fields, lost) }));
-  if (taken.size === 0) return owners;
-  const former = owners.find((owner) => isSameWriter(owner, writer));
-  const fields = unite(former?.fields ?? [], taken);
-  return [...owners.filter((owner) => owner !== former), { ...writer, ...stamp(now), fields }];
+  const changes = compareValues(before ?? {}, after, getObjectSchema(type));
+  const { added, modified, removed } = keepWritableChanges(changes, writer.subresource);
+  const claimed = stripFields(union(added, modified));
+  const lost = union(added, modified, removed);
+  const owners = currentOwners.map((owner) => ({ ...owner, fields: subtract(owner.fields, lost) }));
+  if (claimed.size === 0) return owners;
+  const previousOwner = owners.find((owner) => isSameWriter(owner, writer));
+  const fields = union(previousOwner?.fields ?? [], claimed);
+  return [
+    ...owners.filter((owner) => owner !== previousOwner),
+    { ...writer, ...timeField(now), fields },
+  ];
 }
 
-/** A client may write the owners itself, but not along with a subresource. An empty list throws them away. */
+/**
+ * Returns the owners to start from. A client may set `managedFields` itself, except through a
+ * subresource, and an empty list clears them.
+ */
 function chooseOwners({ before, after, subresource }: TrackedWrite): Owner[] {
   const live = readOwners(before) ?? [];
-  const written = after.metadata?.managedFields;
-  if (subresource || !written) return live;
-  const isReset = written.every((entry) => Object.keys(entry).length === 0) && written.length < 2;
+  const sent = after.metadata?.managedFields;
+  if (subresource || !sent) return live;
+  const isReset = sent.every((entry) => Object.keys(entry).length === 0) && sent.length < 2;
   if (isReset) return [];
   return readOwners(after) ?? live;
 }

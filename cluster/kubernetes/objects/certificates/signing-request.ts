@@ -1,19 +1,19 @@
 import { fromBase64, utf8 } from 'course/kit';
 import { type DerValue, readDer, readIdentifier } from './read-der.ts';
 
-/** What somebody asks for who wants a certificate. Parts of it stand here as they came, in DER. */
+/** A parsed PKCS #10 certificate request. The byte fields hold raw DER. */
 export interface SigningRequest {
   readonly subject: Uint8Array;
-  /** The subject's CN, the last if there are several: a user's name. */
+  /** The subject's CN, which is the user name. If there are several, the last one wins. */
   readonly commonName: string;
-  /** The subject's O values: a user's groups. */
+  /** The subject's O values, which are the user's groups. */
   readonly organizations: readonly string[];
   readonly publicKey: Uint8Array;
-  /** Other names of the subject. */
+  /** The subject alternative names. */
   readonly names: readonly SubjectName[];
-  /** What the owner of the key has signed. */
+  /** The bytes that the signature covers. */
   readonly signed: Uint8Array;
-  /** `1.2.840.113549.1.1.11` is RSA with SHA-256. */
+  /** The signature algorithm's OID. For example, `1.2.840.113549.1.1.11` is RSA with SHA-256. */
   readonly algorithm: string;
   readonly signature: Uint8Array;
 }
@@ -23,7 +23,7 @@ export interface SubjectName {
   readonly whole: Uint8Array;
 }
 
-const identifiers = {
+const oids = {
   commonName: '2.5.4.3',
   organization: '2.5.4.10',
   extensionRequest: '1.2.840.113549.1.9.14',
@@ -38,8 +38,9 @@ const nameTypes: Readonly<Record<number, SubjectName['type']>> = {
 };
 
 /**
- * Reads the `spec.request` of a CertificateSigningRequest: base64 of the text that `openssl req -new` writes. Throws Error with what
- * is wrong. Nobody has looked yet whether the signature is right. Upstream: RFC 2986.
+ * Parses a CertificateSigningRequest's `spec.request`, the base64-encoded output of
+ * `openssl req -new`. Throws if it's malformed. Doesn't verify the signature.
+ * Upstream: RFC 2986.
  */
 export function readSigningRequest(request: string): SigningRequest {
   const [content, algorithm, signature] = children(readDer(readPem(request))[0]);
@@ -47,17 +48,17 @@ export function readSigningRequest(request: string): SigningRequest {
   if (!subject || !publicKey || !algorithm || !signature)
     throw new Error('asn1: structure error: not a certificate request');
   const parts = children(subject).flatMap((set) => children(set).map(children));
-  const textsOf = (identifier: string) =>
-    parts.filter(([type]) => isCalled(type, identifier)).map(([, text]) => utf8(text!.content));
+  const valuesOf = (oid: string) =>
+    parts.filter(([type]) => hasOid(type, oid)).map(([, text]) => utf8(text!.content));
   return {
     subject: subject.whole,
-    commonName: textsOf(identifiers.commonName).at(-1) ?? '',
-    organizations: textsOf(identifiers.organization),
+    commonName: valuesOf(oids.commonName).at(-1) ?? '',
+    organizations: valuesOf(oids.organization),
     publicKey: publicKey.whole,
     names: readNames(attributes[0]),
     signed: content!.whole,
     algorithm: readIdentifier(children(algorithm)[0]!.content),
-    // The first byte says how many bits of the last one do not count: none.
+    // Skip the first byte, the number of unused bits, which is always 0.
     signature: signature.content.subarray(1),
   };
 }
@@ -70,13 +71,13 @@ function readPem(request: string): Uint8Array {
   return fromBase64(body.replace(/\s/g, ''));
 }
 
-/** The other names are one of the extensions that the certificate is to have, and those are an attribute of the request. */
+/** Reads the subject alternative names from the request's extensionRequest attribute. */
 function readNames(attributes: DerValue | undefined): SubjectName[] {
-  const asked = children(attributes)
+  const extensionRequest = children(attributes)
     .map(children)
-    .find(([type]) => isCalled(type, identifiers.extensionRequest));
-  const extensions = children(children(asked?.[1])[0]).map(children);
-  const names = extensions.find(([type]) => isCalled(type, identifiers.alternativeNames))?.at(-1);
+    .find(([type]) => hasOid(type, oids.extensionRequest));
+  const extensions = children(children(extensionRequest?.[1])[0]).map(children);
+  const names = extensions.find(([type]) => hasOid(type, oids.alternativeNames))?.at(-1);
   return children(names && readDer(names.content)[0]).map(({ tag, whole }) => ({
     type: nameTypes[tag] ?? 'other',
     whole,
@@ -87,6 +88,6 @@ function children(value: DerValue | undefined): DerValue[] {
   return value ? readDer(value.content) : [];
 }
 
-function isCalled(type: DerValue | undefined, identifier: string): boolean {
-  return type !== undefined && readIdentifier(type.content) === identifier;
+function hasOid(type: DerValue | undefined, oid: string): boolean {
+  return type !== undefined && readIdentifier(type.content) === oid;
 }

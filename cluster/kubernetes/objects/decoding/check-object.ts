@@ -3,19 +3,20 @@ import type { ApiType } from '#apimachinery';
 import { findKindType } from '#apimachinery';
 import { type Reading, readObject } from './read-fields.ts';
 
-/** What a server does about fields that it does not know, or that stand there twice. */
+/** How the server treats unknown and duplicate fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
-/** An object as a registry takes it. */
+/** An object that's ready for the registry. */
 export interface DecodedObject {
   readonly object: Unstructured;
-  /** For headers `Warning`: `unknown field "spec.replicaz"`. */
+  /** Messages for `Warning` headers, such as `unknown field "spec.replicaz"`. */
   readonly warnings: string[];
 }
 
 /**
- * An object as its type has it, for example after a patch. Of a custom resource, which has no type, only the metadata is read.
- * Throws Error with the real server's text for a wrong type, and for an unknown field if the validation is strict.
+ * Checks an object against its type and normalizes it, for example after a patch. For a custom
+ * resource, which has no type, only the metadata is checked. Throws upstream's error for a type
+ * mismatch, and for an unknown field under strict validation.
  */
 export function checkObject(
   object: JsonObject,
@@ -25,14 +26,14 @@ export function checkObject(
 ): DecodedObject {
   const complaints = new Set<string>();
   const reading = { repeated, complaints };
-  const read = type ? readObject(object, type, reading) : readCustomObject(object, reading);
+  const decoded = type ? readObject(object, type, reading) : readCustomObject(object, reading);
   if (validation === 'Strict' && complaints.size > 0)
     throw new Error(`strict decoding error: ${[...complaints].join(', ')}`);
-  return { object: read, warnings: validation === 'Warn' ? [...complaints] : [] };
+  return { object: decoded, warnings: validation === 'Warn' ? [...complaints] : [] };
 }
 
-const onlyMetadata = findKindType('v1', 'PartialObjectMetadata')!;
+const metadataOnlyType = findKindType('v1', 'PartialObjectMetadata')!;
 
 function readCustomObject({ metadata, ...fields }: JsonObject, reading: Reading): JsonObject {
-  return { ...fields, ...readObject({ metadata }, onlyMetadata, reading) };
+  return { ...fields, ...readObject({ metadata }, metadataOnlyType, reading) };
 }

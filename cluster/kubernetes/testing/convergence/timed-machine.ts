@@ -50,11 +50,12 @@ export class TimedMachine extends FakeMachine {
     if (order.do === 'start-container' && order.container.command?.[0] === 'sleep')
       exitIn(order.id, Number(order.container.command[1]));
     if (order.do === 'remove-pod')
-      for (const { id, pod } of this.ordered('start-container'))
+      for (const { id, pod } of this.commandsOfType('start-container'))
         if (pod.uid === order.uid) exitIn(id, 0, 137);
     if (order.do !== 'stop-container') return false;
     const [signalHandling] =
-      this.ordered('start-container').find(({ id }) => id === order.id)?.container.args ?? [];
+      this.commandsOfType('start-container').find(({ id }) => id === order.id)?.container.args ??
+      [];
     if (signalHandling === 'ignore-sigterm') exitIn(order.id, order.gracePeriodSeconds, 137);
     if (signalHandling === 'trap-sigterm') exitIn(order.id, 2, 0);
     return signalHandling !== undefined;

@@ -11,7 +11,7 @@ import {
   type StringMap,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
-import { findPodSpec, makesPods } from '../../../objects/find-pod-spec.ts';
+import { findPodSpec, hasPodSpec } from '../../../objects/find-pod-spec.ts';
 import { isNamespace } from '../request.ts';
 import { securityChecks } from './checks.ts';
 import { listContainers, pluralize } from './describe-violations.ts';
@@ -35,7 +35,7 @@ export function podSecurity({ namespaces, client, warn }: PodSecurityOptions): A
     name: 'PodSecurity',
     handles: ({ operation, resource }) =>
       (operation === 'CREATE' || operation === 'UPDATE') &&
-      (isNamespace(resource) || makesPods(resource.resource)),
+      (isNamespace(resource) || hasPodSpec(resource.resource)),
     check(request) {
       const { resource, name, object = {}, oldObject } = request;
       if (isNamespace(resource)) return validateNamespace(request, client(), warn);

@@ -1,5 +1,5 @@
 import type { ApiResource, Stored, Unstructured } from 'course/kit';
-import { writeEmptyFields } from '../../../objects/empty-fields.ts';
+import { normalizeEmptyFields } from '../../../objects/empty-fields.ts';
 import type { Catalog } from '../../catalog/catalog.ts';
 import type { ServedResource } from '../../catalog/served-resource.ts';
 import { convertObjects, isConverted } from '../../crd/conversion/convert-objects.ts';
@@ -22,7 +22,9 @@ export function convertRequest(
 ): DetailedRequest {
   const { object, oldObject, requested = request.resource } = request;
   const convert = (each: Unstructured) =>
-    writeEmptyFields(convertObject(each, resource.apiVersion, request, context)) as Unstructured;
+    normalizeEmptyFields(
+      convertObject(each, resource.apiVersion, request, context),
+    ) as Unstructured;
   return {
     ...request,
     resource,

@@ -9,7 +9,7 @@ import {
   type ValidatingWebhookConfiguration,
   type Webhook,
 } from 'course/kit';
-import { keepEmptyFields } from '../../../objects/empty-fields.ts';
+import { restoreEmptyFields } from '../../../objects/empty-fields.ts';
 import type { TimeWebhook } from '../../../prometheus/webhook-metrics.ts';
 import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { meetsConditions } from '../cel/match-conditions.ts';
@@ -132,7 +132,10 @@ function mutate(webhook: Webhook, request: DetailedRequest, context: WebhookCont
     sendReview(webhook, versioned, true, context),
   );
   if (!patched) return object;
-  return keepEmptyFields(convertObject(patched, object.apiVersion ?? '', request, context), object);
+  return restoreEmptyFields(
+    convertObject(patched, object.apiVersion ?? '', request, context),
+    object,
+  );
 }
 
 /**

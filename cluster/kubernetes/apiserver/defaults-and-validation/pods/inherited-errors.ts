@@ -7,7 +7,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { findObject } from '#small-cluster';
-import { makesPods } from '../../../objects/find-pod-spec.ts';
+import { hasPodSpec } from '../../../objects/find-pod-spec.ts';
 import { findTemplate } from './find-template.ts';
 import { checkTemplate } from './pod-templates.ts';
 
@@ -22,7 +22,7 @@ export function dropInheritedErrors(
 ): readonly FieldError[] {
   const { kind = '', name = '', uid } = controllerOf(object) ?? {};
   const resource = `${kind.toLowerCase()}s` as ResourceName;
-  if (errors.length === 0 || !makesPods(resource)) return errors;
+  if (errors.length === 0 || !hasPodSpec(resource)) return errors;
   const owner = findObject(registries(), resource, object.metadata?.namespace ?? '', name);
   const found =
     owner && owner.metadata.uid === uid && findTemplate(resource, owner as Unstructured);

@@ -1,52 +1,62 @@
 import { deepEqual } from 'course/kit';
 import { extendPath } from './field-set.ts';
-import { type Part, type Parts, splitValue } from './parts.ts';
-import { type Place, whole } from './place.ts';
+import { type Child, type Children, splitValue } from './parts.ts';
+import { atomicSchema, type MergeSchema } from './place.ts';
 
-/** The fields in which two objects differ. Each stands in one of the sets. */
+/** The paths at which two objects differ. Each path is in exactly one set. */
 export interface Comparison {
   readonly added: ReadonlySet<string>;
   readonly modified: ReadonlySet<string>;
   readonly removed: ReadonlySet<string>;
 }
 
-/** Finds out what a write changes. Upstream: structured-merge-diff typed/compare.go. */
-export function compareValues(before: unknown, after: unknown, place: Place): Comparison {
-  const found = {
+/**
+ * Computes which fields a write adds, modifies and removes.
+ * Upstream: structured-merge-diff typed/compare.go.
+ */
+export function compareValues(before: unknown, after: unknown, schema: MergeSchema): Comparison {
+  const comparison = {
     added: new Set<string>(),
     modified: new Set<string>(),
     removed: new Set<string>(),
   };
-  compare(before, after, place, '', (kind, path) => path !== '' && found[kind].add(path));
-  return found;
+  compare(before, after, schema, '', (kind, path) => path !== '' && comparison[kind].add(path));
+  return comparison;
 }
 
 type Report = (kind: keyof Comparison, path: string) => void;
 
-function compare(before: unknown, after: unknown, place: Place, path: string, report: Report) {
-  const [old, parts] = [splitValue(before, place), splitValue(after, place)];
-  const isWhole = (before !== undefined && !old) || (after !== undefined && !parts);
-  if (!isWhole && (old?.size || parts?.size)) compareParts(old, parts, path, report);
+function compare(
+  before: unknown,
+  after: unknown,
+  schema: MergeSchema,
+  path: string,
+  report: Report,
+) {
+  const [oldChildren, newChildren] = [splitValue(before, schema), splitValue(after, schema)];
+  const isAtomic = (before !== undefined && !oldChildren) || (after !== undefined && !newChildren);
+  if (!isAtomic && (oldChildren?.size || newChildren?.size))
+    compareChildren(oldChildren, newChildren, path, report);
   else if (before !== undefined && after !== undefined && !deepEqual(before, after))
     report('modified', path);
   if (before === undefined) report('added', path);
   else if (after === undefined) report('removed', path);
 }
 
-function compareParts(
-  old: Parts | undefined,
-  parts: Parts | undefined,
+function compareChildren(
+  oldChildren: Children | undefined,
+  newChildren: Children | undefined,
   path: string,
   report: Report,
 ) {
-  for (const element of new Set([...(old?.keys() ?? []), ...(parts?.keys() ?? [])])) {
-    const [before, after] = [old?.get(element), parts?.get(element)];
-    const place = findCommonPlace(before, after);
-    compare(before?.value, after?.value, place, extendPath(path, element), report);
+  for (const element of new Set([...(oldChildren?.keys() ?? []), ...(newChildren?.keys() ?? [])])) {
+    const [before, after] = [oldChildren?.get(element), newChildren?.get(element)];
+    const schema = findCommonSchema(before, after);
+    compare(before?.value, after?.value, schema, extendPath(path, element), report);
   }
 }
 
-function findCommonPlace(before: Part | undefined, after: Part | undefined): Place {
-  if (before?.isRepeated || after?.isRepeated) return whole;
-  return (after ?? before)?.place ?? whole;
+function findCommonSchema(before: Child | undefined, after: Child | undefined): MergeSchema {
+  if (before?.isRepeated || after?.isRepeated) return atomicSchema;
+  return (after ?? before)?.schema ?? atomicSchema;
 }

@@ -1,28 +1,29 @@
 /**
- * Paths to fields of an object: `f:spec`, then `f:replicas`. Entries of lists are `k:{"name":"web"}` or `v:"text"`.
+ * A set of field paths. A path is a sequence of elements, such as `f:spec` and `f:replicas`. List
+ * items are `k:{"name":"web"}` or `v:"text"`.
  * Upstream: structured-merge-diff fieldpath/serialize-pe.go.
  */
 export type FieldSet = ReadonlySet<string>;
 
-/** No name and no JSON text contains it. */
+/** Can't occur in a field name or in JSON. */
 const separator = '\0';
 
-/** The path to what stands below another. The object itself is ''. */
+/** Appends an element to a path. The root path is ''. */
 export function extendPath(path: string, element: string): string {
   return path === '' ? element : `${path}${separator}${element}`;
 }
 
-/** The path to a field: `joinPath('f:metadata', 'f:name')`. */
+/** Builds a path, as in `joinPath('f:metadata', 'f:name')`. */
 export function joinPath(...elements: readonly string[]): string {
   return elements.join(separator);
 }
 
-/** Whether a path leads to another one or below it. */
+/** Returns true if `path` is `outer` or one of its descendants. */
 export function isWithin(path: string, outer: string): boolean {
   return path === outer || path.startsWith(outer + separator);
 }
 
-export function unite(...sets: readonly Iterable<string>[]): FieldSet {
+export function union(...sets: readonly Iterable<string>[]): FieldSet {
   return new Set(sets.flatMap((set) => [...set]));
 }
 
@@ -34,7 +35,7 @@ export function intersect(set: FieldSet, other: FieldSet): FieldSet {
   return new Set([...set].filter((path) => other.has(path)));
 }
 
-/** All that the paths of a set lead through. */
+/** Returns all ancestors of the paths in a set. */
 export function listAncestors(set: FieldSet): FieldSet {
   const ancestors = new Set<string>();
   for (const path of set)
@@ -44,7 +45,7 @@ export function listAncestors(set: FieldSet): FieldSet {
       end = path.lastIndexOf(separator, end - 1)
     ) {
       const ancestor = path.slice(0, end);
-      // Then those above it are known, too.
+      // Its own ancestors have been added already.
       if (ancestors.has(ancestor)) break;
       ancestors.add(ancestor);
     }
@@ -55,7 +56,10 @@ interface FieldTree {
   [element: string]: FieldTree;
 }
 
-/** A set as it stands in `fieldsV1`. What is a path itself and has others below it is marked by a dot. */
+/**
+ * Encodes a set as `fieldsV1`. A path that is in the set and also has descendants is marked with a
+ * dot.
+ */
 export function encodeFields(set: FieldSet): object {
   const root: FieldTree = {};
   const ancestors = listAncestors(set);
@@ -70,23 +74,23 @@ export function encodeFields(set: FieldSet): object {
   return root;
 }
 
-/** Reads `fieldsV1`. */
+/** Decodes `fieldsV1`. */
 export function decodeFields(fields: object, path = ''): FieldSet {
   const entries = Object.entries(fields) as [string, object][];
   if (entries.length === 0) return new Set(path === '' ? [] : [path]);
-  return unite(
+  return union(
     ...entries.map(([element, inner]) =>
       element === '.' ? [path] : decodeFields(inner, extendPath(path, element)),
     ),
   );
 }
 
-/** A path for people: `.spec.template.spec.containers[name="web"].image`. */
-export function tellPath(path: string): string {
-  return path.split(separator).map(tellElement).join('');
+/** Formats a path for display, as in `.spec.template.spec.containers[name="web"].image`. */
+export function formatPath(path: string): string {
+  return path.split(separator).map(formatElement).join('');
 }
 
-function tellElement(element: string): string {
+function formatElement(element: string): string {
   const text = element.slice(2);
   if (element.startsWith('f:')) return `.${text}`;
   if (element.startsWith('v:')) return `[=${text}]`;

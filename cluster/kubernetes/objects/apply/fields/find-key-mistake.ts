@@ -1,23 +1,25 @@
-import { extendPath, tellPath } from './field-set.ts';
+import { extendPath, formatPath } from './field-set.ts';
 import { splitValue } from './parts.ts';
-import type { Place } from './place.ts';
+import type { MergeSchema } from './place.ts';
 
 /**
- * Says where a list has two entries with the same key, or one without a key; undefined when all is well.
+ * Describes the first list item with a duplicate or missing key. Returns undefined if there is
+ * none.
  * Upstream: structured-merge-diff typed/validate.go.
  */
-export function findKeyMistake(value: unknown, place: Place, path = ''): string | undefined {
-  const missing = Array.isArray(value) && findMissingKey(value, place);
-  if (missing) return `${tellPath(path)}: ${missing}`;
-  for (const [element, part] of splitValue(value, place) ?? []) {
-    if (part.isRepeated) return `${tellPath(path)}: duplicate entries for key ${tellPath(element)}`;
-    const mistake = findKeyMistake(part.value, part.place, extendPath(path, element));
-    if (mistake) return mistake;
+export function findKeyError(value: unknown, schema: MergeSchema, path = ''): string | undefined {
+  const missing = Array.isArray(value) && findMissingKey(value, schema);
+  if (missing) return `${formatPath(path)}: ${missing}`;
+  for (const [element, child] of splitValue(value, schema) ?? []) {
+    if (child.isRepeated)
+      return `${formatPath(path)}: duplicate entries for key ${formatPath(element)}`;
+    const error = findKeyError(child.value, child.schema, extendPath(path, element));
+    if (error) return error;
   }
   return undefined;
 }
 
-function findMissingKey(list: readonly object[], { keys }: Place): string | undefined {
+function findMissingKey(list: readonly object[], { keys }: MergeSchema): string | undefined {
   for (const [i, entry] of list.entries()) {
     const key = keys.find((name) => name !== 'protocol' && !(name in entry));
     if (key)

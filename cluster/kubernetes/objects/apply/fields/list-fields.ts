@@ -1,33 +1,37 @@
 import { extendPath, type FieldSet } from './field-set.ts';
 import { splitValue } from './parts.ts';
-import type { Place } from './place.ts';
+import type { MergeSchema } from './place.ts';
 
 /**
- * The fields that whoever applies this value owns: those without parts, and every entry of a map or list.
+ * Returns the fields that a manager owns after applying this value: all leaves, and every map entry
+ * and list item.
  * Upstream: structured-merge-diff typed/tofieldset.go.
  */
-export function listFields(value: unknown, place: Place, path = ''): FieldSet {
-  const found = new Set<string>();
-  walk(value, place, path, (inner, isOwned) => isOwned && found.add(inner));
-  return found;
+export function listFields(value: unknown, schema: MergeSchema, path = ''): FieldSet {
+  const paths = new Set<string>();
+  walk(value, schema, path, (childPath, isOwned) => isOwned && paths.add(childPath));
+  return paths;
 }
 
-/** The fields that have a name in the schema, with and without parts. They come and go with what is in them. */
-export function listNamedFields(value: unknown, place: Place): FieldSet {
-  const found = new Set<string>();
-  walk(value, place, '', (path, _, isNamed) => isNamed && found.add(path));
-  return found;
+/**
+ * Returns all struct fields, whether or not they're leaves. They exist only as long as their
+ * contents do.
+ */
+export function listNamedFields(value: unknown, schema: MergeSchema): FieldSet {
+  const paths = new Set<string>();
+  walk(value, schema, '', (path, _, isNamed) => isNamed && paths.add(path));
+  return paths;
 }
 
 type Visit = (path: string, isOwned: boolean, isNamed: boolean) => void;
 
-function walk(value: unknown, place: Place, path: string, visit: Visit): void {
-  const isNamed = place.form === 'fields' || place.form === 'unknown';
-  for (const [element, part] of splitValue(value, place) ?? []) {
-    const inner = extendPath(path, element);
-    const parts = splitValue(part.value, part.place);
-    const isEmptyObject = parts?.size === 0 && !Array.isArray(part.value);
-    visit(inner, !isNamed || !parts || isEmptyObject, isNamed);
-    walk(part.value, part.place, inner, visit);
+function walk(value: unknown, schema: MergeSchema, path: string, visit: Visit): void {
+  const isNamed = schema.form === 'fields' || schema.form === 'unknown';
+  for (const [element, child] of splitValue(value, schema) ?? []) {
+    const childPath = extendPath(path, element);
+    const grandchildren = splitValue(child.value, child.schema);
+    const isEmptyObject = grandchildren?.size === 0 && !Array.isArray(child.value);
+    visit(childPath, !isNamed || !grandchildren || isEmptyObject, isNamed);
+    walk(child.value, child.schema, childPath, visit);
   }
 }

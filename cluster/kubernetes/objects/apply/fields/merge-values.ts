@@ -1,45 +1,49 @@
-import { joinParts, type Part, type Parts, splitValue } from './parts.ts';
-import type { Place } from './place.ts';
+import { type Child, type Children, joinChildren, splitValue } from './parts.ts';
+import type { MergeSchema } from './place.ts';
 
 /**
- * Puts what is applied into what is there. In lists, the entries that are applied stand in their order, and the others as
- * near as possible to where they stood. Upstream: structured-merge-diff typed/merge.go.
+ * Merges an applied value into the live one. Applied list items keep their order, and the other
+ * items stay as close as possible to their old positions.
+ * Upstream: structured-merge-diff typed/merge.go.
  */
-export function mergeValues(live: unknown, applied: unknown, place: Place): unknown {
-  const [old, parts] = [splitValue(live, place), splitValue(applied, place)];
-  if (!old?.size || !parts) return applied;
+export function mergeValues(live: unknown, applied: unknown, schema: MergeSchema): unknown {
+  const [old, appliedChildren] = [splitValue(live, schema), splitValue(applied, schema)];
+  if (!old?.size || !appliedChildren) return applied;
   const isList = Array.isArray(applied);
-  return joinParts(isList ? mergeLists(old, parts) : mergeFields(old, parts), isList);
+  return joinChildren(
+    isList ? mergeLists(old, appliedChildren) : mergeFields(old, appliedChildren),
+    isList,
+  );
 }
 
-function mergeFields(old: Parts, applied: Parts): Iterable<[string, Part]> {
+function mergeFields(old: Children, applied: Children): Iterable<[string, Child]> {
   const merged = new Map(old);
-  for (const [name, part] of applied) merged.set(name, mergePart(old.get(name), part));
+  for (const [name, child] of applied) merged.set(name, mergeChild(old.get(name), child));
   return merged;
 }
 
-function mergeLists(old: Parts, applied: Parts): Iterable<[string, Part]> {
-  const merged = new Map<string, Part>();
-  const waiting = [...old];
-  /** Takes over the entries that only the cluster has, up to one that is applied as well. */
+function mergeLists(old: Children, applied: Children): Iterable<[string, Child]> {
+  const merged = new Map<string, Child>();
+  const remaining = [...old];
+  /** Copies live-only items up to the next item that both lists share. */
   const takeUntil = (shared?: string) => {
-    while (waiting.length > 0 && waiting[0]![0] !== shared) {
-      const [name, part] = waiting.shift()!;
-      if (!applied.has(name)) merged.set(name, part);
+    while (remaining.length > 0 && remaining[0]![0] !== shared) {
+      const [name, child] = remaining.shift()!;
+      if (!applied.has(name)) merged.set(name, child);
     }
   };
   const shared = [...applied.keys()].filter((name) => old.has(name));
   let next = 0;
-  for (const [name, part] of applied) {
+  for (const [name, child] of applied) {
     takeUntil(shared[next]);
     if (name === shared[next]) next += 1;
-    merged.set(name, mergePart(old.get(name), part));
+    merged.set(name, mergeChild(old.get(name), child));
   }
   takeUntil();
   return merged;
 }
 
-function mergePart(old: Part | undefined, applied: Part): Part {
+function mergeChild(old: Child | undefined, applied: Child): Child {
   if (!old || old.isRepeated) return applied;
-  return { ...applied, value: mergeValues(old.value, applied.value, applied.place) };
+  return { ...applied, value: mergeValues(old.value, applied.value, applied.schema) };
 }

@@ -1,58 +1,67 @@
-import { type Place, whole } from './place.ts';
+import { atomicSchema, type MergeSchema } from './place.ts';
 
-/** A field of an object, or an entry of a map or list. */
-export interface Part {
+/** An object's field, a map entry or a list item. */
+export interface Child {
   readonly value: unknown;
-  readonly place: Place;
-  /** The value is a list of entries with the same key. Nobody should write such, and clusters have them. */
+  readonly schema: MergeSchema;
+  /**
+   * True if `value` is an array of items that share one key. That's invalid, but it occurs in real
+   * clusters.
+   */
   readonly isRepeated?: boolean;
 }
 
-/** Parts by how they are called in a path. */
-export type Parts = ReadonlyMap<string, Part>;
+/** Keyed by path element. */
+export type Children = ReadonlyMap<string, Child>;
 
-/** What a value consists of; undefined when it has one owner. A field that is null counts as missing. */
-export function splitValue(value: unknown, place: Place): Parts | undefined {
-  if (place.form === 'whole' || typeof value !== 'object' || value === null) return undefined;
-  if (Array.isArray(value)) return place.form === 'list' ? splitList(value, place) : undefined;
-  if (place.form === 'list') return undefined;
+/**
+ * Splits a value into its children, or returns undefined if it's atomic. Null fields count as
+ * missing.
+ */
+export function splitValue(value: unknown, schema: MergeSchema): Children | undefined {
+  if (schema.form === 'whole' || typeof value !== 'object' || value === null) return undefined;
+  if (Array.isArray(value)) return schema.form === 'list' ? splitList(value, schema) : undefined;
+  if (schema.form === 'list') return undefined;
   const fields = Object.entries(value).filter(([, entry]) => entry !== undefined && entry !== null);
   return new Map(
-    fields.map(([name, entry]) => [`f:${name}`, { value: entry, place: place.find(name) }]),
+    fields.map(([name, entry]) => [`f:${name}`, { value: entry, place: schema.find(name) }]),
   );
 }
 
-/** Makes a list or an object of parts again. */
-export function joinParts(parts: Iterable<readonly [string, Part]>, isList: boolean): unknown {
-  const entries = [...parts];
+/** Reassembles a list or an object from its children. */
+export function joinChildren(
+  children: Iterable<readonly [string, Child]>,
+  isList: boolean,
+): unknown {
+  const entries = [...children];
   if (!isList)
     return Object.fromEntries(entries.map(([name, { value }]) => [name.slice(2), value]));
   return entries.flatMap(([, { value, isRepeated }]) => (isRepeated ? value : [value]));
 }
 
-/** How an entry of a list is called in a path: by its keys, or by itself. */
-export function nameEntry(entry: unknown, { keys }: Place): string {
+/** Returns a list item's path element: its keys, or its value if the list has no keys. */
+export function toPathElement(entry: unknown, { keys }: MergeSchema): string {
   if (keys.length === 0) return `v:${JSON.stringify(entry)}`;
   const fields = entry as Readonly<Record<string, unknown>>;
   const values = [...keys].sort().map((key) => [key, fields[key] ?? keyDefaults[key]]);
   return `k:${JSON.stringify(Object.fromEntries(values))}`;
 }
 
-/** Keys that may be left out. */
+/** Defaults for keys that may be omitted. */
 const keyDefaults: Readonly<Record<string, unknown>> = { protocol: 'TCP' };
 
-function splitList(list: readonly unknown[], place: Place): Parts {
+function splitList(list: readonly unknown[], schema: MergeSchema): Children {
   const groups = new Map<string, unknown[]>();
   for (const entry of list) {
-    const name = nameEntry(entry, place);
+    const name = toPathElement(entry, schema);
     groups.set(name, [...(groups.get(name) ?? []), entry]);
   }
   return new Map(
     [...groups].map(([name, entries]) => [
       name,
       entries.length === 1
-        ? { value: entries[0], place: place.find(name) }
-        : { value: entries, place: whole, isRepeated: true },
+        ? { value: entries[0], place: schema.find(name) }
+        : { value: entries, place: atomicSchema, isRepeated: true },
     ]),
   );
 }

@@ -1,60 +1,67 @@
 import type { ApiField, ApiType } from '#apimachinery';
 import { findField, findFieldType, getTypeTable } from '#apimachinery';
 
-/** What server-side apply has to know of a value because of where it stands. */
-export interface Place {
+/** Describes how server-side apply merges a value and tracks its ownership. */
+export interface MergeSchema {
   /**
-   * `whole`: it has one owner. `fields`: each field has its own. `map`: so does each entry, and each can come and go.
-   * `list`: likewise. `unknown`: no schema tells; an object has fields, and all else is whole.
+   * `whole`: atomic, with a single owner.
+   * `fields`: a struct whose fields are owned separately.
+   * `map`, `list`: entries are owned, added and removed separately.
+   * `unknown`: no schema, so objects are treated as structs and everything else as atomic.
    */
   readonly form: 'whole' | 'fields' | 'map' | 'list' | 'unknown';
-  /** By which fields the entries of a list are told apart; none: by themselves. */
+  /** The fields that identify a list item. If empty, items are identified by their value. */
   readonly keys: readonly string[];
-  /** The place of a field or of an entry. */
-  find(name: string): Place;
+  /** Returns the schema of a field or entry. */
+  find(name: string): MergeSchema;
 }
 
-/** The place of what has one owner. */
-export const whole: Place = { form: 'whole', keys: [], find: () => whole };
+export const atomicSchema: MergeSchema = { form: 'whole', keys: [], find: () => atomicSchema };
 
-/** Nobody shares what is deeper, and each path to it would be longer than the one before. */
-const deepestOwned = 50;
+/**
+ * Deeper values are atomic. Managers don't share them in practice, and their paths would keep
+ * getting longer.
+ */
+const maxTrackedDepth = 50;
 
-const unknown = makeUnknown(0);
+const unknownSchema = createUnknownSchema(0);
 
-/** The place of a value of which no schema tells. `depth`: so many others are around it. */
-function makeUnknown(depth: number): Place {
-  const find = () => (depth < deepestOwned ? makeUnknown(depth + 1) : whole);
+/** Creates the schema for an untyped value at a nesting depth. */
+function createUnknownSchema(depth: number): MergeSchema {
+  const find = () => (depth < maxTrackedDepth ? createUnknownSchema(depth + 1) : atomicSchema);
   return { form: 'unknown', keys: [], find };
 }
 
-const customObject: Place = {
-  ...unknown,
+const customObjectSchema: MergeSchema = {
+  ...unknownSchema,
   find: (name) =>
-    name === 'metadata' ? placeOfType(getTypeTable().get('meta/v1.ObjectMeta')!) : unknown,
+    name === 'metadata' ? getTypeSchema(getTypeTable().get('meta/v1.ObjectMeta')!) : unknownSchema,
 };
 
-/** The place of an object of this type; of a custom resource without one. */
-export function placeOfObject(type: ApiType | undefined): Place {
-  return type ? placeOfType(type) : customObject;
+/**
+ * Returns the schema for an object of a built-in type, or for a custom resource if `type` is
+ * undefined.
+ */
+export function getObjectSchema(type: ApiType | undefined): MergeSchema {
+  return type ? getTypeSchema(type) : customObjectSchema;
 }
 
-function placeOfType(type: ApiType): Place {
+function getTypeSchema(type: ApiType): MergeSchema {
   return {
     form: 'fields',
     keys: [],
     find: (name) => {
       const field = findField(type, name);
-      return field ? placeOfField(field) : unknown;
+      return field ? getFieldSchema(field) : unknownSchema;
     },
   };
 }
 
-function placeOfField(field: ApiField): Place {
+function getFieldSchema(field: ApiField): MergeSchema {
   const { shape, apply } = field;
-  if (apply.strategy === 'replace') return whole;
+  if (apply.strategy === 'replace') return atomicSchema;
   const type = findFieldType(field);
-  if (shape === 'one') return type ? placeOfType(type) : whole;
-  const entry = type && !type.atomic ? placeOfType(type) : whole;
+  if (shape === 'one') return type ? getTypeSchema(type) : atomicSchema;
+  const entry = type && !type.atomic ? getTypeSchema(type) : atomicSchema;
   return { form: shape, keys: apply.keys, find: () => entry };
 }

@@ -4,40 +4,46 @@ import {
   intersect,
   listAncestors,
   subtract,
-  unite,
+  union,
 } from './field-set.ts';
 import { listFields, listNamedFields } from './list-fields.ts';
-import { joinParts, type Part, splitValue } from './parts.ts';
-import type { Place } from './place.ts';
+import { type Child, joinChildren, splitValue } from './parts.ts';
+import type { MergeSchema } from './place.ts';
 
-/** A value without these fields, and without what is empty then. */
-export function removeFields(value: unknown, place: Place, set: FieldSet, path = ''): unknown {
-  const parts = splitValue(value, place);
-  if (!parts?.size) return value;
-  const kept = [...parts].flatMap(([element, part]): [string, Part][] => {
-    const inner = extendPath(path, element);
-    if (set.has(inner)) return [];
-    const rest = removeFields(part.value, part.place, set, inner);
-    return rest === undefined ? [] : [[element, { ...part, value: rest }]];
+/** Removes a set of fields from a value, along with any parents that become empty. */
+export function removeFields(
+  value: unknown,
+  schema: MergeSchema,
+  set: FieldSet,
+  path = '',
+): unknown {
+  const children = splitValue(value, schema);
+  if (!children?.size) return value;
+  const kept = [...children].flatMap(([element, child]): [string, Child][] => {
+    const childPath = extendPath(path, element);
+    if (set.has(childPath)) return [];
+    const rest = removeFields(child.value, child.schema, set, childPath);
+    return rest === undefined ? [] : [[element, { ...child, value: rest }]];
   });
-  return kept.length === 0 && path !== '' ? undefined : joinParts(kept, Array.isArray(value));
+  return kept.length === 0 && path !== '' ? undefined : joinChildren(kept, Array.isArray(value));
 }
 
 /**
- * Takes out what a manager applied last time and nobody owns now. Upstream: structured-merge-diff merge/update.go, prune.
+ * Removes the fields that a manager applied last time and that no one owns now.
+ * Upstream: structured-merge-diff merge/update.go, prune.
  */
 export function pruneFields(
   value: unknown,
-  place: Place,
-  last: FieldSet,
+  schema: MergeSchema,
+  lastApplied: FieldSet,
   owned: FieldSet,
 ): unknown {
-  const named = listNamedFields(value, place);
-  const widen = (set: FieldSet) => unite(set, intersect(listAncestors(set), named));
-  const list = (rest: unknown) => widen(listFields(rest, place));
-  const [all, candidates] = [list(value), widen(last)];
-  const staying = unite(list(removeFields(value, place, candidates)), widen(owned));
-  // What somebody owns keeps all around it, so only the result of a removal says what is really gone.
-  const rest = removeFields(value, place, subtract(all, staying));
-  return removeFields(value, place, intersect(subtract(all, list(rest)), candidates));
+  const named = listNamedFields(value, schema);
+  const withAncestors = (set: FieldSet) => union(set, intersect(listAncestors(set), named));
+  const listPaths = (rest: unknown) => withAncestors(listFields(rest, schema));
+  const [all, candidates] = [listPaths(value), withAncestors(lastApplied)];
+  const retained = union(listPaths(removeFields(value, schema, candidates)), withAncestors(owned));
+  // An owned field keeps its ancestors alive, so do a trial removal to see what really disappears.
+  const rest = removeFields(value, schema, subtract(all, retained));
+  return removeFields(value, schema, intersect(subtract(all, listPaths(rest)), candidates));
 }
