@@ -8,7 +8,7 @@ export type { CoreInput, CoreOutput } from './kubernetes/live/exchange.ts';
 export type { LiveClusterOptions } from './kubernetes/live/live-cluster.ts';
 export { LiveCluster } from './kubernetes/live/live-cluster.ts';
 export type { Stage } from './kubernetes/live/stage.ts';
-export { FakeMachine } from './kubernetes/node/ordering/fake-machine.ts';
+export { FakeMachine } from './kubernetes/node/runtime/fake-machine.ts';
 export { findLoopBodies } from './scenes/loop-bodies.ts';
 export { playPassed, playUnfinished } from './scenes/rehearse-scene.ts';
 export { type CoreCast, stageFile } from './supervisor/core-cast.ts';

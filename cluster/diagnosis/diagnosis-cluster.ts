@@ -10,7 +10,7 @@ import {
   formatEtcdCall,
   formatInterference,
 } from '../kubernetes/live/format-core-request.ts';
-import type { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
+import type { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
 
 /** A check that also looks behind the apiserver, and always has a suspect. */
 export type DiagnosisCheck = Required<Check<DiagnosisCluster>>;

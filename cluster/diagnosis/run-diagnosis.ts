@@ -3,7 +3,7 @@ import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { Seen } from '../client/surprise.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
+import { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
 import { adminToken } from './begin-diagnosis.ts';
 import { tour } from './diagnosis.ts';
 import { type DiagnosisCheck, DiagnosisCluster } from './diagnosis-cluster.ts';

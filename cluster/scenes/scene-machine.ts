@@ -1,5 +1,5 @@
 import type { MachineEvent } from '#small-cluster';
-import { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
+import { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
 
 /** It runs nothing, but a container whose script is `sleep 3; exit 1` ends as that says. */
 export class SceneMachine extends FakeMachine {

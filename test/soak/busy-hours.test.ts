@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../cluster/client/load-references.ts';
 import { simulateCluster } from '../../cluster/client/simulate-cluster.ts';
-import { FakeMachine } from '../../cluster/kubernetes/node/ordering/fake-machine.ts';
+import { FakeMachine } from '../../cluster/kubernetes/node/runtime/fake-machine.ts';
 import { type Workplace, WorkScript } from './work-script.ts';
 
 /** `SOAK_HOURS=48` takes some minutes. */

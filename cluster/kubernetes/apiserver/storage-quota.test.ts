@@ -5,7 +5,7 @@ import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { newEtcd } from '../etcd/testing/reference-etcd.ts';
 import { handleEtcdCall } from '../live/handle-etcd-call.ts';
-import { FakeMachine } from '../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../node/runtime/fake-machine.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

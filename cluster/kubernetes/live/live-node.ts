@@ -7,7 +7,7 @@ import { clusterSources } from '../components/kubelet/cluster-sources.ts';
 import { Kubelet } from '../components/kubelet/kubelet.ts';
 import type { MachineDescription } from '../components/kubelet/node-description.ts';
 import { findAccounts } from '../components/kubelet/pod-accounts.ts';
-import { RemoteRuntime } from '../node/ordering/remote-runtime.ts';
+import { RemoteRuntime } from '../node/runtime/remote-runtime.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { ClusterAddresses } from './addresses.ts';
 

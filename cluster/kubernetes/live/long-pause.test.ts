@@ -2,7 +2,7 @@ import type { Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import { FakeMachine } from '../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../node/runtime/fake-machine.ts';
 
 it('keeps nodes Ready and restarts no Pods after an hour paused at a breakpoint', async () => {
   const cluster = simulateCluster(await loadReferences(), FakeMachine);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import { FakeMachine } from '../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../node/runtime/fake-machine.ts';
 import { largeState } from '../testing/large-state.ts';
 
 const configMaps = '/api/v1/namespaces/default/configmaps';

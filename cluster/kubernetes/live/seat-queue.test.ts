@@ -4,7 +4,7 @@ import { writeRequest } from '../../client/backend.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { seats } from '../apiserver/flow-control/flow-config.ts';
-import { FakeMachine } from '../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../node/runtime/fake-machine.ts';
 import { FlowControl as FirstCome } from '../testing/first-come.ts';
 
 const references = await loadReferences();

@@ -4,7 +4,7 @@ import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import type { ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { Interference } from '../live/exchange.ts';
-import { FakeMachine } from '../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../node/runtime/fake-machine.ts';
 
 const maps = '/api/v1/namespaces/default/configmaps';
 

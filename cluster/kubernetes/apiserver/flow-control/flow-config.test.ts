@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
-import { FakeMachine } from '../../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 import { mandatorySchemas, suggestedLevels } from './bootstrap.ts';
 import { FlowConfig } from './flow-config.ts';
 

@@ -4,7 +4,7 @@ import type { ContainerStatus } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
-import { FakeMachine } from '../../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const jobs = '/apis/batch/v1/namespaces/default/jobs';

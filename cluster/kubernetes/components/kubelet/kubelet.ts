@@ -4,7 +4,7 @@ import { ContainerPreparer, type ProbeRunner, postReports, SmallKubelet } from '
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import { ImageManager } from '../../node/images/image-manager.ts';
-import type { RuntimeState } from '../../node/ordering/runtime-state.ts';
+import type { RuntimeState } from '../../node/runtime/runtime-state.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { FileRefresher } from './file-refresher.ts';
 import { GuestContainers } from './guest-containers.ts';

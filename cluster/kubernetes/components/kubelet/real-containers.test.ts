@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
-import { FakeMachine } from '../../node/ordering/fake-machine.ts';
-import { RemoteRuntime } from '../../node/ordering/remote-runtime.ts';
+import { FakeMachine } from '../../node/runtime/fake-machine.ts';
+import { RemoteRuntime } from '../../node/runtime/remote-runtime.ts';
 import { clusterSources } from './cluster-sources.ts';
 import { Kubelet } from './kubelet.ts';
 

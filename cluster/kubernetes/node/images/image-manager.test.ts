@@ -4,7 +4,7 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { madeUpBeginning } from '../../../client/simulate-cluster.ts';
 import { SimulatedBackend } from '../../../client/simulated-backend.ts';
 import { LiveCluster } from '../../live/live-cluster.ts';
-import { FakeMachine } from '../ordering/fake-machine.ts';
+import { FakeMachine } from '../runtime/fake-machine.ts';
 import { isImageName } from './is-image-name.ts';
 
 const parts = await loadReferences();

@@ -11,8 +11,8 @@ import {
 } from 'course/kit';
 import type { ImageErrorReason, ImageGate, PodEvent } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import { type Run, toImageRequest } from '../ordering/pod-record.ts';
-import type { RuntimeState } from '../ordering/runtime-state.ts';
+import { type Run, toImageRequest } from '../runtime/pod-record.ts';
+import type { RuntimeState } from '../runtime/runtime-state.ts';
 import { isImageName } from './is-image-name.ts';
 import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
 

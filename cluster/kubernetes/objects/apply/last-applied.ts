@@ -2,7 +2,7 @@ import type { Unstructured } from 'course/kit';
 import { compareValues } from './fields/compare-values.ts';
 import { type FieldSet, subtract, union } from './fields/field-set.ts';
 import { listFields } from './fields/list-fields.ts';
-import type { MergeSchema } from './fields/place.ts';
+import type { MergeSchema } from './fields/merge-schema.ts';
 
 const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 

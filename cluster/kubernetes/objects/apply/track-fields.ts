@@ -2,7 +2,7 @@ import type { Unstructured } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { compareValues } from './fields/compare-values.ts';
 import { subtract, union } from './fields/field-set.ts';
-import { getObjectSchema } from './fields/place.ts';
+import { getObjectSchema } from './fields/merge-schema.ts';
 import { keepWritableChanges, stripFields } from './ownable-fields.ts';
 import {
   createWriter,

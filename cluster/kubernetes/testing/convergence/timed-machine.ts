@@ -1,6 +1,6 @@
 import type { Clock } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
-import { FakeMachine } from '../../node/ordering/fake-machine.ts';
+import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 
 /**
  * A fake machine whose containers take time. The command `sleep N` exits after N seconds, and any other runs until it's stopped.

@@ -1,7 +1,7 @@
 import { deepEqual } from 'course/kit';
+import { type Child, type Children, splitValue } from './children.ts';
 import { extendPath } from './field-set.ts';
-import { type Child, type Children, splitValue } from './parts.ts';
-import { atomicSchema, type MergeSchema } from './place.ts';
+import { atomicSchema, type MergeSchema } from './merge-schema.ts';
 
 /** The paths at which two objects differ. Each path is in exactly one set. */
 export interface Comparison {

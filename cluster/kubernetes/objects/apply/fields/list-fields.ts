@@ -1,6 +1,6 @@
+import { splitValue } from './children.ts';
 import { extendPath, type FieldSet } from './field-set.ts';
-import { splitValue } from './parts.ts';
-import type { MergeSchema } from './place.ts';
+import type { MergeSchema } from './merge-schema.ts';
 
 /**
  * Returns the fields that a manager owns after applying this value: all leaves, and every map entry

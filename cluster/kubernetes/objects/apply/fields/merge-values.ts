@@ -1,5 +1,5 @@
-import { type Child, type Children, joinChildren, splitValue } from './parts.ts';
-import type { MergeSchema } from './place.ts';
+import { type Child, type Children, joinChildren, splitValue } from './children.ts';
+import type { MergeSchema } from './merge-schema.ts';
 
 /**
  * Merges an applied value into the live one. Applied list items keep their order, and the other

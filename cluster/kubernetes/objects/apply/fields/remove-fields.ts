@@ -1,3 +1,4 @@
+import { type Child, joinChildren, splitValue } from './children.ts';
 import {
   extendPath,
   type FieldSet,
@@ -7,8 +8,7 @@ import {
   union,
 } from './field-set.ts';
 import { listFields, listNamedFields } from './list-fields.ts';
-import { type Child, joinChildren, splitValue } from './parts.ts';
-import type { MergeSchema } from './place.ts';
+import type { MergeSchema } from './merge-schema.ts';
 
 /** Removes a set of fields from a value, along with any parents that become empty. */
 export function removeFields(

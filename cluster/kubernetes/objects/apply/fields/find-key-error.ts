@@ -1,6 +1,6 @@
+import { splitValue } from './children.ts';
 import { extendPath, formatPath } from './field-set.ts';
-import { splitValue } from './parts.ts';
-import type { MergeSchema } from './place.ts';
+import type { MergeSchema } from './merge-schema.ts';
 
 /**
  * Describes the first list item with a duplicate or missing key. Returns undefined if there is

@@ -1,4 +1,4 @@
-import { atomicSchema, type MergeSchema } from './place.ts';
+import { atomicSchema, type MergeSchema } from './merge-schema.ts';
 
 /** An object's field, a map entry or a list item. */
 export interface Child {

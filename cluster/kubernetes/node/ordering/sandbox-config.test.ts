@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getSandboxConfig } from './sandbox-wishes.ts';
+import { getSandboxConfig } from './sandbox-config.ts';
 
 it('truncates a long Pod name to a valid hostname', () => {
   const hostnameOf = (name: string) => getSandboxConfig({ metadata: { name } }).hostname;

@@ -18,6 +18,8 @@ import type {
   Mounts,
 } from '#small-cluster';
 import { NotAnsweredYet, type ProbeResponse } from '#small-cluster';
+import { PendingProbes } from '../ordering/pending-probes.ts';
+import { getSandboxConfig } from '../ordering/sandbox-config.ts';
 import { nextAddress } from './address-pool.ts';
 import { getRemainingGraceSeconds, isSleepHook, startHook } from './hooks.ts';
 import {
@@ -32,9 +34,7 @@ import {
   recordStartFailure,
   toImageRequest,
 } from './pod-record.ts';
-import { PendingProbes } from './probe-questions.ts';
 import { RuntimeState } from './runtime-state.ts';
-import { getSandboxConfig } from './sandbox-wishes.ts';
 
 export interface RemoteRuntimeOptions {
   readonly clock: Clock;
