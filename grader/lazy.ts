@@ -6,7 +6,7 @@ export const openGrader = lazy(async () => (await import('./engine/grader.ts')).
 
 /**
  * Loads a simulation that runs either the reference solutions or the learner's files. Throws
- * PartMissing.
+ * MissingPartError.
  */
 export const openSimulation = lazy(
   async () => (await import('./simulation/simulator.ts')).Simulator.open,

@@ -14,7 +14,7 @@ it.runIf(process.platform === 'linux')(
     onTestFinished(() => sandbox.close());
     const pid = sandbox.process!.pid!;
     process.kill(pid, 'SIGSTOP');
-    const loss = sandbox.handleRequest({ ask: 'why-lost' }, {} as Submission, () => descriptors);
+    const loss = sandbox.handleRequest({ method: 'why-lost' }, {} as Submission, () => descriptors);
     await delay(600);
     for (const signal of ['SIGTERM', 'SIGCONT']) process.kill(pid, signal);
     expect(await loss).toEqual({ reason: 'ended', detail: 'SIGTERM' });

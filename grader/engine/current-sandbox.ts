@@ -82,10 +82,10 @@ export class CurrentSandbox {
   async handleRequest(
     request: ThreadRequest,
     files: Pick<Submission, 'importModule'>,
-    next: (previousFailed: boolean) => ThreadResponses['box'],
-  ): Promise<ThreadResponses[ThreadRequest['ask']]> {
-    switch (request.ask) {
-      case 'box':
+    next: (previousFailed: boolean) => ThreadResponses['sandbox'],
+  ): Promise<ThreadResponses[ThreadRequest['method']]> {
+    switch (request.method) {
+      case 'sandbox':
         return next(request.previousFailed);
       case 'why-lost':
         return this.getLoss();

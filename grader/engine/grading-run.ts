@@ -104,8 +104,8 @@ export class GradingRun implements ThreadHost {
   }
 
   handleEvent(event: ThreadEvent): void {
-    switch (event.say) {
-      case 'box-ready':
+    switch (event.type) {
+      case 'sandbox-ready':
         this.sandbox.markReady();
         this.watchdog?.track(this.sandbox.process);
         this.pinToProcessor(this.options.processor);
@@ -118,13 +118,13 @@ export class GradingRun implements ThreadHost {
         if (event.run.sandboxesLost > 0) this.sandbox.recordLoss();
         this.finish({ run: event.run });
         break;
-      case 'broke':
+      case 'error':
         this.finish({ broke: event.message });
         break;
     }
   }
 
-  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
+  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['method']]> {
     return this.sandbox.handleRequest(request, this.submission, (failed) =>
       this.nextSandbox(failed),
     );
@@ -139,7 +139,7 @@ export class GradingRun implements ThreadHost {
     pinToProcessor(listDescendants(sandbox.pid).at(-1) ?? sandbox.pid, processor);
   }
 
-  private nextSandbox(previousFailed: boolean): ThreadResponses['box'] {
+  private nextSandbox(previousFailed: boolean): ThreadResponses['sandbox'] {
     this.watchdog?.track(null);
     if (this.isStopped) {
       this.close();

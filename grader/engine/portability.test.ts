@@ -92,7 +92,7 @@ it("the console never calls custom inspect functions, which would expose Node's 
 it("doesn't blame the file if the sandbox's channel has no file descriptors", async () => {
   class BrokenChannelPool extends SandboxPool {
     override take() {
-      return Object.assign(super.take(), { ends: { read: -1, write: -1 } });
+      return Object.assign(super.take(), { descriptors: { read: -1, write: -1 } });
     }
   }
   const brokenGrader = Grader.open('none', new BrokenChannelPool('none'));

@@ -12,7 +12,7 @@ import { ThreadStatus } from './thread/thread-status.ts';
 
 /** Handles the suite thread's requests and events during one command. */
 export interface ThreadHost {
-  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]>;
+  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['method']]>;
   handleEvent(event: ThreadEvent): void;
 }
 
@@ -64,11 +64,11 @@ export class SuiteThread {
   }
 
   private reportBroken(message: string): void {
-    this.host?.handleEvent({ say: 'broke', message });
+    this.host?.handleEvent({ type: 'error', message });
   }
 
   private async receive(message: ThreadEvent | ThreadRequest): Promise<void> {
-    if ('say' in message) return this.host?.handleEvent(message);
+    if ('type' in message) return this.host?.handleEvent(message);
     this.worker.postMessage(await this.host?.handleRequest(message));
     this.status.wake();
   }

@@ -21,7 +21,7 @@ export interface SandboxOptions {
 
 /** Our side of the channel to a sandbox. */
 export interface Channel {
-  readonly ends: ChannelDescriptors;
+  readonly descriptors: ChannelDescriptors;
   close(): void;
 }
 

@@ -67,7 +67,7 @@ export function startSandbox(options: SandboxOptions): SandboxProcess {
     kill();
     channel.close();
   });
-  const { ends: descriptors } = channel;
+  const { descriptors } = channel;
   const interrupt = () => interruptNode(child);
   return {
     pid: child.pid,
@@ -106,7 +106,7 @@ function connectSockets(child: ChildProcess): Channel {
     requests.close();
     responses.close();
   };
-  return { ends: { read: responses.fd, write: requests.fd }, close };
+  return { descriptors: { read: responses.fd, write: requests.fd }, close };
 }
 
 function waitForExit(child: ChildProcess): Promise<SandboxExit> {

@@ -54,7 +54,7 @@ function relayChannel(child: ChildProcess): Channel {
   const name = `\\\\.\\pipe\\course-${randomUUID()}`;
   server.listen(name).unref();
   const fd = openSync(name, 'r+');
-  return { ends: { read: fd, write: fd }, close: () => closeSync(fd) };
+  return { descriptors: { read: fd, write: fd }, close: () => closeSync(fd) };
 }
 
 function relay(socket: Socket, requests: Socket, responses: Socket): void {

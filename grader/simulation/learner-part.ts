@@ -54,7 +54,7 @@ export class LearnerPart {
     this.watchdog?.track(this.sandbox.process);
   }
 
-  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
+  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['method']]> {
     return this.sandbox.handleRequest(request, this.files, (failed) => this.nextSandbox(failed));
   }
 
@@ -81,7 +81,7 @@ export class LearnerPart {
    * A run gets only one sandbox. The part's state is lost with it, so the run can't continue in
    * another.
    */
-  private nextSandbox(previousFailed: boolean): ThreadResponses['box'] {
+  private nextSandbox(previousFailed: boolean): ThreadResponses['sandbox'] {
     if (this.sandbox.process && !previousFailed)
       return { refused: 'over', message: 'the process has exited' };
     return this.sandbox.next(previousFailed);

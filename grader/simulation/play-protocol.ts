@@ -35,15 +35,15 @@ export type PlayCommand<Part = PartSpec> =
  */
 export type PlayEvent =
   | {
-      readonly say: 'moments';
+      readonly type: 'frames';
       readonly frames: readonly SimulationFrame[];
       /**
        * Where the learner's code threw the error that ended the run, as reported by the sandbox.
        */
       readonly stack: { readonly part: string; readonly text: string } | null;
     }
-  | { readonly say: 'broke'; readonly message: string }
-  | { readonly say: 'box-ready'; readonly part: string };
+  | { readonly type: 'error'; readonly message: string }
+  | { readonly type: 'sandbox-ready'; readonly part: string };
 
 /** Simulation thread -> main thread. The simulation thread blocks until the response arrives. */
 export type PlayRequest = ThreadRequest & { readonly part: string };

@@ -20,7 +20,7 @@ export class PlayWorker {
     this.worker.on('message', (message) => this.onMessage?.(message));
     this.worker.on('error', (error) => {
       this.hasExited = true;
-      this.onMessage?.({ say: 'broke', message: error.stack ?? String(error) });
+      this.onMessage?.({ type: 'error', message: error.stack ?? String(error) });
     });
   }
 

@@ -25,7 +25,7 @@ export class SimulationRunner<Spec> {
 
   constructor(private readonly loadPart: (spec: Spec) => Part) {}
 
-  execute(command: PlayCommand<Spec>): Exclude<PlayEvent, { say: 'box-ready' }> {
+  execute(command: PlayCommand<Spec>): Exclude<PlayEvent, { type: 'sandbox-ready' }> {
     const frames: SimulationFrame[] = [];
     try {
       if ('begin' in command) frames.push(this.guardFrame(() => this.begin(command.begin)));
@@ -34,12 +34,12 @@ export class SimulationRunner<Spec> {
         const previous = this.currentFrame;
         frames.push(this.guardFrame(() => applyInput(this.run!, input, previous)));
       }
-      return { say: 'moments', frames, stack: null };
+      return { type: 'frames', frames, stack: null };
     } catch (error) {
       const stopReason = explainStop(error as Error, this.parts);
-      if (!stopReason) return { say: 'broke', message: (error as Error).stack ?? String(error) };
+      if (!stopReason) return { type: 'error', message: (error as Error).stack ?? String(error) };
       this.currentFrame = createFailureFrame(this.currentFrame, stopReason.sentences);
-      return { say: 'moments', frames: [...frames, this.currentFrame], stack: stopReason.stack };
+      return { type: 'frames', frames: [...frames, this.currentFrame], stack: stopReason.stack };
     }
   }
 

@@ -46,10 +46,10 @@ describe('the MVCC store simulation', () => {
         const rows = picture.map((line) => line.map(({ text }) => text).join(''));
         const named = rows.flatMap((row) => /^ watcher (\d) .*\d/.exec(row)?.[1] ?? []);
         expect(named).toEqual(['1', '2', '3'].slice(0, Math.max(2, named.length)));
-        const narration = sentences.flatMap(
+        const revisions = sentences.flatMap(
           (each) => /receives revision (\d+)/.exec(each)?.[1] ?? [],
         );
-        expect(narration).toEqual(narration.toSorted((a, b) => Number(a) - Number(b)));
+        expect(revisions).toEqual(revisions.toSorted((a, b) => Number(a) - Number(b)));
       }
     }
   });
@@ -108,9 +108,9 @@ describe('the Raft simulation', () => {
         ...steps(60),
       ]);
       for (const { sentences } of frames) {
-        const commitIndex = sentences.findIndex((each) => /learns that entr/.test(each));
-        const matchIndex = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
-        if (commitIndex >= 0) expect(matchIndex).toBeLessThan(commitIndex);
+        const commitPosition = sentences.findIndex((each) => /learns that entr/.test(each));
+        const matchPosition = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
+        if (commitPosition >= 0) expect(matchPosition).toBeLessThan(commitPosition);
         for (const each of sentences)
           expect(each).not.toMatch(/^\d+ messages (don't|to nodes .*the node is)/);
       }

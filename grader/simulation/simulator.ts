@@ -102,7 +102,7 @@ export class Simulator {
     this.worker = undefined;
     if (this.finish) await worker?.stop();
     else worker?.release();
-    this.finish?.({ say: 'broke', message: 'closed' });
+    this.finish?.({ type: 'error', message: 'closed' });
     await this.queue;
     for (const part of this.placement.learnerParts) part.close();
     await this.pool.close();
@@ -132,8 +132,8 @@ export class Simulator {
   private async waitForFrames(command: PlayCommand): Promise<SimulationFrame[]> {
     const event = await this.exchange(command);
     if (this.closed) throw new SimulationClosedError();
-    if (event.say === 'broke') throw new SimulationInternalError(event.message);
-    if (event.say === 'box-ready') throw new SimulationInternalError('unexpected response');
+    if (event.type === 'error') throw new SimulationInternalError(event.message);
+    if (event.type === 'sandbox-ready') throw new SimulationInternalError('unexpected response');
     const frames = [...event.frames];
     const location = event.stack && this.formatLocation(event.stack);
     if (location) frames.push(withLocation(frames.pop()!, location));
@@ -165,11 +165,11 @@ export class Simulator {
   private async giveUp(): Promise<void> {
     await this.worker?.stop();
     if (this.placement.learnerParts.length === 0)
-      return this.finish?.({ say: 'broke', message: 'the simulation never finished' });
+      return this.finish?.({ type: 'error', message: 'the simulation never finished' });
     const reason =
       'The simulation stopped because what your code returned would make it run forever.';
     this.finish?.({
-      say: 'moments',
+      type: 'frames',
       frames: [createFailureFrame(this.lastFrame, [reason])],
       stack: null,
     });
@@ -182,11 +182,11 @@ export class Simulator {
   }
 
   private async receive(message: PlayEvent | PlayRequest): Promise<void> {
-    if ('ask' in message) {
+    if ('method' in message) {
       const part = this.placement.learnerParts.find(({ id }) => id === message.part)!;
       this.worker?.post(await part.handleRequest(message));
       part.status.wake();
-    } else if (message.say === 'box-ready')
+    } else if (message.type === 'sandbox-ready')
       this.placement.learnerParts.find(({ id }) => id === message.part)?.onSandboxReady();
     else this.finish?.(message);
   }

@@ -76,7 +76,7 @@ export function explainError(error: unknown, context: FailureContext): Explanati
 const promiseWarning =
   "Your code returned a Promise. Everything in this exercise is synchronous, so don't use async or await.";
 
-/** A value that can't even be printed fails only its own test, not the whole grading. */
+/** Catches errors, so an unprintable value fails only its own test, not the whole grading. */
 function explainSafely(error: unknown, context: FailureContext): Explanation {
   try {
     return explainByType(error, context);

@@ -37,7 +37,7 @@ describe('printValue', () => {
   });
 
   it('wraps lines that exceed the width', () => {
-    expect(printValue({ printKey: 'a'.repeat(10), printList: [1, 2] }, { width: 20 })).toBe(
+    expect(printValue({ key: 'a'.repeat(10), list: [1, 2] }, { width: 20 })).toBe(
       '{\n  key: "aaaaaaaaaa",\n  list: [1, 2],\n}',
     );
   });

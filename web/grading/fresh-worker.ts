@@ -29,7 +29,7 @@ export class FreshWorker {
     };
     this.worker.onerror = ({ message }) => {
       if (this.hasStarted) return;
-      this.failure = { say: 'broke', message: message ?? tellNotLoaded(program) };
+      this.failure = { type: 'error', message: message ?? tellNotLoaded(program) };
       this.hear(this.failure);
     };
   }
@@ -69,11 +69,11 @@ export class FreshWorker {
   /** Ends it wherever it stands, and with it the order that is under way. */
   stop(): void {
     this.worker.terminate();
-    this.failure = { say: 'broke', message: 'the worker was stopped' };
+    this.failure = { type: 'error', message: 'the worker was stopped' };
     this.hear(this.failure);
   }
 }
 
 function isResult(message: Progress | Result): message is Result {
-  return ['done', 'moments', 'answer', 'broke'].includes(message.say);
+  return ['done', 'frames', 'answer', 'error'].includes(message.type);
 }

@@ -98,9 +98,9 @@ export class Simulator implements Pick<InThread, keyof InThread> {
     const result = await this.worker!.ask(order, { timeLimitMs });
     if (this.closed) throw new SimulationClosedError();
     if (result === 'silent') return this.giveUp();
-    if (result.say !== 'moments')
+    if (result.type !== 'frames')
       throw new SimulationInternalError(
-        result.say === 'broke' ? result.message : 'unexpected response',
+        result.type === 'error' ? result.message : 'unexpected response',
       );
     const { stack } = result;
     const moments = [...result.frames];

@@ -60,16 +60,16 @@ async function runOnce(
   signal.addEventListener('abort', stop);
   let test = 0;
   const hear = (progress: Progress) => {
-    if (progress.say === 'test') test = progress.test;
-    if (progress.say === 'early') onEarly?.(progress.run);
+    if (progress.type === 'test') test = progress.test;
+    if (progress.type === 'early') onEarly?.(progress.run);
   };
   const result = await worker.ask(order, { timeLimitMs: order.timeLimitMs, hear });
   signal.removeEventListener('abort', stop);
   stop();
   if (signal.aborted) return 'cancelled';
   if (result === 'silent') return test;
-  if (result.say === 'done') return { run: result.run };
-  return { broke: result.say === 'broke' ? result.message : 'unexpected response' };
+  if (result.type === 'done') return { run: result.run };
+  return { broke: result.type === 'error' ? result.message : 'unexpected response' };
 }
 
 function refuse(ids: readonly string[], message: string): RawRun {

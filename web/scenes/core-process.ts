@@ -46,9 +46,9 @@ export class CoreProcess {
 
   async #run(order: CoreOrder): Promise<unknown> {
     const result = await this.#worker.ask(order, { timeLimitMs });
-    if (result !== 'silent' && result.say === 'answer' && result.text)
+    if (result !== 'silent' && result.type === 'answer' && result.text)
       return JSON.parse(result.text);
-    if (result !== 'silent' && result.say === 'broke') throw rebuildError(result.message);
+    if (result !== 'silent' && result.type === 'error') throw rebuildError(result.message);
     this.kill();
     throw new Error('it never finishes, probably because of an infinite loop');
   }

@@ -18,9 +18,9 @@ export function driveCore({ command, text, load }: CoreOrder): Result {
       for (let piece: string; left > 0; all += piece) [piece, left] = stage.goOn();
       return all;
     });
-    return { say: 'answer', text: time.loss ? null : answer };
+    return { type: 'answer', text: time.loss ? null : answer };
   } catch (error) {
-    if (time.loss) return { say: 'answer', text: null };
+    if (time.loss) return { type: 'answer', text: null };
     throw error;
   }
 }

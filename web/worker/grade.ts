@@ -14,13 +14,13 @@ export async function grade(order: Grading): Promise<Result> {
   const { run } = await runGrading(order.grade, makeDirectKeeper(imports, time), {
     onTestStart() {
       test += 1;
-      say({ say: 'test', test });
+      say({ type: 'test', test });
       time.startTest();
       time.loss = endless.includes(test) ? { reason: 'timed-out', detail: '' } : undefined;
     },
-    onEarlyResult: (early) => say({ say: 'early', run: tidy(early) }),
+    onEarlyResult: (early) => say({ type: 'early', run: tidy(early) }),
   });
-  return { say: 'done', run: tidy(run) };
+  return { type: 'done', run: tidy(run) };
 }
 
 /** A test that is known to be endless ends at its first call, which need not be the one at fault. So its calls are not told. */

@@ -68,5 +68,5 @@ function look(): void {
   lookedAt = at;
   if (at - saidAt < aliveEveryMs) return;
   saidAt = at;
-  say({ say: 'alive' });
+  say({ type: 'alive' });
 }

@@ -16,7 +16,7 @@ addEventListener('message', async ({ data: order }: MessageEvent<Order>) => {
     if ('command' in order) say(driveCore(order));
     else say('grade' in order ? await grade(order) : play(order));
   } catch (error) {
-    say({ say: 'broke', message: `${error}\n${(error as Error).stack}` });
+    say({ type: 'error', message: `${error}\n${(error as Error).stack}` });
   }
 });
-say({ say: 'alive' });
+say({ type: 'alive' });

@@ -16,7 +16,7 @@ const stage = new SimulationRunner(makePart);
 /** Begins a run of a simulation, or goes on with it. */
 export function play(order: PlayCommand<PartOrder>): Result {
   const notice = stage.execute(order);
-  if (notice.say === 'broke' || !notice.stack) return notice;
+  if (notice.type === 'error' || !notice.stack) return notice;
   return { ...notice, stack: { ...notice.stack, text: asNodeStack(notice.stack.text) } };
 }
 

@@ -45,13 +45,13 @@ export type Order = Grading | PlayCommand<PartOrder> | CoreOrder;
 
 /** Worker -> page, while it works. Each says that the worker still comes on. */
 export type Progress =
-  | { readonly say: 'alive' }
-  | { readonly say: 'test'; readonly test: number }
-  | { readonly say: 'early'; readonly run: RawRun };
+  | { readonly type: 'alive' }
+  | { readonly type: 'test'; readonly test: number }
+  | { readonly type: 'early'; readonly run: RawRun };
 
 /** Worker -> page: how an order has ended. */
 export type Result =
-  | { readonly say: 'done'; readonly run: RawRun }
+  | { readonly type: 'done'; readonly run: RawRun }
   /** A core's, as JSON. Null if its time was over. */
-  | { readonly say: 'answer'; readonly text: string | null }
-  | Exclude<PlayEvent, { say: 'box-ready' }>;
+  | { readonly type: 'answer'; readonly text: string | null }
+  | Exclude<PlayEvent, { type: 'sandbox-ready' }>;

@@ -16,7 +16,7 @@ const graceMs = 3000;
  * it.
  */
 const maxCpuMs = 1000;
-/** How long to wait for that if esbuild gets no CPU. */
+/** The wall-clock limit on monitoring, in case esbuild gets no CPU. */
 const maxWaitMs = 60_000;
 const pollIntervalMs = 100;
 const maxAttempts = 3;

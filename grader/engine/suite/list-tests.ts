@@ -39,8 +39,8 @@ function collectTests(thread: SuiteThread, suite: Suite): Promise<string[]> {
         handleRequest: () =>
           Promise.reject(new Error('unexpected request while collecting a suite')),
         handleEvent: (event) => {
-          if (event.say === 'listed') resolve(event.tests);
-          if (event.say === 'broke') reject(new Error(event.message));
+          if (event.type === 'listed') resolve(event.tests);
+          if (event.type === 'error') reject(new Error(event.message));
         },
       },
     );

@@ -37,7 +37,7 @@ export function describeFailure(
   const stack = session.stackOf(cause) ?? null;
   const attached = takeAttached();
   const fromLearner = stack !== null;
-  const remark = explainError(error, {
+  const explanation = explainError(error, {
     fromLearner,
     thrower: fromLearner ? session.log.findThrower(cause as Error) : undefined,
     lastResult: session.log.readLastResult(),
@@ -46,16 +46,16 @@ export function describeFailure(
   });
   const counterexample = getCounterexampleText(error);
   return {
-    status: remark.timedOut ? 'timed-out' : 'failed',
+    status: explanation.timedOut ? 'timed-out' : 'failed',
     did:
       counterexample === null
         ? (readAttachment(attached.calls) ??
-          session.log.read(getFailureFocus(cause, remark.differences)))
+          session.log.read(getFailureFocus(cause, explanation.differences)))
         : counterexample.split('\n'),
-    expected: remark.expected,
-    received: remark.received,
-    ...(remark.differences && { differences: remark.differences }),
-    message: remark.message,
+    expected: explanation.expected,
+    received: explanation.received,
+    ...(explanation.differences && { differences: explanation.differences }),
+    message: explanation.message,
     stack: stack ?? session.stackOf((cause as Error | undefined)?.cause) ?? null,
     output: session.printed,
     random: takeSeedAsked() || error instanceof PropertyFailure,
@@ -66,7 +66,10 @@ export function describeFailure(
   };
 }
 
-/** Evaluates a test's attachment. It can throw, because it may call into a sandbox that is gone. */
+/**
+ * Evaluates a test's attachment. Returns undefined if it throws, which happens if it calls into a
+ * sandbox that is gone.
+ */
 function readAttachment(
   attached: (() => readonly string[]) | undefined,
 ): readonly string[] | undefined {

@@ -22,18 +22,20 @@ const emit = (event: ThreadEvent) => port.postMessage(event);
 async function grade(command: GradeCommand): Promise<ThreadEvent> {
   const result = await runGrading(command, provider, {
     onTestStart: () => threadStatus.nextTest(),
-    onEarlyResult: (run) => emit({ say: 'early', run }),
+    onEarlyResult: (run) => emit({ type: 'early', run }),
   });
-  return { say: 'done', ...result };
+  return { type: 'done', ...result };
 }
 
 async function list({ list: suite }: ListCommand): Promise<ThreadEvent> {
-  return { say: 'listed', tests: await collectTestIds(suite) };
+  return { type: 'listed', tests: await collectTestIds(suite) };
 }
 
 port.on('message', (command: GradeCommand | ListCommand) => {
   const pending = 'list' in command ? list(command) : grade(command);
   pending
-    .catch((error: Error): ThreadEvent => ({ say: 'broke', message: error.stack ?? error.message }))
+    .catch(
+      (error: Error): ThreadEvent => ({ type: 'error', message: error.stack ?? error.message }),
+    )
     .then(emit);
 });

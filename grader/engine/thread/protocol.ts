@@ -50,17 +50,17 @@ export interface ListCommand {
 
 /** Suite thread -> main thread. No response is expected. */
 export type ThreadEvent =
-  | { readonly say: 'listed'; readonly tests: string[] }
-  | { readonly say: 'box-ready' }
-  | { readonly say: 'early'; readonly run: RawRun }
-  | { readonly say: 'done'; readonly run: RawRun; readonly sandboxReusable: boolean }
-  | { readonly say: 'broke'; readonly message: string };
+  | { readonly type: 'listed'; readonly tests: string[] }
+  | { readonly type: 'sandbox-ready' }
+  | { readonly type: 'early'; readonly run: RawRun }
+  | { readonly type: 'done'; readonly run: RawRun; readonly sandboxReusable: boolean }
+  | { readonly type: 'error'; readonly message: string };
 
 /** Suite thread -> main thread. The suite thread blocks until the response arrives. */
 export type ThreadRequest =
-  | { readonly ask: 'box'; readonly previousFailed: boolean }
-  | { readonly ask: 'why-lost' }
-  | { readonly ask: 'module'; readonly from: string; readonly specifier: string };
+  | { readonly method: 'sandbox'; readonly previousFailed: boolean }
+  | { readonly method: 'why-lost' }
+  | { readonly method: 'module'; readonly from: string; readonly specifier: string };
 
 /**
  * The reason why no new sandbox is available: the grading is over, or this machine can't start one.
@@ -72,7 +72,7 @@ export interface SandboxRejection {
 
 /** The main thread's response to each kind of request. */
 export interface ThreadResponses {
-  readonly box: ChannelDescriptors | SandboxRejection;
+  readonly sandbox: ChannelDescriptors | SandboxRejection;
   readonly 'why-lost': SandboxLoss;
   readonly module: ModuleResponse;
 }

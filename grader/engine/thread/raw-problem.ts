@@ -20,8 +20,8 @@ export function toLoadProblem(error: Error, stack: string | null): RawProblem | 
 }
 
 /**
- * Returns null unless the error aborts the run. Otherwise returns the grader-side problem, if any,
- * so that the learner isn't graded on a partial run.
+ * Checks whether an error aborts the run, and returns null if it doesn't. `problem` is the grader's
+ * own failure, if any, which keeps the learner from being graded on a partial run.
  */
 export function getAbortReason(error: unknown): { problem: RawProblem | null } | null {
   const cause = error instanceof PropertyFailure ? error.cause : error;

@@ -28,7 +28,7 @@ export async function runGrading(
     provider,
     { ...entry, ...(watching && { watching }) },
     trace ? printInTrace : printBriefly,
-    (call, within) => layOutCall(call, within, glossary),
+    (call, layoutOptions) => layOutCall(call, layoutOptions, glossary),
   );
   if (trace) session.log.enableTrace();
   const testLog = createTestLog(session);
@@ -67,7 +67,7 @@ function createTestLog(session: Session): TestLog {
         for (const restore of restorers) restore();
       };
     },
-    get ended() {
+    get isSandboxLost() {
       return session.lost !== undefined;
     },
   };

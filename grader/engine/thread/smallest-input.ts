@@ -6,7 +6,7 @@ export interface TestLog {
   /** Takes a snapshot and returns a function that restores it. */
   snapshot(): () => void;
   /** True once the sandbox is lost, so the test can't try any more inputs. */
-  readonly ended: boolean;
+  readonly isSandboxLost: boolean;
 }
 
 let testLog: TestLog;
@@ -32,10 +32,11 @@ const smallestInputPlugin: fastCheck.Plugin<unknown> = () => {
   let restoreReported = restoreInitial;
   return {
     decorateRun: (run) => (input) => {
-      if (testLog.ended || shouldSkipProperty()) return null;
+      if (testLog.isSandboxLost || shouldSkipProperty()) return null;
       restoreInitial();
       const outcome = run(input);
-      if (testLog.ended || (outcome && 'error' in outcome)) restoreReported = testLog.snapshot();
+      if (testLog.isSandboxLost || (outcome && 'error' in outcome))
+        restoreReported = testLog.snapshot();
       return outcome;
     },
     afterAll: () => restoreReported(),

@@ -14,22 +14,22 @@ export function createThreadSandboxProvider(
   status: ThreadStatus,
   sender: object = {},
 ): SandboxProvider {
-  function send<Q extends ThreadRequest>(request: Q): ThreadResponses[Q['ask']] {
+  function send<Q extends ThreadRequest>(request: Q): ThreadResponses[Q['method']] {
     port.postMessage({ ...request, ...sender });
     status.sleep();
-    return receiveMessageOnPort(port)!.message as ThreadResponses[Q['ask']];
+    return receiveMessageOnPort(port)!.message as ThreadResponses[Q['method']];
   }
   return {
     take: (previousFailed) => {
-      const sandbox = send({ ask: 'box', previousFailed });
+      const sandbox = send({ method: 'sandbox', previousFailed });
       if ('refused' in sandbox) throw new SandboxUnavailableError(sandbox.message, sandbox.refused);
       return sandbox;
     },
-    onReady: () => port.postMessage({ say: 'box-ready', ...sender }),
+    onReady: () => port.postMessage({ type: 'sandbox-ready', ...sender }),
     onWait: (isWaiting) => {
       status.waiting = isWaiting;
     },
-    getLoss: () => send({ ask: 'why-lost' }),
-    module: (from, specifier) => send({ ask: 'module', from, specifier }),
+    getLoss: () => send({ method: 'why-lost' }),
+    module: (from, specifier) => send({ method: 'module', from, specifier }),
   };
 }

@@ -45,13 +45,13 @@ export function evaluateSteps(
   return steps.map((step) => {
     const stepTests = tests.filter(({ group }) => step.groups.includes(group));
     if (stepTests.length > 0 && stepTests.every(({ status }) => status === 'passed'))
-      return { ...step, standing: 'works' };
+      return { ...step, state: 'works' };
     // Restoring the stub isn't a regression: those tests are waiting, not failing.
     if (passedBefore.includes(step.title) && stepTests.some(isFailure))
-      return { ...step, standing: 'broken' };
-    const standing = isNext ? 'now' : 'later';
+      return { ...step, state: 'broken' };
+    const state = isNext ? 'now' : 'later';
     isNext = false;
-    return { ...step, standing };
+    return { ...step, state };
   });
 }
 

@@ -28,25 +28,35 @@ interface KindHints {
 const kinds: ReadonlyMap<string, KindHints> = new Map(
   Object.entries({
     Pod: {
-      signs: ['containers', 'containerStatuses', 'podIP', 'podIPs'],
-      heldBy: /^(pod|victim)s?$/,
-      opensStatus: true,
-      filler: 'containers',
+      uniqueFields: ['containers', 'containerStatuses', 'podIP', 'podIPs'],
+      holderPattern: /^(pod|victim)s?$/,
+      flattenStatus: true,
+      omitIfEmpty: 'containers',
     },
     Node: {
-      signs: ['allocatable', 'taints', 'unschedulable'],
-      heldBy: /^nodes?$/,
-      opensStatus: true,
+      uniqueFields: ['allocatable', 'taints', 'unschedulable'],
+      holderPattern: /^nodes?$/,
+      flattenStatus: true,
     },
-    Service: { signs: ['clusterIP', 'clusterIPs', 'externalName'], heldBy: /^services?$/ },
-    EndpointSlice: { signs: ['addressType', 'endpoints'], heldBy: /^slices?$/ },
-    Ingress: { signs: ['ingressClassName', 'defaultBackend'], heldBy: /^ingress(es)?$/ },
-    IngressClass: { signs: ['controller'] },
-    Deployment: { signs: ['strategy'], heldBy: /^deployments?$/ },
-    ReplicaSet: { signs: [], heldBy: /^replicaSets?$/ },
-    StatefulSet: { signs: ['serviceName'] },
-    PodDisruptionBudget: { signs: ['disruptionsAllowed'], heldBy: /^budgets?$/, opensStatus: true },
-    Lease: { signs: ['renewTime', 'holderIdentity'], heldBy: /^leases?$/ },
+    Service: {
+      uniqueFields: ['clusterIP', 'clusterIPs', 'externalName'],
+      holderPattern: /^services?$/,
+    },
+    EndpointSlice: { uniqueFields: ['addressType', 'endpoints'], holderPattern: /^slices?$/ },
+    Ingress: {
+      uniqueFields: ['ingressClassName', 'defaultBackend'],
+      holderPattern: /^ingress(es)?$/,
+    },
+    IngressClass: { uniqueFields: ['controller'] },
+    Deployment: { uniqueFields: ['strategy'], holderPattern: /^deployments?$/ },
+    ReplicaSet: { uniqueFields: [], holderPattern: /^replicaSets?$/ },
+    StatefulSet: { uniqueFields: ['serviceName'] },
+    PodDisruptionBudget: {
+      uniqueFields: ['disruptionsAllowed'],
+      holderPattern: /^budgets?$/,
+      flattenStatus: true,
+    },
+    Lease: { uniqueFields: ['renewTime', 'holderIdentity'], holderPattern: /^leases?$/ },
   }),
 );
 
