@@ -193,7 +193,7 @@ export class Cluster {
       controllers: listControllers(this.#components).filter(({ operates }) => !operates),
       clientOf: (who) => this.clientOf(who),
       eventsOf: (who) => this.eventsOf(who),
-      discover: () => this.apiserver.catalog.defined.stored(),
+      discover: () => this.apiserver.catalog.customResources.stored(),
     };
   }
 

@@ -1,5 +1,5 @@
 import type { FlowSchema } from 'kubernetes-types/flowcontrol/v1';
-import { attributesOf } from '../../kubernetes/apiserver/auth/request-attributes.ts';
+import { getRequestAttributes } from '../../kubernetes/apiserver/auth/request-attributes.ts';
 import {
   classify,
   getLevelName,
@@ -52,6 +52,8 @@ async function readLevels(cluster: GoalCluster): Promise<(user: string) => strin
   const ordered = orderSchemas(schemas, (level) => names.includes(level));
   const request = { verb: 'list', resource: 'configmaps', namespace: cluster.namespace } as const;
   return (name) =>
-    classify(ordered, attributesOf({ name, uid: '', groups: groupsOf(name), extra: {} }, request))
-      .level;
+    classify(
+      ordered,
+      getRequestAttributes({ name, uid: '', groups: groupsOf(name), extra: {} }, request),
+    ).level;
 }

@@ -21,7 +21,7 @@ export class ApiServiceRegistrar {
 
   /** Creates missing APIServices, and deletes those whose CRD is gone. */
   turn(): void {
-    const served = this.#catalog.defined.served();
+    const served = this.#catalog.customResources.served();
     if (served === this.#lastServed) return;
     this.#lastServed = served;
     const desired = this.#catalog.groupVersions().map(buildApiService);

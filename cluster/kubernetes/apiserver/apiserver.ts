@@ -40,9 +40,9 @@ import { ApiServiceRegistrar } from './api-service-registrar.ts';
 import { Auth } from './auth/auth.ts';
 import { preventEscalation } from './auth/prevent-escalation.ts';
 import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootstrap-cluster.ts';
-import { definitions } from './catalog/built-in.ts';
+import { crdResource } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
-import { findNamedType } from './catalog/resource-names.ts';
+import { resolveResourceName } from './catalog/resource-names.ts';
 import { DefinedResources } from './crd/defined-resources.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
@@ -154,7 +154,7 @@ export class ApiServer implements Component, ApiBackend {
       calls: this.calls,
       client: () => this.#registries.client,
       resolveResource: (name) => {
-        const type = findNamedType(name, () => defined.stored());
+        const type = resolveResourceName(name, () => defined.stored());
         return catalog.find(type) ?? type;
       },
     });
@@ -162,7 +162,7 @@ export class ApiServer implements Component, ApiBackend {
     const warn = (text: string) => this.#warnings.push(text);
     const shared = { ...given, catalog, admission, book, warn, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
-    const registry = this.#registries.of(definitions);
+    const registry = this.#registries.of(crdResource);
     const defined = new DefinedResources(registry);
     migrateCustomResourceKeys(etcd, defined.definitions());
     this.#definitions = new CrdController({
@@ -260,7 +260,7 @@ export class ApiServer implements Component, ApiBackend {
     const admitted = admitWrites(roomy, resource, this.admission, speaker);
     const registry = preventEscalation(admitted, resource, grantor);
     if (dryRun) return createDryRunRegistry(registry);
-    return isBuiltIn(resource) || this.catalog.defined.find(resource)
+    return isBuiltIn(resource) || this.catalog.customResources.find(resource)
       ? createLoggedRegistry(registry, resource, user.name, this.#log)
       : registry;
   }

@@ -1,5 +1,5 @@
 import { ApiError, type RequestAttributes, type RequestInfo, type User } from 'course/kit';
-import { refuseRequest } from '../apiserver/auth/refusal.ts';
+import { accessDeniedError } from '../apiserver/auth/refusal.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
 import { answerPath } from './answer-path.ts';
 import { addWarnings, answerError, answerText } from './answers.ts';
@@ -110,7 +110,7 @@ export class ApiFront {
 
   #authorize(attributes: RequestAttributes): void {
     const { allowed, reason } = this.#door.guards.authorize(attributes);
-    if (!allowed) throw refuseRequest(attributes, reason);
+    if (!allowed) throw accessDeniedError(attributes, reason);
   }
 
   #carryOut(info: RequestInfo, request: WebRequest, user: User): WebAnswer {

@@ -1,5 +1,5 @@
 import type { RequestAttributes, User } from 'course/kit';
-import { attributesOf } from '../apiserver/auth/request-attributes.ts';
+import { getRequestAttributes } from '../apiserver/auth/request-attributes.ts';
 import type { Dispatcher, Ticket } from '../apiserver/flow-control/dispatcher.ts';
 import { answerText } from '../http/answers.ts';
 import type { ApiFront } from '../http/api-front.ts';
@@ -148,7 +148,7 @@ function getRenewalAttributes(node: string): RequestAttributes {
   const groups = ['system:nodes', 'system:authenticated'];
   const user = { name: `system:node:${node}`, uid: '', groups, extra: {} };
   const namespace = 'kube-node-lease';
-  return attributesOf(user, { verb: 'update', resource: 'leases', namespace, name: node });
+  return getRequestAttributes(user, { verb: 'update', resource: 'leases', namespace, name: node });
 }
 
 /** Upstream: apiserver pkg/server/filters/priority-and-fairness.go, tooManyRequests. */

@@ -1,5 +1,5 @@
 import type { ApiResource, Informer, ResourceName } from 'course/kit';
-import { nameDefined } from '../apiserver/catalog/resource-names.ts';
+import { customResourceName } from '../apiserver/catalog/resource-names.ts';
 import type { Caches } from './caches.ts';
 
 /** A custom resource, under the name that a Client uses for it, such as `widgets.example.com`. */
@@ -22,7 +22,7 @@ export class Discovery {
   }
 
   list(): DiscoveredResource[] {
-    return this.#find().map((type) => ({ ...type, resource: nameDefined(type) }));
+    return this.#find().map((type) => ({ ...type, resource: customResourceName(type) }));
   }
 
   /**

@@ -7,7 +7,7 @@ import {
   type KubernetesObject,
 } from 'course/kit';
 import { type ClientRequest, RelayClient } from '#small-cluster';
-import { nameDefined } from '../apiserver/catalog/resource-names.ts';
+import { customResourceName } from '../apiserver/catalog/resource-names.ts';
 import type { Component, ControllerFacts } from '../component.ts';
 import { ControllerRunner, type ManagerContext } from './controller-manager.ts';
 import { Discovery } from './discovery.ts';
@@ -94,7 +94,7 @@ export class OperatorRunner implements Component {
    * rather than an error.
    */
   #listsDeletedResource({ verb, resource }: ClientRequest): boolean {
-    return verb === 'list' && resource === nameDefined(this.#type) && !this.#isDefined();
+    return verb === 'list' && resource === customResourceName(this.#type) && !this.#isDefined();
   }
 
   /** Returns the object to attach an Event to. A new object may not have a name yet. */

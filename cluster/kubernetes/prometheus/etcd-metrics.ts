@@ -62,7 +62,7 @@ export function countObjects(etcd: EtcdCluster, catalog: Catalog, { registry }: 
   const help = 'Number of objects stored in etcd per resource, or -1 if unknown.';
   registry.gauge('apiserver_storage_objects', help, ['resource'], () => [
     ...storedTypes.map((type) => count(type, resourceKeyPrefix(type))),
-    ...(etcd.hasQuorum ? catalog.defined.stored() : []).map((type) =>
+    ...(etcd.hasQuorum ? catalog.customResources.stored() : []).map((type) =>
       count(type, customResourceKeyPrefix(type)),
     ),
   ]);

@@ -1,5 +1,5 @@
 import type { Stored, Unstructured } from 'course/kit';
-import { showScale, withScale } from '../catalog/scale.ts';
+import { toScale, withScale } from '../catalog/scale.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 
 /**
@@ -30,7 +30,7 @@ export function getSubresourceView(
     return statusSubresources.includes(subresource) ? statusView : fullView;
   const paths = definition?.subresources?.scale;
   return {
-    project: (object) => showScale(object as Stored<Unstructured>, paths),
+    project: (object) => toScale(object as Stored<Unstructured>, paths),
     merge: (object, scale) => withScale(object, scale, paths),
   };
 }

@@ -14,9 +14,9 @@ import type { ClientRequest } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Access } from '../access.ts';
 import { listTokenAuthenticators } from './authenticators.ts';
-import { rememberCertificates } from './known-certificates.ts';
-import { refuseRequest } from './refusal.ts';
-import { attributesOf } from './request-attributes.ts';
+import { withCertificateCache } from './known-certificates.ts';
+import { accessDeniedError } from './refusal.ts';
+import { getRequestAttributes } from './request-attributes.ts';
 
 type RbacAuthorizer = InstanceType<ClusterParts['apiserver/rbac-authorizer']['RbacAuthorizer']>;
 
@@ -40,7 +40,7 @@ export class Auth {
   constructor(options: AuthOptions) {
     const { authentication, access } = options;
     this.#options = options;
-    this.#certificateAuthenticator = rememberCertificates((presented, now) =>
+    this.#certificateAuthenticator = withCertificateCache((presented, now) =>
       authentication.authenticateCertificate(access.authorities, presented, now),
     );
   }
@@ -51,9 +51,9 @@ export class Auth {
    */
   checkComponentRequest(token: string, request: ClientRequest): User {
     const user = this.#authenticateInternal(token);
-    const attributes = attributesOf(user, request);
+    const attributes = getRequestAttributes(user, request);
     const { allowed, reason } = this.authorize(attributes);
-    if (!allowed) throw refuseRequest(attributes, reason);
+    if (!allowed) throw accessDeniedError(attributes, reason);
     return user;
   }
 

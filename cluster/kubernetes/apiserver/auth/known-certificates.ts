@@ -1,25 +1,27 @@
 import type { Authenticator, User } from 'course/kit';
 
-/** As long as the real apiserver remembers whose a token is. */
-const rememberedMs = 10_000;
-/** More clients than that do not come at once. */
-const most = 100;
+/** Matches how long the real apiserver caches a token's user. */
+const cacheTtlMs = 10_000;
+/** More than ever connect at once. The cache is cleared when it reaches this size. */
+const maxCachedCertificates = 100;
 
 /**
- * Remembers for ten seconds whose a certificate is: to check its signature takes longer than most requests. Settled for tokens by
- * apiserver pkg/authentication/token/cache/cached_token_authenticator.go.
+ * Caches each client certificate's user for ten seconds, because verifying the signature takes
+ * longer than most requests.
+ * Upstream does this for tokens: apiserver
+ * pkg/authentication/token/cache/cached_token_authenticator.go.
  */
-export function rememberCertificates(authenticate: Authenticator): Authenticator {
-  const known = new Map<string, { readonly user: User; readonly until: number }>();
+export function withCertificateCache(authenticate: Authenticator): Authenticator {
+  const cache = new Map<string, { readonly user: User; readonly expiresAt: number }>();
   return (credentials, now) => {
     const { clientCertificate } = credentials;
     if (clientCertificate === undefined) return authenticate(credentials, now);
-    const before = known.get(clientCertificate);
-    if (before && now < before.until) return before.user;
-    known.delete(clientCertificate);
+    const cached = cache.get(clientCertificate);
+    if (cached && now < cached.expiresAt) return cached.user;
+    cache.delete(clientCertificate);
     const user = authenticate(credentials, now);
-    if (known.size >= most) known.clear();
-    if (user) known.set(clientCertificate, { user, until: now + rememberedMs });
+    if (cache.size >= maxCachedCertificates) cache.clear();
+    if (user) cache.set(clientCertificate, { user, expiresAt: now + cacheTtlMs });
     return user;
   };
 }

@@ -8,12 +8,16 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 const parts = await loadReferences();
 const apiGroup = 'rbac.authorization.k8s.io';
 const apiVersion = `${apiGroup}/v1`;
-const everywhere = `/apis/${apiVersion}`;
-const here = `${everywhere}/namespaces/default`;
+const clusterUrl = `/apis/${apiVersion}`;
+const namespaceUrl = `${clusterUrl}/namespaces/default`;
 const guest = { kind: 'User', name: 'guest', apiGroup };
 
-const pods = (...verbs: string[]): PolicyRule => ({ verbs, apiGroups: [''], resources: ['pods'] });
-const about = (verb: string, resource: string, ...resourceNames: string[]): PolicyRule => ({
+const podRule = (...verbs: string[]): PolicyRule => ({
+  verbs,
+  apiGroups: [''],
+  resources: ['pods'],
+});
+const rbacRule = (verb: string, resource: string, ...resourceNames: string[]): PolicyRule => ({
   verbs: [verb],
   apiGroups: [apiGroup],
   resources: [resource],
@@ -24,9 +28,9 @@ const binding = (name: string, kind: string, role: string) => {
 };
 const role = (name: string, ...rules: PolicyRule[]) => ({ metadata: { name }, rules });
 
-/** What the apiserver says to somebody who wants to give this away. */
-const refusal = (what: string, ...rights: string[]) =>
-  `${what} is forbidden: user "guest" (groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n${rights.join('\n')}`;
+/** Builds the apiserver's error message for an attempt to grant these permissions. */
+const escalationMessage = (objectLabel: string, ...permissions: string[]) =>
+  `${objectLabel} is forbidden: user "guest" (groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n${permissions.join('\n')}`;
 
 describe('a user who can only write roles and bindings', () => {
   let test: TestCluster;
@@ -39,7 +43,7 @@ describe('a user who can only write roles and bindings', () => {
     grant('writer', { verbs: ['create', 'update', 'patch'], apiGroups: [apiGroup], resources });
   });
 
-  /** Gives the guest rights everywhere. */
+  /** Grants the guest user cluster-wide permissions. */
   function grant(name: string, ...rules: PolicyRule[]): void {
     test.you.create('clusterroles', { metadata: { name }, rules });
     const roleRef = { apiGroup, kind: 'ClusterRole', name };
@@ -53,72 +57,82 @@ describe('a user who can only write roles and bindings', () => {
     return { status, message: JSON.parse(body).message as string | undefined };
   }
 
-  it('cannot bind cluster-admin to themselves, not even in one namespace', () => {
-    const rights = [
+  it('cannot bind cluster-admin to themselves, even in a single namespace', () => {
+    const permissions = [
       '{APIGroups:["*"], Resources:["*"], Verbs:["*"]}',
       '{NonResourceURLs:["*"], Verbs:["*"]}',
     ];
-    const wish = binding('me', 'ClusterRole', 'cluster-admin');
-    expect(send('POST', `${here}/rolebindings`, wish)).toEqual({
+    const manifest = binding('me', 'ClusterRole', 'cluster-admin');
+    expect(send('POST', `${namespaceUrl}/rolebindings`, manifest)).toEqual({
       status: 403,
-      message: refusal(`rolebindings.${apiGroup} "me"`, ...rights),
+      message: escalationMessage(`rolebindings.${apiGroup} "me"`, ...permissions),
     });
     for (const url of [
-      `${everywhere}/clusterrolebindings`,
-      `${everywhere}/clusterrolebindings?dryRun=All`,
+      `${clusterUrl}/clusterrolebindings`,
+      `${clusterUrl}/clusterrolebindings?dryRun=All`,
     ])
-      expect(send('POST', url, wish)).toEqual({
+      expect(send('POST', url, manifest)).toEqual({
         status: 403,
-        message: refusal(`clusterrolebindings.${apiGroup} "me"`, ...rights),
+        message: escalationMessage(`clusterrolebindings.${apiGroup} "me"`, ...permissions),
       });
   });
 
-  it('cannot write a role with more rights than their own, in whatever way', () => {
-    const wish = role('reader', pods('get', 'list'), about('create', 'roles'));
-    const refused = {
+  it('cannot create, apply, update or patch a role with permissions they lack', () => {
+    const manifest = role('reader', podRule('get', 'list'), rbacRule('create', 'roles'));
+    const denied = {
       status: 403,
-      message: refusal(
+      message: escalationMessage(
         `roles.${apiGroup} "reader"`,
         '{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}',
       ),
     };
-    expect(send('POST', `${here}/roles`, wish)).toEqual(refused);
-    const apply = `${here}/roles/reader?fieldManager=me`;
+    expect(send('POST', `${namespaceUrl}/roles`, manifest)).toEqual(denied);
+    const applyUrl = `${namespaceUrl}/roles/reader?fieldManager=me`;
     expect(
-      send('PATCH', apply, { apiVersion, kind: 'Role', ...wish }, 'application/apply-patch+yaml'),
-    ).toEqual(refused);
-    expect(send('POST', `${here}/roles`, { ...wish, rules: [] }).status).toBe(201);
-    expect(send('PUT', `${here}/roles/reader`, wish)).toEqual(refused);
-    const patch = { rules: wish.rules };
-    expect(send('PATCH', `${here}/roles/reader`, patch, 'application/merge-patch+json')).toEqual(
-      refused,
-    );
+      send(
+        'PATCH',
+        applyUrl,
+        { apiVersion, kind: 'Role', ...manifest },
+        'application/apply-patch+yaml',
+      ),
+    ).toEqual(denied);
+    expect(send('POST', `${namespaceUrl}/roles`, { ...manifest, rules: [] }).status).toBe(201);
+    expect(send('PUT', `${namespaceUrl}/roles/reader`, manifest)).toEqual(denied);
+    const patch = { rules: manifest.rules };
+    expect(
+      send('PATCH', `${namespaceUrl}/roles/reader`, patch, 'application/merge-patch+json'),
+    ).toEqual(denied);
   });
 
-  it('can give what they have, where they have it', () => {
-    test.you.create('roles', { metadata: { name: 'looks' }, rules: [pods('get')] });
+  it('can grant their own permissions, but only in the namespace where they have them', () => {
+    test.you.create('roles', { metadata: { name: 'looks' }, rules: [podRule('get')] });
     test.you.create('rolebindings', binding('looks', 'Role', 'looks'));
     test.pass(1);
-    expect(send('POST', `${here}/roles`, role('copy', pods('get'))).status).toBe(201);
-    expect(send('POST', `${here}/rolebindings`, binding('copy', 'Role', 'looks')).status).toBe(201);
-    const wide = role('copy', pods('get'));
-    expect(send('POST', `${everywhere}/clusterroles`, wide).status).toBe(403);
+    expect(send('POST', `${namespaceUrl}/roles`, role('copy', podRule('get'))).status).toBe(201);
+    expect(
+      send('POST', `${namespaceUrl}/rolebindings`, binding('copy', 'Role', 'looks')).status,
+    ).toBe(201);
+    const clusterRole = role('copy', podRule('get'));
+    expect(send('POST', `${clusterUrl}/clusterroles`, clusterRole).status).toBe(403);
   });
 
-  it('can write any role with the verb escalate, and bind those that the verb bind names', () => {
-    grant('binder', about('bind', 'clusterroles', 'view'));
+  it('can write any role with the escalate verb, and bind the roles that the bind verb names', () => {
+    grant('binder', rbacRule('bind', 'clusterroles', 'view'));
     const bind = (name: string) =>
-      send('POST', `${here}/rolebindings`, binding(name, 'ClusterRole', name)).status;
+      send('POST', `${namespaceUrl}/rolebindings`, binding(name, 'ClusterRole', name)).status;
     expect([bind('view'), bind('edit')]).toEqual([201, 403]);
-    expect(send('POST', `${here}/roles`, role('any', pods('*'))).status).toBe(403);
-    grant('escalator', about('escalate', 'roles'));
-    expect(send('POST', `${here}/roles`, role('any', pods('*'))).status).toBe(201);
+    expect(send('POST', `${namespaceUrl}/roles`, role('any', podRule('*'))).status).toBe(403);
+    grant('escalator', rbacRule('escalate', 'roles'));
+    expect(send('POST', `${namespaceUrl}/roles`, role('any', podRule('*'))).status).toBe(201);
   });
 
-  it('can leave a role with more rights as it is, and let the garbage collector at it, but not label it', () => {
-    const stored = test.you.create('roles', { metadata: { name: 'strong' }, rules: [pods('*')] });
+  it('can make no-op and garbage collection updates to a more powerful role, but cannot label it', () => {
+    const stored = test.you.create('roles', {
+      metadata: { name: 'strong' },
+      rules: [podRule('*')],
+    });
     const put = (metadata: object) =>
-      send('PUT', `${here}/roles/strong`, {
+      send('PUT', `${namespaceUrl}/roles/strong`, {
         ...stored,
         apiVersion,
         kind: 'Role',
@@ -129,29 +143,29 @@ describe('a user who can only write roles and bindings', () => {
     ]);
   });
 
-  it('cannot have a role gather the rules of others, which needs the rights of an admin', () => {
+  it('cannot add or remove an aggregation rule without being a cluster admin', () => {
     const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { a: 'b' } }] };
-    const url = `${everywhere}/clusterroles`;
-    const wish = { ...role('all'), aggregationRule };
-    expect(send('POST', url, wish)).toEqual({
+    const url = `${clusterUrl}/clusterroles`;
+    const manifest = { ...role('all'), aggregationRule };
+    expect(send('POST', url, manifest)).toEqual({
       status: 403,
       message: `clusterroles.${apiGroup} "all" is forbidden: must have cluster-admin privileges to use the aggregationRule`,
     });
-    test.you.create('clusterroles', wish);
+    test.you.create('clusterroles', manifest);
     expect(send('PUT', `${url}/all`, role('all')).status).toBe(403);
     test.you.create('clusterrolebindings', binding('admin', 'ClusterRole', 'cluster-admin'));
     test.pass(1);
     expect(send('PUT', `${url}/all`, role('all')).status).toBe(200);
   });
 
-  it('hears which role does not exist, and which of their own roles are gone', () => {
-    expect(send('POST', `${here}/rolebindings`, binding('a', 'Role', 'ghost'))).toEqual({
+  it('gets errors that name a missing role and any missing roles of their own', () => {
+    expect(send('POST', `${namespaceUrl}/rolebindings`, binding('a', 'Role', 'ghost'))).toEqual({
       status: 404,
       message: `roles.${apiGroup} "ghost" not found`,
     });
     test.you.create('clusterrolebindings', binding('lost', 'ClusterRole', 'lost'));
     test.pass(1);
-    expect(send('POST', `${here}/roles`, role('a', pods('get'))).message).toMatch(
+    expect(send('POST', `${namespaceUrl}/roles`, role('a', podRule('get'))).message).toMatch(
       /Verbs:\["get"\]\}; resolution errors: \[clusterroles\.rbac\.authorization\.k8s\.io "lost" not found\]$/,
     );
   });

@@ -1,17 +1,20 @@
 import { type ApiError, forbidden, type RequestAttributes } from 'course/kit';
 
-/** 403: says who may not do what. Upstream: apiserver pkg/endpoints/handlers/responsewriters/errors.go, Forbidden. */
-export function refuseRequest(attributes: RequestAttributes, reason: string): ApiError {
+/**
+ * Returns the 403 error for a denied request, naming the user and the action.
+ * Upstream: apiserver pkg/endpoints/handlers/responsewriters/errors.go, Forbidden.
+ */
+export function accessDeniedError(attributes: RequestAttributes, reason: string): ApiError {
   const { apiGroup: group, resource, name } = attributes;
-  const what = describeWish(attributes);
-  return forbidden({ group, resource }, name, reason ? `${what}: ${reason}` : what);
+  const message = forbiddenMessage(attributes);
+  return forbidden({ group, resource }, name, reason ? `${message}: ${reason}` : message);
 }
 
-function describeWish(attributes: RequestAttributes): string {
+function forbiddenMessage(attributes: RequestAttributes): string {
   const { user, verb, path, apiGroup, namespace, subresource } = attributes;
-  const who = `User ${JSON.stringify(user.name)} cannot ${verb}`;
-  if (!attributes.isResourceRequest) return `${who} path ${JSON.stringify(path)}`;
+  const prefix = `User ${JSON.stringify(user.name)} cannot ${verb}`;
+  if (!attributes.isResourceRequest) return `${prefix} path ${JSON.stringify(path)}`;
   const resource = attributes.resource + (subresource && `/${subresource}`);
-  const where = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope';
-  return `${who} resource "${resource}" in API group "${apiGroup}" ${where}`;
+  const scope = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope';
+  return `${prefix} resource "${resource}" in API group "${apiGroup}" ${scope}`;
 }

@@ -7,38 +7,41 @@ import {
   type Stored,
 } from 'course/kit';
 
-/** As whom this cluster signs tokens, and for whom they are meant when nobody says it. */
+/** The issuer of this cluster's tokens, and their default audience. */
 export const tokenIssuer = 'https://kubernetes.default.svc.cluster.local';
 
-/** What a token of a ServiceAccount says. */
-export interface TokenWish {
+/** The contents of a ServiceAccount token. */
+export interface TokenOptions {
   readonly account: Stored<ServiceAccount>;
-  /** In milliseconds since 1970. */
+  /** Milliseconds since the Unix epoch. */
   readonly now: number;
-  /** So long it is valid. */
+  /** How long the token is valid. */
   readonly seconds: number;
   readonly audiences?: readonly string[];
-  /** The Pod that has it, if it is for one alone. */
+  /** The Pod that the token is bound to, if any. */
   readonly pod?: ObjectClaim;
-  /** The Secret with which it ends. */
+  /** The Secret that the token is bound to. Deleting it invalidates the token. */
   readonly secret?: ObjectClaim;
-  /** The node of the Pod. Without a Pod, the token ends with this node. */
+  /** The Pod's node. Without a Pod, the token is bound to this node. */
   readonly node?: ObjectClaim;
-  /** Its own name. */
+  /** The token's unique id (the `jti` claim). */
   readonly id?: string;
 }
 
-/** Makes the token of a ServiceAccount. Upstream: kubernetes pkg/serviceaccount/jwt.go and claims.go. */
-export function signToken(wish: TokenWish, key: PrivateJwk): string {
-  const { account, now, seconds, audiences = [tokenIssuer], pod, secret, node, id } = wish;
+/**
+ * Creates a signed ServiceAccount token.
+ * Upstream: kubernetes pkg/serviceaccount/jwt.go and claims.go.
+ */
+export function signToken(options: TokenOptions, key: PrivateJwk): string {
+  const { account, now, seconds, audiences = [tokenIssuer], pod, secret, node, id } = options;
   const { namespace = '', name, uid } = account.metadata;
-  const since = Math.floor(now / 1000);
+  const issuedAt = Math.floor(now / 1000);
   const claims = {
     iss: tokenIssuer,
     aud: audiences,
-    iat: since,
-    nbf: since,
-    exp: since + seconds,
+    iat: issuedAt,
+    nbf: issuedAt,
+    exp: issuedAt + seconds,
     ...(id && { jti: id }),
     sub: `system:serviceaccount:${namespace}:${name}`,
     'kubernetes.io': {
@@ -51,6 +54,6 @@ export function signToken(wish: TokenWish, key: PrivateJwk): string {
   };
   const header = { alg: 'ES256', ...(key.kid && { kid: key.kid }) };
   const parts = [header, claims].map((part) => base64url(JSON.stringify(part)));
-  const signed = parts.join('.');
-  return `${signed}.${base64url(makeSignature(key, signed))}`;
+  const signingInput = parts.join('.');
+  return `${signingInput}.${base64url(makeSignature(key, signingInput))}`;
 }

@@ -1,7 +1,7 @@
 import { apiResources, type Unstructured } from 'course/kit';
-import type { OtherVersion } from './served-resource.ts';
+import type { VersionConverter } from './served-resource.ts';
 
-interface Scaler extends Unstructured {
+interface Autoscaler extends Unstructured {
   spec?: {
     targetCPUUtilizationPercentage?: number;
     metrics?: readonly Metric[];
@@ -17,18 +17,22 @@ interface Metric {
   };
 }
 
-/** The first version of HorizontalPodAutoscaler knew CPU alone. Upstream: kubernetes pkg/apis/autoscaling/v1/conversion.go. */
-export const scalerInV1: OtherVersion = {
+/**
+ * Converts HorizontalPodAutoscalers to and from `autoscaling/v1`, which only supports a CPU target.
+ * Upstream: kubernetes pkg/apis/autoscaling/v1/conversion.go.
+ */
+export const autoscalingV1Converter: VersionConverter = {
   of: apiResources.horizontalpodautoscalers,
   read(object) {
-    const { spec: { metrics = [], ...spec } = {}, ...rest } = object as Scaler;
+    const { spec: { metrics = [], ...spec } = {}, ...rest } = object as Autoscaler;
     const cpu = metrics.find(({ resource }) => resource?.name === 'cpu');
     const percentage = cpu?.resource?.target.averageUtilization;
     const target = percentage !== undefined && { targetCPUUtilizationPercentage: percentage };
     return { ...rest, apiVersion: 'autoscaling/v1', spec: { ...spec, ...target } };
   },
   write(object) {
-    const { spec: { targetCPUUtilizationPercentage, ...spec } = {}, ...rest } = object as Scaler;
+    const { spec: { targetCPUUtilizationPercentage, ...spec } = {}, ...rest } =
+      object as Autoscaler;
     const target = {
       type: 'Utilization',
       averageUtilization: targetCPUUtilizationPercentage ?? 80,

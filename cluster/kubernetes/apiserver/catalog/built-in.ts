@@ -1,6 +1,6 @@
 import { type ApiResource, apiResources, type ResourceName } from 'course/kit';
-import { scalerInV1 } from './autoscaling-v1.ts';
-import { eventInOwnGroup } from './events-v1.ts';
+import { autoscalingV1Converter } from './autoscaling-v1.ts';
+import { eventsV1Converter } from './events-v1.ts';
 import {
   podSubresources,
   type ServedResource,
@@ -11,77 +11,79 @@ import {
   tokenSubresource,
 } from './served-resource.ts';
 
-type Traits = Partial<Omit<ServedResource, keyof ApiResource>>;
+type DiscoveryInfo = Partial<Omit<ServedResource, keyof ApiResource>>;
 
-const status = { subresources: [statusSubresource] };
-const scale = { subresources: [scaleSubresource, statusSubresource] };
-const all = { categories: ['all'] };
+const withStatus = { subresources: [statusSubresource] };
+const withScale = { subresources: [scaleSubresource, statusSubresource] };
+const inAllCategory = { categories: ['all'] };
 
-/** What discovery tells of the built-in resources, as in Kubernetes 1.32. */
-const traits: Readonly<Record<ResourceName, Traits>> = {
-  configmaps: short('cm'),
-  endpoints: short('ep'),
-  events: short('ev'),
-  limitranges: short('limits'),
+/** Discovery information for the built-in resources, as in Kubernetes 1.32. */
+const discoveryInfo: Readonly<Record<ResourceName, DiscoveryInfo>> = {
+  configmaps: withShortNames('cm'),
+  endpoints: withShortNames('ep'),
+  events: withShortNames('ev'),
+  limitranges: withShortNames('limits'),
   namespaces: {
-    ...short('ns'),
+    ...withShortNames('ns'),
     verbs: storedVerbs.filter((verb) => verb !== 'deletecollection'),
     subresources: [{ name: 'finalize', verbs: ['update'] }, statusSubresource],
   },
-  nodes: { ...short('no'), ...status },
-  persistentvolumeclaims: { ...short('pvc'), ...status },
-  persistentvolumes: { ...short('pv'), ...status },
-  pods: { ...short('po'), ...all, subresources: podSubresources },
+  nodes: { ...withShortNames('no'), ...withStatus },
+  persistentvolumeclaims: { ...withShortNames('pvc'), ...withStatus },
+  persistentvolumes: { ...withShortNames('pv'), ...withStatus },
+  pods: { ...withShortNames('po'), ...inAllCategory, subresources: podSubresources },
   podtemplates: {},
-  replicationcontrollers: { ...short('rc'), ...all, ...scale },
-  resourcequotas: { ...short('quota'), ...status },
+  replicationcontrollers: { ...withShortNames('rc'), ...inAllCategory, ...withScale },
+  resourcequotas: { ...withShortNames('quota'), ...withStatus },
   secrets: {},
-  serviceaccounts: { ...short('sa'), subresources: [tokenSubresource] },
-  services: { ...short('svc'), ...all, subresources: serviceSubresources },
-  apiservices: { categories: ['api-extensions'], ...status },
+  serviceaccounts: { ...withShortNames('sa'), subresources: [tokenSubresource] },
+  services: { ...withShortNames('svc'), ...inAllCategory, subresources: serviceSubresources },
+  apiservices: { categories: ['api-extensions'], ...withStatus },
   controllerrevisions: {},
-  daemonsets: { ...short('ds'), ...all, ...status },
-  deployments: { ...short('deploy'), ...all, ...scale },
-  replicasets: { ...short('rs'), ...all, ...scale },
-  statefulsets: { ...short('sts'), ...all, ...scale },
-  horizontalpodautoscalers: { ...short('hpa'), ...all, ...status },
-  cronjobs: { ...short('cj'), ...all, ...status },
-  jobs: { ...all, ...status },
+  daemonsets: { ...withShortNames('ds'), ...inAllCategory, ...withStatus },
+  deployments: { ...withShortNames('deploy'), ...inAllCategory, ...withScale },
+  replicasets: { ...withShortNames('rs'), ...inAllCategory, ...withScale },
+  statefulsets: { ...withShortNames('sts'), ...inAllCategory, ...withScale },
+  horizontalpodautoscalers: { ...withShortNames('hpa'), ...inAllCategory, ...withStatus },
+  cronjobs: { ...withShortNames('cj'), ...inAllCategory, ...withStatus },
+  jobs: { ...inAllCategory, ...withStatus },
   certificatesigningrequests: {
-    ...short('csr'),
+    ...withShortNames('csr'),
     subresources: [{ ...statusSubresource, name: 'approval' }, statusSubresource],
   },
   leases: {},
   endpointslices: {},
-  flowschemas: status,
-  prioritylevelconfigurations: status,
-  ingresses: { ...short('ing'), ...status },
+  flowschemas: withStatus,
+  prioritylevelconfigurations: withStatus,
+  ingresses: { ...withShortNames('ing'), ...withStatus },
   ingressclasses: {},
-  networkpolicies: short('netpol'),
+  networkpolicies: withShortNames('netpol'),
   runtimeclasses: {},
-  poddisruptionbudgets: { ...short('pdb'), ...status },
+  poddisruptionbudgets: { ...withShortNames('pdb'), ...withStatus },
   clusterrolebindings: {},
   clusterroles: {},
   rolebindings: {},
   roles: {},
   mutatingwebhookconfigurations: { categories: ['api-extensions'] },
-  validatingadmissionpolicies: { categories: ['api-extensions'], ...status },
+  validatingadmissionpolicies: { categories: ['api-extensions'], ...withStatus },
   validatingadmissionpolicybindings: { categories: ['api-extensions'] },
   validatingwebhookconfigurations: { categories: ['api-extensions'] },
-  priorityclasses: short('pc'),
+  priorityclasses: withShortNames('pc'),
   csidrivers: {},
   csinodes: {},
   csistoragecapacities: {},
-  storageclasses: short('sc'),
-  volumeattachments: status,
+  storageclasses: withShortNames('sc'),
+  volumeattachments: withStatus,
 };
 
-function short(...shortNames: string[]): Traits {
+function withShortNames(...shortNames: string[]): DiscoveryInfo {
   return { shortNames };
 }
 
-/** Describes a stored resource; what `more` does not say is as for most. */
-export function describeStored(type: ApiResource, more: Traits = {}): ServedResource {
+/**
+ * Builds the catalog entry for a stored resource, with defaults for everything not in `overrides`.
+ */
+export function storedResource(type: ApiResource, overrides: DiscoveryInfo = {}): ServedResource {
   return {
     ...type,
     singular: type.kind.toLowerCase(),
@@ -90,12 +92,12 @@ export function describeStored(type: ApiResource, more: Traits = {}): ServedReso
     verbs: storedVerbs,
     subresources: [],
     isStored: true,
-    ...more,
+    ...overrides,
   };
 }
 
-/** The resource that defines others. */
-export const definitions = describeStored(
+/** The CustomResourceDefinition resource itself. */
+export const crdResource = storedResource(
   {
     resource: 'customresourcedefinitions',
     kind: 'CustomResourceDefinition',
@@ -104,55 +106,68 @@ export const definitions = describeStored(
     apiVersion: 'apiextensions.k8s.io/v1',
     namespaced: false,
   },
-  { ...short('crd', 'crds'), categories: ['api-extensions'], ...status },
+  { ...withShortNames('crd', 'crds'), categories: ['api-extensions'], ...withStatus },
 );
 
-/** Describes what is asked and answered, and never stored. */
-function describeAsked(apiVersion: string, kind: string, resource: string, more: object = {}) {
+/**
+ * Builds the catalog entry for a virtual resource: one that's computed for each request and never
+ * stored.
+ */
+function virtualResource(
+  apiVersion: string,
+  kind: string,
+  resource: string,
+  overrides: object = {},
+) {
   const [version = '', group = ''] = apiVersion.split('/').reverse();
   const type = { resource, group, version, apiVersion, kind, namespaced: false };
-  return describeStored({ ...type, ...more }, { verbs: ['create'], isStored: false, ...more });
+  return storedResource(
+    { ...type, ...overrides },
+    { verbs: ['create'], isStored: false, ...overrides },
+  );
 }
 
 const inNamespaces = { namespaced: true };
-const reads = { verbs: ['get', 'list'], singular: '' };
+const readOnly = { verbs: ['get', 'list'], singular: '' };
 
-const asked = [
-  describeAsked('v1', 'Binding', 'bindings', inNamespaces),
-  describeAsked('v1', 'ComponentStatus', 'componentstatuses', {
-    ...reads,
+const virtualResources = [
+  virtualResource('v1', 'Binding', 'bindings', inNamespaces),
+  virtualResource('v1', 'ComponentStatus', 'componentstatuses', {
+    ...readOnly,
     singular: 'componentstatus',
-    ...short('cs'),
+    ...withShortNames('cs'),
   }),
-  describeAsked('authentication.k8s.io/v1', 'SelfSubjectReview', 'selfsubjectreviews'),
-  describeAsked('authentication.k8s.io/v1', 'TokenReview', 'tokenreviews'),
+  virtualResource('authentication.k8s.io/v1', 'SelfSubjectReview', 'selfsubjectreviews'),
+  virtualResource('authentication.k8s.io/v1', 'TokenReview', 'tokenreviews'),
   ...['SelfSubjectAccessReview', 'SelfSubjectRulesReview', 'SubjectAccessReview'].map((kind) =>
-    describeAsked('authorization.k8s.io/v1', kind, `${kind.toLowerCase()}s`),
+    virtualResource('authorization.k8s.io/v1', kind, `${kind.toLowerCase()}s`),
   ),
-  describeAsked(
+  virtualResource(
     ...(['authorization.k8s.io/v1', 'LocalSubjectAccessReview'] as const),
     ...(['localsubjectaccessreviews', inNamespaces] as const),
   ),
-  describeAsked('metrics.k8s.io/v1beta1', 'NodeMetrics', 'nodes', reads),
-  describeAsked('metrics.k8s.io/v1beta1', 'PodMetrics', 'pods', { ...reads, ...inNamespaces }),
+  virtualResource('metrics.k8s.io/v1beta1', 'NodeMetrics', 'nodes', readOnly),
+  virtualResource('metrics.k8s.io/v1beta1', 'PodMetrics', 'pods', { ...readOnly, ...inNamespaces }),
 ];
 
-/** Every resource that a cluster has from the beginning. */
+/** Every resource that a cluster serves without any CRDs. */
 export const builtInResources: readonly ServedResource[] = [
-  ...Object.values(apiResources).map((type) => describeStored(type, traits[type.resource])),
-  describeStored(
+  ...Object.values(apiResources).map((type) => storedResource(type, discoveryInfo[type.resource])),
+  storedResource(
     { ...apiResources.horizontalpodautoscalers, version: 'v1', apiVersion: 'autoscaling/v1' },
-    { ...traits.horizontalpodautoscalers, otherVersion: scalerInV1 },
+    { ...discoveryInfo.horizontalpodautoscalers, otherVersion: autoscalingV1Converter },
   ),
-  describeStored(
+  storedResource(
     { ...apiResources.events, group: 'events.k8s.io', apiVersion: 'events.k8s.io/v1' },
-    { ...traits.events, otherVersion: eventInOwnGroup },
+    { ...discoveryInfo.events, otherVersion: eventsV1Converter },
   ),
-  ...asked,
-  definitions,
+  ...virtualResources,
+  crdResource,
 ];
 
-/** Says whether a resource is served by the apiserver itself, so that no definition counts. */
+/**
+ * Returns true if the apiserver serves this resource itself, in which case a CRD for it is ignored.
+ */
 export function isBuiltInType({ group, resource }: ApiResource): boolean {
   return builtInResources.some((each) => each.group === group && each.resource === resource);
 }

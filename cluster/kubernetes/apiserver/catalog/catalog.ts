@@ -3,56 +3,55 @@ import type { StoredDefinition } from '../crd/definition.ts';
 import { builtInResources } from './built-in.ts';
 import type { ServedResource } from './served-resource.ts';
 
-/** What people have defined. */
-export interface Defined {
-  /** Each version of each resource that clients can use. */
+/** The resources that users have added with CRDs. */
+export interface CustomResources {
+  /** Returns every served version of every custom resource. */
   served(): readonly ServedResource[];
-  /** Each resource once, in the version in which its objects are stored. */
+  /** Returns each custom resource once, in its storage version. */
   stored(): readonly ApiResource[];
   definitions(): readonly StoredDefinition[];
-  /** The definition of a resource, whatever the version. */
+  /** Returns the CRD for a resource, in any version. */
   find(type: ApiResource): StoredDefinition | undefined;
 }
 
-const nothing: Defined = {
+const noCustomResources: CustomResources = {
   served: () => [],
   stored: () => [],
   definitions: () => [],
   find: () => undefined,
 };
 
-/** The resources of one version of an API group. */
 export interface GroupVersion {
   readonly group: string;
   readonly version: string;
   readonly resources: readonly ServedResource[];
 }
 
-/** Which resources there are: the built-in ones, and those that people have defined. */
+/** The catalog of all API resources, both built-in and custom. */
 export class Catalog {
-  readonly #defined: () => Defined;
+  readonly #getCustomResources: () => CustomResources;
 
-  constructor(defined: () => Defined = () => nothing) {
-    this.#defined = defined;
+  constructor(getCustomResources: () => CustomResources = () => noCustomResources) {
+    this.#getCustomResources = getCustomResources;
   }
 
-  get defined(): Defined {
-    return this.#defined();
+  get customResources(): CustomResources {
+    return this.#getCustomResources();
   }
 
-  /** What is known of a resource; undefined when it is gone. */
+  /** Returns the catalog entry for a resource, or undefined if it's no longer served. */
   find({ apiVersion, resource }: ApiResource): ServedResource | undefined {
     return this.#all.find((each) => each.resource === resource && each.apiVersion === apiVersion);
   }
 
-  /** All versions in which the same objects are served, this one included. */
+  /** Returns every version that serves the same objects as this one, including itself. */
   findEquivalents(type: ApiResource | ServedResource): ServedResource[] {
     const storedAs = (each: ApiResource) => (each as ServedResource).otherVersion?.of ?? each;
     const { group, resource } = storedAs(type);
     return this.#all.filter((each) => each.resource === resource && storedAs(each).group === group);
   }
 
-  /** The stored resource whose objects are of this kind; undefined if there is none. */
+  /** Returns the stored resource for a kind, or undefined if there is none. */
   findKind(apiVersion: string, kind: string): ServedResource | undefined {
     return this.#all.find(
       (each) => each.isStored && each.kind === kind && each.apiVersion === apiVersion,
@@ -60,52 +59,56 @@ export class Catalog {
   }
 
   /**
-   * The resource that a URL means. Throws ApiError 404 with the path that could be meant, or with the resources that there are.
+   * Returns the resource that a request URL refers to. Throws ApiError 404 with a suggested path or
+   * a list of available resources.
    */
   get(
     { apiGroup, apiVersion, resource }: RequestInfo,
     suggestPath: () => string | undefined = () => undefined,
   ): ServedResource {
-    const same = this.#all.filter(
+    const inGroupVersion = this.#all.filter(
       ({ group, version }) => group === apiGroup && version === apiVersion,
     );
-    const found = same.find((each) => each.resource === resource);
-    if (found) return found;
+    const match = inGroupVersion.find((each) => each.resource === resource);
+    if (match) return match;
     const groupVersion = apiGroup ? `${apiGroup}/${apiVersion}` : apiVersion;
-    const known = same.length > 0 ? same : this.#all.filter(({ group }) => group === apiGroup);
-    throw refuseUnknown(`${groupVersion} ${resource}`, known, suggestPath());
+    const candidates =
+      inGroupVersion.length > 0
+        ? inGroupVersion
+        : this.#all.filter(({ group }) => group === apiGroup);
+    throw unknownResourceError(`${groupVersion} ${resource}`, candidates, suggestPath());
   }
 
-  /** Each version of each group; the core group comes first. */
+  /** Returns every version of every API group, starting with the core group. */
   groupVersions(): GroupVersion[] {
-    const found = new Map<string, ServedResource[]>();
-    for (const each of this.#all) {
-      const known = found.get(each.apiVersion);
-      if (known) known.push(each);
-      else found.set(each.apiVersion, [each]);
+    const byApiVersion = new Map<string, ServedResource[]>();
+    for (const resource of this.#all) {
+      const existing = byApiVersion.get(resource.apiVersion);
+      if (existing) existing.push(resource);
+      else byApiVersion.set(resource.apiVersion, [resource]);
     }
-    return [...found.values()].map((resources) => {
+    return [...byApiVersion.values()].map((resources) => {
       const { group, version } = resources[0]!;
       return { group, version, resources };
     });
   }
 
   get #all(): readonly ServedResource[] {
-    return [...builtInResources, ...this.defined.served()];
+    return [...builtInResources, ...this.customResources.served()];
   }
 }
 
-/** kubectl prints the message, so it can say more than the real one. */
-function refuseUnknown(
-  what: string,
-  known: readonly ServedResource[],
+/** Returns a 404 error that's more helpful than upstream's, since kubectl prints the message. */
+function unknownResourceError(
+  resourceLabel: string,
+  available: readonly ServedResource[],
   path: string | undefined,
 ): ApiError {
-  const names = known.map(({ apiVersion, resource }) => `${apiVersion} ${resource}`).join(', ');
+  const names = available.map(({ apiVersion, resource }) => `${apiVersion} ${resource}`).join(', ');
   const list = names
     ? `Available resources: ${names}`
     : 'Run `kubectl api-resources` to list the available resources';
   const help = path === undefined ? list : `Did you mean ${path}?`;
-  const message = `the server could not find the requested resource: there is no ${what}. ${help}`;
+  const message = `the server could not find the requested resource: there is no ${resourceLabel}. ${help}`;
   return new ApiError({ code: 404, reason: 'NotFound', message, details: {} });
 }

@@ -1,9 +1,9 @@
 import { apiResources, invalid, type Unstructured } from 'course/kit';
 import { checkStrictEvent } from '../defaults-and-validation/events.ts';
-import type { OtherVersion } from './served-resource.ts';
+import type { VersionConverter } from './served-resource.ts';
 
-/** The fields that have another name in `events.k8s.io/v1`, by the one that they have in `v1`. */
-const names = {
+/** Maps `v1` field names to their new names in `events.k8s.io/v1`. */
+const renamedFields = {
   involvedObject: 'regarding',
   message: 'note',
   reportingComponent: 'reportingController',
@@ -13,15 +13,26 @@ const names = {
   count: 'deprecatedCount',
 };
 
-const [toNew, toOld] = [names, invert(names)];
+const [toNew, toOld] = [renamedFields, invert(renamedFields)];
 
-const ofObject = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath'];
+const objectReferenceFields = [
+  'kind',
+  'namespace',
+  'name',
+  'uid',
+  'apiVersion',
+  'resourceVersion',
+  'fieldPath',
+];
 
-/** The newer API group of events. They are the same objects. Upstream: kubernetes pkg/apis/events/v1/conversion.go. */
-export const eventInOwnGroup: OtherVersion = {
+/**
+ * Converts Events to and from the newer `events.k8s.io` group. Both groups serve the same objects.
+ * Upstream: kubernetes pkg/apis/events/v1/conversion.go.
+ */
+export const eventsV1Converter: VersionConverter = {
   of: apiResources.events,
-  read: (object) => ({ ...rename(object, toNew), apiVersion: 'events.k8s.io/v1' }),
-  write: (object) => ({ ...rename(object, toOld), apiVersion: 'v1' }),
+  read: (object) => ({ ...renameFields(object, toNew), apiVersion: 'events.k8s.io/v1' }),
+  write: (object) => ({ ...renameFields(object, toOld), apiVersion: 'v1' }),
   check(object, old) {
     const errors = checkStrictEvent(object, old);
     if (errors.length > 0) throw invalid(apiResources.events, object.metadata?.name ?? '', errors);
@@ -31,16 +42,19 @@ export const eventInOwnGroup: OtherVersion = {
       ['metadata.name', 'metadata.namespace', 'reason', 'type'].map((field) => [field, field]),
     ),
     ...Object.fromEntries(
-      ofObject.map((field) => [`regarding.${field}`, `involvedObject.${field}`]),
+      objectReferenceFields.map((field) => [`regarding.${field}`, `involvedObject.${field}`]),
     ),
     reportingController: 'reportingComponent',
   },
 };
 
-function rename(object: Unstructured, to: Readonly<Record<string, string>>): Unstructured {
+function renameFields(
+  object: Unstructured,
+  newNames: Readonly<Record<string, string>>,
+): Unstructured {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => [
-      Object.hasOwn(to, name) ? to[name] : name,
+      Object.hasOwn(newNames, name) ? newNames[name] : name,
       value,
     ]),
   );

@@ -1,16 +1,19 @@
 import type { ApiResource, ResourceName } from 'course/kit';
 import { isBuiltInType } from './built-in.ts';
 
-const admission = [
+const admissionResources = [
   'mutatingwebhookconfigurations',
   'validatingadmissionpolicies',
   'validatingadmissionpolicybindings',
   'validatingwebhookconfigurations',
 ] as const;
 
-/** What resources decide for themselves. Upstream: storage.go and strategy.go in kubernetes pkg/registry/<group>/<resource>. */
-const habits = {
-  /** DELETE answers with the object, and not with a Status. */
+/**
+ * REST behaviors that differ between resources, each with the resources that have it.
+ * Upstream: storage.go and strategy.go in kubernetes pkg/registry/<group>/<resource>.
+ */
+const restBehaviors = {
+  /** DELETE responds with the object instead of a Status. */
   returnsDeleted: [
     'csidrivers',
     'csinodes',
@@ -25,7 +28,7 @@ const habits = {
     'storageclasses',
     'volumeattachments',
   ],
-  /** PUT creates what is not there. */
+  /** PUT creates the object if it doesn't exist. */
   createsOnUpdate: [
     'clusterrolebindings',
     'clusterroles',
@@ -38,9 +41,9 @@ const habits = {
     'runtimeclasses',
     'services',
   ],
-  /** PUT has to say which version it replaces. */
+  /** PUT requires a `resourceVersion`. */
   needsVersion: [
-    ...admission,
+    ...admissionResources,
     'apiservices',
     'csidrivers',
     'csinodes',
@@ -52,9 +55,9 @@ const habits = {
     'customresourcedefinitions',
     'defined',
   ],
-  /** A finalizer can have a name without a domain. */
+  /** Finalizer names don't need a domain prefix. */
   takesShortFinalizers: [
-    ...admission,
+    ...admissionResources,
     'apiservices',
     'events',
     'leases',
@@ -65,8 +68,11 @@ const habits = {
   ],
 } satisfies Record<string, (ResourceName | 'customresourcedefinitions' | 'defined')[]>;
 
-/** `defined` in the table stands for all resources that people define. */
-export function hasHabit(type: ApiResource, habit: keyof typeof habits): boolean {
-  const names: readonly string[] = habits[habit];
+/**
+ * Returns true if a resource has the behavior. In the table, `defined` stands for all custom
+ * resources.
+ */
+export function hasRestBehavior(type: ApiResource, behavior: keyof typeof restBehaviors): boolean {
+  const names: readonly string[] = restBehaviors[behavior];
   return names.includes(isBuiltInType(type) ? type.resource : 'defined');
 }

@@ -2,23 +2,24 @@ import { ApiError, type LabelSelector, type Stored, type Unstructured } from 'co
 import type { ScalePaths } from '../crd/definition.ts';
 import { readPath, writePath } from '../crd/scale-paths.ts';
 
-const ofWorkloads: ScalePaths = {
+const workloadScalePaths: ScalePaths = {
   specReplicasPath: '.spec.replicas',
   statusReplicasPath: '.status.replicas',
 };
 
 /**
- * The size of a workload, or of a custom resource with these paths. Upstream: ScaleREST in kubernetes
- * pkg/registry/apps/deployment/storage/storage.go and apiextensions-apiserver pkg/registry/customresource/etcd.go.
+ * Returns the Scale subresource of a workload, or of a custom resource with these paths.
+ * Upstream: ScaleREST in kubernetes pkg/registry/apps/deployment/storage/storage.go and
+ * apiextensions-apiserver pkg/registry/customresource/etcd.go.
  */
-export function showScale(object: Stored<Unstructured>, paths?: ScalePaths): Stored<Unstructured> {
-  const { specReplicasPath, statusReplicasPath, labelSelectorPath } = paths ?? ofWorkloads;
+export function toScale(object: Stored<Unstructured>, paths?: ScalePaths): Stored<Unstructured> {
+  const { specReplicasPath, statusReplicasPath, labelSelectorPath } = paths ?? workloadScalePaths;
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
   const replicas = readPath(object, specReplicasPath);
-  if (paths && replicas === undefined) throw refuseMissing(specReplicasPath);
+  if (paths && replicas === undefined) throw missingReplicasError(specReplicasPath);
   const selector = paths
     ? String((labelSelectorPath && readPath(object, labelSelectorPath)) ?? '')
-    : writeSelector(readPath(object, '.spec.selector'));
+    : formatSelector(readPath(object, '.spec.selector'));
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
@@ -28,11 +29,11 @@ export function showScale(object: Stored<Unstructured>, paths?: ScalePaths): Sto
   } as Stored<Unstructured>;
 }
 
-/** The object with the size that a Scale asks for. */
+/** Returns a copy of the object with the replica count from a Scale. */
 export function withScale(
   object: Unstructured,
   scale: Unstructured,
-  { specReplicasPath }: ScalePaths = ofWorkloads,
+  { specReplicasPath }: ScalePaths = workloadScalePaths,
 ): Unstructured {
   return writePath(
     object,
@@ -41,13 +42,16 @@ export function withScale(
   ) as Unstructured;
 }
 
-function refuseMissing(path: string): ApiError {
+function missingReplicasError(path: string): ApiError {
   const message = `Internal error occurred: the spec replicas field ${JSON.stringify(path)} does not exist`;
   return new ApiError({ code: 500, reason: 'InternalError', message });
 }
 
-/** `app=web,tier in (a,b)`. A ReplicationController has plain labels. */
-function writeSelector(selector: unknown): string {
+/**
+ * Formats a selector as `app=web,tier in (a,b)`. A ReplicationController's selector is a plain
+ * label map.
+ */
+function formatSelector(selector: unknown): string {
   const { matchLabels, matchExpressions = [] } = (selector ?? {}) as LabelSelector;
   const labels = matchLabels ?? (matchExpressions.length > 0 ? {} : (selector ?? {}));
   const terms = [

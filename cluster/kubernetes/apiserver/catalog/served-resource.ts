@@ -1,43 +1,52 @@
 import type { ApiResource, Unstructured } from 'course/kit';
 import type { DefinedVersion } from '../crd/definition.ts';
 
-/** What stands behind an object's name: `status`, `log`. */
+/** A subresource, such as `status` or `log`. */
 export interface Subresource {
   readonly name: string;
   readonly verbs: readonly string[];
-  /** The kind that is sent and answered, where it is not that of the object. */
+  /** The kind of the request and response, if it differs from the object's. */
   readonly type?: { readonly group: string; readonly version: string; readonly kind: string };
 }
 
-/** A resource as the apiserver serves it and tells people about it. */
+/** A resource as the apiserver serves it and lists it in discovery. */
 export interface ServedResource extends ApiResource {
   readonly singular: string;
   readonly shortNames: readonly string[];
-  /** Words that mean several resources at once: `kubectl get all`. */
+  /** Aliases for groups of resources, such as `all` in `kubectl get all`. */
   readonly categories: readonly string[];
   readonly verbs: readonly string[];
   readonly subresources: readonly Subresource[];
-  /** False for what is only asked and answered, such as reviews. */
+  /** False for virtual resources, such as reviews. */
   readonly isStored: boolean;
-  /** In a version that is not the stored one. */
-  readonly otherVersion?: OtherVersion;
-  /** What people have said about a resource that they have defined. */
+  /** Set if this isn't the storage version. */
+  readonly otherVersion?: VersionConverter;
+  /** For a custom resource, this version's entry in its CRD. */
   readonly definition?: DefinedVersion;
 }
 
-/** How objects are read and written in another version than that in which they are stored. */
-export interface OtherVersion {
-  /** The stored one. */
+/**
+ * Converts objects between a served version and the storage version. `read` converts from storage,
+ * and `write` to it.
+ */
+export interface VersionConverter {
+  /** The resource in its storage version. */
   readonly of: ApiResource;
   read(object: Unstructured): Unstructured;
   write(object: Unstructured): Unstructured;
-  /** Throws ApiError 422 for what only this version refuses. Both objects are in the stored version. */
+  /**
+   * Throws ApiError 422 if the object breaks a rule that only this version has. Both objects are in
+   * the storage version.
+   */
   check?(object: Unstructured, old?: Unstructured): void;
-  /** By which fields objects can be selected, and what these are called in the stored version. Absent: the same. */
+  /**
+   * Maps the selectable fields to their names in the storage version. If absent, the names are the
+   * same.
+   */
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** The verbs of most stored resources. */
+/** The verbs that most stored resources support. */
 export const storedVerbs: readonly string[] = [
   'create',
   'delete',
@@ -49,45 +58,42 @@ export const storedVerbs: readonly string[] = [
   'watch',
 ];
 
-const changing = ['get', 'patch', 'update'];
-const connecting = ['create', 'get'];
-const passing = ['create', 'delete', 'get', 'patch', 'update'];
+const updateVerbs = ['get', 'patch', 'update'];
+const connectVerbs = ['create', 'get'];
+const proxyVerbs = ['create', 'delete', 'get', 'patch', 'update'];
 
-/** `status`, which nearly every resource has. */
-export const statusSubresource: Subresource = { name: 'status', verbs: changing };
+export const statusSubresource: Subresource = { name: 'status', verbs: updateVerbs };
 
-/** How many Pods a workload wants, in one form for all workloads. */
+/** Exposes the replica count in the same form for all workloads. */
 export const scaleSubresource: Subresource = {
   name: 'scale',
-  verbs: changing,
+  verbs: updateVerbs,
   type: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
 };
 
-/** The subresources of which Pods consist besides. */
 export const podSubresources: readonly Subresource[] = [
-  makeSubresource('attach', connecting, '', 'v1', 'PodAttachOptions'),
-  makeSubresource('binding', ['create'], '', 'v1', 'Binding'),
-  { name: 'ephemeralcontainers', verbs: changing },
-  makeSubresource('eviction', ['create'], 'policy', 'v1', 'Eviction'),
-  makeSubresource('exec', connecting, '', 'v1', 'PodExecOptions'),
+  createSubresource('attach', connectVerbs, '', 'v1', 'PodAttachOptions'),
+  createSubresource('binding', ['create'], '', 'v1', 'Binding'),
+  { name: 'ephemeralcontainers', verbs: updateVerbs },
+  createSubresource('eviction', ['create'], 'policy', 'v1', 'Eviction'),
+  createSubresource('exec', connectVerbs, '', 'v1', 'PodExecOptions'),
   { name: 'log', verbs: ['get'] },
-  makeSubresource('portforward', connecting, '', 'v1', 'PodPortForwardOptions'),
-  makeSubresource('proxy', passing, '', 'v1', 'PodProxyOptions'),
+  createSubresource('portforward', connectVerbs, '', 'v1', 'PodPortForwardOptions'),
+  createSubresource('proxy', proxyVerbs, '', 'v1', 'PodProxyOptions'),
   statusSubresource,
 ];
 
-/** The subresources of Services. */
 export const serviceSubresources: readonly Subresource[] = [
-  makeSubresource('proxy', passing, '', 'v1', 'ServiceProxyOptions'),
+  createSubresource('proxy', proxyVerbs, '', 'v1', 'ServiceProxyOptions'),
   statusSubresource,
 ];
 
-/** Where tokens of ServiceAccounts are made. */
-export const tokenSubresource = makeSubresource(
+/** Issues ServiceAccount tokens. */
+export const tokenSubresource = createSubresource(
   ...(['token', ['create'], 'authentication.k8s.io', 'v1', 'TokenRequest'] as const),
 );
 
-function makeSubresource(
+function createSubresource(
   name: string,
   verbs: readonly string[],
   group: string,

@@ -1,35 +1,39 @@
-import type { Authorize, Values } from './cel.ts';
+import type { Authorize, EvaluationInput } from './cel.ts';
 
-/** The evaluation that goes on. Functions have no other way to know of it. */
-let running: Values | undefined;
+/** The inputs of the evaluation in progress. CEL functions have no other way to reach them. */
+let current: EvaluationInput | undefined;
 
-const tooExpensive = 'operation cancelled: actual cost limit exceeded';
+const costLimitMessage = 'operation cancelled: actual cost limit exceeded';
 
-/** Calls `evaluate`, and lets functions know for whom. */
-export function run<T>(values: Values, evaluate: () => T): T {
-  const before = running;
-  running = values;
+/**
+ * Calls `evaluate` with `values` as the current evaluation, so that CEL functions can use its
+ * budget and authorizer.
+ */
+export function withEvaluation<T>(values: EvaluationInput, evaluate: () => T): T {
+  const previous = current;
+  current = values;
   try {
     return evaluate();
   } finally {
-    running = before;
+    current = previous;
   }
 }
 
-/** Takes some work off the budget. Throws Error when nothing is left. */
-export function spend(work: number): void {
-  if (!running) return;
-  running.budget.left -= work;
-  if (running.budget.left < 0) throw new Error(tooExpensive);
+/** Charges a cost to the current budget. Throws once the budget is exhausted. */
+export function spend(cost: number): void {
+  if (!current) return;
+  current.budget.left -= cost;
+  if (current.budget.left < 0) throw new Error(costLimitMessage);
 }
 
-/** What a look at a value costs: long texts and lists cost more. */
-export function costOf(value: unknown): number {
-  const isLong = typeof value === 'string' || Array.isArray(value) || value instanceof Uint8Array;
-  return isLong ? value.length / 10 : 0;
+/** Returns the cost of traversing a value, which grows with the length of strings and lists. */
+export function traversalCost(value: unknown): number {
+  const hasLength =
+    typeof value === 'string' || Array.isArray(value) || value instanceof Uint8Array;
+  return hasLength ? value.length / 10 : 0;
 }
 
-export const authorizeNow: Authorize = (asked) => {
-  if (running?.authorize) return running.authorize(asked);
+export const authorizeCurrent: Authorize = (check) => {
+  if (current?.authorize) return current.authorize(check);
   throw new Error('no authorizer is available');
 };

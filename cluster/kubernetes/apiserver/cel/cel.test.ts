@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findKindType } from '#apimachinery';
-import type { Authorize, Values } from './cel.ts';
+import type { Authorize, EvaluationInput } from './cel.ts';
 import { expressions } from './compile.ts';
 
 const object = {
@@ -20,22 +20,27 @@ const authorize: Authorize = ({ verb, resource, namespace }) => ({
   reason: 'a role',
 });
 
-function evaluate(text: string, more: Partial<Values> = {}): unknown {
-  const names = { object: 'dyn', oldObject: 'dyn', authorizer: 'dyn', variables: ['odd'] } as const;
+function evaluate(source: string, overrides: Partial<EvaluationInput> = {}): unknown {
+  const variableTypes = {
+    object: 'dyn',
+    oldObject: 'dyn',
+    authorizer: 'dyn',
+    variables: ['odd'],
+  } as const;
   const variables = {
     object,
     oldObject: null,
     authorizer: { group: '', resource: 'pods', namespace: 'default' },
     variables: { odd: () => true },
   };
-  const values = { variables, authorize, budget: { left: 100_000 }, ...more };
-  const expression = expressions.compile(text, names);
-  if (expression.mistakes.length > 0) throw new Error(expression.mistakes.join('\n'));
+  const values = { variables, authorize, budget: { left: 100_000 }, ...overrides };
+  const expression = expressions.compile(source, variableTypes);
+  if (expression.errors.length > 0) throw new Error(expression.errors.join('\n'));
   return expression.evaluate(values);
 }
 
-describe('an expression', () => {
-  // Most are examples of Kubernetes' documentation.
+describe('CEL expressions', () => {
+  // Most of these are examples from the Kubernetes documentation.
   it.each([
     ['object.spec.replicas <= 5', true],
     ['object.spec.replicas % 2 == 1 && variables.odd', true],
@@ -74,16 +79,16 @@ describe('an expression', () => {
     ['object.spec.ports.transformList(i, port, i > 0, port + i)', [444n]],
     ["{'a': 'b'}.transformMap(key, value, key + value)", new Map([['a', 'ab']])],
     ["{'a': 'b'}.transformMapEntry(key, value, {value: key})", new Map([['b', 'a']])],
-  ])('%s', (text, result) => {
-    expect(evaluate(text)).toEqual(result);
+  ])('evaluates %s', (source, result) => {
+    expect(evaluate(source)).toEqual(result);
   });
 
   it.each([
     ['object.spec.nothing == 1', 'no such key: nothing'],
     ["'got ' + object.spec.replicas", 'no such overload'],
     ['object.spec.ports[7] == 1', 'index out of bounds: 7'],
-  ])('%s fails: %s', (text, message) => {
-    expect(() => evaluate(text)).toThrow(message);
+  ])('%s fails: %s', (source, message) => {
+    expect(() => evaluate(source)).toThrow(message);
   });
 
   it.each([
@@ -98,46 +103,51 @@ describe('an expression', () => {
     ['nothing(object)', "undeclared reference to 'nothing'"],
     ['object.spec.ports.all(p, q > 1)', "undeclared reference to 'q'"],
     ["1 > 'a'", "found no matching overload for '_>_' applied to '(int, string)'"],
-  ])('%# is refused', (text, message) => {
-    expect(() => evaluate(text)).toThrow(message);
+  ])('rejects invalid expression %#', (source, message) => {
+    expect(() => evaluate(source)).toThrow(message);
   });
 
-  it('is compared with the types of the API', () => {
+  it('type-checks against API types', () => {
     const variables = { object: findKindType('apps/v1', 'Deployment')! };
-    const find = (text: string) => expressions.compile(text, variables).mistakes.join('\n');
+    const typeErrors = (source: string) => expressions.compile(source, variables).errors.join('\n');
     expect(
-      find('object.spec.replicas > 1 && object.spec.template.spec.containers.all(c, c.name != "")'),
+      typeErrors(
+        'object.spec.replicas > 1 && object.spec.template.spec.containers.all(c, c.name != "")',
+      ),
     ).toBe('');
-    expect(find('object.replicas > 1')).toBe(
+    expect(typeErrors('object.replicas > 1')).toBe(
       "ERROR: <input>:1:7: undefined field 'replicas'\n | object.replicas > 1\n | ......^",
     );
-    expect(find("object.spec.replicas > '1'")).toContain("'_>_' applied to '(int, string)'");
+    expect(typeErrors("object.spec.replicas > '1'")).toContain("'_>_' applied to '(int, string)'");
   });
 });
 
-describe('an expression that makes too much work', () => {
+describe('the cost limit stops', () => {
   const ten = '[0,1,2,3,4,5,6,7,8,9]';
-  const nest = (macro: string, end: string) =>
-    `${`${ten}.${macro}(x, `.repeat(9)}${end}${')'.repeat(9)}`;
-  const long = `${"['aaaaaaaaaa']"}${'.map(x, x + x)'.repeat(60)}`;
-  const large = `['aaaaaaaaaa']${'.map(x, x + x)'.repeat(10)}`;
-  const shared = `[1]${'.map(x, [x, x])'.repeat(60)}`;
+  const nest = (macro: string, body: string) =>
+    `${`${ten}.${macro}(x, `.repeat(9)}${body}${')'.repeat(9)}`;
+  const hugeString = `${"['aaaaaaaaaa']"}${'.map(x, x + x)'.repeat(60)}`;
+  const largeString = `['aaaaaaaaaa']${'.map(x, x + x)'.repeat(10)}`;
+  const nestedList = `[1]${'.map(x, [x, x])'.repeat(60)}`;
   it.each([
-    ['loops in loops', nest('all', 'true')],
-    ['loops without a function', nest('exists_one', 'false')],
-    ['texts that double', `${long}.size() > 0`],
-    ['lists that double', `[[1]]${'.map(x, x + x)'.repeat(60)}.size() > 0`],
+    ['nested loops', nest('all', 'true')],
+    ['nested loops that call no function', nest('exists_one', 'false')],
+    ['strings that keep doubling', `${hugeString}.size() > 0`],
+    ['lists that keep doubling', `[[1]]${'.map(x, x + x)'.repeat(60)}.size() > 0`],
     [
-      'hidden by a logical operator',
+      'work hidden behind a logical operator',
       `false && ${nest('all', 'true')} || ${nest('all', 'true')} || true`,
     ],
-    ['comparing', `${ten}.all(a, ${ten}.all(b, ${ten}.all(c, ${ten}.all(d, object == object))))`],
-    ['comparing a list that has itself twice', `[${shared}].all(x, x == x)`],
-    ['printing it', `'%s'.format(${shared})`],
-    ['replacing', `${large}.all(x, x.replace('a', x) != '')`],
-    ['patterns', `${large}.all(x, x.matches('(a{1000})*b'))`],
-    ['errors', nest('all', '1 / 0 > 0')],
-  ])('%s', (_, text) => {
-    expect(() => evaluate(text)).toThrow('operation cancelled: actual cost limit exceeded');
+    [
+      'repeated comparisons',
+      `${ten}.all(a, ${ten}.all(b, ${ten}.all(c, ${ten}.all(d, object == object))))`,
+    ],
+    ['comparing an exponentially nested list', `[${nestedList}].all(x, x == x)`],
+    ['formatting an exponentially nested list', `'%s'.format(${nestedList})`],
+    ['large replacements', `${largeString}.all(x, x.replace('a', x) != '')`],
+    ['expensive regular expressions', `${largeString}.all(x, x.matches('(a{1000})*b'))`],
+    ['loops that keep raising errors', nest('all', '1 / 0 > 0')],
+  ])('%s', (_, source) => {
+    expect(() => evaluate(source)).toThrow('operation cancelled: actual cost limit exceeded');
   });
 });

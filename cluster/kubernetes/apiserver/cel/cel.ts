@@ -1,8 +1,11 @@
 import type { ApiType } from '#apimachinery';
 import type { Schema } from '../crd/schema.ts';
 
-/** What a client or a program can do, for expressions that ask for it: `authorizer.group('apps').resource('deployments').check('get')`. */
-export interface AskedAccess {
+/**
+ * An authorization check that an expression makes, as in
+ * `authorizer.group('apps').resource('deployments').check('get')`.
+ */
+export interface AccessCheck {
   readonly verb: string;
   readonly path?: string;
   readonly group?: string;
@@ -10,56 +13,71 @@ export interface AskedAccess {
   readonly subresource?: string;
   readonly namespace?: string;
   readonly name?: string;
-  /** `namespace:name` of a ServiceAccount; absent: the sender of the request. */
+  /** The `namespace:name` of the ServiceAccount to check. Defaults to the requesting user. */
   readonly serviceAccount?: string;
 }
 
-/** Says who may do what. */
-export type Authorize = (asked: AskedAccess) => {
+export type Authorize = (check: AccessCheck) => {
   readonly allowed: boolean;
   readonly reason: string;
 };
 
-/** With what an expression is evaluated. */
-export interface Values {
+/** The inputs for evaluating an expression. */
+export interface EvaluationInput {
   /**
-   * Its variables by their names, as plain JSON. Two are special: `authorizer` is the access that the request needs, and `variables`
-   * has functions that give its fields, as each is evaluated when it is first looked at.
+   * The variables by name, as plain JSON. Two are special: `authorizer` holds the access check for
+   * the request's own resource, and `variables` holds getters, because each of its fields is
+   * evaluated on first use.
    */
   readonly variables: Readonly<Record<string, unknown>>;
   readonly authorize?: Authorize;
-  /** More work than this is not done for the expression. What was done is taken off. */
+  /** The cost limit. Evaluation subtracts what it uses. */
   readonly budget: Budget;
 }
 
-/** How much work expressions may still make: about one for each step. */
+/** The remaining cost that expressions may use, at about one unit per step. */
 export interface Budget {
   left: number;
 }
 
-/** An expression that can be evaluated as often as needed. */
+/** A compiled expression, which can be evaluated repeatedly. */
 export interface Expression {
-  /** What the real server has against it: `ERROR: <input>:1:1: undeclared reference to 'x' ...`. A stored one is evaluated all the same. */
-  readonly mistakes: readonly string[];
-  /** Why it cannot be evaluated here, although the real server may take it. */
+  /**
+   * The compile errors that the real apiserver would report: `ERROR: <input>:1:1: undeclared
+   * reference to 'x' ...`. An expression that's already stored is evaluated regardless.
+   */
+  readonly errors: readonly string[];
+  /**
+   * Why this implementation can't evaluate the expression, even though the real apiserver may
+   * accept it.
+   */
   readonly unsupported?: string;
-  /** The type of its result: `list(string)`. */
+  /** The result type, such as `list(string)`. */
   readonly type: string;
-  /** Of a rule: the most work that it can make. */
+  /** The estimated worst-case cost. Only set for CRD validation rules. */
   readonly cost?: number;
-  /** Whether its result can be of this type. */
-  gives(type: string): boolean;
+  /** Returns true if the result can be of this type. */
+  canReturn(type: string): boolean;
   uses(variable: string): boolean;
-  /** True, false, null and texts are those of JavaScript; other results are only for other expressions. Throws Error: `no such key: replicas`. */
-  evaluate(values: Values): unknown;
+  /**
+   * Booleans, null and strings are returned as JavaScript values; other results are only meant for
+   * other expressions. Throws errors such as `no such key: replicas`.
+   */
+  evaluate(values: EvaluationInput): unknown;
 }
 
-/** What is known of variables before there are values: their types, by name. `dyn`: anything. A list: an object with these fields. */
+/**
+ * The declared type of each variable. `dyn` allows any value, and an array declares an object with
+ * those fields.
+ */
 export type VariableTypes = Readonly<Record<string, ApiType | 'dyn' | readonly string[]>>;
 
-/** The Common Expression Language, as Kubernetes speaks it. It is large, so it is loaded when the first expression is used. */
-export interface Expressions {
-  compile(text: string, variables: VariableTypes): Expression;
-  /** An expression of a definition: `self` and `oldSelf` are values of this schema. */
-  compileRule(text: string, schema: Schema, isOldOptional: boolean): Expression;
+/**
+ * The Kubernetes dialect of the Common Expression Language (CEL). The implementation is large, so
+ * it's loaded when the first expression is used.
+ */
+export interface CelEngine {
+  compile(source: string, variables: VariableTypes): Expression;
+  /** Compiles a CRD validation rule, in which `self` and `oldSelf` are values of this schema. */
+  compileRule(source: string, schema: Schema, isOldOptional: boolean): Expression;
 }

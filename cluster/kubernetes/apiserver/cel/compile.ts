@@ -1,27 +1,27 @@
 import type { Schema } from '../crd/schema.ts';
-import { run } from './budget.ts';
-import type { AskedAccess, Expression, Expressions, VariableTypes } from './cel.ts';
+import { withEvaluation } from './budget.ts';
+import type { AccessCheck, CelEngine, Expression, VariableTypes } from './cel.ts';
 import { estimateCost } from './estimate-cost.ts';
 import { evaluate } from './evaluate.ts';
 import { makeAuthorizer } from './functions/access.ts';
 import { inferType, type Scope } from './infer-type.ts';
-import { typeOfSchema, valueBySchema } from './schema-values.ts';
-import { readSyntax, Unsupported } from './syntax.ts';
-import { Mistake } from './tokens.ts';
+import { toSchemaValue, typeOfSchema } from './schema-values.ts';
+import { parseExpression, UnsupportedSyntaxError } from './syntax.ts';
+import { CompileError } from './tokens.ts';
 import { dyn, fits, objectOf, optionalOf, type Type, tellType, typeOfApi } from './types.ts';
 import { LazyMap, optional, toValue, type Value } from './values.ts';
 
-/** Gives the value of a variable. */
+/** Converts a variable from JSON to a CEL value. */
 type Convert = (json: unknown, name: string) => Value | undefined;
 
-/** What `require` gives to the core. */
-export const expressions: Expressions = {
-  compile(text, variables) {
-    return compile(text, makeScope(variables), (json, name) =>
-      (special.get(name) ?? toValue)(json),
+/** The CEL implementation, which the cluster's core loads on demand with `require`. */
+export const expressions: CelEngine = {
+  compile(source, variables) {
+    return compile(source, createScope(variables), (json, name) =>
+      (specialVariables.get(name) ?? toValue)(json),
     );
   },
-  compileRule(text, schema, isOldOptional) {
+  compileRule(source, schema, isOldOptional) {
     const self = typeOfSchema(schema);
     const scope = new Map(
       self && [
@@ -30,65 +30,68 @@ export const expressions: Expressions = {
       ],
     );
     const convert: Convert = (json, name) => {
-      const value = json === undefined ? undefined : valueBySchema(json, schema);
+      const value = json === undefined ? undefined : toSchemaValue(json, schema);
       return name === 'oldSelf' && isOldOptional ? optional(value) : value;
     };
-    return compile(text, scope, convert, schema);
+    return compile(source, scope, convert, schema);
   },
 };
 
-/** Variables that are no plain JSON. */
-const special = new Map<string, (json: unknown) => Value>([
-  ['authorizer', (json) => makeAuthorizer(json as Partial<AskedAccess>)],
+/** Converters for the variables that aren't plain JSON. */
+const specialVariables = new Map<string, (json: unknown) => Value>([
+  ['authorizer', (json) => makeAuthorizer(json as Partial<AccessCheck>)],
   ['variables', (json) => new LazyMap(json as Record<string, () => Value>)],
 ]);
 
-function makeScope(variables: VariableTypes): Scope {
-  return new Map(Object.entries(variables).map(([name, type]) => [name, readType(type)]));
+function createScope(variables: VariableTypes): Scope {
+  return new Map(Object.entries(variables).map(([name, type]) => [name, toCelType(type)]));
 }
 
-function readType(type: VariableTypes[string]): Type {
+function toCelType(type: VariableTypes[string]): Type {
   if (typeof type === 'string') return dyn;
   return 'fields' in type
     ? typeOfApi(type)
     : objectOf((name) => (type.includes(name) ? dyn : undefined));
 }
 
-function compile(text: string, scope: Scope, convert: Convert, self?: Schema): Expression {
+function compile(source: string, scope: Scope, convert: Convert, self?: Schema): Expression {
   try {
-    const root = readSyntax(text);
-    const { type, mistakes, used } = inferType(root, scope);
+    const root = parseExpression(source);
+    const { type, errors, used } = inferType(root, scope);
     return {
-      mistakes: mistakes.map((each) => each.showIn(text)),
+      errors: errors.map((each) => each.format(source)),
       type: tellType(type),
-      ...(self && mistakes.length === 0 && { cost: estimateCost(root, self) }),
-      gives: (name) => fits(type, { name }),
+      ...(self && errors.length === 0 && { cost: estimateCost(root, self) }),
+      canReturn: (name) => fits(type, { name }),
       uses: (name) => used.has(name),
       evaluate: (values) =>
-        run(values, () => {
+        withEvaluation(values, () => {
           const names = [...used].filter((name) => scope.has(name));
-          const known = new Map(names.map((name) => [name, convert(values.variables[name], name)]));
-          return evaluate(root, (name) => known.get(name));
+          const bindings = new Map(
+            names.map((name) => [name, convert(values.variables[name], name)]),
+          );
+          return evaluate(root, (name) => bindings.get(name));
         }),
     };
   } catch (error) {
-    // A chain of some thousand operators is too deep for the stack.
-    if (error instanceof RangeError) return unreadable(text, new Unsupported(0, 'it is too long'));
-    if (error instanceof Mistake) return unreadable(text, error);
+    // A chain of a few thousand operators overflows the stack.
+    if (error instanceof RangeError)
+      return invalidExpression(source, new UnsupportedSyntaxError(0, 'it is too long'));
+    if (error instanceof CompileError) return invalidExpression(source, error);
     throw error;
   }
 }
 
-function unreadable(text: string, mistake: Mistake): Expression {
-  const shown = mistake.showIn(text);
+function invalidExpression(source: string, error: CompileError): Expression {
+  const message = error.format(source);
   return {
-    mistakes: [shown],
-    ...(mistake instanceof Unsupported && { unsupported: mistake.message }),
+    errors: [message],
+    ...(error instanceof UnsupportedSyntaxError && { unsupported: error.message }),
     type: 'dyn',
-    gives: () => true,
+    canReturn: () => true,
     uses: () => false,
     evaluate() {
-      throw new Error(`compilation failed: ${shown}`);
+      throw new Error(`compilation failed: ${message}`);
     },
   };
 }

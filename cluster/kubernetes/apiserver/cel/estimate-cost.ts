@@ -1,42 +1,45 @@
 import { mostEntries, mostLength } from '../crd/rules/sizes.ts';
 import type { Schema } from '../crd/schema.ts';
 import { findPropertySchema } from './schema-values.ts';
-import type { Part } from './syntax.ts';
+import type { Expr } from './syntax.ts';
 
-/** The most that a part can cost, and what is known of its value. What is not known counts as small. */
+/**
+ * The worst-case cost of a subexpression, and what's known about its value. Unknown sizes count as
+ * small.
+ */
 interface Estimate {
   readonly cost: number;
   readonly schema?: Schema | undefined;
-  /** Of a text, list or map. */
+  /** The maximum size of a string, list or map. */
   readonly size?: number;
 }
 
-type Names = ReadonlyMap<string, Schema | undefined>;
+type SchemasByName = ReadonlyMap<string, Schema | undefined>;
 
 const traverse = (size: number) => Math.ceil(size * 0.1);
-const each = (names: string, price: (a: number, b: number) => number) =>
-  names.split(' ').map((name) => [name, price] as const);
+const withCost = (names: string, cost: (a: number, b: number) => number) =>
+  names.split(' ').map((name) => [name, cost] as const);
 
-/** What a call costs, by the sizes of its first two arguments. Other calls cost 1. */
-const prices = new Map([
-  ...each('_&&_ _||_', () => 0),
-  ...each('_==_ _!=_', (a, b) => traverse(Math.min(a, b))),
-  ...each('contains', (a, b) => traverse(a) * traverse(b)),
-  ...each('startsWith endsWith', (_, b) => traverse(b)),
-  ...each('matches find findAll', (a, b) => traverse(a + 1) * Math.ceil(b / 4)),
-  ...each(
+/** The cost of a call, given the sizes of its first two arguments. Other calls cost 1. */
+const callCosts = new Map([
+  ...withCost('_&&_ _||_', () => 0),
+  ...withCost('_==_ _!=_', (a, b) => traverse(Math.min(a, b))),
+  ...withCost('contains', (a, b) => traverse(a) * traverse(b)),
+  ...withCost('startsWith endsWith', (_, b) => traverse(b)),
+  ...withCost('matches find findAll', (a, b) => traverse(a + 1) * Math.ceil(b / 4)),
+  ...withCost(
     'lowerAscii upperAscii substring trim url quantity isQuantity ip isIP cidr isCIDR',
     traverse,
   ),
-  ...each('replace split', (a) => traverse(2 * a)),
-  ...each('isSorted sum min max', (a) => a),
-  ...each('sets.contains sets.intersects sets.equivalent', (a, b) => 1 + a * b),
+  ...withCost('replace split', (a) => traverse(2 * a)),
+  ...withCost('isSorted sum min max', (a) => a),
+  ...withCost('sets.contains sets.intersects sets.equivalent', (a, b) => 1 + a * b),
 ]);
-/** Their result can be as large as their first argument. */
-const keepSize = new Set(['lowerAscii', 'upperAscii', 'substring', 'trim', 'split']);
+/** Functions whose result can be as large as their first argument. */
+const sizePreserving = new Set(['lowerAscii', 'upperAscii', 'substring', 'trim', 'split']);
 
-/** What a loop costs at its start and in each round, without its body. */
-const loops = new Map<string, readonly [number, number]>([
+/** Each loop's setup cost and cost per iteration, excluding its body. */
+const loopCosts = new Map<string, readonly [number, number]>([
   ['all', [1, 3]],
   ['exists', [1, 4]],
   ['exists_one', [2, 2]],
@@ -45,10 +48,11 @@ const loops = new Map<string, readonly [number, number]>([
 ]);
 
 /**
- * What a rule can cost with the largest value that its schema allows. It is never more than the real server finds, so that no good rule
- * is refused. Upstream: cel-go checker/cost.go and apiserver pkg/cel/library/cost.go.
+ * Estimates a rule's cost for the largest value that its schema allows. The estimate never exceeds
+ * the real apiserver's, so no valid rule is rejected.
+ * Upstream: cel-go checker/cost.go and apiserver pkg/cel/library/cost.go.
  */
-export function estimateCost(root: Part, schema: Schema): number {
+export function estimateCost(root: Expr, schema: Schema): number {
   return estimate(
     root,
     new Map([
@@ -58,27 +62,27 @@ export function estimateCost(root: Part, schema: Schema): number {
   ).cost;
 }
 
-function estimate(part: Part, names: Names): Estimate {
-  switch (part.kind) {
+function estimate(expr: Expr, names: SchemasByName): Estimate {
+  switch (expr.kind) {
     case 'literal':
-      return { cost: 0, size: typeof part.value === 'string' ? [...part.value].length : 0 };
+      return { cost: 0, size: typeof expr.value === 'string' ? [...expr.value].length : 0 };
     case 'name':
-      return withSchema(1, names.get(part.name));
+      return withSchema(1, names.get(expr.name));
     case 'select': {
-      const { cost, schema } = estimate(part.of, names);
-      if (part.mode !== 'value') return { cost };
-      return withSchema(cost + (schema ? 1 : 0), schema && findPropertySchema(schema, part.field));
+      const { cost, schema } = estimate(expr.of, names);
+      if (expr.mode !== 'value') return { cost };
+      return withSchema(cost + (schema ? 1 : 0), schema && findPropertySchema(schema, expr.field));
     }
     case 'call':
       return estimateCall(
-        part.name,
-        part.args.map((arg) => estimate(arg, names)),
+        expr.name,
+        expr.args.map((arg) => estimate(arg, names)),
       );
     case 'macro':
-      return estimateLoop(part, names);
+      return estimateLoop(expr, names);
     default: {
-      const entries = sum(part.entries.map(({ value }) => estimate(value, names)));
-      return { cost: (part.kind === 'list' ? 10 : 30) + entries, size: part.entries.length };
+      const entries = sum(expr.entries.map(({ value }) => estimate(value, names)));
+      return { cost: (expr.kind === 'list' ? 10 : 30) + entries, size: expr.entries.length };
     }
   }
 }
@@ -95,18 +99,21 @@ function estimateCall(name: string, args: readonly Estimate[]): Estimate {
   const [a = { cost: 0 }, b = { cost: 0 }, c = { cost: 0 }] = args;
   if (name === '_?_:_') return { cost: a.cost + Math.max(b.cost, c.cost) };
   if (name === '@in' && b.schema?.items) return { cost: sum(args) + (b.size ?? 0) };
-  const cost = sum(args) + (prices.get(name)?.(a.size ?? 0, b.size ?? 0) ?? 1);
-  return { cost, size: keepSize.has(name) ? (a.size ?? 0) : 0 };
+  const cost = sum(args) + (callCosts.get(name)?.(a.size ?? 0, b.size ?? 0) ?? 1);
+  return { cost, size: sizePreserving.has(name) ? (a.size ?? 0) : 0 };
 }
 
 function estimateLoop(
-  { name, range, names: [first], filter, body }: Part<'macro'>,
-  outer: Names,
+  { name, range, names: [first], filter, body }: Expr<'macro'>,
+  outer: SchemasByName,
 ): Estimate {
   const { cost, schema, size = 0 } = estimate(range, outer);
-  const names = new Map([...outer, [first!, loops.has(name) ? schema?.items : undefined]]);
-  const [start, round] = loops.get(name) ?? [0, 0];
-  const step =
-    round + sum((filter ? [filter, body] : [body]).map((inner) => estimate(inner, names)));
-  return { cost: cost + start + size * step, size: name === 'map' || name === 'filter' ? size : 0 };
+  const names = new Map([...outer, [first!, loopCosts.has(name) ? schema?.items : undefined]]);
+  const [setupCost, iterationCost] = loopCosts.get(name) ?? [0, 0];
+  const stepCost =
+    iterationCost + sum((filter ? [filter, body] : [body]).map((inner) => estimate(inner, names)));
+  return {
+    cost: cost + setupCost + size * stepCost,
+    size: name === 'map' || name === 'filter' ? size : 0,
+  };
 }

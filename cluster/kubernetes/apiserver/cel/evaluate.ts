@@ -1,7 +1,7 @@
-import { costOf, spend } from './budget.ts';
+import { spend, traversalCost } from './budget.ts';
 import { findOverloads } from './functions/all.ts';
-import { macros, type Round } from './macros.ts';
-import type { Entry, Part } from './syntax.ts';
+import { type Iteration, macros } from './macros.ts';
+import type { Entry, Expr } from './syntax.ts';
 import { isParameter, type Type } from './types.ts';
 import {
   decide,
@@ -16,97 +16,110 @@ import {
   type Value,
 } from './values.ts';
 
-/** The value of a name; undefined if it has none. */
+/** Returns a variable's value, or undefined if it isn't bound. */
 type Lookup = (name: string) => Value | undefined;
 
-/** Functions that do not always evaluate all their arguments. */
-const lazy = new Map<string, (args: readonly Part[], get: (part: Part) => Value) => Value>([
-  ['_&&_', (args, get) => decide(false, args, get)],
-  ['_||_', (args, get) => decide(true, args, get)],
-  ['_?_:_', ([condition, yes, no], get) => get(requireBool(get(condition!)) ? yes! : no!)],
-  ['orValue', ([first, other], get) => orElse(unwrap(get(first!)), () => get(other!))],
-  ['or', ([first, other], get) => optional(orElse(unwrap(get(first!)), () => unwrap(get(other!))))],
-]);
+/** Functions that short-circuit, and so don't always evaluate all their arguments. */
+const lazyFunctions = new Map<string, (args: readonly Expr[], get: (expr: Expr) => Value) => Value>(
+  [
+    ['_&&_', (args, get) => decide(false, args, get)],
+    ['_||_', (args, get) => decide(true, args, get)],
+    [
+      '_?_:_',
+      ([condition, ifTrue, ifFalse], get) => get(requireBool(get(condition!)) ? ifTrue! : ifFalse!),
+    ],
+    ['orValue', ([first, fallback], get) => orElse(unwrap(get(first!)), () => get(fallback!))],
+    [
+      'or',
+      ([first, fallback], get) =>
+        optional(orElse(unwrap(get(first!)), () => unwrap(get(fallback!)))),
+    ],
+  ],
+);
 
-/** Throws Error. Each step is taken off the budget. Upstream: cel-spec doc/langdef.md, Evaluation. */
-export function evaluate(part: Part, lookup: Lookup): Value {
+/**
+ * Evaluates an expression, charging each step to the budget. Throws on evaluation errors.
+ * Upstream: cel-spec doc/langdef.md, Evaluation.
+ */
+export function evaluate(expr: Expr, lookup: Lookup): Value {
   spend(0.5);
-  const get = (each: Part) => evaluate(each, lookup);
-  switch (part.kind) {
+  const get = (each: Expr) => evaluate(each, lookup);
+  switch (expr.kind) {
     case 'literal':
-      return part.value;
+      return expr.value;
     case 'name':
-      return orElse(lookup(part.name), () => findType(part.name));
+      return orElse(lookup(expr.name), () => resolveTypeName(expr.name));
     case 'select':
-      return select(get(part.of), part);
+      return select(get(expr.of), expr);
     case 'call': {
-      const own = lazy.get(part.name);
-      return own ? own(part.args, get) : call(part, part.args.map(get));
+      const lazyFunction = lazyFunctions.get(expr.name);
+      return lazyFunction ? lazyFunction(expr.args, get) : call(expr, expr.args.map(get));
     }
     case 'list':
-      return part.entries.flatMap((entry) => listEntry(entry, get));
+      return expr.entries.flatMap((entry) => evaluateEntry(entry, get));
     case 'map':
       return makeMap(
-        part.entries.flatMap((entry) =>
-          listEntry(entry, get).map((value) => [get(entry.key!), value] as const),
+        expr.entries.flatMap((entry) =>
+          evaluateEntry(entry, get).map((value) => [get(entry.key!), value] as const),
         ),
       );
     case 'macro':
-      return macros.get(part.name)!.collect(listRounds(part, get(part.range), lookup));
+      return macros.get(expr.name)!.collect(iterate(expr, get(expr.range), lookup));
   }
 }
 
-/** Not `??`: null is a value. */
-function orElse<T>(value: Value | undefined, other: () => T): Value | T {
-  return value === undefined ? other() : value;
+/** Like `??`, except that null counts as a value. */
+function orElse<T>(value: Value | undefined, fallback: () => T): Value | T {
+  return value === undefined ? fallback() : value;
 }
 
 function unwrap(value: Value): Value | undefined {
   return isOptional(value) ? value.value : fail('no such overload');
 }
 
-function findType(name: string): Value {
+function resolveTypeName(name: string): Value {
   return typeNames.has(name) ? new Typed('type', name) : fail(`no such attribute(s): ${name}`);
 }
 
-function select(of: Value, { field, mode }: Part<'select'>): Value {
-  const owner = isOptional(of) ? of.value : of;
-  const found: Value | undefined = owner instanceof Map ? owner.get(field) : undefined;
-  if (mode === 'has') return found !== undefined;
-  if (mode === 'optional' || isOptional(of)) return optional(found);
-  return orElse(found, () => fail(`no such key: ${field}`));
+function select(operand: Value, { field, mode }: Expr<'select'>): Value {
+  const owner = isOptional(operand) ? operand.value : operand;
+  const value: Value | undefined = owner instanceof Map ? owner.get(field) : undefined;
+  if (mode === 'has') return value !== undefined;
+  if (mode === 'optional' || isOptional(operand)) return optional(value);
+  return orElse(value, () => fail(`no such key: ${field}`));
 }
 
-function listEntry({ value, isOptional }: Entry, get: (part: Part) => Value): Value[] {
-  const found = isOptional ? unwrap(get(value)) : get(value);
-  return found === undefined ? [] : [found];
+function evaluateEntry({ value, isOptional }: Entry, get: (expr: Expr) => Value): Value[] {
+  const result = isOptional ? unwrap(get(value)) : get(value);
+  return result === undefined ? [] : [result];
 }
 
-function call({ name, isMethod }: Part<'call'>, args: readonly Value[]): Value {
+function call({ name, isMethod }: Expr<'call'>, args: readonly Value[]): Value {
   const overload = findOverloads(name).find(
     (each) =>
       each.isMethod === isMethod &&
       each.parameters.length === args.length &&
-      each.parameters.every((wanted, i) => isOfType(args[i]!, wanted)),
+      each.parameters.every((expected, i) => isOfType(args[i]!, expected)),
   );
   if (!overload) return fail('no such overload');
-  if (!name.startsWith('_[') && name !== 'size') for (const each of args) spend(costOf(each));
+  if (!name.startsWith('_[') && name !== 'size')
+    for (const each of args) spend(traversalCost(each));
   return overload.call(...(args as never[]));
 }
 
-/** Of a list, the first entry tells. */
-function isOfType(value: Value, wanted: Type): boolean {
-  if (wanted.name === 'dyn' || isParameter(wanted)) return true;
-  if (typeNameOf(value) !== wanted.name) return false;
-  return !Array.isArray(value) || value.length === 0 || isOfType(value[0], wanted.of![0]!);
+/** For a list, only the first element is checked. */
+function isOfType(value: Value, expected: Type): boolean {
+  if (expected.name === 'dyn' || isParameter(expected)) return true;
+  if (typeNameOf(value) !== expected.name) return false;
+  return !Array.isArray(value) || value.length === 0 || isOfType(value[0], expected.of![0]!);
 }
 
-function* listRounds(
-  { names, filter, body }: Part<'macro'>,
+function* iterate(
+  { names, filter, body }: Expr<'macro'>,
   range: Value,
   outer: Lookup,
-): Iterable<Round> {
-  for (const [key, value] of listPairs(range)) {
+): Iterable<Iteration> {
+  for (const [key, value] of iterateEntries(range)) {
     spend(0.5);
     const item = names.length > 1 || range instanceof Map ? key : value;
     const lookup: Lookup = (name) => {
@@ -118,7 +131,7 @@ function* listRounds(
   }
 }
 
-function* listPairs(range: Value): Iterable<readonly [Value, Value]> {
+function* iterateEntries(range: Value): Iterable<readonly [Value, Value]> {
   if (range instanceof Map) yield* range;
   else if (Array.isArray(range)) for (const [i, each] of range.entries()) yield [BigInt(i), each];
   else if (!isOptional(range)) fail(`got '${typeNameOf(range)}', expected iterable type`);

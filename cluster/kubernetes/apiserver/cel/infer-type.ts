@@ -2,8 +2,8 @@ import { findPatternMistake } from '../crd/validation/pattern.ts';
 import { findOverloads } from './functions/all.ts';
 import { readDuration, readTimestamp } from './functions/times.ts';
 import { macros } from './macros.ts';
-import type { Part } from './syntax.ts';
-import { Mistake } from './tokens.ts';
+import type { Expr } from './syntax.ts';
+import { CompileError } from './tokens.ts';
 import {
   bool,
   countParts,
@@ -19,40 +19,46 @@ import {
 } from './types.ts';
 import { fail, typeNameOf, typeNames } from './values.ts';
 
-/** The types of the names that an expression can use. */
+/** The types of the variables in scope. */
 export type Scope = ReadonlyMap<string, Type>;
 
-/** What is known of an expression before it is evaluated. */
-export interface Inferred {
+/** The result of type-checking an expression. */
+export interface TypeCheckResult {
   readonly type: Type;
-  readonly mistakes: readonly Mistake[];
-  /** The variables that it uses. */
+  readonly errors: readonly CompileError[];
+  /** The variables that the expression references. */
   readonly used: ReadonlySet<string>;
 }
 
-/** A type can double with each step. One that is larger counts as `dyn`. */
-const largestType = 50;
+/** A type can double in size with each step, so larger ones are treated as `dyn`. */
+const maxTypeSize = 50;
 
-/** Literals that are read before the expression is evaluated. Each throws for a bad one. */
-const literalReaders = new Map<string, (text: string) => unknown>([
+/**
+ * Validators for literal arguments that can be checked at compile time. Each throws if the literal
+ * is invalid.
+ */
+const literalValidators = new Map<string, (text: string) => unknown>([
   ['duration', readDuration],
   ['timestamp', readTimestamp],
   ['matches', (text) => findPatternMistake(text) && fail(text)],
 ]);
 
-/** Upstream: cel-go checker/checker.go and cel/validator.go. */
-export function inferType(root: Part, scope: Scope): Inferred {
+/**
+ * Type-checks an expression.
+ * Upstream: cel-go checker/checker.go and cel/validator.go.
+ */
+export function inferType(root: Expr, scope: Scope): TypeCheckResult {
   const checker = new Checker(scope);
   const type = checker.infer(root, new Map());
-  const { mistakes, badLiterals, used } = checker;
-  const told = mistakes.length > 0 ? mistakes : badLiterals;
-  return { type, used, mistakes: told.toSorted((a, b) => a.at - b.at).slice(0, 100) };
+  const { errors, literalErrors, used } = checker;
+  const reported = errors.length > 0 ? errors : literalErrors;
+  return { type, used, errors: reported.toSorted((a, b) => a.at - b.at).slice(0, 100) };
 }
 
 class Checker {
-  readonly mistakes: Mistake[] = [];
-  /** They are told only if nothing else is wrong. */
-  readonly badLiterals: Mistake[] = [];
+  readonly errors: CompileError[] = [];
+  /** These are only reported if there are no other errors. */
+  readonly literalErrors: CompileError[] = [];
   readonly used = new Set<string>();
   readonly #variables: Scope;
 
@@ -60,143 +66,151 @@ class Checker {
     this.#variables = variables;
   }
 
-  /** `names` are those of the loops around the part. */
-  infer(part: Part, names: Scope): Type {
-    const type = this.#inferKind(part, names);
-    return countParts(type, largestType) > largestType ? dyn : type;
+  /** `locals` are the variables of the enclosing loops. */
+  infer(expr: Expr, locals: Scope): Type {
+    const type = this.#inferKind(expr, locals);
+    return countParts(type, maxTypeSize) > maxTypeSize ? dyn : type;
   }
 
-  #inferKind(part: Part, names: Scope): Type {
-    switch (part.kind) {
+  #inferKind(expr: Expr, locals: Scope): Type {
+    switch (expr.kind) {
       case 'literal':
-        return { name: typeNameOf(part.value) };
+        return { name: typeNameOf(expr.value) };
       case 'name':
-        return names.get(part.name) ?? this.#variable(part);
+        return locals.get(expr.name) ?? this.#variable(expr);
       case 'select':
-        return this.#select(part, this.infer(part.of, names));
+        return this.#select(expr, this.infer(expr.of, locals));
       case 'call':
-        return this.#call(part, names);
+        return this.#call(expr, locals);
       case 'macro':
-        return this.#macro(part, names);
+        return this.#macro(expr, locals);
       default:
-        return this.#collection(part, names);
+        return this.#collection(expr, locals);
     }
   }
 
-  #variable(part: Part<'name'>): Type {
-    this.used.add(part.name);
-    if (typeNames.has(part.name)) return { name: 'type' };
-    return this.#variables.get(part.name) ?? this.#undeclared(part);
+  #variable(expr: Expr<'name'>): Type {
+    this.used.add(expr.name);
+    if (typeNames.has(expr.name)) return { name: 'type' };
+    return this.#variables.get(expr.name) ?? this.#undeclared(expr);
   }
 
-  #select(part: Part<'select'>, of: Type): Type {
-    const isOptional = of.name === 'optional_type';
-    const type = this.#field(part, isOptional ? of.of![0]! : of);
-    if (part.mode === 'has') return bool;
-    return isOptional || part.mode === 'optional' ? optionalOf(type) : type;
+  #select(expr: Expr<'select'>, operand: Type): Type {
+    const isOptional = operand.name === 'optional_type';
+    const type = this.#field(expr, isOptional ? operand.of![0]! : operand);
+    if (expr.mode === 'has') return bool;
+    return isOptional || expr.mode === 'optional' ? optionalOf(type) : type;
   }
 
-  #field(part: Part<'select'>, of: Type): Type {
-    if (of.field)
-      return of.field(part.field) ?? this.#tell(part, `undefined field '${part.field}'`);
-    if (of.name === 'map') return of.of![1]!;
-    if (of.name === 'dyn') return dyn;
-    return this.#tell(part, `type '${tellType(of)}' does not support field selection`);
+  #field(expr: Expr<'select'>, operand: Type): Type {
+    if (operand.field)
+      return operand.field(expr.field) ?? this.#report(expr, `undefined field '${expr.field}'`);
+    if (operand.name === 'map') return operand.of![1]!;
+    if (operand.name === 'dyn') return dyn;
+    return this.#report(expr, `type '${tellType(operand)}' does not support field selection`);
   }
 
-  #call(part: Part<'call'>, names: Scope): Type {
-    const { name, args } = part;
-    const told = this.badLiterals.length;
-    const types = args.map((each) => this.infer(each, names));
-    // The arguments of `format` may have different types.
-    if (name === 'format') this.badLiterals.length = told;
-    if (findOverloads(name).length === 0) return this.#undeclared(part);
-    this.#readLiteral(name, args.at(-1));
-    if (name !== '_&&_' && name !== '_||_') return this.#resolve(part, types);
+  #call(expr: Expr<'call'>, locals: Scope): Type {
+    const { name, args } = expr;
+    const literalErrorCount = this.literalErrors.length;
+    const types = args.map((each) => this.infer(each, locals));
+    // The arguments of `format` may have mixed types.
+    if (name === 'format') this.literalErrors.length = literalErrorCount;
+    if (findOverloads(name).length === 0) return this.#undeclared(expr);
+    this.#validateLiteral(name, args.at(-1));
+    if (name !== '_&&_' && name !== '_||_') return this.#resolveOverload(expr, types);
     for (const [i, each] of args.entries()) this.#requireBool(each, types[i]!);
     return bool;
   }
 
-  #resolve(part: Pick<Part<'call'>, 'name' | 'isMethod' | 'at'>, types: readonly Type[]): Type {
-    const { name, isMethod } = part;
+  #resolveOverload(
+    expr: Pick<Expr<'call'>, 'name' | 'isMethod' | 'at'>,
+    types: readonly Type[],
+  ): Type {
+    const { name, isMethod } = expr;
     const [first, ...others] = findOverloads(name).flatMap((each) => {
       if (each.isMethod !== isMethod || each.parameters.length !== types.length) return [];
       const bound = new Map<string, Type>();
-      const isRight = each.parameters.every((wanted, i) => fits(types[i]!, wanted, bound));
-      return isRight ? [substitute(each.result, bound)] : [];
+      const isMatch = each.parameters.every((expected, i) => fits(types[i]!, expected, bound));
+      return isMatch ? [substitute(each.result, bound)] : [];
     });
     if (first) return others.every((each) => tellType(each) === tellType(first)) ? first : dyn;
-    const told = types.map(tellType);
-    const applied = `${isMethod ? `${told.shift()}.` : ''}(${told.join(', ')})`;
-    return this.#tell(part, `found no matching overload for '${name}' applied to '${applied}'`);
+    const typeLabels = types.map(tellType);
+    const applied = `${isMethod ? `${typeLabels.shift()}.` : ''}(${typeLabels.join(', ')})`;
+    return this.#report(expr, `found no matching overload for '${name}' applied to '${applied}'`);
   }
 
-  #readLiteral(name: string, part: Part | undefined): void {
-    if (part?.kind !== 'literal' || typeof part.value !== 'string') return;
+  #validateLiteral(name: string, expr: Expr | undefined): void {
+    if (expr?.kind !== 'literal' || typeof expr.value !== 'string') return;
     try {
-      literalReaders.get(name)?.(part.value);
+      literalValidators.get(name)?.(expr.value);
     } catch {
-      this.badLiterals.push(new Mistake(part.at, `invalid ${name} argument`));
+      this.literalErrors.push(new CompileError(expr.at, `invalid ${name} argument`));
     }
   }
 
-  #collection({ kind, entries }: Part<'list' | 'map'>, names: Scope): Type {
+  #collection({ kind, entries }: Expr<'list' | 'map'>, locals: Scope): Type {
     const values = entries.map(({ value, isOptional }) => {
-      const type = this.infer(value, names);
+      const type = this.infer(value, locals);
       if (!isOptional) return [value, type] as const;
-      if (!fits(type, optionalOf(dyn))) this.mistakes.push(mismatch(value, optionalOf(type), type));
+      if (!fits(type, optionalOf(dyn))) this.errors.push(mismatch(value, optionalOf(type), type));
       return [value, type.of?.[0] ?? dyn] as const;
     });
-    if (kind === 'list') return listOf(this.#common(values));
-    const keys = entries.map(({ key }) => [key!, this.infer(key!, names)] as const);
-    return mapOf(this.#common(keys), this.#common(values));
+    if (kind === 'list') return listOf(this.#commonType(values));
+    const keys = entries.map(({ key }) => [key!, this.infer(key!, locals)] as const);
+    return mapOf(this.#commonType(keys), this.#commonType(values));
   }
 
-  /** All entries of a literal must have one type. */
-  #common(entries: readonly (readonly [Part, Type])[]): Type {
+  /** Returns the common type of a literal's entries, and records an error if there is none. */
+  #commonType(entries: readonly (readonly [Expr, Type])[]): Type {
     let common = entries[0]?.[1] ?? dyn;
-    for (const [part, type] of entries) {
-      const both = join(common, type);
-      if (!both) this.badLiterals.push(mismatch(part, common, type));
-      common = both ?? dyn;
+    for (const [expr, type] of entries) {
+      const joined = join(common, type);
+      if (!joined) this.literalErrors.push(mismatch(expr, common, type));
+      common = joined ?? dyn;
     }
     return common;
   }
 
-  #macro(part: Part<'macro'>, outer: Scope): Type {
-    const { name, range, names, filter } = part;
+  #macro(expr: Expr<'macro'>, outer: Scope): Type {
+    const { name, range, names, filter } = expr;
     const { hasCondition, type } = macros.get(name)!;
-    const over = this.infer(range, outer);
-    const wanted = name.startsWith('opt') ? ['optional_type'] : ['list', 'map'];
-    if (![...wanted, 'dyn'].includes(over.name))
-      this.#tell(
+    const rangeType = this.infer(range, outer);
+    const allowedTypes = name.startsWith('opt') ? ['optional_type'] : ['list', 'map'];
+    if (![...allowedTypes, 'dyn'].includes(rangeType.name))
+      this.#report(
         range,
-        `expression of type '${tellType(over)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
+        `expression of type '${tellType(rangeType)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
       );
-    const [item = dyn, value = dyn] = over.of ?? [];
-    const pair = over.name === 'list' ? [{ name: 'int' }, item] : [item, value];
-    const own = names.map((each, i) => [each, names.length > 1 ? pair[i]! : item] as const);
-    const inner = new Map([...outer, ...own]);
+    const [item = dyn, value = dyn] = rangeType.of ?? [];
+    const pair = rangeType.name === 'list' ? [{ name: 'int' }, item] : [item, value];
+    const loopVariables = names.map(
+      (each, i) => [each, names.length > 1 ? pair[i]! : item] as const,
+    );
+    const inner = new Map([...outer, ...loopVariables]);
     if (filter) this.#requireBool(filter, this.infer(filter, inner));
-    const body = this.infer(part.body, inner);
-    if (hasCondition) this.#requireBool(part.body, body);
+    const body = this.infer(expr.body, inner);
+    if (hasCondition) this.#requireBool(expr.body, body);
     return type({ key: pair[0]!, item, body });
   }
 
-  #requireBool(part: Part, type: Type): void {
-    if (!fits(type, bool)) this.mistakes.push(mismatch(part, bool, type));
+  #requireBool(expr: Expr, type: Type): void {
+    if (!fits(type, bool)) this.errors.push(mismatch(expr, bool, type));
   }
 
-  #undeclared(part: Part<'name' | 'call'>): Type {
-    return this.#tell(part, `undeclared reference to '${part.name}' (in container '')`);
+  #undeclared(expr: Expr<'name' | 'call'>): Type {
+    return this.#report(expr, `undeclared reference to '${expr.name}' (in container '')`);
   }
 
-  #tell({ at }: Pick<Part, 'at'>, what: string): Type {
-    this.mistakes.push(new Mistake(at, what));
+  #report({ at }: Pick<Expr, 'at'>, message: string): Type {
+    this.errors.push(new CompileError(at, message));
     return dyn;
   }
 }
 
-function mismatch({ at }: Part, wanted: Type, given: Type): Mistake {
-  return new Mistake(at, `expected type '${tellType(wanted)}' but found '${tellType(given)}'`);
+function mismatch({ at }: Expr, expected: Type, actual: Type): CompileError {
+  return new CompileError(
+    at,
+    `expected type '${tellType(expected)}' but found '${tellType(actual)}'`,
+  );
 }

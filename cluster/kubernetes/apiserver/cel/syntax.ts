@@ -1,39 +1,40 @@
-// The parser of CEL. It is our own, because @bufbuild/cel lacks the syntax of optional values (`a.?b`), which Gateway API uses.
+// The CEL parser. We have our own because @bufbuild/cel doesn't support optional syntax (`a.?b`),
+// which Gateway API uses.
 import { findOverloads } from './functions/all.ts';
 import { macros } from './macros.ts';
-import { Mistake, readTokens, type Token } from './tokens.ts';
+import { CompileError, type Token, tokenize } from './tokens.ts';
 import { isInt, typeNames, type Value } from './values.ts';
 
-/** An entry of a list or map. One that is optional, `[?x]`, is left out if it has no value. */
+/** An entry of a list or map literal. An optional entry, `[?x]`, is omitted if it has no value. */
 export interface Entry {
-  readonly key?: Part;
-  readonly value: Part;
+  readonly key?: Expr;
+  readonly value: Expr;
   readonly isOptional: boolean;
 }
 
-interface Parts {
+interface ExprFields {
   literal: { value: Value };
   name: { name: string };
   /** `a.b`, `a.?b`, `has(a.b)`. */
-  select: { of: Part; field: string; mode: 'value' | 'optional' | 'has' };
-  /** Operators are calls, too: `_+_`. The receiver of a method is its first argument. */
-  call: { name: string; isMethod: boolean; args: readonly Part[] };
+  select: { of: Expr; field: string; mode: 'value' | 'optional' | 'has' };
+  /** Operators are calls too, such as `_+_`. A method's receiver is its first argument. */
+  call: { name: string; isMethod: boolean; args: readonly Expr[] };
   list: { entries: readonly Entry[] };
   map: { entries: readonly Entry[] };
   /** `range.all(names, body)`, `range.map(names, filter, body)`. */
-  macro: { name: string; range: Part; names: readonly string[]; filter?: Part; body: Part };
+  macro: { name: string; range: Expr; names: readonly string[]; filter?: Expr; body: Expr };
 }
 
-/** A part of an expression, and its place in the text. */
-export type Part<Kind extends keyof Parts = keyof Parts> = {
-  [Each in Kind]: Readonly<Parts[Each]> & { readonly kind: Each; readonly at: number };
+/** A syntax tree node. `at` is its offset in the source. */
+export type Expr<Kind extends keyof ExprFields = keyof ExprFields> = {
+  [Each in Kind]: Readonly<ExprFields[Each]> & { readonly kind: Each; readonly at: number };
 }[Kind];
 
-/** The real server knows what is written there, and this one does not. */
-export class Unsupported extends Mistake {}
+/** Valid syntax that the real apiserver supports but this implementation doesn't. */
+export class UnsupportedSyntaxError extends CompileError {}
 
-/** From those that bind least. */
-const operators = [
+/** Binary operators, from lowest to highest precedence. */
+const precedenceLevels = [
   ['||'],
   ['&&'],
   ['<', '<=', '>', '>=', '==', '!=', 'in'],
@@ -42,15 +43,18 @@ const operators = [
 ];
 const reserved =
   /^(as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/;
-const [mostDepth, mostLength] = [250, 100_000];
-const starts =
+const [maxDepth, maxSourceLength] = [250, 100_000];
+const expressionStartTokens =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
-/** Throws Mistake for a text that is no expression. Upstream: cel-spec doc/langdef.md, Syntax. */
-export function readSyntax(text: string): Part {
-  if (text.length > mostLength)
-    throw new Mistake(0, `expression code point size exceeds limit: ${mostLength}`);
-  const parser = new Parser(readTokens(text));
+/**
+ * Parses an expression. Throws CompileError on invalid syntax.
+ * Upstream: cel-spec doc/langdef.md, Syntax.
+ */
+export function parseExpression(source: string): Expr {
+  if (source.length > maxSourceLength)
+    throw new CompileError(0, `expression code point size exceeds limit: ${maxSourceLength}`);
+  const parser = new Parser(tokenize(source));
   const root = parser.expression();
   parser.expect('');
   return root;
@@ -65,84 +69,90 @@ class Parser {
     this.#tokens = tokens;
   }
 
-  expression(): Part {
+  expression(): Expr {
     const depth = this.#depth;
     this.#descend();
-    let part = this.#binary(0);
+    let expr = this.#binary(0);
     const question = this.#take('?');
     if (question) {
-      const yes = this.#binary(0);
+      const ifTrue = this.#binary(0);
       this.expect(':');
-      part = operate(question, '_?_:_', part, yes, this.expression());
+      expr = createCall(question, '_?_:_', expr, ifTrue, this.expression());
     }
     this.#depth = depth;
-    return part;
+    return expr;
   }
 
   expect(text: string): void {
     if (this.#take(text)) return;
     const { text: found, at } = this.#peek();
-    const wanted = text ? `'${text}'` : '<EOF>';
-    if (!found) throw new Mistake(at, `Syntax error: missing ${wanted} at '<EOF>'`);
+    const expected = text ? `'${text}'` : '<EOF>';
+    if (!found) throw new CompileError(at, `Syntax error: missing ${expected} at '<EOF>'`);
     throw this.#mismatch(
-      wanted,
+      expected,
       this.#tokens[this.#next + 1]?.text === text ? 'extraneous' : 'mismatched',
     );
   }
 
-  #binary(level: number): Part {
-    const signs = operators[level];
-    if (!signs) return this.#unary();
-    let part = this.#binary(level + 1);
-    for (let sign = this.#take(...signs); sign; sign = this.#take(...signs)) {
-      const name = sign.text === 'in' ? '@in' : `_${sign.text}_`;
-      part = operate(sign, name, part, this.#binary(level + 1));
+  #binary(level: number): Expr {
+    const levelOperators = precedenceLevels[level];
+    if (!levelOperators) return this.#unary();
+    let expr = this.#binary(level + 1);
+    for (
+      let operator = this.#take(...levelOperators);
+      operator;
+      operator = this.#take(...levelOperators)
+    ) {
+      const name = operator.text === 'in' ? '@in' : `_${operator.text}_`;
+      expr = createCall(operator, name, expr, this.#binary(level + 1));
     }
-    return part;
+    return expr;
   }
 
-  #unary(): Part {
+  #unary(): Expr {
     const depth = this.#depth;
-    const sign = this.#take('!', '-');
+    const operator = this.#take('!', '-');
     const isNumber = /^[\d.]/.test(this.#peek().text) && !/u$/i.test(this.#peek().text);
     this.#descend();
-    const part =
-      sign && !(sign.text === '-' && isNumber)
-        ? operate(sign, `${sign.text}_`, this.#unary())
-        : this.#members(this.#primary(sign));
+    const expr =
+      operator && !(operator.text === '-' && isNumber)
+        ? createCall(operator, `${operator.text}_`, this.#unary())
+        : this.#members(this.#primary(operator));
     this.#depth = depth;
-    return part;
+    return expr;
   }
 
-  #members(of: Part): Part {
-    const sign = this.#take('.', '[');
-    if (!sign) return of;
+  #members(operand: Expr): Expr {
+    const operator = this.#take('.', '[');
+    if (!operator) return operand;
     this.#descend();
     const isOptional = Boolean(this.#take('?'));
-    if (sign.text === '.') return this.#members(this.#member(of, sign, isOptional));
+    if (operator.text === '.') return this.#members(this.#member(operand, operator, isOptional));
     const index = this.expression();
     this.expect(']');
-    return this.#members(operate(sign, isOptional ? '_[?_]' : '_[_]', of, index));
+    return this.#members(createCall(operator, isOptional ? '_[?_]' : '_[_]', operand, index));
   }
 
-  #member(of: Part, { at }: Token, isOptional: boolean): Part {
-    const field = this.#word('IDENTIFIER').text;
-    const whole = `${spell(of)}.${field}`;
+  #member(operand: Expr, { at }: Token, isOptional: boolean): Expr {
+    const field = this.#identifier('IDENTIFIER').text;
+    const qualifiedName = `${dottedName(operand)}.${field}`;
     const open = !isOptional && this.#take('(');
-    if (!open && typeNames.has(whole)) return { kind: 'name', name: whole, at };
-    if (!open) return { kind: 'select', of, field, mode: isOptional ? 'optional' : 'value', at };
-    const args = this.#until(')', () => this.expression());
-    if (findOverloads(whole).length > 0) return operate(open, whole, ...args);
-    const call = { ...operate(open, field, of, ...args), isMethod: true };
+    if (!open && typeNames.has(qualifiedName)) return { kind: 'name', name: qualifiedName, at };
+    if (!open)
+      return { kind: 'select', of: operand, field, mode: isOptional ? 'optional' : 'value', at };
+    const args = this.#listUntil(')', () => this.expression());
+    if (findOverloads(qualifiedName).length > 0) return createCall(open, qualifiedName, ...args);
+    const call = { ...createCall(open, field, operand, ...args), isMethod: true };
     return expandMacro(call) ?? call;
   }
 
-  #primary(minus?: Token): Part {
+  #primary(minus?: Token): Expr {
     const { literal, at } = this.#peek();
     if (literal) {
       this.#next++;
       const value = minus ? -(literal.value as number) : literal.value;
-      if (typeof value === 'bigint' && !isInt(value)) throw new Mistake(at, 'invalid int literal');
+      if (typeof value === 'bigint' && !isInt(value))
+        throw new CompileError(at, 'invalid int literal');
       return { kind: 'literal', value, at: minus?.at ?? at };
     }
     if (this.#take('[')) return { kind: 'list', at, entries: this.#entries(']') };
@@ -153,22 +163,22 @@ class Parser {
     return inner;
   }
 
-  #named(): Part {
+  #named(): Expr {
     this.#take('.');
-    const { text: name, at } = this.#word(starts);
-    if (reserved.test(name)) throw new Mistake(at, `reserved identifier: ${name}`);
+    const { text: name, at } = this.#identifier(expressionStartTokens);
+    if (reserved.test(name)) throw new CompileError(at, `reserved identifier: ${name}`);
     const open = this.#take('(');
     if (!open) return { kind: 'name', name, at };
-    const args = this.#until(')', () => this.expression());
-    if (name !== 'has' || args.length !== 1) return operate(open, name, ...args);
-    const [field] = args as [Part];
+    const args = this.#listUntil(')', () => this.expression());
+    if (name !== 'has' || args.length !== 1) return createCall(open, name, ...args);
+    const [field] = args as [Expr];
     if (field.kind === 'select' && field.mode === 'value')
       return { ...field, mode: 'has', at: open.at };
-    throw new Mistake(field.at, 'invalid argument to has() macro');
+    throw new CompileError(field.at, 'invalid argument to has() macro');
   }
 
   #entries(end: string): Entry[] {
-    return this.#until(end, () => {
+    return this.#listUntil(end, () => {
       const isOptional = Boolean(this.#take('?'));
       const first = this.expression();
       if (end === ']') return { value: first, isOptional };
@@ -177,22 +187,22 @@ class Parser {
     });
   }
 
-  #until<T>(end: string, read: () => T): T[] {
-    const all: T[] = [];
+  #listUntil<T>(end: string, read: () => T): T[] {
+    const items: T[] = [];
     while (this.#peek().text !== end) {
-      all.push(read());
+      items.push(read());
       if (!this.#take(',')) break;
     }
     this.expect(end);
-    return all;
+    return items;
   }
 
-  #word(wanted: string): Token {
+  #identifier(expected: string): Token {
     const token = this.#peek();
-    if (token.literal || !/^(?!in$)\w/.test(token.text)) throw this.#mismatch(wanted);
+    if (token.literal || !/^(?!in$)\w/.test(token.text)) throw this.#mismatch(expected);
     this.#next++;
     if (this.#peek().text === '{' && this.#tokens[this.#next - 3]?.text === 'protobuf')
-      throw new Unsupported(token.at, "creating protobuf messages isn't supported");
+      throw new UnsupportedSyntaxError(token.at, "creating protobuf messages isn't supported");
     return token;
   }
 
@@ -204,35 +214,35 @@ class Parser {
     return texts.includes(this.#peek().text) ? this.#tokens[this.#next++] : undefined;
   }
 
-  /** Both an expression and its first operand go down one step. */
+  /** The limit is doubled because an expression and its first operand each descend one level. */
   #descend(): void {
-    if (++this.#depth > 2 * mostDepth)
-      throw new Mistake(0, `expression recursion limit exceeded: ${mostDepth}`);
+    if (++this.#depth > 2 * maxDepth)
+      throw new CompileError(0, `expression recursion limit exceeded: ${maxDepth}`);
   }
 
-  #mismatch(wanted: string, how = 'mismatched'): Mistake {
+  #mismatch(expected: string, problem = 'mismatched'): CompileError {
     const { text, at } = this.#peek();
     const found = text || '<EOF>';
-    return new Mistake(at, `Syntax error: ${how} input '${found}' expecting ${wanted}`);
+    return new CompileError(at, `Syntax error: ${problem} input '${found}' expecting ${expected}`);
   }
 }
 
-function operate({ at }: Token, name: string, ...args: Part[]): Part<'call'> {
+function createCall({ at }: Token, name: string, ...args: Expr[]): Expr<'call'> {
   return { kind: 'call', name, isMethod: false, args, at };
 }
 
-/** `a.b`, if the part is no more than that. */
-function spell(part: Part): string {
-  if (part.kind === 'select') return `${spell(part.of)}.${part.field}`;
-  return part.kind === 'name' ? part.name : '?';
+/** Returns the dotted name, such as `a.b`, if the expression is only that. */
+function dottedName(expr: Expr): string {
+  if (expr.kind === 'select') return `${dottedName(expr.of)}.${expr.field}`;
+  return expr.kind === 'name' ? expr.name : '?';
 }
 
-function expandMacro({ name, args: [range, ...args], at }: Part<'call'>): Part | undefined {
-  const count = macros.get(name)?.namesByArguments[args.length];
+function expandMacro({ name, args: [range, ...args], at }: Expr<'call'>): Expr | undefined {
+  const count = macros.get(name)?.variablesByArity[args.length];
   if (!count) return undefined;
   const names = args.slice(0, count).map((each) => {
     if (each.kind === 'name') return each.name;
-    throw new Mistake(each.at, 'argument must be a simple name');
+    throw new CompileError(each.at, 'argument must be a simple name');
   });
   const filter = args.length - count > 1 && args[count];
   const body = args.at(-1)!;

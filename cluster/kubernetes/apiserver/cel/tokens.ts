@@ -1,14 +1,17 @@
 import { uint, type Value } from './values.ts';
 
-/** A word, a sign or a literal, and where it begins. The last one has no text. */
+/**
+ * An identifier, operator or literal, with its offset in the source. The end-of-input token has
+ * empty text.
+ */
 export interface Token {
   readonly text: string;
   readonly at: number;
   readonly literal?: { readonly value: Value };
 }
 
-/** Something is wrong at a place in an expression. */
-export class Mistake extends Error {
+/** A syntax or type error at an offset in an expression. */
+export class CompileError extends Error {
   readonly at: number;
 
   constructor(at: number, message: string) {
@@ -16,81 +19,88 @@ export class Mistake extends Error {
     this.at = at;
   }
 
-  /** With its place, as Go's library shows it. */
-  showIn(text: string): string {
-    const before = text.slice(0, this.at).split('\n');
+  /** Formats the error with its location and source line, as cel-go does. */
+  format(source: string): string {
+    const before = source.slice(0, this.at).split('\n');
     const column = [...before.at(-1)!].length;
-    const line = text.split('\n')[before.length - 1]!;
-    const where = `<input>:${before.length}:${column + 1}`;
-    return `ERROR: ${where}: ${this.message}\n | ${line}\n | ${'.'.repeat(column)}^`;
+    const line = source.split('\n')[before.length - 1]!;
+    const location = `<input>:${before.length}:${column + 1}`;
+    return `ERROR: ${location}: ${this.message}\n | ${line}\n | ${'.'.repeat(column)}^`;
   }
 }
 
-const space = /(?:[ \t\n\r\f]+|\/\/.*)*/y;
-const words: Readonly<Record<string, Value>> = { true: true, false: false, null: null };
+const whitespace = /(?:[ \t\n\r\f]+|\/\/.*)*/y;
+const literalKeywords: Readonly<Record<string, Value>> = { true: true, false: false, null: null };
 
-/** The first pattern that fits decides. Upstream: cel-spec doc/langdef.md, Syntax. */
-const kinds: readonly (readonly [RegExp, ((found: string[]) => Value)?])[] = [
-  [/(b?)r(?:("""|''')([\s\S]*?)\2|(["'])(.*?)\4)/iy, (found) => readQuoted(found, true)],
+/**
+ * Token patterns, each with a parser if it's a literal. The first match wins.
+ * Upstream: cel-spec doc/langdef.md, Syntax.
+ */
+const tokenPatterns: readonly (readonly [RegExp, ((match: string[]) => Value)?])[] = [
+  [/(b?)r(?:("""|''')([\s\S]*?)\2|(["'])(.*?)\4)/iy, (match) => parseQuoted(match, true)],
   [
     /(b?)(?:("""|''')((?:\\.|[^\\])*?)\2|(["'])((?:\\.|[^\\\n\r])*?)\4)/iy,
-    (found) => readQuoted(found, false),
+    (match) => parseQuoted(match, false),
   ],
   [/\d*\.\d+(?:e[+-]?\d+)?|\d+e[+-]?\d+/iy, ([text]) => Number(text)],
   [/(0x[\da-f]+|\d+)(u?)/iy, ([, digits, u]) => (u ? uint(BigInt(digits!)) : BigInt(digits!))],
-  [/(?:true|false|null)\b/y, ([text]) => words[text!]!],
+  [/(?:true|false|null)\b/y, ([text]) => literalKeywords[text!]!],
   [/[A-Za-z_]\w*|[=!<>]=|&&|\|\||[-+*/%!<>?:.,()[\]{}]/y],
 ];
 
-/** Throws Mistake. */
-export function readTokens(text: string): Token[] {
+/** Splits an expression into tokens. Throws CompileError on invalid input. */
+export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
   for (let at = 0; ; at += tokens.at(-1)!.text.length) {
-    at += matchAt(space, text, at)![0].length;
-    if (at === text.length) return [...tokens, { text: '', at }];
-    tokens.push(readToken(text, at));
+    at += matchAt(whitespace, source, at)![0].length;
+    if (at === source.length) return [...tokens, { text: '', at }];
+    tokens.push(readToken(source, at));
   }
 }
 
-function readToken(text: string, at: number): Token {
-  for (const [pattern, read] of kinds) {
-    const found = matchAt(pattern, text, at);
-    if (!found) continue;
+function readToken(source: string, at: number): Token {
+  for (const [pattern, parseLiteral] of tokenPatterns) {
+    const match = matchAt(pattern, source, at);
+    if (!match) continue;
     try {
-      return { text: found[0], at, ...(read && { literal: { value: read(found) } }) };
+      return {
+        text: match[0],
+        at,
+        ...(parseLiteral && { literal: { value: parseLiteral(match) } }),
+      };
     } catch {
       break;
     }
   }
-  const rest = text.slice(at, /["']/.test(text[at]!) ? undefined : at + 2);
-  throw new Mistake(at, `Syntax error: token recognition error at: '${rest}'`);
+  const rest = source.slice(at, /["']/.test(source[at]!) ? undefined : at + 2);
+  throw new CompileError(at, `Syntax error: token recognition error at: '${rest}'`);
 }
 
-function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+function matchAt(pattern: RegExp, source: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at;
-  return pattern.exec(text);
+  return pattern.exec(source);
 }
 
 const escapes = /(\\(?:[0-3][0-7]{2}|[xX][\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|.))/;
-const [letters, meanings] = ['abfnrtv\\?"\'`', '\x07\b\f\n\r\t\v\\?"\'`'];
+const [escapeLetters, escapedChars] = ['abfnrtv\\?"\'`', '\x07\b\f\n\r\t\v\\?"\'`'];
 
-function readQuoted([, isBytes, , long, , short]: string[], isRaw: boolean): Value {
-  const body = long ?? short!;
+function parseQuoted([, isBytes, , tripleQuoted, , singleQuoted]: string[], isRaw: boolean): Value {
+  const body = tripleQuoted ?? singleQuoted!;
   const pieces = isRaw ? [body] : body.split(escapes);
   if (!isBytes)
     return pieces
-      .map((each, i) => (i % 2 ? String.fromCodePoint(readEscape(each)) : each))
+      .map((each, i) => (i % 2 ? String.fromCodePoint(parseEscape(each)) : each))
       .join('');
   const encoder = new TextEncoder();
   return Uint8Array.from(
-    pieces.flatMap((each, i) => (i % 2 ? [readEscape(each)] : [...encoder.encode(each)])),
+    pieces.flatMap((each, i) => (i % 2 ? [parseEscape(each)] : [...encoder.encode(each)])),
   );
 }
 
-function readEscape(text: string): number {
+function parseEscape(text: string): number {
   if (/^\\\d{3}/.test(text)) return Number.parseInt(text.slice(1), 8);
   if (text.length > 2) return Number.parseInt(text.slice(2), 16);
-  const meaning = meanings[letters.indexOf(text[1]!)];
-  if (meaning === undefined) throw new Error(`unknown escape ${text}`);
-  return meaning.charCodeAt(0);
+  const char = escapedChars[escapeLetters.indexOf(text[1]!)];
+  if (char === undefined) throw new Error(`unknown escape ${text}`);
+  return char.charCodeAt(0);
 }

@@ -1,5 +1,5 @@
 import { isObject } from 'course/kit';
-import { costOf, spend } from './budget.ts';
+import { spend, traversalCost } from './budget.ts';
 
 /** What an expression works with. An `int` is a bigint, a `double` a number, and an object a map. */
 export type Value =
@@ -132,7 +132,7 @@ export function makeMap(entries: readonly (readonly [Value, Value])[]): Map<Valu
 export const identities = new WeakMap<readonly Value[], (entry: Value) => string>();
 
 export function equals(a: Value, b: Value): boolean {
-  spend(0.1 + Math.min(costOf(a), costOf(b)));
+  spend(0.1 + Math.min(traversalCost(a), traversalCost(b)));
   const [x, y] = [numberIn(a), numberIn(b)];
   if (x !== undefined && y !== undefined) return x <= y && x >= y;
   if (typeof a !== 'object' || a === null) return a === b;

@@ -1,6 +1,6 @@
 import { type ApiResource, forbidden, type ResourceStrategy, type Unstructured } from 'course/kit';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { OtherVersion } from '../catalog/served-resource.ts';
+import type { VersionConverter } from '../catalog/served-resource.ts';
 import { type FindNamespace, requireNamespace } from '../defaults-and-validation/namespaces.ts';
 import { isConverted } from './conversion/convert-objects.ts';
 import type { DefinedVersion } from './definition.ts';
@@ -34,7 +34,7 @@ export function customStrategy(
       ) as Unstructured;
     },
     admit(object, old) {
-      const definition = catalog.defined.find(resource);
+      const definition = catalog.customResources.find(resource);
       if (!old && resource.namespaced) requireNamespace(resource, object, findNamespace);
       if (!old && definition?.metadata.deletionTimestamp)
         throw forbidden(resource, object.metadata?.name ?? '', isGoing);
@@ -62,11 +62,11 @@ function takeStatus(object: Unstructured): Unstructured {
 export function customVersion(
   resource: ApiResource,
   catalog: Catalog,
-): Pick<OtherVersion, 'read' | 'write'> {
+): Pick<VersionConverter, 'read' | 'write'> {
   const { apiVersion } = resource;
   return {
     read(object) {
-      const definition = catalog.defined.find(resource);
+      const definition = catalog.customResources.find(resource);
       const isOwn = !definition || !isConverted(definition) || !object.apiVersion;
       const read = isOwn ? { ...object, apiVersion } : object;
       const { schema } = findVersion(read, resource, catalog) ?? {};
@@ -85,7 +85,7 @@ function findVersion(
   resource: ApiResource,
   catalog: Catalog,
 ): DefinedVersion | undefined {
-  const definition = catalog.defined.find(resource);
+  const definition = catalog.customResources.find(resource);
   if (!definition || !isConverted(definition)) return catalog.find(resource)?.definition;
   const { group, versions } = definition.spec;
   return versions.find(({ name }) => apiVersion === `${group}/${name}`);

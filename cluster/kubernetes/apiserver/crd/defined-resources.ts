@@ -1,12 +1,12 @@
 import type { ApiResource, ResourceRegistry, Unstructured, Watch } from 'course/kit';
-import type { Defined } from '../catalog/catalog.ts';
+import type { CustomResources } from '../catalog/catalog.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 import { compareVersions } from './compare-versions.ts';
 import type { StoredDefinition } from './definition.ts';
 import { findStoredType, serveDefinition } from './serve-definition.ts';
 
 /** What people have defined, as it is at this moment. */
-export class DefinedResources implements Defined {
+export class DefinedResources implements CustomResources {
   readonly #registry: ResourceRegistry;
   readonly #known = new Map<string, StoredDefinition>();
   #watch: Watch<Unstructured> | undefined;

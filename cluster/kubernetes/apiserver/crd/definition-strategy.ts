@@ -1,5 +1,5 @@
 import type { ResourceStrategy, Unstructured } from 'course/kit';
-import { definitions } from '../catalog/built-in.ts';
+import { crdResource } from '../catalog/built-in.ts';
 import type { Definition, DefinitionStatus, StoredDefinition } from './definition.ts';
 import { judgeNames } from './lifecycle/judge-names.ts';
 import type { RuleSurroundings } from './rules/compile-rule.ts';
@@ -15,7 +15,7 @@ export function definitionStrategy(
   given: RuleSurroundings,
 ): ResourceStrategy {
   return {
-    resource: definitions,
+    resource: crdResource,
     default: fillNames,
     // What is too broken to be judged is refused right after this.
     admit: (object) =>

@@ -1,5 +1,5 @@
 import type { ApiResource } from 'course/kit';
-import { describeStored, isBuiltInType } from '../catalog/built-in.ts';
+import { isBuiltInType, storedResource } from '../catalog/built-in.ts';
 import {
   type ServedResource,
   type Subresource,
@@ -17,7 +17,7 @@ export function serveDefinition(definition: StoredDefinition): ServedResource[] 
   return spec.versions
     .filter(({ served }) => served)
     .map((version) =>
-      describeStored(typeOf(spec, version), {
+      storedResource(typeOf(spec, version), {
         singular,
         shortNames,
         categories,

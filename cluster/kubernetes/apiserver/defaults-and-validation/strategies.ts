@@ -11,7 +11,7 @@ import { findResourceType } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ClusterParts } from '../../parts.ts';
 import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
-import { hasHabit } from '../catalog/habits.ts';
+import { hasRestBehavior } from '../catalog/habits.ts';
 import { bindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
@@ -96,7 +96,7 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
       const old = stored && ((fill?.(stored) ?? stored) as typeof stored);
       const check = (each: Unstructured) => [
         ...checkMetadata(each, nameFormatOf(resource), !old),
-        ...(hasHabit(type, 'takesShortFinalizers') ? [] : checkShortFinalizers(each)),
+        ...(hasRestBehavior(type, 'takesShortFinalizers') ? [] : checkShortFinalizers(each)),
         ...(validate?.(each, old) ?? []),
       ];
       if (old) return findNewErrors(check, object, old);

@@ -8,7 +8,7 @@ import {
   type Watch,
 } from 'course/kit';
 import { parseFieldSelector } from '#apimachinery';
-import type { OtherVersion } from '../catalog/served-resource.ts';
+import type { VersionConverter } from '../catalog/served-resource.ts';
 
 /**
  * Wraps a registry to serve another API version, converting objects to and from the storage
@@ -16,7 +16,7 @@ import type { OtherVersion } from '../catalog/served-resource.ts';
  */
 export function createConvertingRegistry(
   registry: ResourceRegistry,
-  version: Omit<OtherVersion, 'of'>,
+  version: Omit<VersionConverter, 'of'>,
 ): ResourceRegistry {
   const { read, write } = version;
   const convert = (object: Stored<Unstructured>) => read(object) as Stored<Unstructured>;
@@ -52,7 +52,7 @@ export function createConvertingRegistry(
  */
 export function convertFieldSelector<Selection extends ObjectSelection>(
   selection: Selection,
-  { fields }: Pick<OtherVersion, 'fields'>,
+  { fields }: Pick<VersionConverter, 'fields'>,
 ): Selection {
   const { fieldSelector } = selection;
   if (!fieldSelector || !fields) return selection;

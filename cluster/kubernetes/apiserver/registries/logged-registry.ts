@@ -1,6 +1,6 @@
 import type { ApiResource, ResourceRegistry, Unstructured } from 'course/kit';
 import type { WriteLog, WriteVerb } from '#small-cluster';
-import { nameForClient } from '../catalog/resource-names.ts';
+import { clientResourceName } from '../catalog/resource-names.ts';
 
 /** Wraps a registry so that its writes are recorded in `log` and attributed to `actor`. */
 export function createLoggedRegistry(
@@ -9,7 +9,7 @@ export function createLoggedRegistry(
   actor: string,
   log: WriteLog,
 ): ResourceRegistry {
-  const resource = nameForClient(type);
+  const resource = clientResourceName(type);
   const record = <T>(verb: WriteVerb, object: Unstructured, execute: () => T) => {
     const name = object.metadata?.name;
     const namespace = type.namespaced ? object.metadata?.namespace : '';

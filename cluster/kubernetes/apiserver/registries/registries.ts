@@ -19,9 +19,9 @@ import type { ClusterParts } from '../../parts.ts';
 import type { Admission } from '../admission/admission.ts';
 import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
 import type { ExternalCalls } from '../admission/external-calls.ts';
-import { definitions } from '../catalog/built-in.ts';
+import { crdResource } from '../catalog/built-in.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import { findNamedType, nameDefined } from '../catalog/resource-names.ts';
+import { customResourceName, resolveResourceName } from '../catalog/resource-names.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 import { convertObjects, isConverted } from '../crd/conversion/convert-objects.ts';
 import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
@@ -84,7 +84,8 @@ export class Registries {
     this.client = new RegistryClient({
       clock: options.clock,
       patcher: createPatcher(options.parts['apiserver/patch']),
-      registryOf: (name) => this.of(findNamedType(name, () => options.catalog.defined.stored())),
+      registryOf: (name) =>
+        this.of(resolveResourceName(name, () => options.catalog.customResources.stored())),
     });
   }
 
@@ -146,7 +147,7 @@ export class Registries {
     const versioned = isCustomResource(type)
       ? createConvertingRegistry(registry, customVersion(type, catalog))
       : registry;
-    return propagateDeletion(versioned, type, type.group === definitions.group ? [cleanup] : []);
+    return propagateDeletion(versioned, type, type.group === crdResource.group ? [cleanup] : []);
   }
 
   #createMatcher(type: ApiResource): ObjectMatcher {
@@ -159,7 +160,8 @@ export class Registries {
       const paths = catalog.find(type)?.definition?.selectableFields ?? [];
       const fields = paths.map(({ jsonPath }) => jsonPath.replace(/^\./, ''));
       const id = fields.join();
-      const matcher = matchers.get(id) ?? createObjectMatcher(nameDefined(type), labels, fields);
+      const matcher =
+        matchers.get(id) ?? createObjectMatcher(customResourceName(type), labels, fields);
       matchers.set(id, matcher);
       return matcher(object, selection);
     };
@@ -180,7 +182,7 @@ export class Registries {
         findObject(this.client, 'services', namespace, name),
     };
     const findWebhookCrd = () => {
-      const crd = catalog.defined.find(type);
+      const crd = catalog.customResources.find(type);
       return crd && isConverted(crd) ? crd : undefined;
     };
     const convert = (objects: readonly Unstructured[], apiVersion?: string) => {
@@ -213,7 +215,7 @@ export class Registries {
     if (isCustomResource(type)) return customStrategy(type, catalog, findNamespace, this.#options);
     return definitionStrategy(
       () => clock.now(),
-      () => catalog.defined.definitions(),
+      () => catalog.customResources.definitions(),
       this.#options,
     );
   }
@@ -230,5 +232,5 @@ export function isBuiltIn(type: ApiResource): type is ApiResource<ResourceName> 
 }
 
 function isCustomResource(type: ApiResource): boolean {
-  return !isBuiltIn(type) && type.group !== definitions.group;
+  return !isBuiltIn(type) && type.group !== crdResource.group;
 }

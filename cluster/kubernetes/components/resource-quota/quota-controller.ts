@@ -9,7 +9,7 @@ import {
   splitKey,
 } from 'course/kit';
 import { measureQuota } from '../../apiserver/admission/quotas/measure-quota.ts';
-import { readTypeName } from '../../apiserver/catalog/resource-names.ts';
+import { parseResourceName } from '../../apiserver/catalog/resource-names.ts';
 import type { Discovery } from '../../manager/discovery.ts';
 
 /** What a QuotaController works with. */
@@ -38,7 +38,7 @@ export class QuotaController implements Controller {
     if (!quota) return undefined;
     const defined = discovery
       .list()
-      .map((type) => ({ ...type, resource: readTypeName(type.resource).resource }));
+      .map((type) => ({ ...type, resource: parseResourceName(type.resource).resource }));
     const types = [...Object.values(apiResources), ...defined];
     const status = measureQuota(client, quota, types);
     if (!deepEqual(status, quota.status ?? {}))

@@ -1,5 +1,5 @@
 import { type Informer, type OperatorClient, type Website, websiteResource } from 'course/kit';
-import { nameDefined } from '../../apiserver/catalog/resource-names.ts';
+import { customResourceName } from '../../apiserver/catalog/resource-names.ts';
 import { defineController } from '../../component.ts';
 import { allow, readVerbs } from '../roles.ts';
 import { AbandonedFinalizers } from './abandoned-finalizers.ts';
@@ -25,7 +25,7 @@ export const component = defineController({
   tells: {},
   start({ parts, client, clock, events, queue, informer }) {
     const informers = {
-      websites: informer(nameDefined(websiteResource)) as unknown as Informer<Website>,
+      websites: informer(customResourceName(websiteResource)) as unknown as Informer<Website>,
       configmaps: informer('configmaps'),
       deployments: informer('deployments'),
       services: informer('services'),

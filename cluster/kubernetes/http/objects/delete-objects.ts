@@ -1,5 +1,5 @@
 import { conflict, type DeleteOptions, formatTime, type Stored } from 'course/kit';
-import { hasHabit } from '../../apiserver/catalog/habits.ts';
+import { hasRestBehavior } from '../../apiserver/catalog/habits.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';
@@ -17,7 +17,7 @@ export function deleteObject(call: ApiCall): WebAnswer {
   checkPreconditions(call, options, before);
   const remaining = registry.delete(namespace, name, options);
   if (remaining) return respondWithObject(call, remaining);
-  if (hasHabit(resource, 'returnsDeleted'))
+  if (hasRestBehavior(resource, 'returnsDeleted'))
     return respondWithObject(call, markDeleted(call, before));
   const { group, resource: kind } = resource;
   const { uid } = before.metadata;

@@ -7,7 +7,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
-import { hasHabit } from '../../apiserver/catalog/habits.ts';
+import { hasRestBehavior } from '../../apiserver/catalog/habits.ts';
 import { findShortFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
 import type { ApiCall } from '../api-call.ts';
 
@@ -72,7 +72,7 @@ export function validateUpdateTarget(
       `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`,
     );
   if (metadata.resourceVersion || info.subresource === 'scale') return;
-  if (!hasHabit(resource, 'needsVersion')) return;
+  if (!hasRestBehavior(resource, 'needsVersion')) return;
   throw invalid({ group: resource.group, kind: resource.resource }, info.name, [
     invalidValue('metadata.resourceVersion', 0, 'must be specified for an update'),
   ]);

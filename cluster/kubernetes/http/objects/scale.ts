@@ -1,6 +1,6 @@
 import { invalid } from 'course/kit';
 import { validateNonNegative } from '#apimachinery';
-import { showScale, withScale } from '../../apiserver/catalog/scale.ts';
+import { toScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/definition.ts';
 import type { View } from '../api-call.ts';
 import { updateManagedFields } from './managed-fields.ts';
@@ -13,7 +13,7 @@ export const workloadScaleView = createScaleView();
  */
 export function createScaleView(paths?: ScalePaths): View {
   return {
-    show: (object) => showScale(object, paths),
+    show: (object) => toScale(object, paths),
     store(call, changed) {
       const { namespace, name } = call.info;
       const stored = call.registry.get(namespace, name);

@@ -1,6 +1,6 @@
 import { ApiError, type Stored, type Unstructured } from 'course/kit';
-import { refuseRequest } from '../../apiserver/auth/refusal.ts';
-import { hasHabit } from '../../apiserver/catalog/habits.ts';
+import { accessDeniedError } from '../../apiserver/auth/refusal.ts';
+import { hasRestBehavior } from '../../apiserver/catalog/habits.ts';
 import { restoreEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -41,7 +41,7 @@ export function storeNew(call: ApiCall, object: Unstructured): WebAnswer {
 function authorizeCreation({ info, user, door }: ApiCall): void {
   const attributes = { ...info, verb: 'create', user };
   const { allowed, reason } = door.guards.authorize(attributes);
-  if (!allowed) throw refuseRequest(attributes, reason);
+  if (!allowed) throw accessDeniedError(attributes, reason);
 }
 
 /** Handles `PUT` for an object or one of its subresources. */
@@ -51,7 +51,7 @@ export function updateObject(call: ApiCall): WebAnswer {
   const normalized = normalizeMetadata(call, object);
   // A UID refers to an object that has since been deleted, so don't create it again.
   if (
-    hasHabit(call.resource, 'createsOnUpdate') &&
+    hasRestBehavior(call.resource, 'createsOnUpdate') &&
     !normalized.metadata?.uid &&
     !findStored(call)
   ) {

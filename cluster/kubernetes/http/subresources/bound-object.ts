@@ -7,7 +7,7 @@ import {
   type Pod,
   type Stored,
 } from 'course/kit';
-import type { TokenWish } from '../../apiserver/auth/service-account-tokens.ts';
+import type { TokenOptions } from '../../apiserver/auth/service-account-tokens.ts';
 import type { ApiCall } from '../api-call.ts';
 
 /** The object whose deletion should invalidate a token. */
@@ -27,7 +27,7 @@ const bindableResources = [apiResources.pods, apiResources.secrets, apiResources
 export function getBoundObjectClaims(
   call: ApiCall,
   { apiVersion = '', kind = '', name = '', uid }: BoundObjectReference,
-): Pick<TokenWish, 'pod' | 'secret' | 'node'> {
+): Pick<TokenOptions, 'pod' | 'secret' | 'node'> {
   const [version, group = ''] = apiVersion.split('/').reverse();
   const type = bindableResources.find((each) => each.kind === kind && group === '');
   if (!type)
@@ -43,7 +43,7 @@ export function getBoundObjectClaims(
 }
 
 /** A Pod-bound token also names the Pod's node, but isn't bound to the node. */
-function getPodClaims(call: ApiCall, { spec }: Stored<Pod>): Pick<TokenWish, 'node'> {
+function getPodClaims(call: ApiCall, { spec }: Stored<Pod>): Pick<TokenOptions, 'node'> {
   const { name } = call.info;
   if (spec?.serviceAccountName !== name)
     throw badRequest(

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getTypeTable, listFields } from '#apimachinery';
 import { findClients, newest } from '../../../../test/support/clients/find-clients.ts';
 import { loadReferences } from '../../../client/load-references.ts';
-import { definitions } from '../../apiserver/catalog/built-in.ts';
+import { crdResource } from '../../apiserver/catalog/built-in.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import { explanations } from './explain.ts';
 import { oldOpenApiDocument } from './old-document.ts';
@@ -77,14 +77,14 @@ describe('the OpenAPI document', () => {
   });
 
   it('has no schema that says nothing, because kubectl cannot show it', () => {
-    const text = JSON.stringify(openApiDocument(definitions.apiVersion, [definitions]));
+    const text = JSON.stringify(openApiDocument(crdResource.apiVersion, [crdResource]));
     expect(text).toContain('"openAPIV3Schema"');
     expect(text).not.toMatch(/"(?!default"|properties")[^"]+":\{\}/);
   });
 
   it('knows in the old version, too, that a field can be called as a word of schemas', () => {
-    const { apiVersion } = definitions;
-    const old = oldOpenApiDocument([{ apiVersion, resources: [definitions] }]);
+    const { apiVersion } = crdResource;
+    const old = oldOpenApiDocument([{ apiVersion, resources: [crdResource] }]);
     const text = JSON.stringify(old);
     expect(text).toContain('"$ref":{"type":"string"}');
     expect(text).toContain('"allOf":{"type":"array"');

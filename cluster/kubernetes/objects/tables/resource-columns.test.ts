@@ -1,6 +1,6 @@
 import { apiResources, type ResourceName, type Stored } from 'course/kit';
 import { expect, it } from 'vitest';
-import { definitions } from '../../apiserver/catalog/built-in.ts';
+import { crdResource } from '../../apiserver/catalog/built-in.ts';
 import { printTable } from './print-table.ts';
 import { findColumns } from './resource-columns.ts';
 import { toTable } from './to-table.ts';
@@ -231,7 +231,7 @@ it('every resource of the built-in API has a table, even of an object with no mo
 });
 
 it('definitions show when they were made, and not their age', () => {
-  expect(findColumns(definitions)?.map(({ name }) => name)).toEqual(['Name', 'Created At']);
+  expect(findColumns(crdResource)?.map(({ name }) => name)).toEqual(['Name', 'Created At']);
 });
 
 function print(resource: ResourceName, fields: { metadata?: object; spec?: object }): string {

@@ -1,4 +1,4 @@
-import type { Expression, Expressions, VariableTypes } from '../../cel/cel.ts';
+import type { CelEngine, Expression, VariableTypes } from '../../cel/cel.ts';
 import type { Schema } from '../../crd/schema.ts';
 
 /** More than are ever in use at once. The cache is cleared when it reaches this size. */
@@ -13,12 +13,12 @@ export interface ExpressionSignature {
 
 /** Compiles CEL expressions and caches them. The CEL implementation is loaded on first use. */
 export class ExpressionCompiler {
-  readonly #load: (() => Expressions) | undefined;
+  readonly #load: (() => CelEngine) | undefined;
   readonly #cache = new Map<string, Expression>();
-  #cel: Expressions | undefined;
+  #cel: CelEngine | undefined;
 
   /** Without `load`, compiling any expression throws. */
-  constructor(load?: () => Expressions) {
+  constructor(load?: () => CelEngine) {
     this.#load = load;
   }
 
@@ -32,7 +32,7 @@ export class ExpressionCompiler {
 
   /** Returns the errors from type-checking an expression against the variables' types. */
   findTypeErrors(source: string, variables: VariableTypes): readonly string[] {
-    return this.#getCel().compile(source, variables).mistakes;
+    return this.#getCel().compile(source, variables).errors;
   }
 
   /** Compiles a CRD validation rule for values of this schema. The caller caches the result. */
@@ -40,7 +40,7 @@ export class ExpressionCompiler {
     return this.#getCel().compileRule(source, schema, isOldOptional);
   }
 
-  #getCel(): Expressions {
+  #getCel(): CelEngine {
     if (!this.#load) throw new Error("this cluster doesn't support CEL expressions");
     this.#cel ??= this.#load();
     return this.#cel;

@@ -1,4 +1,4 @@
-import type { Values, VariableTypes } from '../../cel/cel.ts';
+import type { EvaluationInput, VariableTypes } from '../../cel/cel.ts';
 import type { ExpressionCompiler, ExpressionSignature } from './expression-compiler.ts';
 
 /** A CEL condition that a request must meet for a webhook or policy to apply. */
@@ -21,7 +21,7 @@ export function meetsConditions(
   }: {
     readonly compiler: ExpressionCompiler;
     readonly variables: VariableTypes;
-    readonly values: Values;
+    readonly values: EvaluationInput;
   },
 ): boolean {
   const errors: string[] = [];
@@ -41,7 +41,7 @@ export function evaluateExpression(
   compiler: ExpressionCompiler,
   source: string,
   signature: ExpressionSignature,
-  values: Values,
+  values: EvaluationInput,
 ): unknown {
   const expression = compiler.compile(source, signature);
   try {

@@ -1,6 +1,6 @@
 import type { AdmissionRequest, Lister, Namespace, RequestAttributes, User } from 'course/kit';
 import type { Auth } from '../../auth/auth.ts';
-import type { AskedAccess, Budget, Values, VariableTypes } from '../../cel/cel.ts';
+import type { AccessCheck, Budget, EvaluationInput, VariableTypes } from '../../cel/cel.ts';
 import { isNamespace } from '../request.ts';
 import { buildReviewRequest } from '../webhooks/admission-review.ts';
 
@@ -40,7 +40,7 @@ export function buildRequestValues(
   admissionRequest: AdmissionRequest,
   { namespaces, auth }: ExpressionContext,
   budget: Budget,
-): Values {
+): EvaluationInput {
   const {
     object = null,
     oldObject = null,
@@ -66,7 +66,7 @@ export function buildRequestValues(
   };
 }
 
-function toRequestAttributes(check: AskedAccess, requester: User): RequestAttributes {
+function toRequestAttributes(check: AccessCheck, requester: User): RequestAttributes {
   const { verb, path = '', group = '', resource = '', subresource = '' } = check;
   const { namespace = '', name = '', serviceAccount } = check;
   return {

@@ -8,7 +8,7 @@ import {
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
 } from 'course/kit';
-import { nameForClient } from '../../catalog/resource-names.ts';
+import { clientResourceName } from '../../catalog/resource-names.ts';
 
 /** The dependencies for looking up a policy's parameter objects. */
 export interface ParamContext {
@@ -69,7 +69,7 @@ function listParams(
   namespace: string,
   { name, selector }: ParamRef,
 ): Stored<Unstructured>[] {
-  const resource = nameForClient(type);
+  const resource = clientResourceName(type);
   try {
     if (name) return [client.get(resource, namespace, name) as unknown as Stored<Unstructured>];
   } catch (error) {

@@ -1,5 +1,5 @@
 import type { ValidatingAdmissionPolicy } from 'course/kit';
-import type { Values, VariableTypes } from '../../cel/cel.ts';
+import type { EvaluationInput, VariableTypes } from '../../cel/cel.ts';
 import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { evaluateExpression, meetsConditions } from '../cel/match-conditions.ts';
 import { requestVariables } from '../cel/request-values.ts';
@@ -34,7 +34,7 @@ export function getPolicyVariableTypes(
 export function evaluatePolicy(
   compiler: ExpressionCompiler,
   spec: PolicySpec,
-  values: Values,
+  values: EvaluationInput,
 ): PolicyViolation[] {
   const { matchConditions = [], validations = [], variables = [], failurePolicy } = spec;
   const fail = (error: unknown): PolicyViolation[] =>
@@ -77,7 +77,7 @@ export function evaluatePolicy(
 function createLazyVariables(
   compiler: ExpressionCompiler,
   spec: PolicySpec,
-  values: Values,
+  values: EvaluationInput,
 ): Record<string, () => unknown> {
   const getters: Record<string, () => unknown> = {};
   for (const { name, expression } of spec.variables ?? []) {

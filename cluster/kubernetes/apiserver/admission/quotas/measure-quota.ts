@@ -9,7 +9,7 @@ import {
   type ResourceQuota,
   type Unstructured,
 } from 'course/kit';
-import { nameForClient } from '../../catalog/resource-names.ts';
+import { clientResourceName } from '../../catalog/resource-names.ts';
 import {
   getQuotaUsage,
   objectCountQuotaName,
@@ -23,7 +23,7 @@ import { isInScope } from './scopes.ts';
  * call, so the result is never stale.
  */
 export function measureUsage(client: Client, quota: ResourceQuota, type: ApiResource): QuotaUsage {
-  const { items } = client.list(nameForClient(type), quota.metadata?.namespace);
+  const { items } = client.list(clientResourceName(type), quota.metadata?.namespace);
   const usages = (items as unknown as Unstructured[])
     .filter((object) =>
       isInScope(quota.spec, type.resource === 'pods' ? (object as Pod) : undefined),

@@ -8,7 +8,7 @@ import type { WebhookCallContext } from './call-webhook.ts';
 
 /** The dependencies for converting objects between API versions. */
 export interface ConversionContext extends WebhookCallContext {
-  readonly catalog: Pick<Catalog, 'findEquivalents' | 'defined'>;
+  readonly catalog: Pick<Catalog, 'findEquivalents' | 'customResources'>;
 }
 
 /**
@@ -45,7 +45,7 @@ export function convertObject(
   context: ConversionContext,
 ): Unstructured {
   if (kind || object.apiVersion === apiVersion) return object;
-  const definition = context.catalog.defined.find(resource);
+  const definition = context.catalog.customResources.find(resource);
   if (definition && isConverted(definition))
     return convertObjects([object], apiVersion, definition, context)[0]!;
   const versions = context.catalog.findEquivalents(resource);

@@ -1,5 +1,5 @@
-import { authorizeNow, spend } from '../budget.ts';
-import type { AskedAccess } from '../cel.ts';
+import { authorizeCurrent, spend } from '../budget.ts';
+import type { AccessCheck } from '../cel.ts';
 import { fail, type Value } from '../values.ts';
 import { forEach, type Library } from './overload.ts';
 
@@ -23,7 +23,7 @@ const words = [
  * What an expression calls `authorizer`: a question that knows nothing yet, and one about the resource of the request. No user's map
  * has such keys.
  */
-export function makeAuthorizer(request: Partial<AskedAccess>): Question {
+export function makeAuthorizer(request: Partial<AccessCheck>): Question {
   const known = Object.entries(request).filter(([, value]) => value !== undefined);
   return new Map<Value, Value>([
     ['@asks', true],
@@ -47,7 +47,9 @@ export const accessFunctions: Library = {
   ) => extend(question, 'serviceAccount', `${namespace}:${name}`),
   '.check(map<string, dyn>, string) map<string, dyn>': (question: Question, verb: string) => {
     spend(checkCost);
-    const { allowed, reason } = authorizeNow(Object.fromEntries(extend(question, 'verb', verb)));
+    const { allowed, reason } = authorizeCurrent(
+      Object.fromEntries(extend(question, 'verb', verb)),
+    );
     return new Map<Value, Value>([
       ['@allowed', allowed],
       ['@reason', reason],

@@ -1,4 +1,4 @@
-import { costOf, spend } from '../budget.ts';
+import { spend, traversalCost } from '../budget.ts';
 import {
   durationType,
   fail,
@@ -41,7 +41,7 @@ export function formatText(template: string, values: readonly Value[]): string {
       clauses[letter] ??
       fail(`could not parse formatting clause: unrecognized formatting clause "${letter}"`);
     const value = values[next++]!;
-    spend(costOf(value));
+    spend(traversalCost(value));
     return clause(value, Math.min(Number(digits ?? 6), 100));
   });
 }
@@ -56,7 +56,7 @@ function whole(value: Value, how: string): bigint {
 
 /** In a list or map, a value looks like its literal. */
 function tell(value: Value, isInner: boolean): string {
-  spend(0.5 + costOf(value));
+  spend(0.5 + traversalCost(value));
   if (Array.isArray(value)) return `[${value.map((each) => tell(each, true)).join(', ')}]`;
   if (value instanceof Map) {
     const entries = [...value.keys()].map(

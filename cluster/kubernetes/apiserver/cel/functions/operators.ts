@@ -1,4 +1,4 @@
-import { costOf, spend } from '../budget.ts';
+import { spend, traversalCost } from '../budget.ts';
 import {
   equals,
   fail,
@@ -24,7 +24,7 @@ export const ordered = [...numbers, 'bool', 'string', 'bytes', 'duration', 'time
 export function compare(a: Value, b: Value): number {
   const areNumbers = numberIn(a) !== undefined && numberIn(b) !== undefined;
   if (!areNumbers && typeNameOf(a) !== typeNameOf(b)) fail('no such overload');
-  spend(costOf(a));
+  spend(traversalCost(a));
   const [x, y] = [a, b].map((each) => {
     if (each instanceof Uint8Array)
       return Array.from(each, (byte) => String.fromCharCode(byte)).join('');
@@ -100,7 +100,7 @@ export const operators: Library = {
 };
 
 function countCharacters(text: string): bigint {
-  spend(costOf(text) / 10);
+  spend(traversalCost(text) / 10);
   return BigInt(text.replace(/[\uD800-\uDBFF]/g, '').length);
 }
 

@@ -1,5 +1,5 @@
 import { findMatches } from '../../crd/validation/pattern.ts';
-import { costOf, spend } from '../budget.ts';
+import { spend, traversalCost } from '../budget.ts';
 import { fail } from '../values.ts';
 import { formatText } from './format-text.ts';
 import type { Library } from './overload.ts';
@@ -48,7 +48,7 @@ function find(text: string, pattern: string, most = -1n): string[] {
     (sum, [, n]) => sum + Number(n),
     0,
   );
-  spend((1 + costOf(text)) * (1 + (pattern.length + repeats) / 4));
+  spend((1 + traversalCost(text)) * (1 + (pattern.length + repeats) / 4));
   return findMatches(text, pattern, most < 0n ? Infinity : Number(most), spend);
 }
 
@@ -70,7 +70,7 @@ function indexOf(text: string, part: string, from = 0n): bigint {
 }
 
 function lastIndexOf(text: string, part: string, from?: bigint): bigint {
-  spend(costOf(text) * costOf(part));
+  spend(traversalCost(text) * traversalCost(part));
   return countBefore(text, text.lastIndexOf(part, substring(text, 0n, from).length));
 }
 
@@ -95,6 +95,6 @@ function replace(text: string, old: string, next: string, most = -1n): string {
 }
 
 function join(pieces: readonly string[], separator = ''): string {
-  for (const each of pieces) spend(costOf(each) + costOf(separator));
+  for (const each of pieces) spend(traversalCost(each) + traversalCost(separator));
   return pieces.join(separator);
 }

@@ -26,7 +26,7 @@ export function convertObjects(
     name: metadata?.name ?? '',
     clientConfig,
     timeoutSeconds: 30,
-    known: { apiVersion, objects: others.map((each) => omitGeneratedIds(each, [each])) },
+    keyData: { apiVersion, objects: others.map((each) => omitGeneratedIds(each, [each])) },
     body: (uid: string) => ({
       ...kind,
       request: { uid, desiredAPIVersion: apiVersion, objects: others },

@@ -1,7 +1,7 @@
 import { type ApiResource, deepEqual, type ResourceRegistry, type Unstructured } from 'course/kit';
 import { unlessRefused } from '../../../unless-refused.ts';
 import { isBuiltInType } from '../../catalog/built-in.ts';
-import type { Defined } from '../../catalog/catalog.ts';
+import type { CustomResources } from '../../catalog/catalog.ts';
 import type { StoredDefinition } from '../definition.ts';
 import { findStoredType } from '../serve-definition.ts';
 import { setCondition } from './conditions.ts';
@@ -11,7 +11,7 @@ export const cleanup = 'customresourcecleanup.apiextensions.k8s.io';
 
 /** What a CrdController works with. */
 export interface CrdControllerParts {
-  readonly defined: Defined;
+  readonly defined: CustomResources;
   /** That of the definitions. */
   readonly registry: ResourceRegistry;
   readonly registryOf: (type: ApiResource) => ResourceRegistry;

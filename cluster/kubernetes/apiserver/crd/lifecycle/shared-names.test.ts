@@ -48,7 +48,9 @@ describe('two resources with the same plural in different groups', () => {
     const registry = (group: string) =>
       test.cluster.apiserver.admit(
         { name: 'you', groups: [], uid: '', extra: {} },
-        test.cluster.apiserver.catalog.defined.served().find((each) => each.group === group)!,
+        test.cluster.apiserver.catalog.customResources
+          .served()
+          .find((each) => each.group === group)!,
       );
     const watch = registry('a.example.com').watch('', { resourceVersion: '1' });
     expect(watch.drain().map(({ object }) => object)).toMatchObject([

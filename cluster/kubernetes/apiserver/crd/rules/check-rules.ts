@@ -95,16 +95,16 @@ function checkExpressions(
     warn(tellUnchecked(rule, condition));
     return [];
   }
-  if (condition.mistakes.length > 0)
-    return refuse('rule', `compilation failed: ${condition.mistakes.join('\n')}`);
+  if (condition.errors.length > 0)
+    return refuse('rule', `compilation failed: ${condition.errors.join('\n')}`);
   if (condition.type !== 'bool') return refuse('rule', 'cel expression must evaluate to a bool');
   if (message?.unsupported)
     warn(`this cluster doesn't evaluate ${at}.messageExpression: ${message.unsupported}`);
   else if (message) {
-    if (message.mistakes.length > 0)
+    if (message.errors.length > 0)
       return refuse(
         'messageExpression',
-        `messageExpression compilation failed: ${message.mistakes.join('\n')}`,
+        `messageExpression compilation failed: ${message.errors.join('\n')}`,
       );
     if (message.type !== 'string')
       return refuse('messageExpression', 'messageExpression must evaluate to a string');

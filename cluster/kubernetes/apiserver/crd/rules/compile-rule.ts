@@ -29,8 +29,8 @@ export function compileRule(rule: Rule, schema: Schema, book: ExpressionCompiler
 }
 
 /** The warning for a rule that is stored, but cannot be evaluated. */
-export function tellUnchecked({ rule }: Rule, { mistakes, unsupported }: Expression): string {
-  const why = unsupported ?? mistakes[0]!.split('\n')[0];
+export function tellUnchecked({ rule }: Rule, { errors, unsupported }: Expression): string {
+  const why = unsupported ?? errors[0]!.split('\n')[0];
   return `this cluster doesn't enforce the rule ${JSON.stringify(rule)}: ${why}`;
 }
 

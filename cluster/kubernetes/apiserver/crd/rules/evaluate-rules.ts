@@ -93,7 +93,7 @@ function evaluateRule(
   { book, warn }: RuleSurroundings,
 ): FieldError[] {
   const { rule: condition, messageExpression } = compileRule(rule, place.schema, book);
-  if (condition.mistakes.length > 0) {
+  if (condition.errors.length > 0) {
     warn(tellUnchecked(rule, condition));
     return [];
   }

@@ -19,12 +19,12 @@ export function validateExpression(
   options: ExpressionSignature,
 ): FieldError[] {
   if (!text?.trim()) return [requiredValue(field, `${field.split('.').at(-1)} is not specified`)];
-  const { mistakes, gives, type } = celCompiler.compile(text, options);
-  if (mistakes.length > 0)
-    return [invalidValue(field, text, `compilation failed: ${mistakes.join('\n')}`)];
+  const { errors, canReturn, type } = celCompiler.compile(text, options);
+  if (errors.length > 0)
+    return [invalidValue(field, text, `compilation failed: ${errors.join('\n')}`)];
   const { results } = options;
   const expected = results.length > 1 ? `one of [${results.join(' ')}]` : results[0];
-  return results.some(gives)
+  return results.some(canReturn)
     ? []
     : [invalidValue(field, text, `must evaluate to ${expected} but got ${type}`)];
 }
