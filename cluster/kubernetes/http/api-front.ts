@@ -1,5 +1,5 @@
 import { ApiError, type RequestAttributes, type RequestInfo, type User } from 'course/kit';
-import { accessDeniedError } from '../apiserver/auth/refusal.ts';
+import { accessDeniedError } from '../apiserver/auth/access-denied-error.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
 import { answerPath } from './answer-path.ts';
 import { addWarnings, answerError, answerText } from './answers.ts';

@@ -13,9 +13,9 @@ import {
 import type { ClientRequest } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Access } from '../access.ts';
+import { accessDeniedError } from './access-denied-error.ts';
 import { listTokenAuthenticators } from './authenticators.ts';
-import { withCertificateCache } from './known-certificates.ts';
-import { accessDeniedError } from './refusal.ts';
+import { withCertificateCache } from './certificate-cache.ts';
 import { getRequestAttributes } from './request-attributes.ts';
 
 type RbacAuthorizer = InstanceType<ClusterParts['apiserver/rbac-authorizer']['RbacAuthorizer']>;

@@ -1,7 +1,7 @@
 import { mostEntries, mostLength } from '../crd/rules/sizes.ts';
 import type { Schema } from '../crd/schema.ts';
+import type { Expr } from './parser.ts';
 import { findPropertySchema } from './schema-values.ts';
-import type { Expr } from './syntax.ts';
 
 /**
  * The worst-case cost of a subexpression, and what's known about its value. Unknown sizes count as

@@ -1,7 +1,7 @@
 import { spend, traversalCost } from './budget.ts';
 import { findOverloads } from './functions/all.ts';
 import { type Iteration, macros } from './macros.ts';
-import type { Entry, Expr } from './syntax.ts';
+import type { Entry, Expr } from './parser.ts';
 import { isParameter, type Type } from './types.ts';
 import {
   decide,

@@ -2,7 +2,7 @@ import { findPatternMistake } from '../crd/validation/pattern.ts';
 import { findOverloads } from './functions/all.ts';
 import { readDuration, readTimestamp } from './functions/times.ts';
 import { macros } from './macros.ts';
-import type { Expr } from './syntax.ts';
+import type { Expr } from './parser.ts';
 import { CompileError } from './tokens.ts';
 import {
   bool,

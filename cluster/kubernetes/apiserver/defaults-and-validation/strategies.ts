@@ -11,7 +11,7 @@ import { findResourceType } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ClusterParts } from '../../parts.ts';
 import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
-import { hasRestBehavior } from '../catalog/habits.ts';
+import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
 import { bindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';

@@ -1,5 +1,5 @@
 import { conflict, type DeleteOptions, formatTime, type Stored } from 'course/kit';
-import { hasRestBehavior } from '../../apiserver/catalog/habits.ts';
+import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';

@@ -7,7 +7,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
-import { hasRestBehavior } from '../../apiserver/catalog/habits.ts';
+import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { findShortFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
 import type { ApiCall } from '../api-call.ts';
 

@@ -1,6 +1,6 @@
 import { ApiError, type Stored, type Unstructured } from 'course/kit';
-import { accessDeniedError } from '../../apiserver/auth/refusal.ts';
-import { hasRestBehavior } from '../../apiserver/catalog/habits.ts';
+import { accessDeniedError } from '../../apiserver/auth/access-denied-error.ts';
+import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { restoreEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';

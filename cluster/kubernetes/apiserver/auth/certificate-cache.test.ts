@@ -1,6 +1,6 @@
 import { CredentialError } from 'course/kit';
 import { expect, it } from 'vitest';
-import { withCertificateCache } from './known-certificates.ts';
+import { withCertificateCache } from './certificate-cache.ts';
 
 const ada = { name: 'ada', uid: '', groups: [], extra: {} };
 
