@@ -21,7 +21,7 @@ import type { ClassPages } from './class-pages.ts';
 import type { GroupMeaning } from './discovery/class-submissions.ts';
 import { type Enrolled, enroll, type Found } from './enroll.ts';
 import type { ExportOptions } from './export/export.ts';
-import type { Exported } from './export/exported.ts';
+import type { ExportResult } from './export/exported.ts';
 import type { ExportFormat } from './export/formats.ts';
 import { writeKnownNames } from './export/lms-table/known-names.ts';
 import { type GradeChange, listChangedJobs, listChanges } from './gradebook/changes.ts';
@@ -231,7 +231,7 @@ export class CourseClass extends OpenedClass {
   }
 
   /** The class in a form for elsewhere. Throws ClassInputError for what the form needs and was not given. */
-  async exportAs(format: ExportFormat, options: ExportOptions): Promise<Exported> {
+  async exportAs(format: ExportFormat, options: ExportOptions): Promise<ExportResult> {
     return (await import('./export/export.ts')).exportClass(this, format, options);
   }
 

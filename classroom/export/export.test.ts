@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { expect, it } from 'vitest';
-import { gradebookCsv } from './gradebook-csv.ts';
-import { gradebookJson } from './gradebook-json.ts';
+import { exportGradebookCsv } from './gradebook-csv.ts';
+import { exportGradebookJson } from './gradebook-json.ts';
 import { moodleImport } from './lms-table/moodle.ts';
 import { madeGrades } from './lms-table/testing/made-grades.ts';
 
@@ -11,8 +11,8 @@ const grades = madeGrades([
   { id: 'eve', name: 'Eve\u001b[2J', percent: null },
 ]);
 
-it('CSV reads back as what it was made from; what has no grade is empty', () => {
-  const read = (text: unknown) => {
+it('the CSV export round-trips, and leaves ungraded points empty', () => {
+  const parseRows = (text: unknown) => {
     const [header, ...lines] = parse(text as string) as [string[], ...string[][]];
     const total = header.indexOf('total');
     return lines.map((line) => [
@@ -22,8 +22,8 @@ it('CSV reads back as what it was made from; what has no grade is empty', () => 
       ...line.slice(total + 2, total + 4),
     ]);
   };
-  const { data, complete, remarks } = gradebookCsv(grades);
-  expect(read(data)).toEqual([
+  const { data, complete, remarks } = exportGradebookCsv(grades);
+  expect(parseRows(data)).toEqual([
     ['ada', 'Ada, "L."', '7.5', '7.5', 'failed'],
     ['bob', `'=HYPERLINK("http://x")`, '10', '10', 'passed'],
     ['eve', 'Eve\\u001b[2J', '', '', 'not-gradable'],
@@ -32,7 +32,7 @@ it('CSV reads back as what it was made from; what has no grade is empty', () => 
     complete: false,
     remarks: [expect.stringContaining('eve')],
   });
-  expect(read(gradebookCsv(grades, true).data)[2]).toEqual([
+  expect(parseRows(exportGradebookCsv(grades, true).data)[2]).toEqual([
     'eve',
     'Eve\\u001b[2J',
     '0',
@@ -41,22 +41,26 @@ it('CSV reads back as what it was made from; what has no grade is empty', () => 
   ]);
 });
 
-it('the comment on the whole is in the exports, as text', () => {
+it('exports include the overall comment, escaped', () => {
   const comment = '=1+1\n<b>Good</b>';
-  const told = { ...grades, rows: [{ ...grades.rows[0]!, comment }] };
-  const [row] = parse<{ comment: string }>(gradebookCsv(told).data as string, { columns: true });
+  const withComment = { ...grades, rows: [{ ...grades.rows[0]!, comment }] };
+  const [row] = parse<{ comment: string }>(exportGradebookCsv(withComment).data as string, {
+    columns: true,
+  });
   expect(row!.comment).toBe(`'${comment}`);
-  expect(JSON.parse(gradebookJson(told).data as string).learners[0].comment).toBe(comment);
-  expect(moodleImport(told).data).toContain(
+  expect(JSON.parse(exportGradebookJson(withComment).data as string).learners[0].comment).toBe(
+    comment,
+  );
+  expect(moodleImport(withComment).data).toContain(
     'teacher’s comments: =1+1 <br>&lt;b&gt;Good&lt;/b&gt; <br>Watch',
   );
 });
 
-it('JSON says what could not be graded and what is known', () => {
-  const { data, complete, remarks } = gradebookJson(grades);
+it('the JSON export reports ungraded work as null', () => {
+  const { data, complete, remarks } = exportGradebookJson(grades);
   const { learners, of } = JSON.parse(data as string);
   expect(of).toBe(10);
-  expect(learners.map((one: { total: number }) => one.total)).toEqual([7.5, 10, null]);
+  expect(learners.map((learner: { total: number }) => learner.total)).toEqual([7.5, 10, null]);
   expect(learners[2].exercises[0]).toMatchObject({ status: 'not-gradable', points: null });
   expect({ complete, remarks }).toEqual({
     complete: true,

@@ -8,41 +8,43 @@ import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
 import { words } from '../pages/wording.ts';
 import { gatherFeedback } from '../report.ts';
-import { type Exported, exportedWithout } from './exported.ts';
-import { sendBack } from './feedback/send-back.ts';
+import { createExportResult, type ExportResult } from './exported.ts';
+import { exportFeedbackArchive } from './feedback/send-back.ts';
 import { archiveFormats, type ExportFormat } from './formats.ts';
-import { gradebookCsv } from './gradebook-csv.ts';
-import { gradebookJson } from './gradebook-json.ts';
-import { gradescopeExport } from './gradescope.ts';
-import { listCounted } from './list-counted.ts';
+import { exportGradebookCsv } from './gradebook-csv.ts';
+import { exportGradebookJson } from './gradebook-json.ts';
+import { exportGradescope } from './gradescope.ts';
+import { listExerciseResults } from './list-counted.ts';
 import { fillCanvas } from './lms-table/canvas.ts';
 import { fillTable } from './lms-table/fill-table.ts';
 import type { FilledFile, FillOptions } from './lms-table/filled-file.ts';
 import { readKnownNames } from './lms-table/known-names.ts';
 import { fillMoodle, moodleImport } from './lms-table/moodle.ts';
 import { readLineNotes } from './notes.ts';
-import { outcomeOf, pointsOf } from './outcome.ts';
+import { getExportedPoints, getOutcome } from './outcome.ts';
 
-/** What an export needs besides its format. */
 export interface ExportOptions extends FillOptions {
-  /** The table to fill in, and its path for messages. */
+  /** The table to fill in. `path` is only used in messages. */
   readonly into?: { readonly bytes: Uint8Array; readonly path: string } | undefined;
-  /** One learner alone. */
+  /** Exports only this student. */
   readonly learner?: string | undefined;
-  /** Count as 0 what was handed in and not graded. */
+  /** Counts submitted but ungraded work as 0. */
   readonly zeros?: boolean | undefined;
 }
 
-/** The class in some format. Throws ClassInputError for what a format needs and was not given. */
+/**
+ * Exports a class's grades or feedback. Throws ClassInputError if the format needs an option that
+ * is missing.
+ */
 export async function exportClass(
   course: OpenedClass,
   format: ExportFormat,
   options: ExportOptions,
-): Promise<Exported> {
+): Promise<ExportResult> {
   const grades = await course.gradebook();
   const exported = await exportGrades(course, grades, format, options);
-  const isForOne = ['junit', 'gradescope', 'github', ...archiveFormats].includes(format);
-  const rows = isForOne ? await chooseRows(course, grades, options) : grades.rows;
+  const isPerLearner = ['junit', 'gradescope', 'github', ...archiveFormats].includes(format);
+  const rows = isPerLearner ? await selectRows(course, grades, options) : grades.rows;
   const questions = grades.questions.filter((question) => isOpen(question, rows));
   const remarks = [
     ...exported.remarks,
@@ -57,46 +59,51 @@ async function exportGrades(
   grades: Gradebook,
   format: ExportFormat,
   options: ExportOptions,
-): Promise<Exported> {
+): Promise<ExportResult> {
   const { zeros } = options;
-  const lineNotes = (rows = grades.rows) => readLineNotes(course, rows);
+  const getLineNotes = (rows = grades.rows) => readLineNotes(course, rows);
   switch (format) {
     case 'csv':
       if (options.into)
-        return fillTable(grades, await filledFile(course, options), await lineNotes());
-      return gradebookCsv(grades, zeros, await lineNotes());
+        return fillTable(grades, await toTableFile(course, options), await getLineNotes());
+      return exportGradebookCsv(grades, zeros, await getLineNotes());
     case 'json':
-      return gradebookJson(grades, zeros, await lineNotes());
+      return exportGradebookJson(grades, zeros, await getLineNotes());
     case 'canvas':
-      if (options.into) return fillCanvas(grades, await filledFile(course, options));
+      if (options.into) return fillCanvas(grades, await toTableFile(course, options));
       throw new ClassInputError(
         'Canvas can only import a gradebook that it exported.',
         "Pass your course's gradebook export: --into grades.csv",
       );
     case 'moodle':
       if (options.into)
-        return fillMoodle(grades, await filledFile(course, options), await lineNotes());
-      return moodleImport(grades, zeros, await lineNotes());
+        return fillMoodle(grades, await toTableFile(course, options), await getLineNotes());
+      return moodleImport(grades, zeros, await getLineNotes());
     case 'junit':
-      return junitExport(course, await chooseRows(course, grades, options), zeros);
+      return exportJunit(course, await selectRows(course, grades, options), zeros);
     case 'gradescope': {
-      const row = await oneRow(course, grades, options);
-      return gradescopeExport(row, await listCounted(course, row), zeros, await lineNotes([row]));
+      const row = await requireSingleRow(course, grades, options);
+      return exportGradescope(
+        row,
+        await listExerciseResults(course, row),
+        zeros,
+        await getLineNotes([row]),
+      );
     }
     case 'github':
-      return githubExport(course, grades, await oneRow(course, grades, options), zeros);
+      return exportGithub(course, grades, await requireSingleRow(course, grades, options), zeros);
     default: {
-      const into = options.into && (await filledFile(course, options));
-      return sendBack(course, grades, {
+      const into = options.into && (await toTableFile(course, options));
+      return exportFeedbackArchive(course, grades, {
         format,
         into,
-        chosen: await chooseRows(course, grades, options),
+        chosen: await selectRows(course, grades, options),
       });
     }
   }
 }
 
-async function filledFile(
+async function toTableFile(
   course: OpenedClass,
   { into, ...options }: ExportOptions,
 ): Promise<FilledFile> {
@@ -104,14 +111,14 @@ async function filledFile(
   return { ...options, ...into!, namesOf };
 }
 
-async function junitExport(
+async function exportJunit(
   course: OpenedClass,
   rows: readonly GradebookRow[],
   zeros?: boolean,
-): Promise<Exported> {
+): Promise<ExportResult> {
   const sections: JunitSection[] = [];
   for (const row of rows) {
-    const counted = await listCounted(course, row);
+    const counted = await listExerciseResults(course, row);
     sections.push({
       name: row.learner.id,
       graded: row.excused ? [] : counted.flatMap(({ graded }) => graded ?? []),
@@ -119,32 +126,32 @@ async function junitExport(
         .filter(({ graded }) => row.excused || graded === null)
         .map(({ cell, notes }) => ({
           exercise: cell.exercise,
-          points: pointsOf(row, cell, zeros),
+          points: getExportedPoints(row, cell, zeros),
           maxPoints: cell.of,
           isExcused: row.excused,
           message: row.excused ? words.excused : notes.join(' '),
         })),
     });
   }
-  const ungraded = rows.filter((row) => outcomeOf(row, zeros) === 'ungraded');
-  return exportedWithout(formatJunitXml(sections), ungraded);
+  const ungraded = rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
+  return createExportResult(formatJunitXml(sections), ungraded);
 }
 
-/** What the learner reads, as Markdown for a workflow's summary. */
-async function githubExport(
+/** Exports a student's feedback as Markdown for a GitHub Actions job summary. */
+async function exportGithub(
   course: OpenedClass,
   grades: Gradebook,
   row: GradebookRow,
   zeros?: boolean,
-): Promise<Exported> {
-  const ungraded = outcomeOf(row, zeros) === 'ungraded' ? [row] : [];
-  return exportedWithout(
+): Promise<ExportResult> {
+  const ungraded = getOutcome(row, zeros) === 'ungraded' ? [row] : [];
+  return createExportResult(
     formatFeedbackMarkdown(await gatherFeedback(course, grades, row)),
     ungraded,
   );
 }
 
-async function chooseRows(
+async function selectRows(
   course: OpenedClass,
   { rows }: Gradebook,
   { learner }: ExportOptions,
@@ -152,11 +159,11 @@ async function chooseRows(
   return learner === undefined ? rows : [await findLearnerRow(course, learner, rows)];
 }
 
-async function oneRow(
+async function requireSingleRow(
   course: OpenedClass,
   grades: Gradebook,
   options: ExportOptions,
 ): Promise<GradebookRow> {
-  if (options.learner !== undefined) return (await chooseRows(course, grades, options))[0]!;
+  if (options.learner !== undefined) return (await selectRows(course, grades, options))[0]!;
   throw new ClassInputError('This format covers a single student.', 'Choose one: --learner ID');
 }

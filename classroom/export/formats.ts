@@ -1,9 +1,8 @@
-/** The forms that are zip archives of learners' feedback. */
+/** The formats that produce a zip archive of student feedback. */
 export const archiveFormats = ['moodle-feedback', 'canvas-feedback', 'mail'] as const;
 
 export type ArchiveFormat = (typeof archiveFormats)[number];
 
-/** The forms in which a class can be taken elsewhere. */
 export const exportFormats = [
   'csv',
   'json',

@@ -1,22 +1,25 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { csv } from './csv.ts';
-import { type Exported, exportedWithout } from './exported.ts';
-import { type LineNotes, notesOf } from './notes.ts';
-import { outcomeOf, pointsOf } from './outcome.ts';
+import { formatCsv } from './csv.ts';
+import { createExportResult, type ExportResult } from './exported.ts';
+import { getGradeNotes, type LineNotes } from './notes.ts';
+import { getExportedPoints, getOutcome } from './outcome.ts';
 
-/** The gradebook, a line a learner: who, when, how late, the total, each exercise's points and status, and what explains them. What has no grade is empty. */
-export function gradebookCsv(
+/**
+ * Exports the gradebook as CSV with one row per student: identity, submission time, lateness,
+ * total, each exercise's points and status, and notes. Ungraded points are left empty.
+ */
+export function exportGradebookCsv(
   { rules, rows, of }: Gradebook,
   zeros?: boolean,
   lineNotes?: LineNotes,
-): Exported {
-  const who = ['id', 'name', 'email', 'group', 'submitted', 'hours late', 'percent off'];
-  const columns = rules.exercises.flatMap(({ id }) => [`${id} points`, `${id} status`]);
-  const told = ['lateness', 'reasons', 'comment', 'comments on lines'];
+): ExportResult {
+  const leadingColumns = ['id', 'name', 'email', 'group', 'submitted', 'hours late', 'percent off'];
+  const exerciseColumns = rules.exercises.flatMap(({ id }) => [`${id} points`, `${id} status`]);
+  const noteColumns = ['lateness', 'reasons', 'comment', 'comments on lines'];
   const lines = rows.map((row) => {
     const { learner, lateMs, percentOff, cells } = row;
-    const outcome = outcomeOf(row, zeros);
-    const notes = notesOf(row, lineNotes);
+    const outcome = getOutcome(row, zeros);
+    const notes = getGradeNotes(row, lineNotes);
     return [
       learner.id,
       learner.name,
@@ -28,12 +31,17 @@ export function gradebookCsv(
       typeof outcome === 'number' ? outcome : '',
       of,
       ...cells.flatMap((cell) => [
-        pointsOf(row, cell, zeros) ?? '',
+        getExportedPoints(row, cell, zeros) ?? '',
         outcome === 'excused' ? outcome : cell.status,
       ]),
-      ...[notes.lateness, notes.reasons, notes.comment, notes.lines].map((one) => one.join('\n')),
+      ...[notes.lateness, notes.reasons, notes.comment, notes.lines].map((sentences) =>
+        sentences.join('\n'),
+      ),
     ];
   });
-  const ungraded = rows.filter((row) => outcomeOf(row, zeros) === 'ungraded');
-  return exportedWithout(csv([[...who, 'total', 'of', ...columns, ...told], ...lines]), ungraded);
+  const ungraded = rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
+  return createExportResult(
+    formatCsv([[...leadingColumns, 'total', 'of', ...exerciseColumns, ...noteColumns], ...lines]),
+    ungraded,
+  );
 }

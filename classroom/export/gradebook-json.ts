@@ -1,20 +1,20 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { type Exported, exportedWithout } from './exported.ts';
+import { createExportResult, type ExportResult } from './exported.ts';
 import type { LineNotes } from './notes.ts';
-import { outcomeOf, pointsOf } from './outcome.ts';
+import { getExportedPoints, getOutcome } from './outcome.ts';
 
 /**
- * The gradebook for programs, `course/gradebook/v1`. What has no grade has null for its points, so that no program takes it for a 0.
- * Texts are as the learners wrote them: JSON escapes what must be.
+ * Exports the gradebook in the `course/gradebook/v1` format. Ungraded points are null, so that they
+ * can't be mistaken for 0. Student text is left as is, because JSON does its own escaping.
  */
-export function gradebookJson(
+export function exportGradebookJson(
   { rules, rows, of }: Gradebook,
   zeros?: boolean,
   lineNotes?: LineNotes,
-): Exported {
+): ExportResult {
   const learners = rows.map((row) => {
     const { learner, lateMs, percentOff, cells, excused } = row;
-    const outcome = outcomeOf(row, zeros);
+    const outcome = getOutcome(row, zeros);
     return {
       id: learner.id,
       name: learner.name,
@@ -28,7 +28,7 @@ export function gradebookJson(
       excused,
       exercises: cells.map((cell) => {
         const { exercise, status, of, earned, override, aside, groups } = cell;
-        const points = pointsOf(row, cell, zeros);
+        const points = getExportedPoints(row, cell, zeros);
         const late = { lateMs: cell.lateMs, percentOff: cell.percentOff };
         return {
           exercise,
@@ -47,8 +47,8 @@ export function gradebookJson(
     };
   });
   const { title, exercises } = rules;
-  const ungraded = rows.filter((row) => outcomeOf(row, zeros) === 'ungraded');
+  const ungraded = rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
   const data = { format: 'course/gradebook/v1', title, of, exercises, learners };
-  // It says of each exercise how it stands, so for a program that reads it nothing is missing.
-  return { ...exportedWithout(`${JSON.stringify(data, null, 2)}\n`, ungraded), complete: true };
+  // The export is always complete, because it includes the status of every exercise.
+  return { ...createExportResult(`${JSON.stringify(data, null, 2)}\n`, ungraded), complete: true };
 }

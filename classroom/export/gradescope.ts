@@ -2,10 +2,10 @@ import { toGradescopeResults } from '../../grader/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
-import { type Exported, exportedWithout } from './exported.ts';
-import type { CountedExercise } from './list-counted.ts';
-import { type LineNotes, notesOf, tellComments } from './notes.ts';
-import { outcomeOf } from './outcome.ts';
+import { createExportResult, type ExportResult } from './exported.ts';
+import type { ExerciseResult } from './list-counted.ts';
+import { formatComments, getGradeNotes, type LineNotes } from './notes.ts';
+import { getOutcome } from './outcome.ts';
 
 interface TestCase {
   readonly score?: number;
@@ -14,47 +14,59 @@ interface TestCase {
 }
 
 /**
- * A learner's results.json for Gradescope, where the score on top "overrides total of tests if specified". It has lateness and points by hand in it.
- * Without a grade there is no score, so that Gradescope reports a failed autograder, not a zero.
+ * Exports a student's results.json for Gradescope, where the top-level score "overrides total of
+ * tests if specified". That score includes the late penalty and manual points. It's omitted if
+ * there's no grade, so that Gradescope reports a failed autograder instead of a zero.
  */
-export function gradescopeExport(
+export function exportGradescope(
   row: GradebookRow,
-  counted: readonly CountedExercise[],
+  counted: readonly ExerciseResult[],
   zeros?: boolean,
   lineNotes?: LineNotes,
-): Exported {
-  const outcome = outcomeOf(row, zeros);
+): ExportResult {
+  const outcome = getOutcome(row, zeros);
   const notes = [
     ...listGeneralNotes(row),
-    ...counted.flatMap(tellNotes),
-    ...tellComments(notesOf(row, lineNotes)),
+    ...counted.flatMap(formatExerciseNotes),
+    ...formatComments(getGradeNotes(row, lineNotes)),
   ];
-  const { tests = [], ...form } = toGradescopeResults(
+  const { tests = [], ...baseResults } = toGradescopeResults(
     counted.flatMap(({ graded }) => graded ?? []),
   ) as { tests?: TestCase[]; output: string };
-  const output = [...notes, form.output].join('\n');
+  const output = [...notes, baseResults.output].join('\n');
   const results =
     typeof outcome === 'string'
-      ? { ...form, output: notes.join('\n') || words.waiting }
-      : { score: outcome, ...form, output, tests: counted.flatMap((one) => casesOf(one, tests)) };
+      ? { ...baseResults, output: notes.join('\n') || words.waiting }
+      : {
+          score: outcome,
+          ...baseResults,
+          output,
+          tests: counted.flatMap((exercise) => toTestCases(exercise, tests)),
+        };
   const data = `${JSON.stringify(results, null, 2)}\n`;
-  return exportedWithout(data, outcome === 'ungraded' ? [row] : []);
+  return createExportResult(data, outcome === 'ungraded' ? [row] : []);
 }
 
-function tellNotes({ cell, notes }: CountedExercise): string[] {
+function formatExerciseNotes({ cell, notes }: ExerciseResult): string[] {
   return notes.map((note) => `${cell.exercise}: ${note}`);
 }
 
-/** The exercise's groups of tests; where they do not make the points, they have none, and a case of its own has. */
-function casesOf({ cell, graded, notes }: CountedExercise, tests: readonly TestCase[]): object[] {
-  const own = graded ? tests.filter(({ tags }) => tags?.includes(cell.exercise)) : [];
-  if (graded && !cell.override && cell.groups.length === 0) return own;
-  const whole = {
+/**
+ * Returns an exercise's test groups as Gradescope test cases. If they don't determine the points,
+ * their scores are dropped and an extra case carries the exercise's score.
+ */
+function toTestCases(
+  { cell, graded, notes }: ExerciseResult,
+  tests: readonly TestCase[],
+): object[] {
+  const exerciseTests = graded ? tests.filter(({ tags }) => tags?.includes(cell.exercise)) : [];
+  if (graded && !cell.override && cell.groups.length === 0) return exerciseTests;
+  const summary = {
     name: cell.exercise,
     score: cell.points,
     max_score: cell.of,
     status: cell.points < cell.of ? 'failed' : 'passed',
     output: notes.join('\n'),
   };
-  return [whole, ...own.map(({ score, max_score, ...rest }) => rest)];
+  return [summary, ...exerciseTests.map(({ score, max_score, ...rest }) => rest)];
 }

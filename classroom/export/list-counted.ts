@@ -4,30 +4,32 @@ import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes } from '../pages/feedback.ts';
 
-/** An exercise as it counts in the class, with what the learner's file did where it was graded. */
-export interface CountedExercise {
+/** A student's result for one exercise, ready for export. */
+export interface ExerciseResult {
   readonly cell: Cell;
-  /** Null without a verdict: nothing was handed in, or it could not be graded. */
+  /** Null if there's no verdict, because nothing was submitted or it couldn't be graded. */
   readonly graded: GradedExercise | null;
-  /** What the points do not say by themselves, a sentence each. */
+  /** Explanations for the points, one sentence each. */
   readonly notes: readonly string[];
 }
 
-/** A learner's exercises as they count: with the class's points, and with those that have no record. */
-export async function listCounted(
+/**
+ * Lists a student's results on the assignment's scale, including the exercises that have no record.
+ */
+export async function listExerciseResults(
   course: OpenedClass,
   row: GradebookRow,
-): Promise<CountedExercise[]> {
-  const counted: CountedExercise[] = [];
+): Promise<ExerciseResult[]> {
+  const results: ExerciseResult[] = [];
   for (const cell of row.cells) {
     const exercise = course.exercise(cell.exercise);
     const part = { exercise, cell, record: await course.recordOf(cell.job) };
     const record = getVisibleRecord(part);
-    counted.push({
+    results.push({
       cell,
       graded: record && { exercise, record: { ...record, points: cell.points } },
       notes: listExerciseNotes(row, part),
     });
   }
-  return counted;
+  return results;
 }

@@ -6,25 +6,31 @@ import type { OpenedClass } from '../opened-class.ts';
 import { describeLatePenalties } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 
-/** A teacher's comment on a line of the file that counts. */
+/** A teacher's comment on a line of the graded file. */
 export interface LineNote {
   readonly exercise: string;
   readonly line: number;
   readonly text: string;
 }
 
-/** The comments on lines, by the learner's id. */
+/** Line comments by student id. */
 export type LineNotes = ReadonlyMap<string, readonly LineNote[]>;
 
-/** What explains a grade, a sentence each. Learners can read all of it, so the reason for an excuse is not here. */
-export interface Notes {
+/**
+ * The sentences that explain a grade. Students can read all of them, so the reason for an excuse is
+ * left out.
+ */
+export interface GradeNotes {
   readonly lateness: readonly string[];
   readonly reasons: readonly string[];
   readonly comment: readonly string[];
   readonly lines: readonly string[];
 }
 
-/** Finds the comments in these learners' files. One whose line is gone is left out, as in the feedback. */
+/**
+ * Reads the line comments on these students' files. As in the feedback, a comment whose line no
+ * longer exists is left out.
+ */
 export async function readLineNotes(
   course: OpenedClass,
   rows: readonly GradebookRow[],
@@ -32,37 +38,37 @@ export async function readLineNotes(
   const files = await CommentedFiles.read(course);
   const notes = new Map<string, LineNote[]>();
   for (const { learner, cells } of rows) {
-    const own: LineNote[] = [];
+    const learnerNotes: LineNote[] = [];
     for (const cell of cells)
       for (const { line, text } of await files.place(learner.id, cell))
-        own.push({ exercise: cell.exercise, line, text });
-    notes.set(learner.id, own);
+        learnerNotes.push({ exercise: cell.exercise, line, text });
+    notes.set(learner.id, learnerNotes);
   }
   return notes;
 }
 
-/** A learner's notes for a table's cells. */
-export function notesOf(row: GradebookRow, lineNotes?: LineNotes): Notes {
+/** Collects the notes for a student's row in an export. */
+export function getGradeNotes(row: GradebookRow, lineNotes?: LineNotes): GradeNotes {
   const lines = lineNotes?.get(row.learner.id) ?? [];
   return {
     lateness: describeLatePenalties(row),
-    reasons: row.excused ? [] : row.cells.flatMap(tellReasons),
+    reasons: row.excused ? [] : row.cells.flatMap(describeOverrides),
     comment: row.comment ? [row.comment] : [],
     lines: lines.map(({ exercise, line, text }) => `${exercise}, line ${line}: ${text}`),
   };
 }
 
-/** The comments on the whole and on lines, for a text in which they stand among other sentences. */
-export function tellComments({ comment, lines }: Notes): string[] {
+/** Formats the overall and line comments for use among other sentences. */
+export function formatComments({ comment, lines }: GradeNotes): string[] {
   return [...comment.map((text) => `${words.comments}: ${text}`), ...lines];
 }
 
-/** All notes, for a single cell. */
-export function tellNotes(notes: Notes): string[] {
-  return [...notes.lateness, ...notes.reasons, ...tellComments(notes)];
+/** Flattens all notes into one list, for a single table cell. */
+export function formatGradeNotes(notes: GradeNotes): string[] {
+  return [...notes.lateness, ...notes.reasons, ...formatComments(notes)];
 }
 
-function tellReasons({ exercise, groups, override, of }: Cell): string[] {
+function describeOverrides({ exercise, groups, override, of }: Cell): string[] {
   return [
     ...groups.map(
       ({ group, points, reason }) =>

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { csv } from '../export/csv.ts';
+import { formatCsv } from '../export/csv.ts';
 import type { ExportOptions } from '../export/export.ts';
-import type { Exported } from '../export/exported.ts';
+import type { ExportResult } from '../export/exported.ts';
 import { fillCanvas } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';
 import type { FilledFile, FillOptions } from '../export/lms-table/filled-file.ts';
@@ -12,7 +12,7 @@ import type { TermFormat } from './formats.ts';
 import type { Term, TermRow } from './term.ts';
 
 type Into = Pick<ExportOptions, 'into'> & FillOptions;
-type Writer = (term: Term, options: Into) => Exported | Promise<Exported>;
+type Writer = (term: Term, options: Into) => ExportResult | Promise<ExportResult>;
 
 const writers: Readonly<Record<TermFormat, Writer>> = {
   csv: (term, options) =>
@@ -38,7 +38,7 @@ export async function exportTerm(
   term: Term,
   format: TermFormat,
   options: Into = {},
-): Promise<Exported> {
+): Promise<ExportResult> {
   return writers[format](term, options);
 }
 
@@ -55,7 +55,7 @@ function termCsv({ weeks, rows }: Term): string {
       status,
     ]),
   ]);
-  return csv([[...who, ...columns], ...lines]);
+  return formatCsv([[...who, ...columns], ...lines]);
 }
 
 /** `course/term/v1`. What has no grade is null, so that no program takes it for a 0. */

@@ -1,5 +1,5 @@
 import type { KnownNames } from '../export/lms-table/known-names.ts';
-import { outcomeOf } from '../export/outcome.ts';
+import { getOutcome } from '../export/outcome.ts';
 import { type GradebookRow, hasNothing } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
@@ -114,9 +114,9 @@ function makeCell(
     const isZero = status === 'unknown' ? zeros : status !== 'ahead' && absent === 'zero';
     return { week, row: null, status, percent: isZero ? 0 : null };
   }
-  const points = outcomeOf(row, zeros);
+  const points = getOutcome(row, zeros);
   const percent = typeof points === 'number' ? (100 * points) / (week.grades!.of || 1) : null;
-  const outcome = outcomeOf(row);
+  const outcome = getOutcome(row);
   if (typeof outcome === 'string') return { week, row, status: outcome, percent };
   return { week, row, status: hasNothing(row.cells) ? 'not-submitted' : 'graded', percent };
 }

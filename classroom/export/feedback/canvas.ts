@@ -2,59 +2,78 @@ import { gzipSync } from 'node:zlib';
 import { type EntryKind, kindOfFile } from '../../intake/entry.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
-import { type Packed, packTar, packZip } from './pack.ts';
-import { byMail, type Delivery, obstacles, type Plan, type RoutedClass } from './route.ts';
+import { type ArchiveFile, packTar, packZip } from './pack.ts';
+import {
+  type Delivery,
+  type DeliveryPlan,
+  obstacles,
+  type PlannerInput,
+  sendByMailFix,
+} from './route.ts';
 import { findMailboxes, type Mailbox } from './uploads.ts';
 
-interface Form {
-  readonly ending: string;
-  make(feedback: Feedback): Promise<string | Buffer>;
+interface FeedbackFormat {
+  readonly extension: string;
+  render(feedback: Feedback): Promise<string | Buffer>;
 }
 
-const page = (feedback: Feedback): Packed[] => [['feedback.html', renderFeedbackPage(feedback)]];
+const toPageFiles = (feedback: Feedback): ArchiveFile[] => [
+  ['feedback.html', renderFeedbackPage(feedback)],
+];
 
-/** Canvas shows the feedback under the name of the learner's own file, so it must be of that file's kind, or it would not open. */
-const forms: Partial<Record<EntryKind, Form>> = {
-  zip: { ending: 'zip', make: (feedback) => packZip(page(feedback)) },
-  tar: { ending: 'tar', make: (feedback) => packTar(page(feedback)) },
-  'tar.gz': { ending: 'tar.gz', make: async (feedback) => gzipSync(await packTar(page(feedback))) },
+/**
+ * Canvas shows feedback under the name of the student's own file, so it must have the same file
+ * type or it won't open.
+ */
+const formatsByKind: Partial<Record<EntryKind, FeedbackFormat>> = {
+  zip: { extension: 'zip', render: (feedback) => packZip(toPageFiles(feedback)) },
+  tar: { extension: 'tar', render: (feedback) => packTar(toPageFiles(feedback)) },
+  'tar.gz': {
+    extension: 'tar.gz',
+    render: async (feedback) => gzipSync(await packTar(toPageFiles(feedback))),
+  },
   typescript: {
-    ending: 'ts',
-    make: async (feedback) => formatFeedbackMarkdown(feedback).replace(/^(?=.)/gm, '// '),
+    extension: 'ts',
+    render: async (feedback) => formatFeedbackMarkdown(feedback).replace(/^(?=.)/gm, '// '),
   },
 };
 
 const noFile = {
   why: 'Canvas only accepts feedback for an archive or TypeScript file that they uploaded there, and the download has none',
-  remedy: byMail,
+  remedy: sendByMailFix,
 };
 
-/** Canvas, "Re-Upload Submissions". */
-export function routeCanvas({ rows, entries }: RoutedClass): Plan {
-  const { boxes, misnamed } = findMailboxes('Canvas', rows, entries);
+/** Plans the feedback archive for Canvas's "Re-Upload Submissions". */
+export function planCanvasFeedback({ rows, entriesJson }: PlannerInput): DeliveryPlan {
+  const { boxes, misnamed } = findMailboxes('Canvas', rows, entriesJson);
   return {
-    deliveries: boxes.flatMap(deliver),
+    deliveries: boxes.flatMap(createDelivery),
     obstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : noFile),
   };
 }
 
 /**
- * app/models/abstract_assignment.rb of instructure/canvas-lms cuts a name at its underscores. The first two numbers are the user and
- * a file of their present submission; a name that begins with `anon` has the anonymous id and the file behind that.
+ * Names a feedback file the way Canvas parses it. Canvas splits the name at underscores, and the
+ * first two numbers are the user and a file in their current submission. In a name that starts with
+ * `anon`, the anonymous id and the file come next.
+ * Upstream: app/models/abstract_assignment.rb in instructure/canvas-lms.
  */
-function deliver({ account, uploads, readers }: Mailbox): Delivery[] {
+function createDelivery({ account, uploads, readers }: Mailbox): Delivery[] {
   const [newest] = uploads
     .flatMap(({ file, serial }) => {
-      const form = forms[kindOfFile(file ?? '')];
-      return form && serial !== undefined ? [{ form, serial }] : [];
+      const format = formatsByKind[kindOfFile(file ?? '')];
+      return format && serial !== undefined ? [{ form: format, serial }] : [];
     })
     .sort((a, b) => b.serial - a.serial);
   if (!newest) return [];
-  const { form, serial } = newest;
-  const make = async (feedback: Feedback): Promise<Packed> => {
+  const { form: format, serial } = newest;
+  const render = async (feedback: Feedback): Promise<ArchiveFile> => {
     const letters = feedback.row.learner.name.match(/\p{L}/gu) ?? [];
-    const who = account.startsWith('anon_') ? '' : `for-${letters.slice(0, 40).join('')}_`;
-    return [`${who}${account}_${serial}_feedback.${form.ending}`, await form.make(feedback)];
+    const prefix = account.startsWith('anon_') ? '' : `for-${letters.slice(0, 40).join('')}_`;
+    return [
+      `${prefix}${account}_${serial}_feedback.${format.extension}`,
+      await format.render(feedback),
+    ];
   };
-  return [{ readers, make }];
+  return [{ readers, render }];
 }

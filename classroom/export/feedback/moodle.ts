@@ -7,7 +7,13 @@ import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
 import type { FilledFile } from '../lms-table/filled-file.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';
-import { byMail, type Delivery, obstacles, type Plan, type RoutedClass } from './route.ts';
+import {
+  type Delivery,
+  type DeliveryPlan,
+  obstacles,
+  type PlannerInput,
+  sendByMailFix,
+} from './route.ts';
 import { findMailboxes, type Mailbox } from './uploads.ts';
 
 const noNumber = {
@@ -16,35 +22,40 @@ const noNumber = {
 };
 const notListed = {
   why: 'No participant number in the grading worksheet clearly belongs to them',
-  remedy: byMail,
+  remedy: sendByMailFix,
 };
-const byGroups = {
+const noTeamUpload = {
   why: "Moodle identifies this assignment's uploads by team, and their team uploaded nothing",
-  remedy: byMail,
+  remedy: sendByMailFix,
 };
 
-/** Moodle, "Upload multiple feedback files in a zip". */
-export function routeMoodle({ rows, entries, into }: RoutedClass): Plan {
-  const { boxes, misnamed } = findMailboxes('Moodle', rows, entries);
-  // Where teams hand in, Moodle takes each number for a group's: that of a participant can be another team's.
-  const hasTeams = boxes.some(isOfTeam);
+/** Plans the feedback archive for Moodle's "Upload multiple feedback files in a zip". */
+export function planMoodleFeedback({ rows, entriesJson, into }: PlannerInput): DeliveryPlan {
+  const { boxes, misnamed } = findMailboxes('Moodle', rows, entriesJson);
+  // In a team assignment, Moodle treats every number as a group id, so a participant's number could
+  // point to another team.
+  const hasTeams = boxes.some(isTeamMailbox);
   const listed = into ? readWorksheet(rows, into) : [];
-  const more = hasTeams ? [] : listed.filter((box) => !boxes.some((one) => overlap(one, box)));
-  const lacking = hasTeams ? byGroups : into ? notListed : noNumber;
+  const fromWorksheet = hasTeams
+    ? []
+    : listed.filter((mailbox) => !boxes.some((existing) => mailboxesOverlap(existing, mailbox)));
+  const fallback = hasTeams ? noTeamUpload : into ? notListed : noNumber;
   return {
-    deliveries: [...boxes, ...more].map(deliver),
-    obstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : lacking),
+    deliveries: [...boxes, ...fromWorksheet].map(createDelivery),
+    obstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : fallback),
   };
 }
 
 /**
- * mod/assign/feedback/file/importziplib.php of moodle/moodle cuts a path at its first four underscores: any name, the number, the
- * plugin's type and name, and the file's name. Moodle's own folders changed in 3.1 and 4.1, but each version reads this flat form.
+ * Names a feedback file the way Moodle parses it. Moodle splits the path at its first four
+ * underscores: any name, the number, the plugin type, the plugin name and the file name. Its folder
+ * layout changed in 3.1 and 4.1, but every version accepts this flat form.
+ * Upstream: mod/assign/feedback/file/importziplib.php in moodle/moodle.
  */
-function deliver({ account, readers }: Mailbox): Delivery {
+function createDelivery({ account, readers }: Mailbox): Delivery {
   return {
     readers,
-    make: (feedback) => {
+    render: (feedback) => {
       const words = feedback.row.learner.name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['Participant'];
       const name = [...words.join(' ')].slice(0, 40).join('');
       return [`${name}_${account}_assignfeedback_file_feedback.html`, renderFeedbackPage(feedback)];
@@ -52,16 +63,19 @@ function deliver({ account, readers }: Mailbox): Delivery {
   };
 }
 
-function isOfTeam({ readers, uploads }: Mailbox): boolean {
+function isTeamMailbox({ readers, uploads }: Mailbox): boolean {
   const [name] = listNameVariants(uploads[0]!.name);
   return readers.length > 1 || listNameVariants(readers[0]!.learner.group).includes(name!);
 }
 
-function overlap(one: Mailbox, other: Mailbox): boolean {
-  return one.account === other.account || one.readers.includes(other.readers[0]!);
+function mailboxesOverlap(a: Mailbox, b: Mailbox): boolean {
+  return a.account === b.account || a.readers.includes(b.readers[0]!);
 }
 
-/** A user's id is no participant's number, so only a cell such as `Participant 4711` counts. */
+/**
+ * Reads participant numbers from a grading worksheet. A user id isn't a participant number, so only
+ * cells like `Participant 4711` count.
+ */
 function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox[] {
   const table = readTable(file.bytes, file.path, countColumnNames);
   const numbers = table.rows.map(({ cells }) => cells.map(parseParticipantNumber).find(Boolean));
@@ -72,8 +86,8 @@ function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox
     );
   const named = rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
   const { learners } = matchLearners(named, table, [...table.rows.keys()]);
-  return [...learners].flatMap(([place, row]) => {
-    const account = numbers[place];
+  return [...learners].flatMap(([rowIndex, row]) => {
+    const account = numbers[rowIndex];
     return account === undefined ? [] : [{ account, uploads: [], readers: [row] }];
   });
 }

@@ -2,52 +2,55 @@ import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { Feedback } from '../../pages/feedback.ts';
 import type { FilledFile } from '../lms-table/filled-file.ts';
 import type { LineNotes } from '../notes.ts';
-import type { Packed } from './pack.ts';
+import type { ArchiveFile } from './pack.ts';
 
-/** What a route can ask of a class. */
-export interface RoutedClass {
+/** The class data needed to plan feedback delivery. */
+export interface PlannerInput {
   readonly rows: readonly GradebookRow[];
-  /** The class's fact `entries`. */
-  readonly entries: string | null;
+  /** The stored JSON with the names of each student's entries in the download. */
+  readonly entriesJson: string | null;
   readonly lineNotes: LineNotes;
-  /** A table of the school's system, where the teacher gave one. */
+  /** The platform's own table, if the teacher passed one with `--into`. */
   readonly into: FilledFile | undefined;
 }
 
-/** A file that can be made, and all who will be able to read it. */
+/** A feedback file to create, and the students who will be able to read it. */
 export interface Delivery {
   readonly readers: readonly GradebookRow[];
-  make(feedback: Feedback): Packed | Promise<Packed>;
+  render(feedback: Feedback): ArchiveFile | Promise<ArchiveFile>;
 }
 
-/** How feedback reaches a class by one system. */
-export interface Plan {
+/** A plan for returning feedback to a class through one platform. */
+export interface DeliveryPlan {
   readonly deliveries: readonly Delivery[];
-  /** Why there is no delivery for a learner, and what to do. */
+  /** Explains why a student has no delivery, and what to do about it. */
   obstacle(row: GradebookRow): Obstacle;
-  /** More files for the archive, given the feedback that is in it. */
-  extras?(sent: readonly Feedback[]): Packed[];
+  /** Creates additional files for the archive, based on the feedback that it contains. */
+  createExtraFiles?(sent: readonly Feedback[]): ArchiveFile[];
 }
 
-/** Why learners get no file. Both are sentences; the first lacks its full stop. */
+/**
+ * The reason why some students get no file, and the fix. Both are sentences, but `reason` has no
+ * final period.
+ */
 export interface Obstacle {
-  readonly why: string;
-  readonly remedy: string;
+  readonly reason: string;
+  readonly fix: string;
 }
 
-export type Route = (class_: RoutedClass) => Plan;
+export type FeedbackPlanner = (input: PlannerInput) => DeliveryPlan;
 
-export const byMail = 'Send their feedback yourself, using --format mail.';
+export const sendByMailFix = 'Send their feedback yourself, using --format mail.';
 
-/** The obstacles that all platforms have. */
+/** The obstacles that apply to every platform. */
 export const obstacles = {
   ungraded: {
-    why: 'Their grade is still pending',
-    remedy: "Run class grade to see what's missing, or set their points manually (class override).",
+    reason: 'Their grade is still pending',
+    fix: "Run class grade to see what's missing, or set their points manually (class override).",
   },
   team: {
-    why: 'The whole team would see the file, but its members have different feedback',
-    remedy: byMail,
+    reason: 'The whole team would see the file, but its members have different feedback',
+    fix: sendByMailFix,
   },
-  misnamed: { why: 'Their work was uploaded under a different name', remedy: byMail },
+  misnamed: { reason: 'Their work was uploaded under a different name', fix: sendByMailFix },
 } as const satisfies Record<string, Obstacle>;

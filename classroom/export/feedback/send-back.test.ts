@@ -15,7 +15,11 @@ import { CourseClass } from '../../class.ts';
 import { writeFiles, writeTarGz, writeZip } from '../../testing/made-archives.ts';
 import type { ExportOptions } from '../export.ts';
 import type { ArchiveFormat } from '../formats.ts';
-import { takeIntoCanvas, takeIntoMoodle, takeIntoOldMoodle } from './testing/take-feedback.ts';
+import {
+  importFeedbackIntoCanvas,
+  importFeedbackIntoMoodle,
+  importFeedbackIntoOldMoodle,
+} from './testing/take-feedback.ts';
 
 const catalog = readCatalog(courseRoot);
 const exercise = 'etcd/lease';
@@ -32,7 +36,7 @@ const people = [
   'cem,Cem Çetin,',
 ];
 const team = ['id,name,group', 'ada,Ada Abel,Red', 'ben,Ben Brandt,Red', 'cem,Cem Çetin,Blue'];
-const moodle = (who: string) => `${who}_assignsubmission_file/lease.ts`;
+const moodle = (participant: string) => `${participant}_assignsubmission_file/lease.ts`;
 const worksheet = (...rows: string[]): ExportOptions => {
   const header =
     'Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (grade),Feedback comments';
@@ -50,7 +54,10 @@ afterEach(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-/** Takes these entries in. Nothing is graded: points by hand stand for that, with a reason that tells whose they are. */
+/**
+ * Enrolls these entries. Instead of grading them, sets manual points with a reason that identifies
+ * the student.
+ */
 async function enroll(
   roster: readonly string[],
   entries: readonly string[],
@@ -65,10 +72,10 @@ async function enroll(
     else writeFiles(dir, { [entry]: files['lease.ts'] });
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
   await course.enroll(dir, assignment, parseRoster(roster.join('\n'), 'roster.csv'), [], 'teams');
-  for (const learner of graded) await give(learner, `for ${learner} alone`);
+  for (const learner of graded) await overridePoints(learner, `for ${learner} alone`);
 }
 
-const give = (learner: string, reason: string) =>
+const overridePoints = (learner: string, reason: string) =>
   course.override({ learner, exercise, points: 7, reason, latePenalty: true });
 
 async function unzip(data: string | Uint8Array): Promise<[string, Buffer][]> {
@@ -83,99 +90,101 @@ async function unzip(data: string | Uint8Array): Promise<[string, Buffer][]> {
 
 async function send(format: ArchiveFormat, options: ExportOptions = {}) {
   const { data, remarks, complete } = await course.exportAs(format, options);
-  return { files: await unzip(data), told: remarks.join('\n'), complete };
+  return { files: await unzip(data), messages: remarks.join('\n'), complete };
 }
 
-/** What each number gets in Moodle: the heading of the page, and whose reason is in it. */
+/** Exports for Moodle. Returns the participant number, page heading and reason in each file. */
 async function sendToMoodle(options?: ExportOptions) {
   const { files, ...rest } = await send('moodle-feedback', options);
-  const got = files.map(([path, page]) => {
-    expect(takeIntoOldMoodle(path)).toEqual(takeIntoMoodle(path));
-    const [who, file] = takeIntoMoodle(path)!;
+  const received = files.map(([path, page]) => {
+    expect(importFeedbackIntoOldMoodle(path)).toEqual(importFeedbackIntoMoodle(path));
+    const [participant, file] = importFeedbackIntoMoodle(path)!;
     expect([file, path.includes('/')]).toEqual(['feedback.html', false]);
-    return [who, ...`${page}`.match(/(?<=<h1>)[^<]+|for \w+ alone/g)!].join(', ');
+    return [participant, ...`${page}`.match(/(?<=<h1>)[^<]+|for \w+ alone/g)!].join(', ');
   });
-  return { got: got.sort(), ...rest };
+  return { received: received.sort(), ...rest };
 }
 
-describe("Moodle's archive", () => {
+describe('the Moodle feedback archive', () => {
   const ada = '7, Ada Abel, for ada alone';
   const ben = '8, Ben Brandt, for ben alone';
 
   it.each(['_assignsubmission_file/', '_assignsubmission_file_/', '_assignsubmission_file_'])(
-    'answers a download with %s, and names who uploaded nothing',
-    async (form) => {
-      await enroll(people, [`Ada Abel_7${form}lease.ts`, `Ben Brandt_8${form}lease.ts`]);
-      const { got, told, complete } = await sendToMoodle();
-      expect([got, complete]).toEqual([[ada, ben], true]);
-      expect(told).toMatch(/for 2 of 3 students.\nNo file for cem\..*--into worksheet/);
+    'matches a download with %s, and lists the students who uploaded nothing',
+    async (suffix) => {
+      await enroll(people, [`Ada Abel_7${suffix}lease.ts`, `Ben Brandt_8${suffix}lease.ts`]);
+      const { received, messages, complete } = await sendToMoodle();
+      expect([received, complete]).toEqual([[ada, ben], true]);
+      expect(messages).toMatch(/for 2 of 3 students.\nNo file for cem\..*--into worksheet/);
     },
   );
 
-  it('has nothing for work without a grade', async () => {
+  it('leaves out ungraded work', async () => {
     await enroll(people, [moodle('Ada Abel_7'), moodle('Ben Brandt_8')], ['ada']);
-    const { got, told, complete } = await sendToMoodle({ zeros: true });
-    expect([got, complete]).toEqual([[ada], false]);
-    expect(told).toContain('No file for ben. Their grade is still pending.');
+    const { received, messages, complete } = await sendToMoodle({ zeros: true });
+    expect([received, complete]).toEqual([[ada], false]);
+    expect(messages).toContain('No file for ben. Their grade is still pending.');
   });
 
-  it("is not misled by a name that looks like another one's number or a path", async () => {
+  it("isn't fooled by a name that looks like another participant's number or a path", async () => {
     const name = '../Ada_8_assignfeedback_file_/Abel';
     const roster = ['id,name,entry', `ada,${name},Ada Abel_7_assignsubmission_file`];
     await enroll(roster, [moodle('Ada Abel_7')], ['ada']);
-    expect((await sendToMoodle()).got).toEqual([`7, ${name}, for ada alone`]);
+    expect((await sendToMoodle()).received).toEqual([`7, ${name}, for ada alone`]);
   });
 
-  it('takes other numbers from the worksheet, never from ids', async () => {
+  it('takes missing participant numbers from the worksheet, never from user ids', async () => {
     await enroll(people, ['ada.zip', 'ben.zip']);
     await expect(sendToMoodle()).rejects.toThrow("This archive wouldn't contain feedback");
     const ids = { into: { path: 'w.csv', bytes: Buffer.from('Moodle ID,email\n8,ada@x.org') } };
     await expect(sendToMoodle(ids)).rejects.toThrow('not an offline grading worksheet');
-    const { got, told, complete } = await sendToMoodle(
+    const { received, messages, complete } = await sendToMoodle(
       worksheet('Participant 7,Ada Abel,ada@x.org,,10,-,'),
     );
-    expect([got, complete]).toEqual([[ada], false]);
-    expect(told).toContain(
+    expect([received, complete]).toEqual([[ada], false]);
+    expect(messages).toContain(
       'No file for ben, cem. No participant number in the grading worksheet clearly belongs to',
     );
   });
 
-  it('sends nothing to somebody who uploaded for another learner', async () => {
+  it('sends nothing to someone who uploaded for another student', async () => {
     const roster = [
       'id,name,entry',
       'ada,Ada Abel,',
       'ben,Ben Brandt,Zoe Zorn_9_assignsubmission_file',
     ];
     await enroll(roster, [moodle('Ada Abel_7'), moodle('Zoe Zorn_9')]);
-    const { got, told } = await sendToMoodle();
-    expect(got).toEqual([ada]);
-    expect(told).toContain('No file for ben. Their work was uploaded under a different name.');
+    const { received, messages } = await sendToMoodle();
+    expect(received).toEqual([ada]);
+    expect(messages).toContain('No file for ben. Their work was uploaded under a different name.');
   });
 
-  it('gives members of a team their own feedback in their own accounts', async () => {
+  it('sends each team member their own feedback if they have their own account', async () => {
     await enroll(team, [moodle('Ada Abel_7'), moodle('Ben Brandt_8')]);
-    expect((await sendToMoodle()).got).toEqual([ada, ben]);
-    expect((await sendToMoodle({ learner: 'ben' })).got).toEqual([ben]);
+    expect((await sendToMoodle()).received).toEqual([ada, ben]);
+    expect((await sendToMoodle({ learner: 'ben' })).received).toEqual([ben]);
   });
 
-  it("gives a team's account only what holds for all members, and no participant's number", async () => {
+  it('sends a team account only feedback shared by all members, and ignores participant numbers', async () => {
     await enroll(team, [moodle('Red_3'), moodle('Blue_4')], ['ada', 'ben', 'cem']);
-    const { got, told, complete } = await sendToMoodle(worksheet('Participant 5,Ada Abel,,,10,-,'));
-    expect([got, complete]).toEqual([['4, Cem Çetin, for cem alone'], false]);
-    expect(told).toContain('No file for ada, ben. The whole team would see the file');
-    for (const learner of ['ada', 'ben']) await give(learner, 'for Red alone');
-    expect((await sendToMoodle()).got).toContain('3, Red, for Red alone');
+    const { received, messages, complete } = await sendToMoodle(
+      worksheet('Participant 5,Ada Abel,,,10,-,'),
+    );
+    expect([received, complete]).toEqual([['4, Cem Çetin, for cem alone'], false]);
+    expect(messages).toContain('No file for ada, ben. The whole team would see the file');
+    for (const learner of ['ada', 'ben']) await overridePoints(learner, 'for Red alone');
+    expect((await sendToMoodle()).received).toContain('3, Red, for Red alone');
   });
 
-  it('can be made of a class that has not kept its entries', async () => {
+  it('works for a class that has no stored entry names', async () => {
     await enroll(people, [moodle('Ada Abel_7'), moodle('Ben Brandt_8')]);
     await course.store.book.setFact('entries', '[]');
-    expect((await sendToMoodle()).got).toEqual([ada, ben]);
+    expect((await sendToMoodle()).received).toEqual([ada, ben]);
   });
 });
 
-describe("Canvas' archive", () => {
-  it("answers each learner's newest file with one of the same kind", async () => {
+describe('the Canvas feedback archive', () => {
+  it("matches the type of each student's newest file", async () => {
     const entries = [
       'abelada_11_99_hand-in.zip',
       'abelada_11_500_hand-in-1.zip',
@@ -185,7 +194,7 @@ describe("Canvas' archive", () => {
     ];
     await enroll(people, entries, ['ada', 'ben', 'cem']);
     const { files } = await send('canvas-feedback');
-    expect(files.map(([path]) => takeIntoCanvas(path))).toEqual([
+    expect(files.map(([path]) => importFeedbackIntoCanvas(path))).toEqual([
       ['11', '500'],
       ['12', '502'],
       ['13', '503'],
@@ -196,21 +205,21 @@ describe("Canvas' archive", () => {
     expect(`${gunzipSync(tar!)}`).toMatch(/^feedback.html.*for cem alone/s);
   });
 
-  it('names those without a file there', async () => {
+  it('lists the students who have no file on Canvas', async () => {
     await enroll(people, ['abelada_11_500_lease.ts', 'brandtben_12_link.html']);
-    const { files, told, complete } = await send('canvas-feedback');
+    const { files, messages, complete } = await send('canvas-feedback');
     expect([files.length, complete]).toEqual([1, false]);
-    expect(told).toMatch(/No file for ben, cem\. Canvas only accepts.*--format mail/);
+    expect(messages).toMatch(/No file for ben, cem\. Canvas only accepts.*--format mail/);
   });
 
-  it('keeps the form of anonymous grading', async () => {
+  it('keeps the file name format for anonymous grading', async () => {
     await enroll(people, ['anon_12345_500_lease.ts'], ['anon_12345']);
     const { files } = await send('canvas-feedback');
-    expect(files.map(([path]) => takeIntoCanvas(path))).toEqual([['12345', '500']]);
+    expect(files.map(([path]) => importFeedbackIntoCanvas(path))).toEqual([['12345', '500']]);
   });
 });
 
-describe('with lateness, a reason, a comment and an excuse', () => {
+describe('a class with a late penalty, an override, a comment and an excuse', () => {
   beforeEach(async () => {
     const roster = [
       'id,name,email,submitted',
@@ -230,8 +239,8 @@ describe('with lateness, a reason, a comment and an excuse', () => {
     'etcd/lease, line 2: Why <b>?',
   ];
 
-  it('the list of a mail merge has a line and a file for each address of one learner', async () => {
-    const { files, told } = await send('mail');
+  it('has a mail merge row and file for each student with a unique address', async () => {
+    const { files, messages } = await send('mail');
     const byName = new Map(files);
     expect([...byName.keys()]).toEqual(['feedback-ada.html', 'feedback-ben.html', 'list.csv']);
     expect(parse(byName.get('list.csv')!, { bom: true }).slice(1)).toEqual([
@@ -240,10 +249,10 @@ describe('with lateness, a reason, a comment and an excuse', () => {
     ]);
     expect(`${byName.get('feedback-ada.html')}`).toContain('Why &lt;b&gt;?');
     expect(`${files}`).not.toMatch(/hospital|<img>/);
-    expect(told).toMatch(/No file for cem\. They have no email.*\nNo file for dan, eve\. /);
+    expect(messages).toMatch(/No file for cem\. They have no email.*\nNo file for dan, eve\. /);
   });
 
-  it('the exports tell all but the reason for the excuse', async () => {
+  it('exports every note except the reason for the excuse', async () => {
     const [table, json, forMoodle, gradescope] = await Promise.all(
       (['csv', 'json', 'moodle', 'gradescope'] as const).map(
         async (format) => `${(await course.exportAs(format, { learner: 'ada' })).data}`,
@@ -260,12 +269,12 @@ describe('with lateness, a reason, a comment and an excuse', () => {
     expect([table, json, forMoodle].join()).not.toContain('hospital');
   });
 
-  it("Moodle's worksheet gets them once, however often it is filled", async () => {
+  it("doesn't duplicate the notes when a Moodle worksheet is filled in again", async () => {
     const fill = async (options: ExportOptions) =>
       Buffer.from((await course.exportAs('moodle', options)).data);
     const first = await fill(worksheet('Participant 7,Ada,ada@x.org,,10,-,'));
     expect(`${first}`).toContain('for ada alone');
-    await give('ada', 'anew');
+    await overridePoints('ada', 'anew');
     const second = await fill({ into: { path: 'w.csv', bytes: first } });
     expect(`${second}`).toBe(`${first}`.replace('for ada alone', 'anew'));
   });

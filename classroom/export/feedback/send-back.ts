@@ -5,102 +5,114 @@ import { type Gradebook, type GradebookRow, hasNothing } from '../../gradebook/g
 import type { OpenedClass } from '../../opened-class.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
-import type { Exported } from '../exported.ts';
+import type { ExportResult } from '../exported.ts';
 import type { ArchiveFormat } from '../formats.ts';
 import type { FilledFile } from '../lms-table/filled-file.ts';
 import { readLineNotes } from '../notes.ts';
-import { outcomeOf } from '../outcome.ts';
-import { routeCanvas } from './canvas.ts';
-import { routeMail } from './mail.ts';
-import { routeMoodle } from './moodle.ts';
-import { type Packed, packZip } from './pack.ts';
-import { type Obstacle, obstacles, type Plan, type Route } from './route.ts';
+import { getOutcome } from '../outcome.ts';
+import { planCanvasFeedback } from './canvas.ts';
+import { planMailFeedback } from './mail.ts';
+import { planMoodleFeedback } from './moodle.ts';
+import { type ArchiveFile, packZip } from './pack.ts';
+import { type DeliveryPlan, type FeedbackPlanner, type Obstacle, obstacles } from './route.ts';
 
-const routes: Record<ArchiveFormat, Route> = {
-  'moodle-feedback': routeMoodle,
-  'canvas-feedback': routeCanvas,
-  mail: routeMail,
+const planners: Record<ArchiveFormat, FeedbackPlanner> = {
+  'moodle-feedback': planMoodleFeedback,
+  'canvas-feedback': planCanvasFeedback,
+  mail: planMailFeedback,
 };
 
-/** What to send, and to whom of the class. */
-export interface Sending {
+export interface FeedbackExportOptions {
   readonly format: ArchiveFormat;
   readonly chosen: readonly GradebookRow[];
   readonly into: FilledFile | undefined;
 }
 
-/** A zip archive with learners' feedback. Throws ClassInputError if it would be empty. */
-export async function sendBack(
+/**
+ * Exports students' feedback as a zip archive to upload to a platform or send by email. Throws
+ * ClassInputError if it would be empty.
+ */
+export async function exportFeedbackArchive(
   course: OpenedClass,
   grades: Gradebook,
-  { format, chosen, into }: Sending,
-): Promise<Exported> {
-  const entries = await course.store.book.fact('entries');
+  { format, chosen, into }: FeedbackExportOptions,
+): Promise<ExportResult> {
+  const entriesJson = await course.store.book.fact('entries');
   const lineNotes = await readLineNotes(course, format === 'mail' ? chosen : []);
-  const plan = routes[format]({ rows: grades.rows, entries, lineNotes, into });
-  const { files, sent, reached } = await makeFiles(course, grades, plan, new Set(chosen));
-  const left = chosen.filter((row) => !reached.has(row));
-  const remarks = tellLeft(left, plan);
+  const plan = planners[format]({ rows: grades.rows, entriesJson, lineNotes, into });
+  const { files, sent, reached } = await renderFiles(course, grades, plan, new Set(chosen));
+  const unreached = chosen.filter((row) => !reached.has(row));
+  const remarks = describeUnreached(unreached, plan);
   if (files.length === 0)
     throw new ClassInputError(
       "This archive wouldn't contain feedback for any student.",
       remarks.join('\n'),
     );
   return {
-    data: await packZip([...files, ...(plan.extras?.(sent) ?? [])]),
+    data: await packZip([...files, ...(plan.createExtraFiles?.(sent) ?? [])]),
     remarks: [
-      `The archive contains feedback for ${chosen.length - left.length} of ${chosen.length} students.`,
+      `The archive contains feedback for ${chosen.length - unreached.length} of ${chosen.length} students.`,
       ...remarks,
     ],
-    complete: left.every((row) => row.excused || (hasNothing(row.cells) && !isUngraded(row))),
+    complete: unreached.every((row) => row.excused || (hasNothing(row.cells) && !isUngraded(row))),
   };
 }
 
-async function makeFiles(
+async function renderFiles(
   course: OpenedClass,
   grades: Gradebook,
-  { deliveries }: Plan,
+  { deliveries }: DeliveryPlan,
   chosen: ReadonlySet<GradebookRow>,
 ) {
   const comments = await CommentedFiles.read(course);
-  const made = { files: [] as Packed[], sent: [] as Feedback[], reached: new Set<GradebookRow>() };
-  for (const { readers, make } of deliveries) {
+  const result = {
+    files: [] as ArchiveFile[],
+    sent: [] as Feedback[],
+    reached: new Set<GradebookRow>(),
+  };
+  for (const { readers, render } of deliveries) {
     if (readers.some(isUngraded) || !readers.some((row) => chosen.has(row))) continue;
-    const own: Feedback[] = [];
-    for (const row of readers) own.push(await gatherFeedback(course, grades, row, comments));
-    const feedback = own.length === 1 ? own[0]! : shareFeedback(own);
+    const individual: Feedback[] = [];
+    for (const row of readers) individual.push(await gatherFeedback(course, grades, row, comments));
+    const feedback = individual.length === 1 ? individual[0]! : mergeTeamFeedback(individual);
     if (!feedback) continue;
-    made.files.push(await make(feedback));
-    made.sent.push(feedback);
-    for (const row of readers) made.reached.add(row);
+    result.files.push(await render(feedback));
+    result.sent.push(feedback);
+    for (const row of readers) result.reached.add(row);
   }
-  return made;
+  return result;
 }
 
-/** One feedback in the name of a team; null if a member's own says anything else than the others'. */
-function shareFeedback(members: readonly Feedback[]): Feedback | null {
+/**
+ * Merges the members' feedback into one under the team's name. Returns null if it differs between
+ * members.
+ */
+function mergeTeamFeedback(members: readonly Feedback[]): Feedback | null {
   const name =
     members[0]!.row.learner.group || members.map(({ row }) => row.learner.name).join(', ');
-  const shared = members.map((one) => {
-    return { ...one, row: { ...one.row, learner: { ...one.row.learner, name } } };
+  const shared = members.map((feedback) => {
+    return { ...feedback, row: { ...feedback.row, learner: { ...feedback.row.learner, name } } };
   });
   return new Set(shared.map(formatFeedbackMarkdown)).size === 1 ? shared[0]! : null;
 }
 
 function isUngraded(row: GradebookRow): boolean {
-  return outcomeOf(row) === 'ungraded';
+  return getOutcome(row) === 'ungraded';
 }
 
-/** Names everybody who gets no file, however many: the teacher must reach each of them in another way. */
-function tellLeft(left: readonly GradebookRow[], plan: Plan): string[] {
-  const ids = new Map<Obstacle, string[]>();
-  for (const row of left) {
-    const hasWay = plan.deliveries.some(({ readers }) => readers.includes(row));
-    const other = hasWay ? obstacles.team : plan.obstacle(row);
-    const obstacle = isUngraded(row) ? obstacles.ungraded : other;
-    addTo(ids, obstacle, row.learner.id);
+/**
+ * Explains who gets no file. The list is never truncated, because the teacher has to reach each of
+ * them some other way.
+ */
+function describeUnreached(unreached: readonly GradebookRow[], plan: DeliveryPlan): string[] {
+  const idsByObstacle = new Map<Obstacle, string[]>();
+  for (const row of unreached) {
+    const hasDelivery = plan.deliveries.some(({ readers }) => readers.includes(row));
+    const planObstacle = hasDelivery ? obstacles.team : plan.obstacle(row);
+    const obstacle = isUngraded(row) ? obstacles.ungraded : planObstacle;
+    addTo(idsByObstacle, obstacle, row.learner.id);
   }
-  return [...ids].map(
-    ([{ why, remedy }, own]) => `No file for ${own.join(', ')}. ${why}. ${remedy}`,
+  return [...idsByObstacle].map(
+    ([{ reason, fix }, learnerIds]) => `No file for ${learnerIds.join(', ')}. ${reason}. ${fix}`,
   );
 }

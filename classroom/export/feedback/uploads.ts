@@ -8,63 +8,63 @@ import type { ClassEntry } from '../../intake/entry.ts';
 import { couldBeSamePerson } from '../../matching/name-words.ts';
 import { listNameVariants } from '../../matching/normalize.ts';
 
-/** An entry of a platform's download: the way back to those who uploaded it. */
+/** An entry in a platform's download, which identifies the account to send feedback to. */
 export interface Upload {
-  /** The platform's number for a person or a team. */
+  /** The platform's id for a person or a team. */
   readonly account: string;
-  /** Their name as the platform writes it; empty where grading is anonymous. */
+  /** The name as the platform writes it. Empty with anonymous grading. */
   readonly name: string;
   readonly file: string | null;
   readonly serial: number | undefined;
 }
 
-/** An account of a platform with its uploads, and the learners who read what is sent to it. */
+/** A platform account with its uploads, and the students who can read what is sent to it. */
 export interface Mailbox {
   readonly account: string;
   readonly uploads: readonly Upload[];
   readonly readers: readonly GradebookRow[];
 }
 
-/** Whose the accounts in a download are. */
 export interface Mailboxes {
   readonly boxes: readonly Mailbox[];
-  /** Learners whose work came under a name that is neither theirs nor their team's. */
+  /** Students whose work was uploaded under a name that is neither theirs nor their team's. */
   readonly misnamed: readonly GradebookRow[];
 }
 
 /**
- * Finds the accounts in the names of learners' entries. `kept` is the class's fact `entries`; a class of an older version has
- * none, and knows only each learner's last entry.
+ * Extracts the platform accounts from the names of the students' entries. `entriesJson` is the
+ * stored list of those names. Classes saved by older versions don't have it, and only know each
+ * student's last entry.
  */
 export function findMailboxes(
   platform: Platform,
   rows: readonly GradebookRow[],
-  kept: string | null,
+  entriesJson: string | null,
 ): Mailboxes {
   const accounts = new Map<string, { uploads: Upload[]; rows: Set<GradebookRow> }>();
-  const entries = listEntries(rows, kept);
+  const entries = groupRowsByEntry(rows, entriesJson);
   for (const [name, upload] of readUploads(platform, [...entries.keys()])) {
-    const known = accounts.get(upload.account) ?? { uploads: [], rows: new Set() };
-    known.uploads.push(upload);
-    for (const row of entries.get(name)!) known.rows.add(row);
-    accounts.set(upload.account, known);
+    const existing = accounts.get(upload.account) ?? { uploads: [], rows: new Set() };
+    existing.uploads.push(upload);
+    for (const row of entries.get(name)!) existing.rows.add(row);
+    accounts.set(upload.account, existing);
   }
   const misnamed: GradebookRow[] = [];
   const boxes = [...accounts].flatMap(([account, { uploads, rows: sharing }]) => {
-    const readers = chooseReaders(uploads[0]!.name, [...sharing]);
+    const readers = chooseRecipients(uploads[0]!.name, [...sharing]);
     if (readers.length === 0) misnamed.push(...sharing);
     return readers.length === 0 ? [] : [{ account, uploads, readers }];
   });
   return { boxes, misnamed };
 }
 
-/** Entry's name -> the learners for whom it counts. */
-function listEntries(rows: readonly GradebookRow[], kept: string | null) {
-  const known = new Map<string, string[]>(JSON.parse(kept ?? '[]'));
+/** Maps each entry name to the students it counts for. */
+function groupRowsByEntry(rows: readonly GradebookRow[], entriesJson: string | null) {
+  const namesByLearner = new Map<string, string[]>(JSON.parse(entriesJson ?? '[]'));
   const entries = new Map<string, GradebookRow[]>();
   for (const row of rows) {
     const { id, entry } = row.learner;
-    for (const name of known.get(id) ?? (entry === null ? [] : [basename(entry)]))
+    for (const name of namesByLearner.get(id) ?? (entry === null ? [] : [basename(entry)]))
       addTo(entries, name, row);
   }
   return entries;
@@ -78,17 +78,18 @@ function readUploads(platform: Platform, names: readonly string[]): [string, Upl
   return names.flatMap((entry, index): [string, Upload][] => {
     const label = moodle[index] ?? canvas[index];
     const owner = label?.owners[0];
-    const account = owner?.accounts?.find((one) => one.platform === platform)?.name;
+    const account = owner?.accounts?.find((candidate) => candidate.platform === platform)?.name;
     if (!label || !owner || account === undefined) return [];
     return [[entry, { account, name: owner.name, file: label.file, serial: label.serial }]];
   });
 }
 
 /**
- * Work that counts for several learners is in one member's account only if that has exactly this member's name. Any other can be
- * the team's, where all of them read. A teacher can also give an entry to a learner who did not upload it.
+ * Decides who can read an account. Shared work is only in one member's account if the account has
+ * exactly that member's name. Otherwise it may be the team's account, which all of them can read. A
+ * teacher can also assign an entry to a student who didn't upload it.
  */
-function chooseReaders(name: string, sharing: readonly GradebookRow[]): readonly GradebookRow[] {
+function chooseRecipients(name: string, sharing: readonly GradebookRow[]): readonly GradebookRow[] {
   const spellings = listNameVariants(name);
   const named = sharing.filter(({ learner }) =>
     listNameVariants(learner.name).some((spelling) => spellings.includes(spelling)),
@@ -98,6 +99,8 @@ function chooseReaders(name: string, sharing: readonly GradebookRow[]): readonly
   return sharing.filter(
     ({ learner }) =>
       learner.name === learner.id ||
-      [learner.name, learner.group].some((own) => own !== '' && couldBeSamePerson(name, own)),
+      [learner.name, learner.group].some(
+        (candidate) => candidate !== '' && couldBeSamePerson(name, candidate),
+      ),
   );
 }

@@ -22,8 +22,8 @@ const exported = [
   `"Long, Jo",3,00125,jlong,Lab B,N/A,${'x'.repeat(3000)},`,
 ].join('\r\n');
 
-describe('a Canvas gradebook', () => {
-  it("gets the points on Canvas' scale, and every other byte stays", () => {
+describe('fillCanvas', () => {
+  it("writes the points on Canvas's scale and preserves every other byte", () => {
     const { data, remarks, complete } = fill([ann], exported);
     expect(Buffer.from(data).toString()).toBe(exported.replace('alee,Lab A,,', 'alee,Lab A,75,'));
     expect({ remarks, complete }).toEqual({ remarks: [], complete: true });
@@ -36,7 +36,7 @@ describe('a Canvas gradebook', () => {
     ['with a byte-order mark', Buffer.from(`\ufeff${exported}`)],
     ['in UTF-16', Buffer.from(`\ufeff${exported}`, 'utf16le')],
     ['in a code page', Buffer.from(exported.replace('Long', 'Müller'), 'latin1')],
-  ])('stays as it is stored %s', (_, bytes) => {
+  ])('preserves the encoding of a file saved %s', (_, bytes) => {
     const { data } = fill([ann], bytes);
     const encoding = bytes[0] === 0xff ? 'utf16le' : 'latin1';
     expect(Buffer.from(data).toString(encoding)).toBe(
@@ -44,7 +44,7 @@ describe('a Canvas gradebook', () => {
     );
   });
 
-  it('may have semicolons, decimal commas, and first and last names apart', () => {
+  it('handles semicolons, decimal commas and separate name columns', () => {
     const text = [
       'LastName;FirstName;ID;SIS Login ID;Section;Week 1 (98)',
       '    Points Possible;;;;;5,00',
@@ -55,27 +55,27 @@ describe('a Canvas gradebook', () => {
     expect(importIntoCanvas(data).scores['Week 1 (98)']).toEqual({ 1: '3.75' });
   });
 
-  it('keeps EX, and gets EX for who is excused in the class', () => {
+  it('keeps an existing EX, and writes EX for excused students', () => {
     const rows = `${header}\n${points}\nAnn,1,,alee,,EX,,\nBen,2,,ben,,,,\n`;
     const { data } = fill([ann, { id: 'ben', percent: 0, excused: true }], rows);
     expect(importIntoCanvas(data).scores['Week 1 (98)']).toEqual({ 1: 'EX', 2: 'EX' });
   });
 
-  it('gets nothing for work that could not be graded, unless it is to count as 0', () => {
+  it('leaves ungraded work unchanged unless --zeros is set', () => {
     const rows = `${header}\n${points}\nAnn,1,,alee,,4.00,,\n`;
-    const lost = [{ ...ann, percent: null }];
-    const left = fill(lost, rows);
-    expect(Buffer.from(left.data).toString()).toBe(rows);
-    expect(left).toMatchObject({ complete: false, remarks: [/not graded.*alee.*--zeros/s] });
-    const zeros = fill(lost, rows, { zeros: true });
+    const ungraded = [{ ...ann, percent: null }];
+    const unchanged = fill(ungraded, rows);
+    expect(Buffer.from(unchanged.data).toString()).toBe(rows);
+    expect(unchanged).toMatchObject({ complete: false, remarks: [/not graded.*alee.*--zeros/s] });
+    const zeros = fill(ungraded, rows, { zeros: true });
     expect(importIntoCanvas(zeros.data).scores['Week 1 (98)']).toEqual({ 1: '0' });
     expect(zeros.complete).toBe(true);
   });
 
-  it('finds learners by name only where there is no id in common, and never a namesake', () => {
+  it('matches by name only if no ids match, and never confuses students with the same name', () => {
     const folder = { id: 'folder-7', name: 'Ann Lee', percent: 75 };
-    const alone = `${header}\n${points}\n"Lee, Ann",1,,alee,Lab A,,,\n`;
-    const byName = fill([folder], alone);
+    const singleRow = `${header}\n${points}\n"Lee, Ann",1,,alee,Lab A,,,\n`;
+    const byName = fill([folder], singleRow);
     expect(importIntoCanvas(byName.data).scores['Week 1 (98)']).toEqual({ 1: '75' });
     expect(byName.remarks).toEqual([expect.stringContaining('by name only')]);
     expect(() => fill([folder], exported)).toThrow(/No student from this class appears in g\.csv/);
@@ -87,14 +87,14 @@ describe('a Canvas gradebook', () => {
     expect(withBen.remarks).toEqual(['Not in g.csv: alee.']);
   });
 
-  it('does not take the number of one system for that of another', () => {
+  it("doesn't confuse ids from different systems", () => {
     const rows = `${header}\n${points}\nAnn,7,1,ann,,,,\nBen,1,7,ben,,,,\nZoe,8,9,zoe,,,,\nEve,5,4,eve,,3.00,,\n`;
-    const class_ = [
+    const learners = [
       { id: '1', percent: 10 },
       { id: '7', percent: 20 },
       { id: '9', percent: 30 },
     ];
-    const { data } = fill(class_, rows);
+    const { data } = fill(learners, rows);
     expect(importIntoCanvas(data).scores['Week 1 (98)']).toEqual({
       7: '10',
       1: '20',
@@ -103,22 +103,22 @@ describe('a Canvas gradebook', () => {
     });
   });
 
-  it('gives nobody the grade of another person who has the same number elsewhere', () => {
+  it("skips a row that has the student's id but someone else's name", () => {
     const zed = { id: '00123', name: 'Zed Dropout', percent: 100 };
     const { data, remarks } = fill([{ ...ann, id: '00124' }, zed], exported);
     expect(importIntoCanvas(data).scores['Week 1 (98)']).toMatchObject({ 1: '', 2: '75' });
     expect(remarks).toEqual([expect.stringMatching(/same id.*: Zed Dropout \(00123\)\.$/)]);
   });
 
-  it('with ids that fit two columns is not guessed at', () => {
+  it('rejects ids that match two columns', () => {
     const rows = `${header}\n${points}\nAnn,7,1,ann,,,,\nBen,1,7,ben,,,,\n`;
-    const class_ = ['1', '7'].map((id) => ({ id, percent: 10 }));
-    expect(() => fill(class_, rows)).toThrow(
+    const learners = ['1', '7'].map((id) => ({ id, percent: 10 }));
+    expect(() => fill(learners, rows)).toThrow(
       /match both the "ID" and "SIS User ID" columns of g\.csv/,
     );
   });
 
-  it('gets a new column with its points where it has none of the title', () => {
+  it('adds a column with its maximum points if none matches the title', () => {
     const rows = 'Student,ID,SIS Login ID,Section\n    Points Possible,,,\n"Lee, Ann",1,alee,\n';
     const { data, remarks } = fill([ann], rows);
     expect(importIntoCanvas(data)).toEqual({
@@ -128,7 +128,7 @@ describe('a Canvas gradebook', () => {
     expect(remarks).toEqual([expect.stringContaining('new assignment for it, worth 10 points')]);
   });
 
-  it('with several assignments of the title needs to be told which', () => {
+  it('requires --column if several columns match the title', () => {
     const rows = `${header.replace('Notes', 'Week 1')}\n${points}\nAnn,1,,alee,,,,\n`;
     expect(() => fill([ann], rows)).toThrow(
       /2 columns for "Week 1": "Week 1 \(98\)", "Week 1 \(99\)"/,
@@ -141,16 +141,16 @@ describe('a Canvas gradebook', () => {
   });
 
   it.each([
-    ['something else', 'a,b\n1,2\n', /no column "ID"/],
-    ['nothing', '', /is empty/],
+    ["a file that isn't a gradebook", 'a,b\n1,2\n', /no column "ID"/],
+    ['an empty file', '', /is empty/],
     [
-      'a title that is spelled otherwise',
+      'a title that is spelled differently',
       exported.replace('Week 1', 'week-1'),
       /but it does have "week-1 \(98\)"/,
     ],
     ['an assignment without points', exported.replace('100.00', '0.00'), /has "0\.00" for "Points/],
-    ['a gradebook without its points', exported.replace(points, ''), /no row "Points Possible"/],
-  ])('is refused: %s', (_, text, message) => {
+    ['a gradebook without a points row', exported.replace(points, ''), /no row "Points Possible"/],
+  ])('rejects %s', (_, text, message) => {
     expect(() => fill([ann], text)).toThrow(ClassInputError);
     expect(() => fill([ann], text)).toThrow(message);
   });

@@ -11,63 +11,75 @@ import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
-import { type Exported, exportedWithout } from '../exported.ts';
-import { outcomeOf } from '../outcome.ts';
+import { createExportResult, type ExportResult } from '../exported.ts';
+import { getOutcome } from '../outcome.ts';
 import type { FilledFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
 
-/** Where the scores go. `worth`: the points in Canvas, null for a column that is new there. */
+/**
+ * The column that receives the scores. `maxPoints` is its value in Canvas, or null for a new
+ * column.
+ */
 interface ScoreColumn {
   readonly index: number;
-  readonly worth: number | null;
+  readonly maxPoints: number | null;
 }
 
 /**
- * The teacher's own Canvas export with our totals in the assignment's column, on Canvas' scale. Every other byte stays as it was.
- * What Canvas reads of it is settled by its lib/gradebook_importer.rb: it takes "Points Possible" only for new assignments.
- * Throws ClassInputError when it is no Canvas export, or when the column is in doubt.
+ * Fills the assignment's column in a Canvas gradebook export with the totals, on Canvas's scale.
+ * Every other byte is preserved. Canvas only reads "Points Possible" for new assignments. Throws
+ * ClassInputError if the file isn't a Canvas export or the column is ambiguous.
+ * Upstream: lib/gradebook_importer.rb.
  */
-export function fillCanvas(gradebook: Gradebook, file: FilledFile): Exported {
+export function fillCanvas(gradebook: Gradebook, file: FilledFile): ExportResult {
   const table = readTable(file.bytes, file.path, countColumnNames);
-  refuseOthers(table);
-  const places = table.rows.flatMap(({ cells }, place) => (isCanvasRemark(cells) ? [] : [place]));
+  requireCanvasGradebook(table);
+  const rowIndexes = table.rows.flatMap(({ cells }, rowIndex) =>
+    isCanvasRemark(cells) ? [] : [rowIndex],
+  );
   const named = gradebook.rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
-  const { learners, remarks } = matchLearners(named, table, places);
+  const { learners, remarks } = matchLearners(named, table, rowIndexes);
   const column = findScoreColumn(table, gradebook.rules.title, file.column);
-  const scale = column.worth === null || gradebook.of === 0 ? 1 : column.worth / gradebook.of;
-  const comma = hasDecimalCommas(table.rows.find(({ cells }) => isPointsRow(cells))?.cells ?? []);
+  const scale =
+    column.maxPoints === null || gradebook.of === 0 ? 1 : column.maxPoints / gradebook.of;
+  const usesDecimalComma = hasDecimalCommas(
+    table.rows.find(({ cells }) => isPointsRow(cells))?.cells ?? [],
+  );
   const ungraded: GradebookRow[] = [];
-  const changes = [...learners].flatMap(([place, row]): CellChange[] => {
-    const now = table.rows[place]!.cells[column.index] ?? '';
-    const outcome = outcomeOf(row, file.zeros);
+  const changes = [...learners].flatMap(([rowIndex, row]): CellChange[] => {
+    const current = table.rows[rowIndex]!.cells[column.index] ?? '';
+    const outcome = getOutcome(row, file.zeros);
     if (outcome === 'ungraded') ungraded.push(row);
-    // Canvas says EX for who is excused, and N/A for whom the assignment is not meant.
-    if (outcome === 'ungraded' || /^(?:ex|n\/a)$/i.test(now)) return [];
-    if (outcome === 'excused') return [{ row: place, column: column.index, text: 'EX' }];
-    const score = writeNumber(outcome * scale, comma);
-    if (parseNumber(now) === parseNumber(score)) return [];
-    return [{ row: place, column: column.index, text: score }];
+    // Canvas uses EX for excused students, and N/A for those who weren't given the assignment.
+    if (outcome === 'ungraded' || /^(?:ex|n\/a)$/i.test(current)) return [];
+    if (outcome === 'excused') return [{ row: rowIndex, column: column.index, text: 'EX' }];
+    const score = writeNumber(outcome * scale, usesDecimalComma);
+    if (parseNumber(current) === parseNumber(score)) return [];
+    return [{ row: rowIndex, column: column.index, text: score }];
   });
   const { title } = gradebook.rules;
-  if (column.worth !== null) {
+  if (column.maxPoints !== null) {
     const isPartial = listPartialMatches(table.header, file.column ?? title).includes(column.index);
-    const chosen = isPartial
+    const columnRemarks = isPartial
       ? [`The grades are in the column "${table.header[column.index]}".`]
       : [];
-    return exportedWithout(changeCells(table, changes), ungraded, [...chosen, ...remarks]);
+    return createExportResult(changeCells(table, changes), ungraded, [
+      ...columnRemarks,
+      ...remarks,
+    ]);
   }
   const added = `${file.path} has no column "${title}", so one was added. Canvas will create a new assignment for it, worth ${gradebook.of} points.`;
-  return exportedWithout(
+  return createExportResult(
     changeCells(
       table,
-      addColumn(table, changes, column.index, title, writeNumber(gradebook.of, comma)),
+      addColumn(table, changes, column.index, title, writeNumber(gradebook.of, usesDecimalComma)),
     ),
     ungraded,
     [...remarks, added],
   );
 }
 
-function refuseOthers({ header, path }: Table): void {
+function requireCanvasGradebook({ header, path }: Table): void {
   const has = (name: string) => header.includes(name);
   if ((has('Student') || (has('LastName') && has('FirstName'))) && has('ID')) return;
   throw new ClassInputError(
@@ -76,45 +88,53 @@ function refuseOthers({ header, path }: Table): void {
   );
 }
 
-/** A title that several assignments have does not decide; nor does one that is nearly the same. */
+/**
+ * Finds the assignment's column. Throws instead of guessing if the title matches several columns,
+ * or only nearly matches one.
+ */
 function findScoreColumn(table: Table, title: string, column: string | undefined): ScoreColumn {
   const { header, path } = table;
-  const named = (indexes: readonly number[]) => indexes.map((i) => `"${header[i]}"`).join(', ');
-  const fits = column === undefined ? scoreColumns(header, title) : scoreColumns(header, column);
-  if (fits.length > 1)
+  const formatColumns = (indexes: readonly number[]) =>
+    indexes.map((i) => `"${header[i]}"`).join(', ');
+  const matches = column === undefined ? scoreColumns(header, title) : scoreColumns(header, column);
+  if (matches.length > 1)
     throw new ClassInputError(
-      `${path} has ${fits.length} columns for "${column ?? title}": ${named(fits)}.`,
-      `Choose one: --column '${header[fits[0]!]}'`,
+      `${path} has ${matches.length} columns for "${column ?? title}": ${formatColumns(matches)}.`,
+      `Choose one: --column '${header[matches[0]!]}'`,
     );
-  if (fits.length === 1) return { index: fits[0]!, worth: pointsPossible(table, fits[0]!) };
-  const similar = header.flatMap((name, index) => (isNearly(name, column ?? title) ? [index] : []));
+  if (matches.length === 1)
+    return { index: matches[0]!, maxPoints: getPointsPossible(table, matches[0]!) };
+  const similar = header.flatMap((name, index) =>
+    isSimilarTitle(name, column ?? title) ? [index] : [],
+  );
   const near = [...new Set([...similar, ...listPartialMatches(header, column ?? title)])];
   if (near.length > 0 || column !== undefined)
     throw new ClassInputError(
-      `${path} has no column "${column ?? title}"${near.length > 0 ? `, but it does have ${named(near)}` : ''}.`,
+      `${path} has no column "${column ?? title}"${near.length > 0 ? `, but it does have ${formatColumns(near)}` : ''}.`,
       `Use the column's name as it appears in the header row: --column ${near.length > 0 ? `'${header[near[0]!]}'` : 'NAME'}`,
     );
-  return { index: header.length, worth: null };
+  return { index: header.length, maxPoints: null };
 }
 
-function isNearly(name: string, title: string): boolean {
-  const fold = (text: string) =>
+function isSimilarTitle(name: string, title: string): boolean {
+  const normalize = (text: string) =>
     text
       .replace(/ \(\d+\)$/, '')
       .toLowerCase()
       .replace(/[^\p{L}\p{N}]/gu, '');
-  const [one, other] = [fold(name), fold(title)];
-  // "Week 1" and "Week 2" are two assignments, however near they are.
+  const [a, b] = [normalize(name), normalize(title)];
+  // "Week 1" and "Week 2" are different assignments, however similar the names are.
   return (
-    one === other ||
-    (one.replace(/\d/g, '') !== other.replace(/\d/g, '') &&
-      one.length > 4 &&
-      distance(one, other) === 1)
+    a === b ||
+    (a.replace(/\d/g, '') !== b.replace(/\d/g, '') && a.length > 4 && distance(a, b) === 1)
   );
 }
 
-/** How many points the assignment has in Canvas. Throws ClassInputError where that is not to be known. */
-function pointsPossible({ header, path, rows }: Table, column: number): number {
+/**
+ * Returns the assignment's maximum points in Canvas. Throws ClassInputError if the file doesn't
+ * have them.
+ */
+function getPointsPossible({ header, path, rows }: Table, column: number): number {
   const row = rows.find(({ cells }) => isPointsRow(cells));
   const text = row?.cells[column] ?? '';
   const points = parseNumber(text);
@@ -128,7 +148,7 @@ function pointsPossible({ header, path, rows }: Table, column: number): number {
   );
 }
 
-/** A new column needs a cell in every row, its title, and its points. */
+/** Returns the changes that add a column: its header, its points, and a cell in every row. */
 function addColumn(
   { rows }: Table,
   scores: readonly CellChange[],
@@ -136,9 +156,9 @@ function addColumn(
   title: string,
   points: string,
 ): CellChange[] {
-  const known = new Map(scores.map(({ row, text }) => [row, text]));
+  const scoreByRow = new Map(scores.map(({ row, text }) => [row, text]));
   const cells = rows.map(({ cells }, row) => {
-    return { row, column, text: known.get(row) ?? (isPointsRow(cells) ? points : '') };
+    return { row, column, text: scoreByRow.get(row) ?? (isPointsRow(cells) ? points : '') };
   });
   return [{ row: -1, column, text: title }, ...cells];
 }

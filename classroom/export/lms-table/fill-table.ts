@@ -10,9 +10,9 @@ import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
 import { parseNumber } from '../../tables/numbers.ts';
 import { calculateAdvice } from '../../tables/workbook.ts';
-import { type Exported, exportedWithout } from '../exported.ts';
+import { createExportResult, type ExportResult } from '../exported.ts';
 import type { LineNotes } from '../notes.ts';
-import { outcomeOf } from '../outcome.ts';
+import { getOutcome } from '../outcome.ts';
 import { fillCanvas } from './canvas.ts';
 import type { FilledFile } from './filled-file.ts';
 import { type FoundRows, findRows } from './find-rows.ts';
@@ -27,7 +27,7 @@ import { fillMoodle } from './moodle.ts';
 import { type OpenTable, openTable } from './open-table.ts';
 import { explainUncalculated } from './uncalculated.ts';
 
-/** Why a grade finds no cell, and what to do. */
+/** The reasons why a grade can't be written, each with its fix. */
 const obstacles = {
   missing: ['Not in the table', 'Add their rows, or enter their grades yourself.'],
   uncalculated: [
@@ -52,28 +52,29 @@ const obstacles = {
 
 type Obstacle = keyof typeof obstacles;
 
-/** What Moodle and Blackboard write into a cell that has no grade yet. */
-const noGrade = /^(?:[-–—]*|needs (?:grading|marking)(?:\(.*\))?|in progress)$/i;
+/** The placeholders that Moodle and Blackboard put in a cell that has no grade yet. */
+const noGradePattern = /^(?:[-–—]*|needs (?:grading|marking)(?:\(.*\))?|in progress)$/i;
 
-/** The column that gets the grades. */
-interface Target extends OpenTable {
+/** An open table, with the column that receives the grades and the students' rows. */
+interface FillTarget extends OpenTable {
   readonly column: number;
   readonly found: FoundRows;
 }
 
 /**
- * Any table, CSV or .xlsx, with the totals in the assignment's column, and all other cells as they were. Canvas' gradebook and
- * Moodle's worksheet also get what only they understand. Throws ClassInputError where sheet, column or scale is in doubt.
+ * Fills the assignment's column in any CSV or .xlsx table with the totals, leaving all other cells
+ * unchanged. Canvas gradebooks and Moodle worksheets get platform-specific handling. Throws
+ * ClassInputError if the sheet, column or scale is ambiguous.
  */
 export async function fillTable(
   grades: Gradebook,
   file: FilledFile,
   lineNotes?: LineNotes,
-): Promise<Exported> {
+): Promise<ExportResult> {
   const name = file.column ?? grades.rules.title;
   const opened = await openTable(file, name);
-  const own = fillForPlatform(opened.table.header, grades, file, lineNotes);
-  if (own) return own;
+  const platformResult = fillForPlatform(opened.table.header, grades, file, lineNotes);
+  if (platformResult) return platformResult;
   const { table, uncalculated } = opened;
   const aboveRows = uncalculated.filter(({ line }) => line < (table.rows[0]?.line ?? Infinity));
   const column = explainUncalculated(aboveRows, () =>
@@ -95,91 +96,98 @@ function fillForPlatform(
   grades: Gradebook,
   file: FilledFile,
   lineNotes?: LineNotes,
-): Exported | undefined {
+): ExportResult | undefined {
   if (isXlsx(file.bytes) || file.outOf !== undefined) return undefined;
-  const tell = (filled: Exported, kind: string, scale: string) => {
+  const withRemark = (filled: ExportResult, kind: string, scale: string) => {
     const remark = `${file.path} is ${kind}, so the grades are scaled to its ${scale}.`;
     return { ...filled, remarks: [remark, ...filled.remarks] };
   };
   if (isCanvasGradebook(header) && header.some((name) => name.startsWith('SIS ')))
-    return tell(fillCanvas(grades, file), 'a Canvas gradebook', '"Points Possible" row');
+    return withRemark(fillCanvas(grades, file), 'a Canvas gradebook', '"Points Possible" row');
   if (findColumn(header, 'graded') < 0 || file.column !== undefined) return undefined;
-  return tell(fillMoodle(grades, file, lineNotes), 'a Moodle worksheet', 'maximum grade');
+  return withRemark(fillMoodle(grades, file, lineNotes), 'a Moodle worksheet', 'maximum grade');
 }
 
-function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Exported {
+function fillColumn(target: FillTarget, grades: Gradebook, file: FilledFile): ExportResult {
   const { table, column, found } = target;
   const { outOf, source } = chooseScale(target, grades, file);
   const written = new Map<number, number>();
-  const left = new Map<Obstacle, string[]>();
+  const skipped = new Map<Obstacle, string[]>();
   const replaced: string[] = [];
-  let same = 0;
+  let unchangedCount = 0;
   for (const row of grades.rows) {
-    const outcome = outcomeOf(row, file.zeros);
+    const outcome = getOutcome(row, file.zeros);
     if (typeof outcome === 'string') continue;
     const grade = roundPoints(grades.of === 0 ? outcome : (outcome * outOf) / grades.of);
-    const cell = findCell(target, row);
+    const cell = findGradeCell(target, row);
     if ('obstacle' in cell) {
-      const told = `${nameOf(row)} gets ${grade}${cell.detail ? ` (${cell.detail})` : ''}`;
-      addTo(left, cell.obstacle, told);
-    } else if (cell.before === grade) same += 1;
+      const line = `${formatLearner(row)} gets ${grade}${cell.detail ? ` (${cell.detail})` : ''}`;
+      addTo(skipped, cell.obstacle, line);
+    } else if (cell.before === grade) unchangedCount += 1;
     else {
-      written.set(cell.place, grade);
+      written.set(cell.rowIndex, grade);
       if (!Number.isNaN(cell.before))
-        replaced.push(`${nameOf(row)}: ${cell.before} is now ${grade}`);
+        replaced.push(`${formatLearner(row)}: ${cell.before} is now ${grade}`);
     }
   }
-  const having = (outcome: string) =>
-    grades.rows.filter((row) => outcomeOf(row, file.zeros) === outcome);
-  const strangers = [...found.strangers].filter(([place]) => !isRemark(target, place));
-  const filled = exportedWithout(target.write(column, written), having('ungraded'), [
-    `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + same, 'grade')} from this class.`,
+  const rowsWithOutcome = (outcome: string) =>
+    grades.rows.filter((row) => getOutcome(row, file.zeros) === outcome);
+  const unknownRows = [...found.strangers].filter(([rowIndex]) => !isMetadataRow(target, rowIndex));
+  const filled = createExportResult(target.write(column, written), rowsWithOutcome('ungraded'), [
+    `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + unchangedCount, 'grade')} from this class.`,
     `They are out of ${outOf}, ${source}`,
-    `Students were matched by ${[...new Set(found.columns)].map((at) => `"${table.header[at]}"`).join(', ')}.`,
-    ...tellList('Replaced', replaced),
-    ...tellList('Excused, so their cells are unchanged', having('excused').map(nameOf)),
-    ...(strangers.length > 0
+    `Students were matched by ${[...new Set(found.columns)].map((index) => `"${table.header[index]}"`).join(', ')}.`,
+    ...formatSection('Replaced', replaced),
+    ...formatSection(
+      'Excused, so their cells are unchanged',
+      rowsWithOutcome('excused').map(formatLearner),
+    ),
+    ...(unknownRows.length > 0
       ? [
-          `Not in the class, so their rows are unchanged: ${formatNameList(strangers.map(([, name]) => name))}.`,
+          `Not in the class, so their rows are unchanged: ${formatNameList(unknownRows.map(([, name]) => name))}.`,
         ]
       : []),
-    ...[...left].flatMap(([obstacle, names]) => {
-      const [why, remedy] = obstacles[obstacle];
-      return [...tellList(why, names), remedy];
+    ...[...skipped].flatMap(([obstacle, names]) => {
+      const [reason, fix] = obstacles[obstacle];
+      return [...formatSection(reason, names), fix];
     }),
   ]);
-  return { ...filled, complete: filled.complete && left.size === 0 };
+  return { ...filled, complete: filled.complete && skipped.size === 0 };
 }
 
-function findCell(
-  target: Target,
+function findGradeCell(
+  target: FillTarget,
   { learner }: GradebookRow,
-): { place: number; before: number } | { obstacle: Obstacle; detail?: string } {
+): { rowIndex: number; before: number } | { obstacle: Obstacle; detail?: string } {
   const { table, column, found } = target;
-  const all = found.rows.get(learner.id) ?? [];
-  const [place, ...more] = all.filter((one) => !found.unsure.has(one));
-  const detail = all.map((one) => `line ${table.rows[one]!.line}`).join(', ');
-  if (all.length === 0 && target.uncalculated.some((cell) => found.columns.includes(cell.column)))
+  const rowIndexes = found.rows.get(learner.id) ?? [];
+  const [rowIndex, ...others] = rowIndexes.filter((candidate) => !found.unsure.has(candidate));
+  const detail = rowIndexes.map((candidate) => `line ${table.rows[candidate]!.line}`).join(', ');
+  if (
+    rowIndexes.length === 0 &&
+    target.uncalculated.some((cell) => found.columns.includes(cell.column))
+  )
     return { obstacle: 'uncalculated' };
-  if (place === undefined) return { obstacle: all.length > 0 ? 'unsure' : 'missing', detail };
-  if (more.length > 0) return { obstacle: 'doubled', detail };
-  const { isFormula, isMerged } = target.describe(place, column);
+  if (rowIndex === undefined)
+    return { obstacle: rowIndexes.length > 0 ? 'unsure' : 'missing', detail };
+  if (others.length > 0) return { obstacle: 'doubled', detail };
+  const { isFormula, isMerged } = target.describe(rowIndex, column);
   if (isFormula || isMerged) return { obstacle: isFormula ? 'formula' : 'merged', detail };
-  const [text, before] = [table.rows[place]!.cells[column]!, numberIn(target, place)];
-  if (!Number.isNaN(before) || noGrade.test(text)) return { place, before };
+  const [text, before] = [table.rows[rowIndex]!.cells[column]!, getCellNumber(target, rowIndex)];
+  if (!Number.isNaN(before) || noGradePattern.test(text)) return { rowIndex, before };
   return { obstacle: 'text', detail: `${detail} has "${text}"` };
 }
 
-/** The number that a cell shows; NaN if it has none. */
-function numberIn({ table, column, describe }: Target, place: number): number {
-  const text = table.rows[place]!.cells[column]!;
+/** Returns the number that a cell displays, or NaN if there is none. */
+function getCellNumber({ table, column, describe }: FillTarget, rowIndex: number): number {
+  const text = table.rows[rowIndex]!.cells[column]!;
   const number = parseNumber(text.replace(/ ?%$/, ''));
-  const isFraction = describe(place, column).isPercent && !text.endsWith('%');
+  const isFraction = describe(rowIndex, column).isPercent && !text.endsWith('%');
   return isFraction ? roundPoints(number * 100) : number;
 }
 
-function isRemark({ table, found }: Target, place: number): boolean {
-  const { cells } = table.rows[place]!;
+function isMetadataRow({ table, found }: FillTarget, rowIndex: number): boolean {
+  const { cells } = table.rows[rowIndex]!;
   const personal = found.columns.map((column) => cells[column]!);
   return (
     findScaleLabel(cells) !== undefined ||
@@ -188,53 +196,59 @@ function isRemark({ table, found }: Target, place: number): boolean {
   );
 }
 
-/** `source` ends the sentence that tells the scale. Throws ClassInputError where the table says two things, or an unclear one. */
-function chooseScale(target: Target, grades: Gradebook, { outOf }: FilledFile): Scale {
+/**
+ * Determines the column's maximum points. `source` completes the sentence that reports them. Throws
+ * ClassInputError if the table is contradictory or ambiguous.
+ */
+function chooseScale(target: FillTarget, grades: Gradebook, { outOf }: FilledFile): Scale {
   const { table, column, found } = target;
   const [header, { title }] = [table.header[column]!, grades.rules];
-  const places = new Set([...found.rows.values()].flat());
-  const doubt = (problem: string, remedy = 'Specify its maximum points, such as --out-of 100.') =>
-    new ClassInputError(`${table.path}: the scale of "${header}" is unclear. ${problem}`, remedy);
-  const percents = [...places].filter((place) => target.describe(place, column).isPercent);
+  const rowIndexes = new Set([...found.rows.values()].flat());
+  const scaleError = (problem: string, fix = 'Specify its maximum points, such as --out-of 100.') =>
+    new ClassInputError(`${table.path}: the scale of "${header}" is unclear. ${problem}`, fix);
+  const percents = [...rowIndexes].filter(
+    (rowIndex) => target.describe(rowIndex, column).isPercent,
+  );
   if (percents.length > 0 && (outOf ?? 100) !== 100)
-    throw doubt(`Its cells show percentages, but --out-of is ${outOf}.`, 'Remove --out-of.');
+    throw scaleError(`Its cells show percentages, but --out-of is ${outOf}.`, 'Remove --out-of.');
   if (outOf !== undefined) return { outOf, source: 'according to --out-of.' };
-  const told = listScales(table, column, places, title);
-  if (percents.length > 0) told.push({ outOf: 100, source: 'the format of its cells' });
-  const [first] = told;
-  const other = told.find((scale) => scale.outOf !== first!.outOf);
+  const scales = listScales(table, column, rowIndexes, title);
+  if (percents.length > 0) scales.push({ outOf: 100, source: 'the format of its cells' });
+  const [first] = scales;
+  const other = scales.find((scale) => scale.outOf !== first!.outOf);
   if (first && other)
-    throw doubt(
+    throw scaleError(
       `It's ${first.outOf} according to ${first.source}, but ${other.outOf} according to ${other.source}.`,
     );
-  if (isDoubtful(header, title) && told.every(({ source }) => source === 'its name'))
-    throw doubt('Its name may refer to something other than points.');
+  if (isDoubtful(header, title) && scales.every(({ source }) => source === 'its name'))
+    throw scaleError('Its name may refer to something other than points.');
   if (first) return { outOf: first.outOf, source: `according to ${first.source}.` };
-  const top = Math.min(...places);
-  const unread = table.rows.find(({ cells }, place) => {
-    const isNameless = place < top && !found.strangers.has(place) && !isRemark(target, place);
-    const isFilled = /\d/.test(cells[column]!) || target.describe(place, column).isFormula;
-    return isFilled && !places.has(place) && (isNameless || findScaleLabel(cells));
+  const firstRow = Math.min(...rowIndexes);
+  const ambiguousRow = table.rows.find(({ cells }, rowIndex) => {
+    const isNameless =
+      rowIndex < firstRow && !found.strangers.has(rowIndex) && !isMetadataRow(target, rowIndex);
+    const isFilled = /\d/.test(cells[column]!) || target.describe(rowIndex, column).isFormula;
+    return isFilled && !rowIndexes.has(rowIndex) && (isNameless || findScaleLabel(cells));
   });
-  if (unread) throw doubt(`Line ${unread.line} may specify it, but is ambiguous.`);
-  const most = Math.max(grades.of, ...grades.rows.map(({ total }) => total));
-  const high = [...places, ...found.strangers.keys()].find(
-    (place) => !isRemark(target, place) && numberIn(target, place) > most,
+  if (ambiguousRow) throw scaleError(`Line ${ambiguousRow.line} may specify it, but is ambiguous.`);
+  const maxGrade = Math.max(grades.of, ...grades.rows.map(({ total }) => total));
+  const rowOverMax = [...rowIndexes, ...found.strangers.keys()].find(
+    (rowIndex) => !isMetadataRow(target, rowIndex) && getCellNumber(target, rowIndex) > maxGrade,
   );
-  if (high !== undefined)
-    throw doubt(
-      `Line ${table.rows[high]!.line} has ${numberIn(target, high)}, but the grades are out of ${grades.of}.`,
+  if (rowOverMax !== undefined)
+    throw scaleError(
+      `Line ${table.rows[rowOverMax]!.line} has ${getCellNumber(target, rowOverMax)}, but the grades are out of ${grades.of}.`,
     );
   const source =
     "as in the assignment, because the table doesn't specify a scale. To change it, use --out-of.";
   return { outOf: grades.of, source };
 }
 
-function nameOf({ learner: { id, name } }: GradebookRow): string {
+function formatLearner({ learner: { id, name } }: GradebookRow): string {
   return name === id ? id : `${name} (${id})`;
 }
 
-/** Names everybody, however many: the teacher must look after each of them. */
-function tellList(heading: string, lines: readonly string[]): string[] {
+/** Formats a list without truncating it, because the teacher has to follow up on every item. */
+function formatSection(heading: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [`${heading}:`, ...lines.map((line) => `  ${line}`)];
 }

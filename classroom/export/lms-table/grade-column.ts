@@ -71,20 +71,22 @@ export function listColumns(header: readonly string[], name: string): number[] {
     (text: string) => isDecorated(text) || undecorate(text).some((rest) => addsTopic(rest, name)),
     isPart,
   ];
-  const found = ways.map((fits) => [...header.keys()].filter((at) => fits(header[at]!)));
+  const found = ways.map((fits) => [...header.keys()].filter((index) => fits(header[index]!)));
   const columns = found.find(({ length }) => length > 0) ?? [];
-  const isOther = (at: number) => !isDecorated(header[at]!) && isOtherWork(header[at]!, name);
+  const isOther = (index: number) =>
+    !isDecorated(header[index]!) && isOtherWork(header[index]!, name);
   return columns.every(isOther) ? [] : columns;
 }
 
 /** The column for the grades, by its name, or by its letter if the teacher gave one. Throws ClassInputError rather than guess. */
 export function findGradeColumn({ header, path }: Table, name: string, isGiven: boolean): number {
-  const letters = header.map((_, at) => columnLetters(at + 1));
+  const letters = header.map((_, index) => columnLetters(index + 1));
   const fits = listColumns(header, name);
   if (fits.length === 1) return fits[0]!;
   if (fits.length === 0 && isGiven && letters.includes(name)) return letters.indexOf(name);
-  const list = (columns: number[]) => columns.map((at) => `\n  ${letters[at]}  ${header[at]}`);
-  const named = [...header.keys()].filter((at) => header[at]);
+  const list = (columns: number[]) =>
+    columns.map((index) => `\n  ${letters[index]}  ${header[index]}`);
+  const named = [...header.keys()].filter((index) => header[index]);
   throw new ClassInputError(
     fits.length > 0
       ? `${path} has ${fits.length} columns for "${name}":${list(fits).join('')}`
@@ -122,7 +124,7 @@ export function listScales(
   );
   const highest =
     [own, isNext ? column + 1 : -1, isGrade ? findColumn(header, 'highestGrade') : -1].find(
-      (at) => at >= 0,
+      (index) => index >= 0,
     ) ?? -1;
   const beside = [...places].map((place) => {
     return { text: rows[place]!.cells[highest] ?? '', source: `the column "${header[highest]}"` };

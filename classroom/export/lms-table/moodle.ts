@@ -7,10 +7,10 @@ import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';
 import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
-import { csv } from '../csv.ts';
-import { type Exported, exportedWithout } from '../exported.ts';
-import { type LineNotes, notesOf, tellNotes } from '../notes.ts';
-import { outcomeOf } from '../outcome.ts';
+import { formatCsv } from '../csv.ts';
+import { createExportResult, type ExportResult } from '../exported.ts';
+import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
+import { getOutcome } from '../outcome.ts';
 import type { FilledFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
 
@@ -22,7 +22,7 @@ export function fillMoodle(
   gradebook: Gradebook,
   file: FilledFile,
   lineNotes?: LineNotes,
-): Exported {
+): ExportResult {
   const table = readTable(file.bytes, file.path, countColumnNames);
   const columns = findColumns(table);
   const named = gradebook.rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
@@ -33,7 +33,7 @@ export function fillMoodle(
   const ownComments: string[] = [];
   const changes = [...match.learners].flatMap(([place, row]): CellChange[] => {
     const { cells, line } = table.rows[place]!;
-    const outcome = outcomeOf(row, file.zeros);
+    const outcome = getOutcome(row, file.zeros);
     if (outcome === 'ungraded') ungraded.push(row);
     if (outcome === 'excused') excused.push(row.learner.id);
     if (typeof outcome === 'string') return [];
@@ -50,7 +50,7 @@ export function fillMoodle(
     ownComments.push(row.learner.id);
     return [grade];
   });
-  return exportedWithout(changeCells(table, changes), ungraded, [
+  return createExportResult(changeCells(table, changes), ungraded, [
     ...match.remarks,
     ...(excused.length > 0
       ? [
@@ -68,17 +68,17 @@ export function moodleImport(
   gradebook: Gradebook,
   zeros?: boolean,
   lineNotes?: LineNotes,
-): Exported {
+): ExportResult {
   const header = ['ID number', 'Email address', 'Full name', gradebook.rules.title, 'Feedback'];
-  const ungraded = gradebook.rows.filter((row) => outcomeOf(row, zeros) === 'ungraded');
+  const ungraded = gradebook.rows.filter((row) => getOutcome(row, zeros) === 'ungraded');
   const lines = gradebook.rows.flatMap((row) => {
-    const outcome = outcomeOf(row, zeros);
+    const outcome = getOutcome(row, zeros);
     const { id, email, name } = row.learner;
     return typeof outcome === 'string'
       ? []
       : [[id, email, name, outcome, feedbackLine(gradebook, row, lineNotes)]];
   });
-  return exportedWithout(csv([header, ...lines]), ungraded);
+  return createExportResult(formatCsv([header, ...lines]), ungraded);
 }
 
 function findColumns({ header, path }: Table) {
@@ -113,7 +113,7 @@ function feedbackLine({ rules }: Gradebook, row: GradebookRow, lineNotes?: LineN
       return `${title}: ${cell.points} of ${cell.of} (${words.status[cell.status]})`;
     })
     .join('; ');
-  return [...tellNotes(notesOf(row, lineNotes)), points]
+  return [...formatGradeNotes(getGradeNotes(row, lineNotes)), points]
     .flatMap((note) => note.split(/\r?\n/))
     .map((line) => markup`${line}`.text)
     .join(' <br>');

@@ -61,8 +61,8 @@ function chooseSheet(
   const used = sheets.filter(({ text }) => /[^",\s]/.test(text));
   if (used.length === 0) throw new ClassInputError(`${path} is empty.`, 'Add your students to it.');
   const ranks = used.map((one) => (sheet === undefined ? rank(one) : 0));
-  const fits = used.filter(({ name }, at) =>
-    sheet === undefined ? ranks[at] === Math.max(...ranks) : name.trim() === sheet.trim(),
+  const fits = used.filter(({ name }, index) =>
+    sheet === undefined ? ranks[index] === Math.max(...ranks) : name.trim() === sheet.trim(),
   );
   if (fits.length === 1) return fits[0]!;
   const names = (fits.length > 0 ? fits : used).map(({ name }) => `"${name}"`).join(', ');
