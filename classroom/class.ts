@@ -21,7 +21,7 @@ import type { ClassPages } from './class-pages.ts';
 import type { GroupMeaning } from './discovery/class-submissions.ts';
 import { type Enrolled, enroll, type Found } from './enroll.ts';
 import type { ExportOptions } from './export/export.ts';
-import type { ExportResult } from './export/exported.ts';
+import type { ExportResult } from './export/export-result.ts';
 import type { ExportFormat } from './export/formats.ts';
 import { writeKnownNames } from './export/lms-table/known-names.ts';
 import { type GradeChange, listChangedJobs, listChanges } from './gradebook/changes.ts';

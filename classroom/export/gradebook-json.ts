@@ -1,5 +1,5 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { createExportResult, type ExportResult } from './exported.ts';
+import { createExportResult, type ExportResult } from './export-result.ts';
 import type { LineNotes } from './notes.ts';
 import { getExportedPoints, getOutcome } from './outcome.ts';
 

@@ -2,8 +2,8 @@ import { toGradescopeResults } from '../../grader/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
-import { createExportResult, type ExportResult } from './exported.ts';
-import type { ExerciseResult } from './list-counted.ts';
+import { createExportResult, type ExportResult } from './export-result.ts';
+import type { ExerciseResult } from './list-exercise-results.ts';
 import { formatComments, getGradeNotes, type LineNotes } from './notes.ts';
 import { getOutcome } from './outcome.ts';
 

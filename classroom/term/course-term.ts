@@ -2,7 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
-import type { ExportResult } from '../export/exported.ts';
+import type { ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/filled-file.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { listBehind } from './behind.ts';

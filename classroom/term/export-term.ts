@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { formatCsv } from '../export/csv.ts';
 import type { ExportOptions } from '../export/export.ts';
-import type { ExportResult } from '../export/exported.ts';
+import type { ExportResult } from '../export/export-result.ts';
+import { formatCsv } from '../export/format-csv.ts';
 import { fillCanvas } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';
 import type { FilledFile, FillOptions } from '../export/lms-table/filled-file.ts';

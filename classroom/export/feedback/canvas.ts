@@ -2,15 +2,15 @@ import { gzipSync } from 'node:zlib';
 import { type EntryKind, kindOfFile } from '../../intake/entry.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
-import { type ArchiveFile, packTar, packZip } from './pack.ts';
 import {
   type Delivery,
   type DeliveryPlan,
   obstacles,
   type PlannerInput,
   sendByMailFix,
-} from './route.ts';
-import { findMailboxes, type Mailbox } from './uploads.ts';
+} from './delivery-plan.ts';
+import { findMailboxes, type Mailbox } from './find-mailboxes.ts';
+import { type ArchiveFile, packTar, packZip } from './pack.ts';
 
 interface FeedbackFormat {
   readonly extension: string;

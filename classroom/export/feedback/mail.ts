@@ -3,9 +3,9 @@ import type { Feedback } from '../../pages/feedback.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { assignFileNames } from '../../pages/file-names.ts';
 import { words } from '../../pages/wording.ts';
-import { formatCsv } from '../csv.ts';
+import { formatCsv } from '../format-csv.ts';
 import { formatGradeNotes, getGradeNotes } from '../notes.ts';
-import type { Delivery, DeliveryPlan, PlannerInput } from './route.ts';
+import type { Delivery, DeliveryPlan, PlannerInput } from './delivery-plan.ts';
 
 const addressFix =
   'Enter each student\'s own address in the roster\'s "email" column and run class grade again, or hand out their pages from the class\'s "feedback" folder.';

@@ -13,8 +13,8 @@ import {
   obstacles,
   type PlannerInput,
   sendByMailFix,
-} from './route.ts';
-import { findMailboxes, type Mailbox } from './uploads.ts';
+} from './delivery-plan.ts';
+import { findMailboxes, type Mailbox } from './find-mailboxes.ts';
 
 const noNumber = {
   why: 'Their Moodle participant number is unknown, because the download has no upload from them',

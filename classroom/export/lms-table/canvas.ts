@@ -11,7 +11,7 @@ import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
-import { createExportResult, type ExportResult } from '../exported.ts';
+import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome } from '../outcome.ts';
 import type { FilledFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';

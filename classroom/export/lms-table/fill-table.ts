@@ -10,7 +10,7 @@ import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
 import { parseNumber } from '../../tables/numbers.ts';
 import { calculateAdvice } from '../../tables/workbook.ts';
-import { createExportResult, type ExportResult } from '../exported.ts';
+import { createExportResult, type ExportResult } from '../export-result.ts';
 import type { LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { fillCanvas } from './canvas.ts';

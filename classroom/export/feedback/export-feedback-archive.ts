@@ -5,16 +5,21 @@ import { type Gradebook, type GradebookRow, hasNothing } from '../../gradebook/g
 import type { OpenedClass } from '../../opened-class.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
-import type { ExportResult } from '../exported.ts';
+import type { ExportResult } from '../export-result.ts';
 import type { ArchiveFormat } from '../formats.ts';
 import type { FilledFile } from '../lms-table/filled-file.ts';
 import { readLineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { planCanvasFeedback } from './canvas.ts';
+import {
+  type DeliveryPlan,
+  type FeedbackPlanner,
+  type Obstacle,
+  obstacles,
+} from './delivery-plan.ts';
 import { planMailFeedback } from './mail.ts';
 import { planMoodleFeedback } from './moodle.ts';
 import { type ArchiveFile, packZip } from './pack.ts';
-import { type DeliveryPlan, type FeedbackPlanner, type Obstacle, obstacles } from './route.ts';
 
 const planners: Record<ArchiveFormat, FeedbackPlanner> = {
   'moodle-feedback': planMoodleFeedback,

@@ -19,7 +19,7 @@ import {
   importFeedbackIntoCanvas,
   importFeedbackIntoMoodle,
   importFeedbackIntoOldMoodle,
-} from './testing/take-feedback.ts';
+} from './testing/import-feedback.ts';
 
 const catalog = readCatalog(courseRoot);
 const exercise = 'etcd/lease';
