@@ -39,16 +39,17 @@ const formatsByKind: Partial<Record<EntryKind, FeedbackFormat>> = {
 };
 
 const noFile = {
-  why: 'Canvas only accepts feedback for an archive or TypeScript file that they uploaded there, and the download has none',
-  remedy: sendByMailFix,
+  reason:
+    'Canvas only accepts feedback for an archive or TypeScript file that they uploaded there, and the download has none',
+  fix: sendByMailFix,
 };
 
 /** Plans the feedback archive for Canvas's "Re-Upload Submissions". */
 export function planCanvasFeedback({ rows, entriesJson }: PlannerInput): DeliveryPlan {
-  const { boxes, misnamed } = findMailboxes('Canvas', rows, entriesJson);
+  const { mailboxes, misnamed } = findMailboxes('Canvas', rows, entriesJson);
   return {
-    deliveries: boxes.flatMap(createDelivery),
-    obstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : noFile),
+    deliveries: mailboxes.flatMap(createDelivery),
+    getObstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : noFile),
   };
 }
 
@@ -58,7 +59,7 @@ export function planCanvasFeedback({ rows, entriesJson }: PlannerInput): Deliver
  * `anon`, the anonymous id and the file come next.
  * Upstream: app/models/abstract_assignment.rb in instructure/canvas-lms.
  */
-function createDelivery({ account, uploads, readers }: Mailbox): Delivery[] {
+function createDelivery({ account, uploads, recipients }: Mailbox): Delivery[] {
   const [newest] = uploads
     .flatMap(({ file, serial }) => {
       const format = formatsByKind[kindOfFile(file ?? '')];
@@ -75,5 +76,5 @@ function createDelivery({ account, uploads, readers }: Mailbox): Delivery[] {
       await format.render(feedback),
     ];
   };
-  return [{ readers, render }];
+  return [{ recipients, render }];
 }

@@ -16,7 +16,7 @@ export interface PlannerInput {
 
 /** A feedback file to create, and the students who will be able to read it. */
 export interface Delivery {
-  readonly readers: readonly GradebookRow[];
+  readonly recipients: readonly GradebookRow[];
   render(feedback: Feedback): ArchiveFile | Promise<ArchiveFile>;
 }
 
@@ -24,7 +24,7 @@ export interface Delivery {
 export interface DeliveryPlan {
   readonly deliveries: readonly Delivery[];
   /** Explains why a student has no delivery, and what to do about it. */
-  obstacle(row: GradebookRow): Obstacle;
+  getObstacle(row: GradebookRow): Obstacle;
   /** Creates additional files for the archive, based on the feedback that it contains. */
   createExtraFiles?(sent: readonly Feedback[]): ArchiveFile[];
 }

@@ -75,15 +75,16 @@ async function renderFiles(
     sent: [] as Feedback[],
     reached: new Set<GradebookRow>(),
   };
-  for (const { readers, render } of deliveries) {
-    if (readers.some(isUngraded) || !readers.some((row) => chosen.has(row))) continue;
+  for (const { recipients, render } of deliveries) {
+    if (recipients.some(isUngraded) || !recipients.some((row) => chosen.has(row))) continue;
     const individual: Feedback[] = [];
-    for (const row of readers) individual.push(await gatherFeedback(course, grades, row, comments));
+    for (const row of recipients)
+      individual.push(await gatherFeedback(course, grades, row, comments));
     const feedback = individual.length === 1 ? individual[0]! : mergeTeamFeedback(individual);
     if (!feedback) continue;
     result.files.push(await render(feedback));
     result.sent.push(feedback);
-    for (const row of readers) result.reached.add(row);
+    for (const row of recipients) result.reached.add(row);
   }
   return result;
 }
@@ -112,8 +113,8 @@ function isUngraded(row: GradebookRow): boolean {
 function describeUnreached(unreached: readonly GradebookRow[], plan: DeliveryPlan): string[] {
   const idsByObstacle = new Map<Obstacle, string[]>();
   for (const row of unreached) {
-    const hasDelivery = plan.deliveries.some(({ readers }) => readers.includes(row));
-    const planObstacle = hasDelivery ? obstacles.team : plan.obstacle(row);
+    const hasDelivery = plan.deliveries.some(({ recipients }) => recipients.includes(row));
+    const planObstacle = hasDelivery ? obstacles.team : plan.getObstacle(row);
     const obstacle = isUngraded(row) ? obstacles.ungraded : planObstacle;
     addTo(idsByObstacle, obstacle, row.learner.id);
   }

@@ -22,11 +22,11 @@ export interface Upload {
 export interface Mailbox {
   readonly account: string;
   readonly uploads: readonly Upload[];
-  readonly readers: readonly GradebookRow[];
+  readonly recipients: readonly GradebookRow[];
 }
 
 export interface Mailboxes {
-  readonly boxes: readonly Mailbox[];
+  readonly mailboxes: readonly Mailbox[];
   /** Students whose work was uploaded under a name that is neither theirs nor their team's. */
   readonly misnamed: readonly GradebookRow[];
 }
@@ -50,12 +50,12 @@ export function findMailboxes(
     accounts.set(upload.account, existing);
   }
   const misnamed: GradebookRow[] = [];
-  const boxes = [...accounts].flatMap(([account, { uploads, rows: sharing }]) => {
-    const readers = chooseRecipients(uploads[0]!.name, [...sharing]);
-    if (readers.length === 0) misnamed.push(...sharing);
-    return readers.length === 0 ? [] : [{ account, uploads, readers }];
+  const mailboxes = [...accounts].flatMap(([account, { uploads, rows: sharing }]) => {
+    const recipients = chooseRecipients(uploads[0]!.name, [...sharing]);
+    if (recipients.length === 0) misnamed.push(...sharing);
+    return recipients.length === 0 ? [] : [{ account, uploads, recipients }];
   });
-  return { boxes, misnamed };
+  return { mailboxes, misnamed };
 }
 
 /** Maps each entry name to the students it counts for. */

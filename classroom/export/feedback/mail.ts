@@ -9,8 +9,8 @@ import type { Delivery, DeliveryPlan, PlannerInput } from './delivery-plan.ts';
 
 const addressFix =
   'Enter each student\'s own address in the roster\'s "email" column and run class grade again, or hand out their pages from the class\'s "feedback" folder.';
-const noAddress = { why: 'They have no email address', remedy: addressFix };
-const sameAddress = { why: 'They share an email address with someone else', remedy: addressFix };
+const noAddress = { reason: 'They have no email address', fix: addressFix };
+const sameAddress = { reason: 'They share an email address with someone else', fix: addressFix };
 
 const header = ['email', 'name', 'id', 'assignment', 'points', 'of', 'attachment', 'notes'];
 
@@ -22,7 +22,7 @@ export function planMailFeedback({ rows, lineNotes }: PlannerInput): DeliveryPla
   const names = assignFileNames(rows.map(({ learner }) => learner.id));
   const getFileName = ({ learner }: GradebookRow) => `feedback-${names.get(learner.id)}.html`;
   const createDelivery = (row: GradebookRow): Delivery => ({
-    readers: [row],
+    recipients: [row],
     render: (feedback) => [getFileName(row), renderFeedbackPage(feedback)],
   });
   const toCsvRow = ({ row, title, of }: Feedback) => {
@@ -41,7 +41,7 @@ export function planMailFeedback({ rows, lineNotes }: PlannerInput): DeliveryPla
   };
   return {
     deliveries: listWithUniqueAddress(rows).map(createDelivery),
-    obstacle: (row) => (getEmailAddress(row) ? sameAddress : noAddress),
+    getObstacle: (row) => (getEmailAddress(row) ? sameAddress : noAddress),
     // Without a UTF-8 byte-order mark, Word and Excel garble names.
     createExtraFiles: (sent) => [
       ['list.csv', `\ufeff${formatCsv([header, ...sent.map(toCsvRow)])}`],

@@ -17,32 +17,35 @@ import {
 import { findMailboxes, type Mailbox } from './find-mailboxes.ts';
 
 const noNumber = {
-  why: 'Their Moodle participant number is unknown, because the download has no upload from them',
-  remedy: "Add this assignment's grading worksheet: --into worksheet.csv.",
+  reason:
+    'Their Moodle participant number is unknown, because the download has no upload from them',
+  fix: "Add this assignment's grading worksheet: --into worksheet.csv.",
 };
 const notListed = {
-  why: 'No participant number in the grading worksheet clearly belongs to them',
-  remedy: sendByMailFix,
+  reason: 'No participant number in the grading worksheet clearly belongs to them',
+  fix: sendByMailFix,
 };
 const noTeamUpload = {
-  why: "Moodle identifies this assignment's uploads by team, and their team uploaded nothing",
-  remedy: sendByMailFix,
+  reason: "Moodle identifies this assignment's uploads by team, and their team uploaded nothing",
+  fix: sendByMailFix,
 };
 
 /** Plans the feedback archive for Moodle's "Upload multiple feedback files in a zip". */
 export function planMoodleFeedback({ rows, entriesJson, into }: PlannerInput): DeliveryPlan {
-  const { boxes, misnamed } = findMailboxes('Moodle', rows, entriesJson);
+  const { mailboxes, misnamed } = findMailboxes('Moodle', rows, entriesJson);
   // In a team assignment, Moodle treats every number as a group id, so a participant's number could
   // point to another team.
-  const hasTeams = boxes.some(isTeamMailbox);
+  const hasTeams = mailboxes.some(isTeamMailbox);
   const listed = into ? readWorksheet(rows, into) : [];
   const fromWorksheet = hasTeams
     ? []
-    : listed.filter((mailbox) => !boxes.some((existing) => mailboxesOverlap(existing, mailbox)));
+    : listed.filter(
+        (mailbox) => !mailboxes.some((existing) => mailboxesOverlap(existing, mailbox)),
+      );
   const fallback = hasTeams ? noTeamUpload : into ? notListed : noNumber;
   return {
-    deliveries: [...boxes, ...fromWorksheet].map(createDelivery),
-    obstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : fallback),
+    deliveries: [...mailboxes, ...fromWorksheet].map(createDelivery),
+    getObstacle: (row) => (misnamed.includes(row) ? obstacles.misnamed : fallback),
   };
 }
 
@@ -52,9 +55,9 @@ export function planMoodleFeedback({ rows, entriesJson, into }: PlannerInput): D
  * layout changed in 3.1 and 4.1, but every version accepts this flat form.
  * Upstream: mod/assign/feedback/file/importziplib.php in moodle/moodle.
  */
-function createDelivery({ account, readers }: Mailbox): Delivery {
+function createDelivery({ account, recipients }: Mailbox): Delivery {
   return {
-    readers,
+    recipients,
     render: (feedback) => {
       const words = feedback.row.learner.name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['Participant'];
       const name = [...words.join(' ')].slice(0, 40).join('');
@@ -63,13 +66,13 @@ function createDelivery({ account, readers }: Mailbox): Delivery {
   };
 }
 
-function isTeamMailbox({ readers, uploads }: Mailbox): boolean {
+function isTeamMailbox({ recipients, uploads }: Mailbox): boolean {
   const [name] = listNameVariants(uploads[0]!.name);
-  return readers.length > 1 || listNameVariants(readers[0]!.learner.group).includes(name!);
+  return recipients.length > 1 || listNameVariants(recipients[0]!.learner.group).includes(name!);
 }
 
 function mailboxesOverlap(a: Mailbox, b: Mailbox): boolean {
-  return a.account === b.account || a.readers.includes(b.readers[0]!);
+  return a.account === b.account || a.recipients.includes(b.recipients[0]!);
 }
 
 /**
@@ -88,6 +91,6 @@ function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox
   const { learners } = matchLearners(named, table, [...table.rows.keys()]);
   return [...learners].flatMap(([rowIndex, row]) => {
     const account = numbers[rowIndex];
-    return account === undefined ? [] : [{ account, uploads: [], readers: [row] }];
+    return account === undefined ? [] : [{ account, uploads: [], recipients: [row] }];
   });
 }
