@@ -24,7 +24,7 @@ export function splitValue(value: unknown, schema: MergeSchema): Children | unde
   if (schema.form === 'list') return undefined;
   const fields = Object.entries(value).filter(([, entry]) => entry !== undefined && entry !== null);
   return new Map(
-    fields.map(([name, entry]) => [`f:${name}`, { value: entry, place: schema.find(name) }]),
+    fields.map(([name, entry]) => [`f:${name}`, { value: entry, schema: schema.find(name) }]),
   );
 }
 
@@ -60,8 +60,8 @@ function splitList(list: readonly unknown[], schema: MergeSchema): Children {
     [...groups].map(([name, entries]) => [
       name,
       entries.length === 1
-        ? { value: entries[0], place: schema.find(name) }
-        : { value: entries, place: atomicSchema, isRepeated: true },
+        ? { value: entries[0], schema: schema.find(name) }
+        : { value: entries, schema: atomicSchema, isRepeated: true },
     ]),
   );
 }
