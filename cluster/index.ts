@@ -166,7 +166,7 @@ export async function setUpGoal(
 
 /** Whether Pods get their own network and files on this computer. */
 export async function canIsolatePods(): Promise<boolean> {
-  return (await import('./runtime/isolation/find-isolation.ts')).findIsolation().found;
+  return (await import('./runtime/isolation/find-isolation.ts')).findIsolation().isAvailable;
 }
 
 /** Removes all that goals have made, also after a set-up that was cut off. If there is a throwaway cluster, only that goes. */

@@ -14,8 +14,8 @@ export async function podsFinding(): Promise<DoctorFinding> {
       found: `a Pod failed to start: ${failure}`,
       advice: mend(failure),
     };
-  const found = `a Pod started and responded. ${walls.says}`;
-  return { name, state: walls.found ? 'good' : 'note', found, advice: walls.advice };
+  const found = `a Pod started and responded. ${walls.description}`;
+  return { name, state: walls.isAvailable ? 'good' : 'note', found, advice: walls.advice };
 }
 
 function mend(failure: string): string {

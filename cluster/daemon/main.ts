@@ -54,7 +54,9 @@ async function startClaimed(
     pid: process.pid,
     course: courseVersion,
     runFolder,
-    ...(!walls.found && { remark: `${walls.says} For details, run \`npx course doctor\`.` }),
+    ...(!walls.isAvailable && {
+      remark: `${walls.description} For details, run \`npx course doctor\`.`,
+    }),
     apiserver: cluster.web.port,
     etcd: cluster.etcd.endpoints,
     ...(door && { debugPort: door.port }),

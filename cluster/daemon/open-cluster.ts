@@ -123,7 +123,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
         nodes,
         network,
         machine: describeComputer(),
-        hasUnconfinedPods: !findIsolation().found,
+        hasUnconfinedPods: !findIsolation().isAvailable,
         access: {
           tokens: { [user.token]: { name: user.name, groups: [] } },
           authorities: [certificates.authority, certificates.signer.certificate],

@@ -118,7 +118,7 @@ it('a container whose log cannot be written does not start, and others do', asyn
   rmSync(folder, { recursive: true });
 });
 
-it.runIf(findIsolation().found)(
+it.runIf(findIsolation().isAvailable)(
   'a Pod whose sandbox could not start gets another one with its next container',
   async () => {
     const disk = join(mkdtempSync(join(tmpdir(), 'disk-')), 'disk');

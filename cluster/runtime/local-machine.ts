@@ -20,7 +20,7 @@ import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
-import { askProbe } from './probe/ask-probe.ts';
+import { runProbe } from './probe/ask-probe.ts';
 import { joinContainer } from './terminal/join-container.ts';
 import { openCommand } from './terminal/open-command.ts';
 
@@ -75,7 +75,7 @@ class LocalMachine implements Machine {
       node,
       folder,
       network,
-      walls = findIsolation().found,
+      walls = findIsolation().isAvailable,
       logBytes = 100_000_000,
     } = options;
     this.#folder = join(folder, node);
@@ -108,7 +108,7 @@ class LocalMachine implements Machine {
   }
 
   async readLog({ at, previous, ...wish }: LogConnection): Promise<Readable> {
-    const run = this.#pods.get(at.uid)?.runsOf(at.container)[previous ? 1 : 0];
+    const run = this.#pods.get(at.uid)?.getRuns(at.container)[previous ? 1 : 0];
     // The words of a kubelet.
     if (!run)
       throw new Error(
@@ -149,18 +149,18 @@ class LocalMachine implements Machine {
     else this.#probe(order);
   }
 
-  #runSandbox({ sandbox, pod, ip, ...wishes }: Omit<Order<'run-sandbox'>, 'do'>): void {
+  #runSandbox({ sandbox, pod, ip, ...config }: Omit<Order<'run-sandbox'>, 'do'>): void {
     const before = this.#pods.get(pod.uid);
     const home = join(this.#folder, 'pods', pod.uid);
-    const { hostname = pod.name } = wishes;
-    const disk = wishes.disk && this.#disk;
+    const { hostname = pod.name } = config;
+    const disk = config.disk && this.#disk;
     const next = new LocalPod({
       sandbox,
       pod,
       ip,
-      wishes,
+      config,
       program: this.#program,
-      world: this.#walls
+      environment: this.#walls
         ? createIsolatedEnvironment(hostname, disk)
         : createHostEnvironment(
             hostname,
@@ -168,14 +168,14 @@ class LocalMachine implements Machine {
             this.#program,
           ),
       logs: this.#logs,
-      partBytes: () => this.#partBytes(),
-      onCall: (door, stream) => this.#network.handleConnection(pod.uid, door, stream),
+      maxLogFileBytes: () => this.#partBytes(),
+      onConnection: (door, stream) => this.#network.handleConnection(pod.uid, door, stream),
       onDatagrams: (door, socket) => this.#network.handleDatagrams(pod.uid, door, socket),
-      tell: (news) => this.#tell(news),
+      emit: (news) => this.#tell(news),
     });
     if (before) {
-      next.remember(before);
-      before.end();
+      next.adoptRuns(before);
+      before.stop();
     }
     this.#pods.set(pod.uid, next);
     this.#network.join(toNetworkPod(next, this.#walls, this.#address));
@@ -187,8 +187,8 @@ class LocalMachine implements Machine {
     this.#failed.delete(order.pod.uid);
     const before = this.#pods.get(order.pod.uid);
     // Somebody in the Pod has killed its sandbox: containers can start in a new one.
-    if (before && !before.process.lives)
-      this.#runSandbox({ ...order, ip: before.ip, ...before.wishes });
+    if (before && !before.process.isAlive)
+      this.#runSandbox({ ...order, ip: before.ip, ...before.config });
     const pod = this.#pods.get(order.pod.uid);
     if (pod) {
       pod.start(order);
@@ -214,7 +214,7 @@ class LocalMachine implements Machine {
     const pod = [...this.#pods.values()].find((each) => each.sandbox === sandbox);
     if (!pod) return;
     this.#network.leave(pod.identity.uid);
-    pod.end();
+    pod.stop();
   }
 
   async #removePod(uid: string): Promise<void> {
@@ -223,7 +223,7 @@ class LocalMachine implements Machine {
     if (!pod) return;
     this.#pods.delete(uid);
     this.#network.leave(uid);
-    await pod.end();
+    await pod.stop();
     pod.removeLogs();
     rmSync(join(this.#folder, 'pods', uid), { recursive: true, force: true });
   }
@@ -234,7 +234,7 @@ class LocalMachine implements Machine {
       const { pod, run } = this.#findRun(container);
       const dialOther = (address: string, port: number) =>
         this.#network.dial(pod.identity.uid, address, port);
-      await askProbe({ pod: pod.process, ip: pod.ip, run, ports, dialOther }, probe);
+      await runProbe({ pod: pod.process, ip: pod.ip, run, ports, dialOther }, probe);
       this.#tell({ ...answer, result: 'success', message: '' });
     } catch (error) {
       this.#tell({ ...answer, result: 'failure', message: (error as Error).message });
@@ -260,7 +260,7 @@ class LocalMachine implements Machine {
 
   #find({ uid, container }: ContainerPlace): { pod: LocalPod; run: ContainerRun } {
     const pod = this.#pods.get(uid);
-    const run = pod?.runsOf(container)[0];
+    const run = pod?.getRuns(container)[0];
     // The words of a kubelet.
     if (!pod || !run?.running) throw new Error(`container not found ("${container}")`);
     return { pod, run };

@@ -16,7 +16,9 @@ it('a cluster of references does what the official tests ask for', async () => {
   const { certificates, cluster } = workspace;
   const { apiserver: port, ask } = cluster;
   const compact = (revision: number) => ask({ etcd: { call: 'compact', revision } });
-  const areas = conformanceAreas.map((area) => fitArea(area, thisComputer(findIsolation().found)));
+  const areas = conformanceAreas.map((area) =>
+    fitArea(area, thisComputer(findIsolation().isAvailable)),
+  );
   const lacks = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
   for (const why of new Set(lacks.map((each) => each.why))) console.warn(`SKIPPED: ${why}`);
   const checks = areas.flatMap((area) => area.checks);

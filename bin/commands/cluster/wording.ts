@@ -16,9 +16,9 @@ export function upText(
       ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
       : `It uses your code for ${countNoun(own, 'component')}.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
-  if (!walls.found)
+  if (!walls.isAvailable)
     notes.push(
-      `${walls.says}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
+      `${walls.description}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
     );
   const next = kubectl
     ? [

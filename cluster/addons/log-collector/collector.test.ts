@@ -40,8 +40,8 @@ afterEach(() => {
 
 function openLog(restartCount: number): LogWriter {
   const pod = { namespace: 'default', name: 'web', uid: 'u1' };
-  return new LogWriter(logs.takeFile(pod, 'app', restartCount), {
-    partBytes: () => 1000,
+  return new LogWriter(logs.claimFile(pod, 'app', restartCount), {
+    maxFileBytes: () => 1000,
     discard: (path) => logs.discard(path),
   });
 }

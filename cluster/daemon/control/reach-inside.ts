@@ -11,7 +11,7 @@ export async function reachInside(
   machines: ClusterMachines,
   { at, command }: InsideRequest,
 ): Promise<InsideAnswer> {
-  const isConfined = findIsolation().found;
+  const isConfined = findIsolation().isAvailable;
   try {
     const machine = machines.find(at.node);
     if (!machine) throw new Error('the Pod has no node');

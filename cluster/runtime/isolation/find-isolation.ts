@@ -4,9 +4,9 @@ import { wrapInBubblewrap } from './pod-command.ts';
 
 /** Whether this host can give each Pod its own network and file system. */
 export interface Isolation {
-  readonly found: boolean;
+  readonly isAvailable: boolean;
   /** An explanation for the user. */
-  readonly says: string;
+  readonly description: string;
   /** How to enable isolation. Null if it already works or isn't possible. */
   readonly advice: string | null;
 }
@@ -25,8 +25,8 @@ export function findIsolation(): Isolation {
 function probeIsolation(): Isolation {
   const isLinux = process.platform === 'linux';
   if (isLinux && canStart(wrapInBubblewrap('probe', ['bwrap', '--dev-bind', '/', '/', 'true']))) {
-    const says = 'bubblewrap gives each Pod its own network and files.';
-    return { found: true, says, advice: null };
+    const description = 'bubblewrap gives each Pod its own network and files.';
+    return { isAvailable: true, description, advice: null };
   }
   if (!isLinux) return notIsolated('bubblewrap needs Linux', null);
   const { strength, advice } = getSandboxReport();
@@ -37,8 +37,8 @@ function probeIsolation(): Isolation {
 
 function notIsolated(reason: string, advice: string | null): Isolation {
   const processKind = isRoot() ? 'root processes' : 'ordinary processes';
-  const says = `Pods aren't isolated, because ${reason}. They run as ${processKind} that share this computer's network and files.`;
-  return { found: false, says, advice };
+  const description = `Pods aren't isolated, because ${reason}. They run as ${processKind} that share this computer's network and files.`;
+  return { isAvailable: false, description, advice };
 }
 
 function canStart([program, ...args]: readonly string[]): boolean {

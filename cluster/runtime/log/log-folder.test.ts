@@ -15,8 +15,8 @@ afterEach(() => rmSync(path, { recursive: true, force: true }));
 
 /** Writes enough output to fill three files. */
 async function fill(logs: LogFolder): Promise<LogWriter> {
-  const options = { partBytes: () => 1000, discard: (file: string) => logs.discard(file) };
-  const log = new LogWriter(logs.takeFile(pod, 'app', 0), options);
+  const options = { maxFileBytes: () => 1000, discard: (file: string) => logs.discard(file) };
+  const log = new LogWriter(logs.claimFile(pod, 'app', 0), options);
   for (let i = 0; i < 3; i++) {
     const output = new PassThrough();
     output.end(`${i}${'x'.repeat(i < 2 ? 1000 : 10)}\n`);
@@ -72,7 +72,7 @@ it("deletes discarded files immediately when there's no collector", async () => 
 it('keeps directory names short enough for the longest Pod names', () => {
   const long = { namespace: 'n'.repeat(63), name: 'p'.repeat(253), uid: 'u'.repeat(36) };
   const [folder] = new LogFolder(path)
-    .takeFile(long, 'app', 0)
+    .claimFile(long, 'app', 0)
     .slice(path.length + 1)
     .split('/');
   expect(folder!.length).toBeLessThan(256);

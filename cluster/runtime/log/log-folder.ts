@@ -53,7 +53,11 @@ export class LogFolder {
   }
 
   /** Returns the path of the log file for a new container run. */
-  takeFile({ namespace, name, uid }: PodIdentity, container: string, restartCount: number): string {
+  claimFile(
+    { namespace, name, uid }: PodIdentity,
+    container: string,
+    restartCount: number,
+  ): string {
     const folder = `${namespace}_${name.slice(0, maxPodNameLength)}_${uid}`;
     const path = join(this.path, folder, container, `${restartCount}.log`);
     // A file with this name may be left over from before a restart.

@@ -13,7 +13,7 @@ vi.mock('../../supervisor/store/append-whole.ts', async (load) => {
 
 it('drops lines while the disk is full, then resumes writing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'log-writer-'));
-  const log = new LogWriter(join(folder, '0.log'), { partBytes: () => 1000 });
+  const log = new LogWriter(join(folder, '0.log'), { maxFileBytes: () => 1000 });
   vi.mocked(appendWhole).mockImplementationOnce(() => {
     throw new Error('ENOSPC');
   });

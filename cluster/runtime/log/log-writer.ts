@@ -16,7 +16,7 @@ const maxBytesPerMs = 4_000;
 
 export interface LogWriterOptions {
   /** The size at which a file is rotated. */
-  readonly partBytes: () => number;
+  readonly maxFileBytes: () => number;
   /** Called with each file that the writer no longer needs. By default, the file is deleted. */
   readonly discard?: (path: string) => void;
 }
@@ -37,7 +37,7 @@ export class LogWriter {
   #rotatedPath: string | undefined;
   #closed = false;
 
-  constructor(path: string, { partBytes: maxFileBytes, discard = deleteFile }: LogWriterOptions) {
+  constructor(path: string, { maxFileBytes, discard = deleteFile }: LogWriterOptions) {
     this.path = path;
     this.#maxFileBytes = maxFileBytes;
     this.#discard = discard;

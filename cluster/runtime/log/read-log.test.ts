@@ -12,7 +12,7 @@ let folder: string;
 let log: LogWriter;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'log-'));
-  log = new LogWriter(join(folder, '0.log'), { partBytes: () => 100_000 });
+  log = new LogWriter(join(folder, '0.log'), { maxFileBytes: () => 100_000 });
 });
 afterEach(() => {
   log.close();

@@ -4,7 +4,7 @@ import { formatPeerPort } from './format-peer-port.ts';
 
 interface OpenSocket {
   readonly pod: string;
-  readonly door: PeerPort;
+  readonly peer: PeerPort;
   readonly socket: Socket;
 }
 
@@ -26,6 +26,6 @@ export class DatagramSockets {
   retain(pod: string, peers: readonly PeerPort[]): void {
     const wanted = new Set(peers.filter(({ protocol }) => protocol).map(formatPeerPort));
     for (const entry of this.#open)
-      if (entry.pod === pod && !wanted.has(formatPeerPort(entry.door))) entry.socket.close();
+      if (entry.pod === pod && !wanted.has(formatPeerPort(entry.peer))) entry.socket.close();
   }
 }

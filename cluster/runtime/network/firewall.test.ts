@@ -9,7 +9,7 @@ it("doesn't query the plugin while the cluster has no policy", async () => {
   const queryPlugin = vi.fn(async () => [[0]]);
   const firewall = new Firewall(queryPlugin);
   await firewall.admit(hostClient, to);
-  await firewall.forecast([], [{ door: peer, to }]);
+  await firewall.forecast([], [{ peer, to }]);
   expect(queryPlugin).not.toHaveBeenCalled();
 });
 

@@ -15,7 +15,7 @@ import type { NetworkPod } from './network-types.ts';
  * bypass the firewall.
  */
 export function enforcesNetworkPolicies(): boolean {
-  return findIsolation().found;
+  return findIsolation().isAvailable;
 }
 
 /** How policies see the user's programs and the Ingress router: as a client outside the cluster. */
@@ -23,7 +23,7 @@ export const hostClient: Peer = { ip: '127.0.0.1' };
 
 /** A port that Pods can connect to, and its actual destination. */
 export interface Route {
-  readonly door: PeerPort;
+  readonly peer: PeerPort;
   readonly to: Destination;
 }
 
@@ -66,7 +66,7 @@ export class Firewall {
     if (!denied) return [];
     const previous = this.#dropped;
     const formatPeers = (indexes: readonly number[] = []) =>
-      indexes.map((index) => formatPeerPort(routes[index]!.door));
+      indexes.map((index) => formatPeerPort(routes[index]!.peer));
     this.#dropped = new Map(pods.map(({ uid }, index) => [uid, formatPeers(denied[index])]));
     return [...this.#dropped]
       .filter(([uid, names]) => names.join() !== (previous.get(uid) ?? []).join())

@@ -1,7 +1,7 @@
 import type { Socket as UdpSocket } from 'node:dgram';
 import type { Duplex } from 'node:stream';
 import type { HostAlias, PodDNSConfig } from 'course/kit';
-import type { PeerPort, Surroundings } from '../shim/messages.ts';
+import type { PeerPort, PodNetworkConfig } from '../shim/messages.ts';
 
 /** A Service's address and ports, as Pods see them. */
 export interface NetworkService {
@@ -47,7 +47,7 @@ export interface NetworkPod {
   /** Returns a UDP socket that reaches the Pod at 127.0.0.1. */
   dialDatagrams?(caller?: string): Promise<UdpSocket>;
   /** Sends the Pod its current peers and DNS configuration. */
-  updateNetwork?(config: Surroundings): void;
+  updateNetwork?(config: PodNetworkConfig): void;
 }
 
 /** A container's `hostPort`: a port on the node that forwards to one Pod. */

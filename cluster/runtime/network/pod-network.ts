@@ -167,7 +167,7 @@ export class PodNetwork {
       .filter(({ protocol }) => !protocol)
       .map((peer) => {
         const { pod, port } = this.#findPod(peer) ?? { port: peer.port };
-        return { door: peer, to: toPolicyDestination({ ...peer, port }, pod) };
+        return { peer, to: toPolicyDestination({ ...peer, port }, pod) };
       });
   }
 
@@ -211,7 +211,7 @@ export class PodNetwork {
     ].filter(({ port }) => !pod.wildcardPorts.includes(port));
     this.#sockets.retain(pod.uid, peers);
     pod.updateNetwork?.({
-      doors: this.#firewall.markDropped(pod.uid, peers),
+      peers: this.#firewall.markDropped(pod.uid, peers),
       hosts: formatHostsFile(pod, server ? [] : this.#services),
       ...(server && { names: formatResolvConf(server.address, pod) }),
     });

@@ -9,7 +9,7 @@ import type { NetworkPod } from './network-types.ts';
  */
 export function toNetworkPod(pod: LocalPod, isIsolated: boolean, node = ''): NetworkPod {
   const { uid, name, namespace } = pod.identity;
-  const { hostname = name, disk: _, ...config } = pod.wishes;
+  const { hostname = name, disk: _, ...config } = pod.config;
   const containers = pod.runs.map(({ container }) => container);
   return {
     uid,
@@ -27,6 +27,6 @@ export function toNetworkPod(pod: LocalPod, isIsolated: boolean, node = ''): Net
       .flatMap(listServedPorts),
     dial: (port, caller) => pod.process.dial(port, caller),
     dialDatagrams: (caller) => pod.process.dialDatagrams(caller),
-    updateNetwork: (networkConfig) => pod.process.know(networkConfig),
+    updateNetwork: (networkConfig) => pod.process.updateNetwork(networkConfig),
   };
 }

@@ -8,38 +8,44 @@ import type { PodProcess } from './pod-process.ts';
 
 const log = { take: async () => {}, close: () => {} } as unknown as LogWriter;
 
-/** Runs a container whose command ends at once, or after its start is told, and gives what is told, a list for each moment. */
-async function live(stdin: boolean, ends: 'at once' | 'later'): Promise<MachineEvent['news'][][]> {
-  let end = (_: number) => {};
+/**
+ * Runs a container that exits either immediately or after its start is reported. Returns the event
+ * types, grouped by the tick they were emitted in.
+ */
+async function collectEvents(
+  stdin: boolean,
+  exits: 'at once' | 'later',
+): Promise<MachineEvent['news'][][]> {
+  let exit = (_: number) => {};
   const exitCode = new Promise<number>((resolve) => {
-    end = resolve;
+    exit = resolve;
   });
-  if (ends === 'at once') end(0);
-  const moments: MachineEvent['news'][][] = [];
-  let isSameMoment = false;
+  if (exits === 'at once') exit(0);
+  const ticks: MachineEvent['news'][][] = [];
+  let isSameTick = false;
   const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
   const running = { ...streams, exitCode, lastWords: () => undefined };
   const pod = { ready: Promise.resolve(), run: async () => running } as unknown as PodProcess;
   const run = new ContainerRun('one', { name: 'app', stdin }, log, ({ news }) => {
-    if (!isSameMoment) moments.push([]);
-    isSameMoment = true;
+    if (!isSameTick) ticks.push([]);
+    isSameTick = true;
     queueMicrotask(() => {
-      isSameMoment = false;
+      isSameTick = false;
     });
-    moments.at(-1)!.push(news);
-    setImmediate(end, 0);
+    ticks.at(-1)!.push(news);
+    setImmediate(exit, 0);
   });
-  await run.live(pod, {} as Command);
-  return moments;
+  await run.execute(pod, {} as Command);
+  return ticks;
 }
 
-it('a container that people want to join tells its start together with its end, if that is near', async () => {
-  expect(await live(true, 'at once')).toEqual([['started', 'ended']]);
-  expect(await live(false, 'at once')).toEqual([['started'], ['ended']]);
+it('reports the start and exit together if a container with stdin exits right away', async () => {
+  expect(await collectEvents(true, 'at once')).toEqual([['started', 'ended']]);
+  expect(await collectEvents(false, 'at once')).toEqual([['started'], ['ended']]);
 });
 
-it('a container that waits for people tells its start before its end', async () => {
-  expect(await live(true, 'later')).toEqual([['started'], ['ended']]);
+it('reports the start before the exit if a container with stdin keeps running', async () => {
+  expect(await collectEvents(true, 'later')).toEqual([['started'], ['ended']]);
 });
 
 it.each([

@@ -10,22 +10,23 @@ import type { Command } from '../shim/messages.ts';
 import { awaitServer } from './await-server.ts';
 import type { PodProcess, RunningCommand } from './pod-process.ts';
 
-/** With what a container ends that has never started, as containerd tells it. */
-const cannotRun = 128;
+/** The exit code that containerd reports for a container that never started. */
+const startErrorExitCode = 128;
 
 /**
- * Whoever starts a container with an input joins it as soon as it runs (`kubectl run -i`), and fails if it has ended by then. So
- * its start is told so much later, and together with its end if that comes first.
+ * `kubectl run -i` attaches as soon as the container is running, and fails if it has exited by
+ * then. So for a container with stdin, the start is reported after this delay, or together with the
+ * exit if that comes first.
  */
-const joinMs = 500;
+const attachDelayMs = 500;
 
-/** One run of a container, from its start to its end. */
+/** One run of a container, from start to exit. */
 export class ContainerRun {
-  readonly #tell: (news: MachineEvent) => void;
+  readonly #emit: (event: MachineEvent) => void;
   #command: Command | undefined;
   #running: RunningCommand | undefined;
-  #grace: number | undefined;
-  #killer: NodeJS.Timeout | undefined;
+  #gracePeriodSeconds: number | undefined;
+  #killTimer: NodeJS.Timeout | undefined;
   #reason: string | undefined;
   #ended = false;
 
@@ -33,69 +34,83 @@ export class ContainerRun {
     readonly id: string,
     readonly container: Container,
     readonly log: LogWriter,
-    tell: (news: MachineEvent) => void,
+    emit: (event: MachineEvent) => void,
   ) {
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
-  /** Its process; undefined before its start and after its end. */
+  /** The container's process, or undefined before it starts and after it exits. */
   get running(): RunningCommand | undefined {
     return this.#ended ? undefined : this.#running;
   }
 
-  /** As what it was started: whatever else runs in it has the same variables and folder. */
+  /**
+   * The command that started the container. Other commands run in it reuse its environment and
+   * working directory.
+   */
   get command(): Command | undefined {
     return this.#command;
   }
 
-  /** The most memory that it can use, in bytes. A limit of 0 is no limit. */
+  /** The memory limit in bytes. A limit of 0 means unlimited. */
   get memoryLimit(): number {
     const limit = this.container.resources?.limits?.memory ?? '0';
     return Number(parseQuantity(limit).nano) / 1e9 || Infinity;
   }
 
-  /** Runs until the command ends, and tells both. */
-  async live(pod: PodProcess, command: Command): Promise<void> {
+  /** Runs the command to completion, and emits the `started` and `ended` events. */
+  async execute(pod: PodProcess, command: Command): Promise<void> {
     this.#command = command;
     try {
       await pod.ready;
       this.#running = await pod.run(command);
       const at = clusterNow();
-      if (this.#grace !== undefined) this.stop(this.#grace);
-      const end = this.#outlive(this.#running);
-      const begun = this.container.stdin ? pause(joinMs) : awaitServer(pod, this.container, end);
-      const early = await Promise.race([end, begun]);
-      const tellStart = () => this.#tell({ news: 'started', id: this.id, at });
-      if (early === undefined) tellStart();
-      const exitCode = early ?? (await end);
-      const message = this.#running.lastWords() ?? (await this.#lastLines(exitCode));
-      // Nothing may come between these two.
-      if (early !== undefined) tellStart();
-      this.#end(exitCode, this.#reason ?? (exitCode === 0 ? 'Completed' : 'Error'), message);
+      if (this.#gracePeriodSeconds !== undefined) this.stop(this.#gracePeriodSeconds);
+      const exited = this.#waitForExit(this.#running);
+      const ready = this.container.stdin
+        ? pause(attachDelayMs)
+        : awaitServer(pod, this.container, exited);
+      const earlyExitCode = await Promise.race([exited, ready]);
+      const emitStarted = () => this.#emit({ news: 'started', id: this.id, at });
+      if (earlyExitCode === undefined) emitStarted();
+      const exitCode = earlyExitCode ?? (await exited);
+      const message = this.#running.getTerminationMessage() ?? (await this.#readLogTail(exitCode));
+      // Don't await between these two events: they must be delivered together.
+      if (earlyExitCode !== undefined) emitStarted();
+      this.#finish(exitCode, this.#reason ?? (exitCode === 0 ? 'Completed' : 'Error'), message);
     } catch (error) {
       const { message } = error as Error;
-      this.#end(cannotRun, 'StartError', explainStartError(message, this.container.image ?? ''));
+      this.#finish(
+        startErrorExitCode,
+        'StartError',
+        explainStartError(message, this.container.image ?? ''),
+      );
     }
   }
 
-  /** Asks it to end, and kills it when the grace period is over. A later call can change that period. */
+  /**
+   * Sends SIGTERM, then SIGKILL after the grace period. Calling it again replaces the grace period.
+   */
   stop(gracePeriodSeconds: number): void {
-    this.#grace = gracePeriodSeconds;
+    this.#gracePeriodSeconds = gracePeriodSeconds;
     if (!this.running) return;
-    clearTimeout(this.#killer);
+    clearTimeout(this.#killTimer);
     this.running.signal('SIGTERM');
-    this.#killer = setTimeout(() => this.kill(), gracePeriodSeconds * 1000);
+    this.#killTimer = setTimeout(() => this.kill(), gracePeriodSeconds * 1000);
   }
 
-  /** Ends it at once, with all that it started. */
+  /** Kills the container and all of its child processes. */
   kill(reason?: string): void {
     this.#reason ??= reason;
     this.running?.signal('SIGKILL');
   }
 
-  /** Its output is read to the end before its end is told: people look into the log then. */
-  async #outlive({ stdin, stdout, stderr, exitCode }: RunningCommand): Promise<number> {
-    // A shell without anybody to talk to ends, as in a real cluster.
+  /**
+   * Waits for the exit code and for all output to be logged, because users read the log as soon as
+   * they see the exit.
+   */
+  async #waitForExit({ stdin, stdout, stderr, exitCode }: RunningCommand): Promise<number> {
+    // Closing stdin makes a shell exit, as in a real cluster.
     if (!this.container.stdin && !this.container.tty) stdin.end();
     const written = [this.log.capture(stdout, 'stdout')];
     if (stderr) written.push(this.log.capture(stderr, 'stderr'));
@@ -104,19 +119,23 @@ export class ContainerRun {
     return code;
   }
 
-  /** Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go, readLastStringFromContainerLogs. */
-  async #lastLines(exitCode: number): Promise<string | undefined> {
+  /**
+   * Returns the end of the log for `FallbackToLogsOnError`.
+   * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go,
+   * readLastStringFromContainerLogs.
+   */
+  async #readLogTail(exitCode: number): Promise<string | undefined> {
     const { terminationMessagePolicy } = this.container;
     if (exitCode === 0 || terminationMessagePolicy !== 'FallbackToLogsOnError') return undefined;
-    const wish = { follow: false, timestamps: false, tailLines: 80 };
-    return (await text(readLog(this.log, wish))).slice(-2048) || undefined;
+    const options = { follow: false, timestamps: false, tailLines: 80 };
+    return (await text(readLog(this.log, options))).slice(-2048) || undefined;
   }
 
-  #end(exitCode: number, reason: string, message?: string): void {
+  #finish(exitCode: number, reason: string, message?: string): void {
     this.#ended = true;
-    clearTimeout(this.#killer);
+    clearTimeout(this.#killTimer);
     this.log.close();
-    this.#tell({
+    this.#emit({
       news: 'ended',
       id: this.id,
       at: clusterNow(),

@@ -2,8 +2,8 @@ import type { Container } from 'course/kit';
 import type { Image } from '../images/image.ts';
 import type { Rootfs } from '../shim/messages.ts';
 
-/** As whom a container runs, and where it can write. */
-export function readUser(
+/** Determines which user a container runs as and whether its rootfs is read-only. */
+export function resolveContainerUser(
   { securityContext = {} }: Container,
   { names: [name = ''], user }: Image,
 ): Pick<Rootfs, 'user' | 'isReadOnly'> {

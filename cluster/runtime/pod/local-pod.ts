@@ -17,142 +17,143 @@ import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
 import { ContainerRun } from './container-run.ts';
-import { readUser } from './container-user.ts';
-import { PodProcess, type PodStart } from './pod-process.ts';
+import { resolveContainerUser } from './container-user.ts';
+import { PodProcess, type PodProcessOptions } from './pod-process.ts';
 
-type Start = Extract<MachineCommand, { do: 'start-container' }>;
+type StartContainerCommand = Extract<MachineCommand, { do: 'start-container' }>;
 
-/** What a Pod has from its machine. */
 export interface PodOptions {
-  /** Its sandbox's id. */
+  /** The sandbox ID. */
   readonly sandbox: string;
   readonly pod: PodIdentity;
   readonly ip: string;
-  readonly wishes: PodSandboxConfig;
-  readonly world: PodEnvironment;
-  /** The file with our program that runs in Pods. */
+  readonly config: PodSandboxConfig;
+  readonly environment: PodEnvironment;
+  /** The path of the bundled program that runs inside Pods. */
   readonly program: string;
-  /** Where its logs lie. */
   readonly logs: LogFolder;
-  /** How large a file of a log can become. */
-  readonly partBytes: () => number;
-  readonly onCall: PodStart['onCall'];
-  readonly onDatagrams: PodStart['onDatagrams'];
-  readonly tell: (news: MachineEvent) => void;
+  /** The size at which a log file is rotated. */
+  readonly maxLogFileBytes: () => number;
+  readonly onConnection: PodProcessOptions['onConnection'];
+  readonly onDatagrams: PodProcessOptions['onDatagrams'];
+  readonly emit: (news: MachineEvent) => void;
 }
 
-/** One Pod: its sandbox, and for each container the present run and the one before. */
+/** A Pod on this machine: its sandbox, plus the current and previous run of each container. */
 export class LocalPod {
   readonly #runs = new Map<string, ContainerRun[]>();
   readonly #options: PodOptions;
-  /** Its sandbox. */
+  /** The shim process, which holds the sandbox. */
   readonly process: PodProcess;
 
   constructor(options: PodOptions) {
     this.#options = options;
-    const { world, program, onCall, onDatagrams } = options;
-    this.process = new PodProcess({ command: world.shimCommand, program, onCall, onDatagrams });
+    const { environment, program, onConnection, onDatagrams } = options;
+    this.process = new PodProcess({
+      command: environment.shimCommand,
+      program,
+      onConnection,
+      onDatagrams,
+    });
   }
 
-  /** Who it is. */
   get identity(): PodIdentity {
     return this.#options.pod;
   }
 
-  /** Its address. */
   get ip(): string {
     return this.#options.ip;
   }
 
-  /** What its sandbox has besides its network. */
-  get wishes(): PodSandboxConfig {
-    return this.#options.wishes;
+  /** The sandbox's settings other than its network. */
+  get config(): PodSandboxConfig {
+    return this.#options.config;
   }
 
-  /** Its sandbox's id. */
+  /** The sandbox ID. */
   get sandbox(): string {
     return this.#options.sandbox;
   }
 
-  /** The runs of a container, newest first. */
-  runsOf(name: string): readonly ContainerRun[] {
+  /** Returns a container's runs, newest first. */
+  getRuns(name: string): readonly ContainerRun[] {
     return this.#runs.get(name) ?? [];
   }
 
-  /** All runs of which there still is a log. */
+  /** All runs that still have a log. */
   get runs(): ContainerRun[] {
     return [...this.#runs.values()].flat();
   }
 
-  /** Takes over the runs of this Pod in its sandbox before: their logs can still be read. */
-  remember(before: LocalPod): void {
-    for (const [name, runs] of before.#runs) this.#runs.set(name, runs);
+  /** Takes over the runs from this Pod's previous sandbox, so that their logs stay readable. */
+  adoptRuns(previous: LocalPod): void {
+    for (const [name, runs] of previous.#runs) this.#runs.set(name, runs);
   }
 
-  /** Starts a run of a container; what becomes of it is told. */
+  /** Starts a container. The outcome is reported through events. */
   start({
     id,
     container,
     restartCount,
     shared,
     readOnly = [],
-    demands = [],
-    ...given
-  }: Start): void {
+    demands: hostPathChecks = [],
+    ...mounts
+  }: StartContainerCommand): void {
     const {
       name,
       image: reference = '',
       workingDir: folder = '/',
       tty: terminal = false,
     } = container;
-    const missing = explainMissingImage(reference, this.#options.world.hasProgram, container);
+    const missing = explainMissingImage(reference, this.#options.environment.hasProgram, container);
     const image = findImage(reference);
     if (missing || !image) {
       const message = missing ?? '';
-      this.#options.tell({ news: 'no-image', id, at: clusterNow(), message });
+      this.#options.emit({ news: 'no-image', id, at: clusterNow(), message });
       return;
     }
-    const env = this.#options.world.getEnv(name, container.env ?? []);
-    const supplied = this.#findSupplied(container, image);
-    const command = containerCommand(container, image, supplied, env);
-    const { files, folders = [] } = given;
-    const place = { container: name, ip: this.ip };
-    const { world } = this.#options;
-    const client = world.getBuiltInCommand('client', { image: reference }, place);
-    const clients = clientFiles(world.clientFolder, client, world.hasProgram);
-    const { hostname = this.identity.name } = this.wishes;
-    const ofImage = [
+    const env = this.#options.environment.getEnv(name, container.env ?? []);
+    const builtInCommand = this.#findBuiltInCommand(container, image);
+    const command = containerCommand(container, image, builtInCommand, env);
+    const { files, folders = [] } = mounts;
+    const context = { container: name, ip: this.ip };
+    const { environment } = this.#options;
+    const client = environment.getBuiltInCommand('client', { image: reference }, context);
+    const clients = clientFiles(environment.clientFolder, client, environment.hasProgram);
+    const { hostname = this.identity.name } = this.config;
+    const baseFiles = [
       { path: '/etc/hostname', text: `${hostname}\n` },
       ...clients,
-      ...imageFiles(image, supplied),
+      ...imageFiles(image, builtInCommand),
     ];
-    const lastWords = container.terminationMessagePath || '/dev/termination-log';
-    const room = {
+    const terminationMessagePath = container.terminationMessagePath || '/dev/termination-log';
+    const rootfs = {
       room: name,
       files,
       folders,
       shared,
       readOnly,
-      demands,
-      lastWords,
-      image: [...ofImage, ...this.#options.world.createWrappers(image, this.ip)],
+      demands: hostPathChecks,
+      lastWords: terminationMessagePath,
+      image: [...baseFiles, ...this.#options.environment.createWrappers(image, this.ip)],
     };
-    this.process.furnish({ ...room, ...readUser(container, image) });
-    const run = this.#newRun(id, container, restartCount);
-    run.live(this.process, { room: name, env, folder, terminal, command });
+    this.process.furnish({ ...rootfs, ...resolveContainerUser(container, image) });
+    const run = this.#createRun(id, container, restartCount);
+    run.execute(this.process, { container: name, env, folder, terminal, command });
   }
 
-  /** Gives a container that runs other files. */
+  /** Updates the mounted files of a running container. */
   refreshFiles(container: string, files: ContainerFiles): void {
-    this.process.refurnish(container, files);
+    this.process.refreshFiles(container, files);
   }
 
-  /** The command line of the image's program, if we supply it. */
-  #findSupplied(container: Container, { runs }: Image): string[] {
+  /** Returns the command line of the image's built-in program, or an empty array if it has none. */
+  #findBuiltInCommand(container: Container, { runs }: Image): string[] {
     const { name, image = '' } = container;
-    const place = { container: name, ip: this.ip };
-    const { world } = this.#options;
-    if (typeof runs === 'string') return world.getBuiltInCommand(runs, { image }, place);
+    const context = { container: name, ip: this.ip };
+    const { environment } = this.#options;
+    if (typeof runs === 'string') return environment.getBuiltInCommand(runs, { image }, context);
     if (!('site' in runs)) return [];
     const options = {
       image,
@@ -165,29 +166,29 @@ export class LocalPod {
         runsBuiltInServer(container) ? container : { ...container, command: undefined as never },
       ),
     };
-    return world.getBuiltInCommand('web', options, place);
+    return environment.getBuiltInCommand('web', options, context);
   }
 
-  /** Ends all that runs, and its sandbox. */
-  end(): Promise<void> {
-    return this.process.end();
+  /** Stops all containers and the sandbox. */
+  stop(): Promise<void> {
+    return this.process.stop();
   }
 
-  /** Removes the logs of a Pod that has ended. */
+  /** Removes the logs of a stopped Pod. */
   removeLogs(): void {
     for (const { log } of this.runs) log.remove();
   }
 
-  #newRun(id: string, container: Container, restartCount: number): ContainerRun {
-    const { pod, logs, partBytes, tell } = this.#options;
-    const log = new LogWriter(logs.takeFile(pod, container.name, restartCount), {
-      partBytes,
+  #createRun(id: string, container: Container, restartCount: number): ContainerRun {
+    const { pod, logs, maxLogFileBytes: maxFileBytes, emit } = this.#options;
+    const log = new LogWriter(logs.claimFile(pod, container.name, restartCount), {
+      maxFileBytes,
       discard: (path) => logs.discard(path),
     });
-    const run = new ContainerRun(id, container, log, tell);
-    const [before, ...older] = this.runsOf(container.name);
+    const run = new ContainerRun(id, container, log, emit);
+    const [previous, ...older] = this.getRuns(container.name);
     for (const { log } of older) log.remove();
-    this.#runs.set(container.name, before ? [run, before] : [run]);
+    this.#runs.set(container.name, previous ? [run, previous] : [run]);
     return run;
   }
 }

@@ -1,22 +1,25 @@
 import type { Usage } from '../machine.ts';
-import { treeOf } from '../shim/process-table.ts';
+import { getProcessTree } from '../shim/process-table.ts';
 import type { LocalPod } from './local-pod.ts';
-import { openProcesses, type ReadTree } from './process-usage.ts';
+import { createTreeReader, type ReadTree } from './process-usage.ts';
 
-/** What the containers of these Pods use, by their ids. The Pods need not wake for it. */
+/**
+ * Measures the resource usage of these Pods' containers, by container ID, without waking their
+ * shims.
+ */
 export function measurePods(pods: readonly LocalPod[]): Map<string, Usage> {
-  const readTree = openProcesses();
+  const readTree = createTreeReader();
   return new Map(pods.flatMap((pod) => measurePod(pod, readTree)));
 }
 
 function measurePod({ process, runs }: LocalPod, readTree: ReadTree): [string, Usage][] {
-  const all = process.pid === undefined ? [] : readTree(process.pid);
+  const processes = process.pid === undefined ? [] : readTree(process.pid);
   return runs.flatMap(({ id, running }) => {
-    const first = all.find(({ inner }) => inner === running?.pid);
-    if (!first) return [];
-    const own = treeOf(first.pid, all);
-    const cpuSeconds = own.reduce((sum, each) => sum + each.cpuSeconds, 0);
-    const memoryBytes = own.reduce((sum, each) => sum + each.memoryBytes, 0);
+    const mainProcess = processes.find(({ inner }) => inner === running?.pid);
+    if (!mainProcess) return [];
+    const tree = getProcessTree(mainProcess.pid, processes);
+    const cpuSeconds = tree.reduce((sum, each) => sum + each.cpuSeconds, 0);
+    const memoryBytes = tree.reduce((sum, each) => sum + each.memoryBytes, 0);
     return [[id, { cpuSeconds, memoryBytes }]];
   });
 }

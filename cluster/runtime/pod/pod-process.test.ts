@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { PodProcess } from './pod-process.ts';
 
-/** A keeper whose command ends so soon that its input does not come across any more. */
-const hasty = `
+/** A fake shim whose command exits before its stdin can be handed over. */
+const quickExitShim = `
   process.send({ news: 'ready' });
   process.on('message', ({ id }) => {
     process.send({ news: 'stream', id, name: 'stdin' });
@@ -12,8 +12,11 @@ const hasty = `
   process.on('disconnect', () => process.exit());
 `;
 
-/** A keeper that sends a stream for a question that is over. Such a stream can also be read only after a keeper's end. */
-const late = `
+/**
+ * A fake shim that sends a stream for a request that has already failed. This can also happen when
+ * a stream is read after the shim exits.
+ */
+const lateStreamShim = `
   const net = require('node:net');
   process.on('message', ({ id }) => {
     const server = net.createServer((socket) => {
@@ -27,30 +30,30 @@ const late = `
   process.send({ news: 'ready' });
 `;
 
-const command = { room: 'main', command: ['true'], env: {}, folder: '/', terminal: false };
+const command = { container: 'main', command: ['true'], env: {}, folder: '/', terminal: false };
 
-async function startPod(keeper: string): Promise<PodProcess> {
+async function startPod(shimSource: string): Promise<PodProcess> {
   const pod = new PodProcess({
-    command: [process.execPath, '-e', keeper],
+    command: [process.execPath, '-e', shimSource],
     program: import.meta.filename,
-    onCall: () => {},
+    onConnection: () => {},
     onDatagrams: () => {},
   });
   await pod.ready;
   return pod;
 }
 
-it('a stream for which nobody waits any more is closed', async () => {
-  const pod = await startPod(late);
+it('closes a stream that arrives after its request has failed', async () => {
+  const pod = await startPod(lateStreamShim);
   await expect(pod.run(command)).rejects.toThrow('no such program');
-  // This keeper ends when its stream is closed.
-  await expect.poll(() => pod.lives).toBe(false);
+  // The fake shim exits when its stream is closed.
+  await expect.poll(() => pod.isAlive).toBe(false);
 });
 
-it('a command that ends at once can still be told that nobody talks to it', async () => {
-  const pod = await startPod(hasty);
+it('allows closing the stdin of a command that exits immediately', async () => {
+  const pod = await startPod(quickExitShim);
   const { stdin, exitCode } = await pod.run(command);
   stdin.end('nobody hears this');
   expect(await exitCode).toBe(0);
-  await pod.end();
+  await pod.stop();
 });

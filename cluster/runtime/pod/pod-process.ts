@@ -7,133 +7,143 @@ import type { ContainerFiles } from '#small-cluster';
 import type {
   Command,
   PeerPort,
-  PodNews,
-  PodOrder,
+  PodNetworkConfig,
   Rootfs,
+  ShimEvent,
+  ShimRequest,
   StreamName,
-  Surroundings,
 } from '../shim/messages.ts';
 import { killTree } from '../shim/send-signal.ts';
-import { SilentDoors, type SilentSocket } from './silent-doors.ts';
+import { DroppedPorts, type SilentSocket } from './silent-doors.ts';
 
-/** A command that runs in a Pod. */
+/** A command running in a Pod. */
 export interface RunningCommand {
   readonly stdin: Writable;
   readonly stdout: Socket;
-  /** Absent when there is a terminal: both come on `stdout` then. */
+  /** Absent with a terminal, where both streams arrive on `stdout`. */
   readonly stderr?: Socket;
-  /** 128 and the signal's number if a signal ended it; 137 if its Pod has gone. */
+  /** 128 plus the signal number if killed by a signal. 137 if the Pod is gone. */
   readonly exitCode: Promise<number>;
-  /** What the container has said of its end, once it has ended. */
-  readonly lastWords: () => string | undefined;
-  /** SIGKILL also ends everything that it started. */
+  /** Returns the container's termination message, once it has exited. */
+  readonly getTerminationMessage: () => string | undefined;
+  /** SIGKILL also kills all child processes. */
   signal(signal: 'SIGTERM' | 'SIGKILL'): void;
   resize(columns: number, rows: number): void;
-  /** Its number among the processes of its Pod. */
+  /** The PID inside the Pod. */
   readonly pid: number;
 }
 
-/** How a Pod's keeper is started. */
-export interface PodStart {
+export interface PodProcessOptions {
   readonly command: readonly string[];
-  /** The file with our program; it comes on descriptor 4. */
+  /** The path of the bundled program, which is passed on file descriptor 4. */
   readonly program: string;
-  /** Somebody in the Pod has called an address of somebody else. */
-  readonly onCall: (door: PeerPort, stream: Socket) => void;
-  /** To this socket processes of the Pod send datagrams for somebody else. It is closed when the Pod has gone. */
-  readonly onDatagrams: (door: PeerPort, socket: UdpSocket) => void;
+  /** Called when a process in the Pod connects to a peer's address. */
+  readonly onConnection: (peer: PeerPort, stream: Socket) => void;
+  /**
+   * Called with a socket that receives the Pod's datagrams for a peer. It's closed when the Pod is
+   * gone.
+   */
+  readonly onDatagrams: (peer: PeerPort, socket: UdpSocket) => void;
 }
 
-/** What has come of a question: streams, and the number of a process. */
-interface Found extends Partial<Record<StreamName, Socket>> {
+/** The streams and PID that the shim sends in response to a request. */
+interface ShimResponse extends Partial<Record<StreamName, Socket>> {
   pid?: number;
 }
 
-interface Question {
-  readonly streams: Found;
-  resolve(answer: PodNews, stream?: Socket): void;
+interface PendingRequest {
+  readonly streams: ShimResponse;
+  resolve(handleResponse: ShimEvent, stream?: Socket): void;
   reject(error: Error): void;
 }
 
-const gone = new Error('the Pod has stopped');
+const podStoppedError = new Error('the Pod has stopped');
 
-/** A Pod's sandbox: a process of ours that runs commands in it. What it holds ends with it, and it ends with us. */
+/**
+ * The daemon's handle to a Pod's shim, the process that holds the sandbox and runs commands in it.
+ * Everything in the Pod exits with the shim, and the shim exits with the daemon.
+ */
 export class PodProcess {
   readonly #child: ChildProcess;
-  readonly #questions = new Map<number, Question>();
-  readonly #ends = new Map<number, (exitCode: number, message?: string) => void>();
-  readonly #onCall: PodStart['onCall'];
-  readonly #onDatagrams: PodStart['onDatagrams'];
-  /** Resolves when it can work; rejects with what it said if it does not start. */
+  readonly #pending = new Map<number, PendingRequest>();
+  readonly #exitHandlers = new Map<number, (exitCode: number, message?: string) => void>();
+  readonly #onConnection: PodProcessOptions['onConnection'];
+  readonly #onDatagrams: PodProcessOptions['onDatagrams'];
+  /** Resolves when the shim is ready. Rejects with its stderr if it fails to start. */
   readonly ready: Promise<void>;
-  /** Resolves when its process is gone, and all in it. */
-  readonly gone: Promise<void>;
-  readonly #silentDoors = new SilentDoors();
-  #surroundings: Surroundings | undefined;
-  #asked = 0;
+  /** Resolves when the shim and everything in the Pod have exited. */
+  readonly exited: Promise<void>;
+  readonly #droppedPorts = new DroppedPorts();
+  #networkConfig: PodNetworkConfig | undefined;
+  #lastRequestId = 0;
 
-  constructor({ command, program, onCall, onDatagrams }: PodStart) {
-    this.#onCall = onCall;
+  constructor({ command, program, onConnection, onDatagrams }: PodProcessOptions) {
+    this.#onConnection = onConnection;
     this.#onDatagrams = onDatagrams;
     this.#child = startShim(command, program);
     this.ready = new Promise((resolve, reject) => {
-      let said = '';
+      let stderr = '';
       this.#child.stderr!.on('data', (chunk) => {
-        said = `${said}${chunk}`.slice(-2000);
+        stderr = `${stderr}${chunk}`.slice(-2000);
       });
-      this.#child.on('message', (news: PodNews, stream) => {
-        if (news.news === 'ready') resolve();
-        else this.#hear(news, stream as Socket | undefined);
+      this.#child.on('message', (event: ShimEvent, stream) => {
+        if (event.type === 'ready') resolve();
+        else this.#handleEvent(event, stream as Socket | undefined);
       });
-      this.#child.once('close', () => reject(new Error(said.trim() || 'it exited immediately')));
+      this.#child.once('close', () => reject(new Error(stderr.trim() || 'it exited immediately')));
     });
     this.ready.catch(() => {});
-    this.gone = new Promise((resolve) => {
-      const end = () => {
-        this.#forgetAll();
+    this.exited = new Promise((resolve) => {
+      const onExit = () => {
+        this.#abortAll();
         resolve();
       };
-      this.#child.once('exit', end);
-      this.#child.once('error', end);
+      this.#child.once('exit', onExit);
+      this.#child.once('error', onExit);
     });
   }
 
-  /** False once it has ended, also if something in the Pod has killed it. */
-  get lives(): boolean {
+  /** False once the shim has exited, even if it was killed from inside the Pod. */
+  get isAlive(): boolean {
     return this.#child.connected;
   }
 
-  /** Its first process, as this computer numbers it; undefined if it could not start. */
+  /** The host PID of the Pod's first process, or undefined if it failed to spawn. */
   get pid(): number | undefined {
     return this.#child.pid;
   }
 
-  /** Makes the files of a container, before anything runs in it. */
-  furnish(room: Rootfs): void {
-    this.#send({ do: 'furnish', ...room });
+  /** Creates a container's rootfs. Call this before running anything in the container. */
+  furnish(rootfs: Rootfs): void {
+    this.#send({ do: 'furnish', ...rootfs });
   }
 
-  /** Gives a container that runs other files. */
-  refurnish(room: string, files: ContainerFiles): void {
-    this.#send({ do: 'refurnish', room, ...files });
+  /** Updates the mounted files of a running container. */
+  refreshFiles(container: string, files: ContainerFiles): void {
+    this.#send({ do: 'refurnish', container, ...files });
   }
 
-  /** Starts a command in a container's files. Rejects when there is no such program. */
+  /** Starts a command in a container. Rejects if the program doesn't exist. */
   async run(command: Command): Promise<RunningCommand> {
-    const id = ++this.#asked;
-    let lastWords: string | undefined;
+    const id = ++this.#lastRequestId;
+    let terminationMessage: string | undefined;
     const exitCode = new Promise<number>((resolve) =>
-      this.#ends.set(id, (code, message) => {
-        lastWords = message;
+      this.#exitHandlers.set(id, (code, message) => {
+        terminationMessage = message;
         resolve(code);
       }),
     );
-    const { stdin, stdout, stderr, pid = 0 } = await this.#ask(id, { do: 'run', id, ...command });
+    const {
+      stdin,
+      stdout,
+      stderr,
+      pid = 0,
+    } = await this.#request(id, { do: 'run', id, ...command });
     return {
       pid,
       exitCode,
-      lastWords: () => lastWords,
-      // A command can have ended before this end of it arrives.
+      getTerminationMessage: () => terminationMessage,
+      // The command may exit before its stdin arrives here.
       stdin: stdin ?? new PassThrough().resume(),
       stdout: stdout!,
       ...(stderr && { stderr }),
@@ -142,120 +152,128 @@ export class PodProcess {
     };
   }
 
-  /** Connects with a port of the Pod, whose program sees the address `caller`. */
+  /** Connects to a port in the Pod. The server sees `caller` as the source address. */
   async dial(port: number, caller?: string): Promise<Socket> {
-    const id = ++this.#asked;
-    const { stdout } = await this.#ask(id, { do: 'dial', id, port, ...(caller && { caller }) });
+    const id = ++this.#lastRequestId;
+    const { stdout } = await this.#request(id, { do: 'dial', id, port, ...(caller && { caller }) });
     if (stdout) return stdout;
     throw new Error('the connection was closed immediately');
   }
 
-  /** A socket from which datagrams reach the Pod at 127.0.0.1. It is closed when the Pod has gone. */
+  /** Returns a UDP socket that reaches the Pod at 127.0.0.1. It's closed when the Pod is gone. */
   async dialDatagrams(caller?: string): Promise<UdpSocket> {
-    const id = ++this.#asked;
-    const { stdout } = await this.#ask(id, { do: 'dial-datagrams', id, ...(caller && { caller }) });
-    return this.#keepDatagrams(stdout as unknown as UdpSocket);
+    const id = ++this.#lastRequestId;
+    const { stdout } = await this.#request(id, {
+      do: 'dial-datagrams',
+      id,
+      ...(caller && { caller }),
+    });
+    return this.#trackUdpSocket(stdout as unknown as UdpSocket);
   }
 
-  /** Tells the Pod whom it can reach, and by which names. */
-  know(surroundings: Surroundings): void {
-    this.#surroundings = surroundings;
-    this.#silentDoors.keep(this.lives ? surroundings.doors : []);
-    this.#send({ do: 'know', ...surroundings });
+  /** Sends the shim the Pod's current peers and DNS configuration. */
+  updateNetwork(config: PodNetworkConfig): void {
+    this.#networkConfig = config;
+    this.#droppedPorts.retain(this.isAlive ? config.peers : []);
+    this.#send({ do: 'know', ...config });
   }
 
-  /** Ends it with all that runs in it. */
-  end(): Promise<void> {
-    // Its keeper ends when the channel closes, and takes everything along, with and without walls.
+  /** Stops the shim and everything running in the Pod. */
+  stop(): Promise<void> {
+    // When the channel closes, the shim kills all commands and exits, with or without isolation.
     if (this.#child.connected) this.#child.disconnect();
-    // On a busy machine it may not get to that. Without walls, what it has started would outlive it.
-    const late = setTimeout(() => killTree(this.pid!), 2000);
-    return this.gone.finally(() => clearTimeout(late));
+    // On a busy host the shim may not react in time. Without isolation, its children would outlive
+    // it.
+    const killTimer = setTimeout(() => killTree(this.pid!), 2000);
+    return this.exited.finally(() => clearTimeout(killTimer));
   }
 
-  #ask(id: number, order: PodOrder): Promise<Found> {
+  #request(id: number, request: ShimRequest): Promise<ShimResponse> {
     return new Promise((resolve, reject) => {
-      const streams: Found = {};
-      const answer = (news: PodNews, stream?: Socket) => {
+      const streams: ShimResponse = {};
+      const handleResponse = (event: ShimEvent, stream?: Socket) => {
         if (stream) resolve({ stdout: stream });
-        else resolve({ ...streams, ...(news.news === 'running' && { pid: news.pid }) });
+        else resolve({ ...streams, ...(event.type === 'running' && { pid: event.pid }) });
       };
-      this.#questions.set(id, { streams, resolve: answer, reject });
-      this.#send(order);
+      this.#pending.set(id, { streams, resolve: handleResponse, reject });
+      this.#send(request);
     });
   }
 
-  #send(order: PodOrder): void {
-    if (this.#child.connected) this.#child.send(order, () => {});
-    else if ('id' in order) this.#fail(order.id, gone);
+  #send(request: ShimRequest): void {
+    if (this.#child.connected) this.#child.send(request, () => {});
+    else if ('id' in request) this.#fail(request.id, podStoppedError);
   }
 
-  #hear(news: PodNews, stream?: Socket): void {
-    // Who has called can have hung up before the connection arrives.
-    if (!stream && (news.news === 'calls' || news.news === 'datagrams')) return;
-    if (news.news === 'datagrams') {
-      const { news: _, ...door } = news;
-      this.#onDatagrams(door, this.#keepDatagrams(stream as unknown as UdpSocket));
+  #handleEvent(event: ShimEvent, stream?: Socket): void {
+    // The client may have disconnected before its socket arrives.
+    if (!stream && (event.type === 'calls' || event.type === 'datagrams')) return;
+    if (event.type === 'datagrams') {
+      const { type: _, ...peer } = event;
+      this.#onDatagrams(peer, this.#trackUdpSocket(stream as unknown as UdpSocket));
       return;
     }
-    if (news.news === 'drops') {
-      if (stream) this.#holdSilent(news, stream as unknown as SilentSocket);
+    if (event.type === 'drops') {
+      if (stream) this.#holdDroppedPort(event, stream as unknown as SilentSocket);
       return;
     }
-    if (stream) prepare(stream);
-    if (news.news === 'calls') this.#onCall(news, stream!);
-    else if (news.news === 'ended') this.#end(news.id, news.exitCode, news.message);
-    else if (news.news === 'failed') this.#fail(news.id, new Error(news.message));
-    else if (news.news === 'stream') this.#keepStream(news.id, news.name, stream);
-    else if (news.news !== 'ready') {
-      this.#questions.get(news.id)?.resolve(news, stream);
-      this.#questions.delete(news.id);
+    if (stream) prepareStream(stream);
+    if (event.type === 'calls') this.#onConnection(event, stream!);
+    else if (event.type === 'ended') this.#handleExit(event.id, event.exitCode, event.message);
+    else if (event.type === 'failed') this.#fail(event.id, new Error(event.message));
+    else if (event.type === 'stream') this.#storeStream(event.id, event.name, stream);
+    else if (event.type !== 'ready') {
+      this.#pending.get(event.id)?.resolve(event, stream);
+      this.#pending.delete(event.id);
     }
   }
 
-  /** It can be read after the keeper's end, when its question has failed already. */
-  #keepStream(id: number, name: StreamName, stream?: Socket): void {
-    const question = this.#questions.get(id);
-    if (question) question.streams[name] = stream;
+  /** A stream may arrive after the shim has exited and its request has already failed. */
+  #storeStream(id: number, name: StreamName, stream?: Socket): void {
+    const pending = this.#pending.get(id);
+    if (pending) pending.streams[name] = stream;
     else stream?.destroy();
   }
 
-  /** If the door was allowed meanwhile, this socket has kept the shim from opening it. */
-  #holdSilent(door: PeerPort, socket: SilentSocket): void {
-    if (!this.#silentDoors.hold(door, socket)) this.know(this.#surroundings!);
+  /**
+   * If the peer was allowed in the meantime, this socket kept the shim from listening there, so
+   * resend the configuration.
+   */
+  #holdDroppedPort(peer: PeerPort, socket: SilentSocket): void {
+    if (!this.#droppedPorts.hold(peer, socket)) this.updateNetwork(this.#networkConfig!);
   }
 
-  #keepDatagrams(socket: UdpSocket): UdpSocket {
+  #trackUdpSocket(socket: UdpSocket): UdpSocket {
     socket.on('error', () => {});
     let isOpen = true;
     socket.once('close', () => {
       isOpen = false;
     });
-    // It would hold the Pod's network.
-    this.gone.then(() => isOpen && socket.close());
+    // An open socket would keep the Pod's network namespace alive.
+    this.exited.then(() => isOpen && socket.close());
     return socket;
   }
 
-  #end(id: number, exitCode: number, message?: string): void {
-    this.#ends.get(id)?.(exitCode, message);
-    this.#ends.delete(id);
+  #handleExit(id: number, exitCode: number, message?: string): void {
+    this.#exitHandlers.get(id)?.(exitCode, message);
+    this.#exitHandlers.delete(id);
   }
 
   #fail(id: number, error: Error): void {
-    this.#questions.get(id)?.reject(error);
-    this.#questions.delete(id);
-    this.#ends.delete(id);
+    this.#pending.get(id)?.reject(error);
+    this.#pending.delete(id);
+    this.#exitHandlers.delete(id);
   }
 
-  #forgetAll(): void {
-    this.#silentDoors.keep([]);
-    for (const id of [...this.#questions.keys()]) this.#fail(id, gone);
-    for (const id of [...this.#ends.keys()]) this.#end(id, 137);
+  #abortAll(): void {
+    this.#droppedPorts.retain([]);
+    for (const id of [...this.#pending.keys()]) this.#fail(id, podStoppedError);
+    for (const id of [...this.#exitHandlers.keys()]) this.#handleExit(id, 137);
   }
 }
 
-function startShim([program, ...args]: readonly string[], ours: string): ChildProcess {
-  const file = openSync(ours, 'r');
+function startShim([program, ...args]: readonly string[], bundlePath: string): ChildProcess {
+  const file = openSync(bundlePath, 'r');
   try {
     return spawn(program!, args, {
       stdio: ['ignore', 'ignore', 'pipe', 'ipc', file],
@@ -267,8 +285,8 @@ function startShim([program, ...args]: readonly string[], ours: string): ChildPr
   }
 }
 
-/** A stream of the Pod's: one side can end while the other still speaks, and a broken one is only over. */
-function prepare(stream: Socket): void {
+/** Allows half-close on a stream from the Pod, and treats an error as the end of the stream. */
+function prepareStream(stream: Socket): void {
   stream.allowHalfOpen = true;
   stream.on('error', () => {});
 }

@@ -1,38 +1,46 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Usage } from '../machine.ts';
-import { type ProcessEntry, processTable, readStat, treeOf } from '../shim/process-table.ts';
+import {
+  getProcessTree,
+  listProcesses,
+  type ProcessEntry,
+  readStat,
+} from '../shim/process-table.ts';
 
-/** What a process of a Pod uses. Memory that it shares with others does not count, and its children that have ended do. */
+/**
+ * The resource usage of a process in a Pod. It excludes memory shared with other processes, and
+ * includes children that have exited.
+ */
 export interface ProcessUsage extends ProcessEntry, Usage {
-  /** Its number in its Pod. */
+  /** The PID inside the Pod. */
   readonly inner: number;
 }
 
-/** Gives a process of this computer and all that it started. */
+/** Returns a host process and all its descendants. */
 export type ReadTree = (root: number) => ProcessUsage[];
 
-/** The way to look at processes, for one look at many Pods. */
-export function openProcesses(): ReadTree {
+/** Creates a reader for process trees, to be used for one measurement of many Pods. */
+export function createTreeReader(): ReadTree {
   if (!existsSync('/proc/self/stat')) {
-    const table = askPs();
-    return (root) => treeOf(root, table);
+    const table = readUsageFromPs();
+    return (root) => getProcessTree(root, table);
   }
   if (existsSync(`/proc/self/task/${process.pid}/children`))
     return (root) => listTree(root).flatMap(readUsage);
-  // Not every kernel tells the children of a process.
-  const table = processTable();
-  return (root) => treeOf(root, table).flatMap(({ pid }) => readUsage(pid));
+  // Not every kernel provides the `children` file.
+  const table = listProcesses();
+  return (root) => getProcessTree(root, table).flatMap(({ pid }) => readUsage(pid));
 }
 
-/** Only the Pods' own processes are read: this computer can have thousands. */
+/** Walks only the Pod's own processes, because the host may have thousands. */
 function listTree(root: number): number[] {
   const tree = [root];
   for (const pid of tree) tree.push(...listChildren(pid));
   return tree;
 }
 
-/** Each thread has the children that it has started. */
+/** Children are listed under the thread that started them. */
 function listChildren(pid: number): number[] {
   const folder = `/proc/${pid}/task`;
   return readOr(() => readdirSync(folder), []).flatMap((thread) => {
@@ -47,13 +55,13 @@ function readUsage(pid: number): ProcessUsage[] {
     const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
     const sizes = Array.from(status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB/gm), ([, kB]) => kB);
-    // Its numbers, from the outermost space of processes to its own.
-    const inner = /^NSpid:.*?(\d+)$/m.exec(status)?.[1] ?? pid;
+    // NSpid lists the PIDs from the outermost namespace to the innermost.
+    const podPid = /^NSpid:.*?(\d+)$/m.exec(status)?.[1] ?? pid;
     return [
       {
         pid,
         parent: Number(fields[1]),
-        inner: Number(inner),
+        inner: Number(podPid),
         cpuSeconds: ticks / 100,
         memoryBytes: sizes.reduce((sum, kB) => sum + Number(kB) * 1024, 0),
       },
@@ -61,16 +69,16 @@ function readUsage(pid: number): ProcessUsage[] {
   }, []);
 }
 
-/** It can have ended since it was found. */
-function readOr<T>(read: () => T, otherwise: T): T {
+/** The process may have exited since it was listed. */
+function readOr<T>(read: () => T, fallback: T): T {
   try {
     return read();
   } catch {
-    return otherwise;
+    return fallback;
   }
 }
 
-function askPs(): ProcessUsage[] {
+function readUsageFromPs(): ProcessUsage[] {
   const { stdout, status } = spawnSync('ps', ['-axo', 'pid=,ppid=,rss=,time='], {
     encoding: 'utf8',
   });

@@ -1,29 +1,33 @@
 import { formatPeerPort } from '../network/format-peer-port.ts';
 import type { PeerPort } from '../shim/messages.ts';
 
-/** A socket that listens, and from which nobody accepts. */
+/** A listening socket that nothing accepts connections from. */
 export interface SilentSocket {
   close(): void;
 }
 
-/** Holds the sockets of one Pod's dropped doors. The shim cannot, because Node accepts each connection of a server. */
-export class SilentDoors {
+/**
+ * Holds the listening sockets of the peers that a NetworkPolicy blocks for one Pod, so that
+ * handshakes go unanswered. The shim can't hold them, because a Node.js server accepts every
+ * connection.
+ */
+export class DroppedPorts {
   readonly #held = new Map<string, SilentSocket>();
-  #wanted = new Set<string>();
+  #blocked = new Set<string>();
 
-  /** False if the door is not dropped any more. The socket is closed then. */
-  hold(door: PeerPort, socket: SilentSocket): boolean {
-    const isWanted = this.#wanted.has(formatPeerPort(door));
-    if (isWanted) this.#held.set(formatPeerPort(door), socket);
+  /** Keeps the socket if the peer is still blocked. Otherwise closes it and returns false. */
+  hold(peer: PeerPort, socket: SilentSocket): boolean {
+    const isBlocked = this.#blocked.has(formatPeerPort(peer));
+    if (isBlocked) this.#held.set(formatPeerPort(peer), socket);
     else socket.close();
-    return isWanted;
+    return isBlocked;
   }
 
-  /** Closes all sockets but those of the dropped ones among these doors. */
-  keep(doors: readonly PeerPort[]): void {
-    this.#wanted = new Set(doors.filter(({ isDropped }) => isDropped).map(formatPeerPort));
+  /** Closes every socket except those of the blocked peers in this list. */
+  retain(peers: readonly PeerPort[]): void {
+    this.#blocked = new Set(peers.filter(({ isDropped }) => isDropped).map(formatPeerPort));
     for (const [name, socket] of this.#held)
-      if (!this.#wanted.has(name)) {
+      if (!this.#blocked.has(name)) {
         socket.close();
         this.#held.delete(name);
       }

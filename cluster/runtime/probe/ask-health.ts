@@ -1,14 +1,15 @@
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node:http2';
 import type { Dialer } from './dialer.ts';
-import { healthPath, readAnswer, writeQuestion } from './health-message.ts';
+import { decodeHealthResponse, encodeHealthRequest, healthPath } from './health-message.ts';
 
-const unimplemented = 12;
+const unimplementedCode = 12;
 
 /**
- * Asks a server over gRPC whether a service is well; '' is the server as a whole. Rejects, in the words of a kubelet, if it is not.
+ * Runs a gRPC health check for a service, or for the whole server if `service` is ''. Rejects with
+ * the kubelet's message if it's unhealthy.
  * Upstream: kubernetes pkg/probe/grpc/grpc.go.
  */
-export async function askHealth(
+export async function probeGrpc(
   service: string,
   { address, dial }: Dialer,
   timeoutMs: number,
@@ -17,48 +18,50 @@ export async function askHealth(
     throw new Error(`error: failed to connect service at "${address}": ${message}`);
   });
   const session = connect(`http://${address}`, { createConnection: () => socket });
-  const late = new Error(`timeout: health rpc did not complete within ${timeoutMs / 1000}s`);
-  const timer = setTimeout(() => session.destroy(late), timeoutMs);
+  const timeoutError = new Error(
+    `timeout: health rpc did not complete within ${timeoutMs / 1000}s`,
+  );
+  const timer = setTimeout(() => session.destroy(timeoutError), timeoutMs);
   try {
-    const answer = await ask(session, service);
-    if (answer !== 'SERVING') throw new Error(`service unhealthy (responded with "${answer}")`);
+    const status = await requestHealth(session, service);
+    if (status !== 'SERVING') throw new Error(`service unhealthy (responded with "${status}")`);
   } finally {
     clearTimeout(timer);
     session.destroy();
   }
 }
 
-function ask(session: ClientHttp2Session, service: string): Promise<string> {
+function requestHealth(session: ClientHttp2Session, service: string): Promise<string> {
   return new Promise((resolve, reject) => {
-    const fail = (why: string) => reject(new Error(`error: health rpc probe failed: ${why}`));
+    const fail = (reason: string) => reject(new Error(`error: health rpc probe failed: ${reason}`));
     session.once('error', reject);
     session.once('close', () => fail('the server closed the connection'));
-    const asked = session.request({
+    const call = session.request({
       ':method': 'POST',
       ':path': healthPath,
       'content-type': 'application/grpc',
       'user-agent': 'kube-probe/1.32',
       te: 'trailers',
     });
-    const refuse = (headers: IncomingHttpHeaders) => {
-      const why = explainRefusal(headers);
-      if (why !== undefined) reject(new Error(why));
+    const rejectOnError = (headers: IncomingHttpHeaders) => {
+      const reason = describeGrpcError(headers);
+      if (reason !== undefined) reject(new Error(reason));
     };
-    // A refusal without a message comes with the first headers.
-    asked.once('response', refuse).once('trailers', refuse);
-    asked.on('error', ({ message }) => fail(message));
+    // An error without a body arrives in the initial headers instead of the trailers.
+    call.once('response', rejectOnError).once('trailers', rejectOnError);
+    call.on('error', ({ message }) => fail(message));
     const chunks: Buffer[] = [];
-    asked.on('data', (chunk) => chunks.push(chunk));
-    asked.once('end', () => resolve(readAnswer(Buffer.concat(chunks))));
-    asked.end(writeQuestion(service));
+    call.on('data', (chunk) => chunks.push(chunk));
+    call.once('end', () => resolve(decodeHealthResponse(Buffer.concat(chunks))));
+    call.end(encodeHealthRequest(service));
   });
 }
 
-/** Undefined: it is none. */
-function explainRefusal(headers: IncomingHttpHeaders): string | undefined {
+/** Describes a gRPC error status, or returns undefined if the status is OK. */
+function describeGrpcError(headers: IncomingHttpHeaders): string | undefined {
   const { 'grpc-status': code = 0, 'grpc-message': message = '' } = headers;
   if (Number(code) === 0) return undefined;
-  return Number(code) === unimplemented
+  return Number(code) === unimplementedCode
     ? `error: this server does not implement the grpc health protocol (grpc.health.v1.Health): ${message}`
     : `error: health rpc probe failed: rpc error: code = ${code} desc = ${message}`;
 }

@@ -1,14 +1,14 @@
 import type { Container } from 'course/kit';
 
-/** A container's ports, by which a probe can name them. */
+/** A container's ports, which probes can refer to by name. */
 export type Ports = Container['ports'];
 
-/** The number of a port that a probe names. Throws if the container has no such port. */
-export function findPort(ports: Ports = [], wanted: string | number): number {
-  const number = Number(wanted);
+/** Resolves a probe's port name or number. Throws if the container has no port with that name. */
+export function findPort(ports: Ports = [], portOrName: string | number): number {
+  const number = Number(portOrName);
   if (Number.isInteger(number) && number > 0) return number;
-  const port = ports.find(({ name }) => name === wanted);
-  // The words of kubernetes pkg/probe/util.go, ResolveContainerPort.
-  if (!port) throw new Error(`couldn't find port: ${wanted}`);
+  const port = ports.find(({ name }) => name === portOrName);
+  // Upstream: kubernetes pkg/probe/util.go, ResolveContainerPort.
+  if (!port) throw new Error(`couldn't find port: ${portOrName}`);
   return port.containerPort;
 }

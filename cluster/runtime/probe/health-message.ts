@@ -1,31 +1,34 @@
-/** Where a server tells its health over gRPC. */
+/** The path of the gRPC health check method. */
 export const healthPath = '/grpc.health.v1.Health/Check';
 
-/** Before each message of gRPC stand a 0 (it is not compressed) and its length, in five bytes together. */
+/** Each gRPC message has a five-byte prefix: a compression flag (0 here) and the length. */
 const prefixBytes = 5;
 
-/** The question for a service: field 1 is its name. Upstream: grpc-proto grpc/health/v1/health.proto. */
-export function writeQuestion(service: string): Buffer {
+/**
+ * Encodes a HealthCheckRequest, whose field 1 is the service name. Upstream: grpc-proto
+ * grpc/health/v1/health.proto.
+ */
+export function encodeHealthRequest(service: string): Buffer {
   const name = Buffer.from(service);
   if (name.length === 0) return addPrefix([]);
   if (name.length < 0x80) return addPrefix([0x0a, name.length, ...name]);
-  // Seven bits of a number stand in each byte, and the highest one says that more follow.
+  // A varint stores seven bits per byte. The high bit means that more bytes follow.
   return addPrefix([0x0a, (name.length & 0x7f) | 0x80, name.length >> 7, ...name]);
 }
 
-/** The service that a question names; '' for the server as a whole. */
-export function readQuestion(bytes: Buffer): string {
+/** Returns the service name in a HealthCheckRequest, or '' for the whole server. */
+export function decodeHealthRequest(bytes: Buffer): string {
   const field = bytes.subarray(prefixBytes);
   return field.subarray(field[1]! < 0x80 ? 2 : 3).toString();
 }
 
-/** The answer: field 1 is 1 for a service that is well, and 2 for one that is not. */
-export function writeAnswer(isWell: boolean): Buffer {
-  return addPrefix([0x08, isWell ? 1 : 2]);
+/** Encodes a HealthCheckResponse, whose field 1 is 1 (SERVING) or 2 (NOT_SERVING). */
+export function encodeHealthResponse(isServing: boolean): Buffer {
+  return addPrefix([0x08, isServing ? 1 : 2]);
 }
 
-/** `SERVING`, `NOT_SERVING` and so on. */
-export function readAnswer(bytes: Buffer): string {
+/** Returns the status in a HealthCheckResponse, such as `SERVING` or `NOT_SERVING`. */
+export function decodeHealthResponse(bytes: Buffer): string {
   const names = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'];
   return names[bytes[prefixBytes + 1] ?? 0] ?? 'UNKNOWN';
 }

@@ -4,10 +4,11 @@ import { startTls } from '../network/start-tls.ts';
 import type { Dialer } from './dialer.ts';
 
 /**
- * Asks for a page. Everything from 200 to 399 is a yes; the body of a no is not shown.
- * Upstream: kubernetes pkg/probe/http/http.go. Redirects are not followed.
+ * Runs an HTTP probe. Statuses from 200 to 399 succeed. Redirects aren't followed, and the body of
+ * a failure isn't reported.
+ * Upstream: kubernetes pkg/probe/http/http.go.
  */
-export async function requestPage(
+export async function probeHttp(
   { path = '/', scheme = 'HTTP', host, httpHeaders = [] }: HTTPGetAction,
   { address, dial }: Dialer,
   timeoutMs: number,
@@ -15,13 +16,13 @@ export async function requestPage(
   const secure = scheme === 'HTTPS';
   const url = `${scheme.toLowerCase()}://${address}${path.startsWith('/') ? '' : '/'}${path}`;
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
-  const end = AbortSignal.timeout(timeoutMs);
+  const deadline = AbortSignal.timeout(timeoutMs);
   try {
-    const plain = await dial();
-    const socket = secure ? startTls(plain, { rejectUnauthorized: false }) : plain;
-    const asked = request(url.replace(/^https/, 'http'), {
+    const connection = await dial();
+    const socket = secure ? startTls(connection, { rejectUnauthorized: false }) : connection;
+    const httpRequest = request(url.replace(/^https/, 'http'), {
       createConnection: () => socket,
-      signal: end,
+      signal: deadline,
       headers: {
         host: host ?? address,
         'user-agent': 'kube-probe/1.32',
@@ -30,23 +31,26 @@ export async function requestPage(
         ...headers,
       },
     });
-    const status = await statusOf(asked);
+    const status = await sendForStatus(httpRequest);
     socket.destroy();
     if (status < 200 || status >= 400)
-      throw new Refusal(`HTTP probe failed with statuscode: ${status}`);
+      throw new BadStatusError(`HTTP probe failed with statuscode: ${status}`);
   } catch (error) {
-    if (error instanceof Refusal) throw error;
-    const late = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
-    throw new Error(`Get "${url}": ${end.aborted ? late : (error as Error).message}`);
+    if (error instanceof BadStatusError) throw error;
+    const timeoutMessage =
+      'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+    throw new Error(
+      `Get "${url}": ${deadline.aborted ? timeoutMessage : (error as Error).message}`,
+    );
   }
 }
 
-class Refusal extends Error {}
+class BadStatusError extends Error {}
 
-function statusOf(asked: ClientRequest): Promise<number> {
+function sendForStatus(httpRequest: ClientRequest): Promise<number> {
   return new Promise((resolve, reject) => {
-    asked.once('response', ({ statusCode }) => resolve(statusCode!));
-    asked.on('error', reject);
-    asked.end();
+    httpRequest.once('response', ({ statusCode }) => resolve(statusCode!));
+    httpRequest.on('error', reject);
+    httpRequest.end();
   });
 }

@@ -1,96 +1,103 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Command, Rootfs } from './messages.ts';
-import { closeWriteEnds, makeOutputPipes } from './output-pipe.ts';
-import { processTable, treeOf } from './process-table.ts';
+import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
+import { getProcessTree, listProcesses } from './process-table.ts';
 import { enterRootfs } from './rootfs/enter.ts';
 import { findProgram } from './rootfs/find-program.ts';
 import { readLastWords } from './rootfs/last-words.ts';
 import { type Place, roomFolder } from './rootfs/place.ts';
 import { killTree, sendSignal } from './send-signal.ts';
-import { tell } from './tell.ts';
+import { sendEvent } from './tell.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
 
-/** So long a terminal can take to be there, and so often it is looked for. */
-const [longestStartMs, retryMs] = [5000, 100];
+/** How long to keep trying to resize a terminal that's still starting, and how often. */
+const [terminalStartTimeoutMs, retryMs] = [5000, 100];
 
-/** The commands that run in a Pod: its containers, and what people run in them. */
+/** Manages the processes in a Pod: its containers, and commands run in them with exec. */
 export class Commands {
   readonly #running = new Map<number, ChildProcess>();
-  readonly #resizing = new Map<number, NodeJS.Timeout>();
-  readonly #place: Place;
+  readonly #resizeTimers = new Map<number, NodeJS.Timeout>();
+  readonly #layout: Place;
 
-  constructor(place: Place) {
-    this.#place = place;
+  constructor(layout: Place) {
+    this.#layout = layout;
   }
 
   /** Starts a command and hands its streams to the daemon. */
-  run(id: number, room: Rootfs, wish: Command): void {
-    findProgram(this.#place, room, wish);
-    const { command, env, folder, terminal } = wish;
-    const wanted = terminal ? withTerminal(command) : command;
-    const [program, ...args] = enterRootfs(this.#place, room, folder, wanted);
-    const pipes = makeOutputPipes(this.#place.home, terminal ? 1 : 2);
+  run(id: number, rootfs: Rootfs, options: Command): void {
+    findProgram(this.#layout, rootfs, options);
+    const { command, env, folder, terminal } = options;
+    const fullCommand = terminal ? withTerminal(command) : command;
+    const [program, ...args] = enterRootfs(this.#layout, rootfs, folder, fullCommand);
+    const pipes = createOutputPipes(this.#layout.home, terminal ? 1 : 2);
     const [out, err = out] = pipes;
     const child = spawn(program!, args, {
       stdio: ['pipe', out?.writeEnd ?? 'pipe', err?.writeEnd ?? 'pipe'],
       env,
-      // A group of its own, so that it can be ended with all that it started.
+      // Use a separate process group, so that it can be killed with all its children.
       detached: true,
-      cwd: this.#place.system ? '/' : roomFolder(this.#place, room.room),
+      cwd: this.#layout.system ? '/' : roomFolder(this.#layout, rootfs.container),
     });
     closeWriteEnds(pipes);
-    child.once('error', ({ message }) => tell({ news: 'failed', id, message }));
+    child.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
     if (child.pid === undefined) return;
     this.#running.set(id, child);
     child.once('exit', (code, signal) =>
-      this.#ended(id, code ?? 128 + constants.signals[signal!], readLastWords(this.#place, room)),
+      this.#handleExit(
+        id,
+        code ?? 128 + constants.signals[signal!],
+        readLastWords(this.#layout, rootfs),
+      ),
     );
     const { stdin, stdout, stderr } = child;
-    // Node closes or empties them when the command ends, and the daemon may not have them by then.
+    // Node closes or drains these streams when the command exits, possibly before the daemon has
+    // them.
     Object.assign(child, { stdin: null, stdout: null, stderr: null, stdio: [] });
-    tell({ news: 'stream', id, name: 'stdin' }, stdin as never);
-    tell({ news: 'stream', id, name: 'stdout' }, out?.reader ?? (stdout as never));
-    if (!terminal) tell({ news: 'stream', id, name: 'stderr' }, err?.reader ?? (stderr as never));
-    tell({ news: 'running', id, pid: child.pid });
+    sendEvent({ type: 'stream', id, name: 'stdin' }, stdin as never);
+    sendEvent({ type: 'stream', id, name: 'stdout' }, out?.reader ?? (stdout as never));
+    if (!terminal)
+      sendEvent({ type: 'stream', id, name: 'stderr' }, err?.reader ?? (stderr as never));
+    sendEvent({ type: 'running', id, pid: child.pid });
   }
 
-  /** SIGTERM goes to the command alone, as a container's runtime does it. */
+  /** Sends a signal. As in a container runtime, SIGTERM goes only to the main process. */
   signal(id: number, signal: 'SIGTERM' | 'SIGKILL'): void {
     const pid = this.#running.get(id)?.pid;
     if (pid === undefined) return;
     if (signal === 'SIGKILL') killTree(pid);
-    else sendSignal(this.#findMain(pid), signal);
+    else sendSignal(this.#findMainPid(pid), signal);
   }
 
-  /** kubectl tells the size at once, when the terminal is only being made. */
+  /** Resizes the terminal. Retries, because kubectl sends the size before the terminal exists. */
   resize(id: number, columns: number, rows: number): void {
-    clearTimeout(this.#resizing.get(id));
-    const tryFor = (ms: number) => {
+    clearTimeout(this.#resizeTimers.get(id));
+    const tryResize = (remainingMs: number) => {
       const pid = this.#running.get(id)?.pid;
-      if (pid === undefined || resizeTerminal(treeOf(pid, processTable()), columns, rows)) return;
-      if (ms > 0) this.#resizing.set(id, setTimeout(tryFor, retryMs, ms - retryMs));
+      if (pid === undefined || resizeTerminal(getProcessTree(pid, listProcesses()), columns, rows))
+        return;
+      if (remainingMs > 0)
+        this.#resizeTimers.set(id, setTimeout(tryResize, retryMs, remainingMs - retryMs));
     };
-    tryFor(longestStartMs);
+    tryResize(terminalStartTimeoutMs);
   }
 
-  /** Ends everything. */
-  endAll(): void {
+  killAll(): void {
     for (const { pid } of this.#running.values()) killTree(pid!);
   }
 
-  /** Inside walls the first process is only the door. */
-  #findMain(pid: number): number {
-    return (this.#place.system && treeOf(pid, processTable())[1]?.pid) || pid;
+  /** With isolation, the first process is bubblewrap and the command is its child. */
+  #findMainPid(pid: number): number {
+    return (this.#layout.system && getProcessTree(pid, listProcesses())[1]?.pid) || pid;
   }
 
-  /** What a command has left behind ends with it, as a container's processes do. */
-  #ended(id: number, exitCode: number, message: string): void {
+  /** Kills any processes that the command left behind, as happens when a container exits. */
+  #handleExit(id: number, exitCode: number, message: string): void {
     const { pid } = this.#running.get(id)!;
     this.#running.delete(id);
-    clearTimeout(this.#resizing.get(id));
-    this.#resizing.delete(id);
+    clearTimeout(this.#resizeTimers.get(id));
+    this.#resizeTimers.delete(id);
     sendSignal(-pid!, 'SIGKILL');
-    tell({ news: 'ended', id, exitCode, ...(message && { message }) });
+    sendEvent({ type: 'ended', id, exitCode, ...(message && { message }) });
   }
 }

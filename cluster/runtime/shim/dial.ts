@@ -1,34 +1,38 @@
 import { createSocket } from 'node:dgram';
 import { connect, type NetConnectOpts } from 'node:net';
 import { findLeasedPort } from './leased-port.ts';
-import type { PodOrder } from './messages.ts';
+import type { ShimRequest } from './messages.ts';
 import type { Place } from './rootfs/place.ts';
-import { tell, tellDatagrams } from './tell.ts';
+import { sendEvent, sendUdpSocket } from './tell.ts';
 
-/** Connects with a port of the Pod and hands the connection to the daemon. */
-export function dial(place: Place, order: Extract<PodOrder, { do: 'dial' }>): void {
-  const { id } = order;
-  const stream = connect(addressOf(place, order));
-  // Nothing may be read here: the daemon wants the first byte, too.
+/** Connects to a port in the Pod and hands the connection to the daemon. */
+export function dial(layout: Place, request: Extract<ShimRequest, { do: 'dial' }>): void {
+  const { id } = request;
+  const stream = connect(resolveAddress(layout, request));
+  // Don't read anything here, or the daemon would miss those bytes.
   stream.pause();
-  stream.once('connect', () => tell({ news: 'connected', id }, stream));
-  stream.once('error', ({ message }) => tell({ news: 'failed', id, message }));
+  stream.once('connect', () => sendEvent({ type: 'connected', id }, stream));
+  stream.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
 }
 
-/** Hands the daemon a socket from which it can send datagrams to the programs of the Pod. */
-export function dialDatagrams({ id, caller }: Extract<PodOrder, { do: 'dial-datagrams' }>): void {
+/** Hands the daemon a UDP socket that can reach the Pod's processes. */
+export function dialDatagrams({
+  id,
+  caller,
+}: Extract<ShimRequest, { do: 'dial-datagrams' }>): void {
   const socket = createSocket('udp4');
-  socket.once('error', ({ message }) => tell({ news: 'failed', id, message }));
-  socket.bind(0, caller ?? '127.0.0.1', () => tellDatagrams({ news: 'connected', id }, socket));
+  socket.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
+  socket.bind(0, caller ?? '127.0.0.1', () => sendUdpSocket({ type: 'connected', id }, socket));
 }
 
 /**
- * Without walls, supplied web servers listen on a socket file in the Pod's folder, so that many can have the same port. Databases lease one.
- * The port itself could belong to any program of this computer, which must not be taken for this Pod.
+ * Resolves a Pod port to a socket address. Without isolation, built-in web servers listen on a Unix
+ * socket in the Pod's directory so that several Pods can use the same port, and databases lease a
+ * host port. The port number itself isn't used, because it could belong to any process on the host.
  */
-function addressOf(
+function resolveAddress(
   { system, home }: Place,
-  { port, caller }: Extract<PodOrder, { do: 'dial' }>,
+  { port, caller }: Extract<ShimRequest, { do: 'dial' }>,
 ): NetConnectOpts {
   if (system) return { host: '127.0.0.1', port, ...(caller && { localAddress: caller }) };
   const leased = findLeasedPort(home, port);

@@ -1,27 +1,33 @@
 import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { PeerPort } from './messages.ts';
-import { tell } from './tell.ts';
+import { sendEvent } from './tell.ts';
 
-/** The socket file in a Pod's folder through which our programs call others, where the Pod has no network of its own. */
+/**
+ * The Unix socket in a Pod's directory that built-in programs use to reach peers when the Pod has
+ * no network of its own.
+ */
 export const gatewayFile = 'gateway';
 
-/** A caller says `ADDRESS PORT`. If that is a door, it gets one byte, and the daemon gets the connection. Else it is closed. */
+/**
+ * Listens on the gateway socket. A client sends `ADDRESS PORT`. If that's a known peer, the client
+ * gets one byte back and the connection is handed to the daemon. Otherwise it's closed.
+ */
 export function openGateway(listPeerPorts: () => readonly PeerPort[]): void {
   rmSync(gatewayFile, { force: true });
   const server = createServer({ allowHalfOpen: true }, (stream) => {
     stream.on('error', () => {});
     stream.once('end', () => stream.destroy());
-    stream.once('data', (words) => {
-      const [address, port] = String(words).split(' ');
-      const door = listPeerPorts().find(
+    stream.once('data', (header) => {
+      const [address, port] = String(header).split(' ');
+      const peer = listPeerPorts().find(
         (each) => each.address === address && each.port === Number(port) && !each.protocol,
       );
-      if (!door) return stream.destroy();
+      if (!peer) return stream.destroy();
       stream.pause().write('+');
-      return tell({ news: 'calls', ...door }, stream);
+      return sendEvent({ type: 'calls', ...peer }, stream);
     });
   });
-  // A Pod that cannot call others can still run.
+  // The Pod can still run without a gateway.
   server.on('error', () => {}).listen(gatewayFile);
 }

@@ -1,17 +1,19 @@
-// All that runs in Pods and is ours, in one file: a Pod's keeper, and the supplied programs. Each process loads only its own part,
-// because there are many of them.
+// The entry point of everything we run inside Pods: the shim and the built-in programs. There are
+// many of these processes, so each loads only the module it needs.
 
-// As in real containers. The cluster's own program lets others read nothing, and they cannot look into a Pod.
+// Use the umask of real containers. The daemon's is stricter, but other users can't look into a Pod
+// anyway.
 process.umask(0o022);
 
-const [, , what, options = '{}', ...words] = process.argv;
-const given = JSON.parse(options);
-if (what === 'web') import('./web/serve-web.ts').then(({ serveWeb }) => serveWeb(given, words));
-else if (what === 'agnhost')
-  import('./web/agnhost.ts').then(({ runAgnhost }) => runAgnhost(given, words));
-else if (what === 'client')
-  import('./clients/run-client.ts').then(({ runClient }) => runClient(words));
-else if (what === 'stress') import('./stress.ts').then(({ runStress }) => runStress(words));
-else if (what === 'lease-port')
-  import('./leased-port.ts').then(({ leasePort }) => leasePort(words[0]!));
-else import('./shim.ts').then(({ keepPod }) => keepPod(given));
+const [, , mode, options = '{}', ...args] = process.argv;
+const parsedOptions = JSON.parse(options);
+if (mode === 'web')
+  import('./web/serve-web.ts').then(({ serveWeb }) => serveWeb(parsedOptions, args));
+else if (mode === 'agnhost')
+  import('./web/agnhost.ts').then(({ runAgnhost }) => runAgnhost(parsedOptions, args));
+else if (mode === 'client')
+  import('./clients/run-client.ts').then(({ runClient }) => runClient(args));
+else if (mode === 'stress') import('./stress.ts').then(({ runStress }) => runStress(args));
+else if (mode === 'lease-port')
+  import('./leased-port.ts').then(({ leasePort }) => leasePort(args[0]!));
+else import('./shim.ts').then(({ runShim }) => runShim(parsedOptions));

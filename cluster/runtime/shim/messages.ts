@@ -1,92 +1,95 @@
 import type { ContainerFiles, MountedFile, SharedFolders } from '#small-cluster';
 
-/** What the daemon wants of a Pod's keeper. `id` comes back in all news about it. */
-export type PodOrder =
-  /** Makes the folder that a container sees as its root. */
+/** A request from the daemon to a Pod's shim. All events about a request carry its `id`. */
+export type ShimRequest =
+  /** Creates a container's rootfs. */
   | ({ readonly do: 'furnish' } & Rootfs)
-  /** The given files of a container have changed. */
-  | ({ readonly do: 'refurnish'; readonly room: string } & ContainerFiles)
+  /** Updates a container's mounted files. */
+  | ({ readonly do: 'refurnish'; readonly container: string } & ContainerFiles)
   | ({ readonly do: 'run'; readonly id: number } & Command)
   | { readonly do: 'signal'; readonly id: number; readonly signal: 'SIGTERM' | 'SIGKILL' }
   | { readonly do: 'resize'; readonly id: number; readonly columns: number; readonly rows: number }
-  /** Connects with a port on which the Pod listens. Its program sees `caller`, by default 127.0.0.1. */
+  /**
+   * Connects to a port in the Pod. The server sees `caller` as the source address, by default
+   * 127.0.0.1.
+   */
   | { readonly do: 'dial'; readonly id: number; readonly port: number; readonly caller?: string }
-  /** Wants a socket that can send datagrams to 127.0.0.1. */
+  /** Requests a UDP socket that can send to 127.0.0.1. */
   | { readonly do: 'dial-datagrams'; readonly id: number; readonly caller?: string }
-  /** Listens in the Pod's network on the addresses of others, and knows their names. */
-  | ({ readonly do: 'know' } & Surroundings);
+  /** Updates the peer addresses that the shim listens on, and the Pod's DNS files. */
+  | ({ readonly do: 'know' } & PodNetworkConfig);
 
-/** The files of one container. */
+/** Describes the file system of one container. */
 export interface Rootfs extends ContainerFiles, SharedFolders {
-  readonly room: string;
-  /** What its image brings along. The container can change it. */
+  readonly container: string;
+  /** The image's files, which the container can modify. */
   readonly image: readonly MountedFile[];
-  /** As whom its processes run. Absent: as root. */
+  /** The user that its processes run as. Defaults to root. */
   readonly user?: {
     readonly uid: number;
     readonly gid: number;
-    /** What its image calls it. Absent: nobody knows its name. */
+    /** The user's name in the image, if it has one. */
     readonly name?: string;
   };
-  /** Whether it can write only into its volumes. */
+  /** If true, the container can write only to its volumes. */
   readonly isReadOnly?: boolean;
-  /** Where its program can say why it ends: a path in the container. */
-  readonly lastWords: string;
+  /** The path in the container where it can write its termination message. */
+  readonly terminationMessagePath: string;
 }
 
-/** A command that runs in a container's room. */
+/** A command to run in a container. */
 export interface Command {
-  readonly room: string;
+  readonly container: string;
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Its working directory. */
+  /** The working directory. */
   readonly folder: string;
   readonly terminal: boolean;
 }
 
-/** Whom a Pod can reach, and by which names. */
-export interface Surroundings {
-  readonly doors: readonly PeerPort[];
-  /** Names without a name server, as /etc/hosts. */
+/** The peers that a Pod can reach, and how it resolves their names. */
+export interface PodNetworkConfig {
+  readonly peers: readonly PeerPort[];
+  /** The contents of /etc/hosts. */
   readonly hosts: string;
-  /** How programs look up names, as /etc/resolv.conf. Absent: there is no name server. */
+  /** The contents of /etc/resolv.conf. Absent if there's no DNS server. */
   readonly names?: string;
 }
 
-/** An address of somebody else that a Pod can reach. */
+/** An address and port outside the Pod that it can connect to, such as a Service or another Pod. */
 export interface PeerPort {
   readonly address: string;
   readonly port: number;
-  /** For datagrams; absent: for connections. */
+  /** Absent for TCP. */
   readonly protocol?: 'udp';
-  /** A NetworkPolicy denies each connection to it, so not even the handshake gets an answer. */
+  /** A NetworkPolicy denies all connections to it, so even the handshake goes unanswered. */
   readonly isDropped?: true;
 }
 
-/** What a Pod's keeper tells. Those marked with a stream bring one along. */
-export type PodNews =
-  | { readonly news: 'ready' }
-  /** With a stream. */
-  | { readonly news: 'stream'; readonly id: number; readonly name: StreamName }
-  /** All its streams have been sent. `pid` is its number in the Pod. */
-  | { readonly news: 'running'; readonly id: number; readonly pid: number }
+/** An event from a Pod's shim to the daemon. Some events transfer a socket. */
+export type ShimEvent =
+  | { readonly type: 'ready' }
+  /** Transfers one of the command's streams. */
+  | { readonly type: 'stream'; readonly id: number; readonly name: StreamName }
+  /** Sent after all of the command's streams. `pid` is the PID inside the Pod. */
+  | { readonly type: 'running'; readonly id: number; readonly pid: number }
   | {
-      readonly news: 'ended';
+      readonly type: 'ended';
       readonly id: number;
       readonly exitCode: number;
-      /** What it has written into its room's `lastWords`. */
+      /** The contents of the container's termination message file. */
       readonly message?: string;
     }
-  /** What was wanted cannot be had. */
-  | { readonly news: 'failed'; readonly id: number; readonly message: string }
-  /** With a stream. */
-  | { readonly news: 'connected'; readonly id: number }
-  /** With a stream: a process of the Pod has called somebody else's address. */
-  | ({ readonly news: 'calls' } & PeerPort)
-  /** With the socket that listens at a dropped door. */
-  | ({ readonly news: 'drops' } & PeerPort)
-  /** With a socket, to which processes of the Pod send datagrams for somebody else. */
-  | ({ readonly news: 'datagrams' } & PeerPort);
+  /** The request failed. */
+  | { readonly type: 'failed'; readonly id: number; readonly message: string }
+  /** Transfers the dialed socket. */
+  | { readonly type: 'connected'; readonly id: number }
+  /** Transfers a connection that a process in the Pod opened to a peer. */
+  | ({ readonly type: 'calls' } & PeerPort)
+  /** Transfers the listening socket of a blocked peer. */
+  | ({ readonly type: 'drops' } & PeerPort)
+  /** Transfers the UDP socket that receives the Pod's datagrams for a peer. */
+  | ({ readonly type: 'datagrams' } & PeerPort);
 
 /** The standard streams of a command. */
 export type StreamName = 'stdin' | 'stdout' | 'stderr';

@@ -3,21 +3,22 @@ import { closeSync, constants, openSync, unlinkSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
 
-/** A pipe for what a command prints. */
+/** A pipe for a command's output. */
 export interface OutputPipe {
   readonly reader: Socket;
-  /** For the command; close it here once the command has it. */
+  /** The descriptor for the command. Close it here once the command has been spawned. */
   readonly writeEnd: number;
 }
 
-let made = 0;
+let pipeCount = 0;
 
 /**
- * Makes pipes below a folder. Node would give a child socket pairs, and those cannot be opened by name:
- * `echo oops > /dev/stderr` has to work in a container. Gives none where this computer cannot make them.
+ * Creates named pipes in a directory, or returns an empty array if the host can't. Node would give
+ * the child socket pairs, which can't be opened by path, but `echo oops > /dev/stderr` must work in
+ * a container.
  */
-export function makeOutputPipes(folder: string, count: number): OutputPipe[] {
-  const paths = Array.from({ length: count }, () => join(folder, `pipe-${++made}`));
+export function createOutputPipes(folder: string, count: number): OutputPipe[] {
+  const paths = Array.from({ length: count }, () => join(folder, `pipe-${++pipeCount}`));
   try {
     execFileSync('mkfifo', paths, { stdio: 'ignore' });
   } catch {
@@ -33,7 +34,7 @@ function openPipe(path: string): OutputPipe {
   return { reader: new Socket({ fd, readable: true, writable: false }), writeEnd };
 }
 
-/** Closes the ends that a command has got. */
+/** Closes our copies of the descriptors that were passed to a command. */
 export function closeWriteEnds(pipes: readonly OutputPipe[]): void {
   for (const { writeEnd } of pipes) closeSync(writeEnd);
 }

@@ -2,73 +2,81 @@ import { createSocket } from 'node:dgram';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { openGateway } from './gateway.ts';
-import type { PeerPort, Surroundings } from './messages.ts';
+import type { PeerPort, PodNetworkConfig } from './messages.ts';
 import { hostsFile, type Place, resolverFile } from './rootfs/place.ts';
-import { tell, tellDatagrams, tellListening } from './tell.ts';
+import { sendEvent, sendListeningSocket, sendUdpSocket } from './tell.ts';
 
-/** The smallest that Node takes. */
+/** The smallest backlog that Node accepts. */
 const backlog = 1;
 
-/** The addresses of Services and other Pods, on which this Pod's own network answers. */
+/**
+ * Listens on the addresses of Services and other Pods inside this Pod's network, and hands the
+ * connections to the daemon.
+ */
 export class PeerListeners {
   readonly #open = new Map<string, { close(): void }>();
-  readonly #place: Place;
-  #known: readonly PeerPort[] = [];
+  readonly #layout: Place;
+  #peers: readonly PeerPort[] = [];
 
-  /** A Pod without a network of its own has one gateway for all of them. */
-  constructor(place: Place) {
-    this.#place = place;
-    if (!place.system) openGateway(() => this.#known);
+  /** A Pod without its own network uses a single gateway socket instead. */
+  constructor(layout: Place) {
+    this.#layout = layout;
+    if (!layout.system) openGateway(() => this.#peers);
   }
 
-  /** Opens new doors, closes those that are gone, and writes down the names. */
-  know({ doors, hosts, names }: Surroundings): void {
-    // Written in place: the containers have these very files.
-    writeFileSync(hostsFile(this.#place), hosts);
-    if (names) writeFileSync(resolverFile(this.#place), names);
-    this.#known = doors;
-    if (!this.#place.system) return;
+  /** Listens for new peers, stops listening for removed ones, and writes the DNS files. */
+  update({ peers, hosts, names: resolvConf }: PodNetworkConfig): void {
+    // Write in place, because containers have these files bind-mounted.
+    writeFileSync(hostsFile(this.#layout), hosts);
+    if (resolvConf) writeFileSync(resolverFile(this.#layout), resolvConf);
+    this.#peers = peers;
+    if (!this.#layout.system) return;
     const wanted = new Map(
-      doors.map((door) => [[door.address, door.port, door.protocol, door.isDropped].join(), door]),
+      peers.map((peer) => [[peer.address, peer.port, peer.protocol, peer.isDropped].join(), peer]),
     );
     for (const [key, server] of this.#open)
       if (!wanted.has(key)) {
         server.close();
         this.#open.delete(key);
       }
-    for (const [key, door] of wanted)
-      if (!this.#open.has(key) && door.protocol) this.#openForDatagrams(key, door);
-      else if (!this.#open.has(key)) this.#openDoor(key, door);
+    for (const [key, peer] of wanted)
+      if (!this.#open.has(key) && peer.protocol) this.#listenUdp(key, peer);
+      else if (!this.#open.has(key)) this.#listenTcp(key, peer);
   }
 
-  /** The daemon gets the socket, and closes it. */
-  #openForDatagrams(key: string, door: PeerPort): void {
+  /** The daemon takes over the socket and closes it. */
+  #listenUdp(key: string, peer: PeerPort): void {
     const socket = createSocket('udp4');
     this.#open.set(key, { close() {} });
-    // A program of the Pod has this port on all addresses.
+    // A process in the Pod has bound this port on all addresses.
     socket.once('error', () => this.#open.delete(key));
-    socket.bind(door.port, door.address, () =>
-      tellDatagrams({ news: 'datagrams', ...door }, socket),
+    socket.bind(peer.port, peer.address, () =>
+      sendUdpSocket({ type: 'datagrams', ...peer }, socket),
     );
   }
 
-  #openDoor(key: string, { address, port, isDropped }: PeerPort): void {
+  #listenTcp(key: string, { address, port, isDropped }: PeerPort): void {
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (stream) =>
-      tell({ news: 'calls', address, port }, stream),
+      sendEvent({ type: 'calls', address, port }, stream),
     );
-    // The daemon gets the socket of a dropped door, and closes it.
+    // For a blocked peer, the daemon takes over the socket and closes it.
     this.#open.set(key, isDropped ? { close() {} } : server);
-    // A program of the Pod has this port on all addresses: it comes first.
+    // A process in the Pod has bound this port on all addresses, and takes precedence.
     server.once('error', () => this.#open.delete(key));
     if (!isDropped) server.listen(port, address);
     else
       server.listen({ port, host: address, backlog }, () =>
-        tellListening({ news: 'drops', address, port }, server, () => fillQueue(address, port)),
+        sendListeningSocket({ type: 'drops', address, port }, server, () =>
+          fillQueue(address, port),
+        ),
       );
   }
 }
 
-/** Linux ignores new connections while the queue of a socket is full. The queue holds one more than its backlog. */
+/**
+ * Fills a socket's accept queue, which makes Linux ignore new connections. The queue holds one more
+ * than the backlog.
+ */
 function fillQueue(address: string, port: number): void {
   for (let count = 0; count <= backlog; count++) {
     const filler = connect({ host: address, port, timeout: 1000 });

@@ -1,6 +1,8 @@
-import { processTable, treeOf } from './process-table.ts';
+import { getProcessTree, listProcesses } from './process-table.ts';
 
-/** A negative number means a group of processes. What is already gone is no error. */
+/**
+ * Sends a signal, ignoring processes that are already gone. A negative PID means a process group.
+ */
 export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
@@ -9,11 +11,14 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** Kills a process with all below it. Their groups, too: a shell can start the next program while the processes are listed. */
+/**
+ * Kills a process and its descendants. Also kills their process groups, because a shell may start
+ * another program while we list processes.
+ */
 export function killTree(root: number): void {
-  const [, ...below] = treeOf(root, processTable());
-  // The root ends also where processes cannot be listed.
-  for (const pid of [root, ...below.map((each) => each.pid)]) {
+  const [, ...descendants] = getProcessTree(root, listProcesses());
+  // Always kill the root, even where processes can't be listed.
+  for (const pid of [root, ...descendants.map((each) => each.pid)]) {
     sendSignal(-pid, 'SIGKILL');
     sendSignal(pid, 'SIGKILL');
   }

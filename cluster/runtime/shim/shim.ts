@@ -1,55 +1,60 @@
 import { mkdirSync } from 'node:fs';
 import { Commands } from './commands.ts';
 import { dial, dialDatagrams } from './dial.ts';
-import type { PodOrder, Rootfs } from './messages.ts';
+import type { Rootfs, ShimRequest } from './messages.ts';
 import { PeerListeners } from './peer-listeners.ts';
 import { furnish, refurnish } from './rootfs/furnish.ts';
 import type { Place } from './rootfs/place.ts';
-import { tell, whenDaemonIsGone } from './tell.ts';
+import { onDaemonExit, sendEvent } from './tell.ts';
 
-/** Holds a Pod's network and starts what runs in it, as the pause container and the runtime's shim do. Ends with the daemon. */
-export function keepPod(place: Place): void {
-  mkdirSync(place.home, { recursive: true });
-  process.chdir(place.home);
-  const commands = new Commands(place);
-  const doors = new PeerListeners(place);
-  /** Those that could not be furnished have the reason. */
-  const rooms = new Map<string, Rootfs | Error>();
-  process.on('message', (order: PodOrder) => {
+/**
+ * Runs a Pod's shim, which holds the Pod's network like the pause container and starts its
+ * processes like a runtime shim. It exits when the daemon does.
+ */
+export function runShim(layout: Place): void {
+  mkdirSync(layout.home, { recursive: true });
+  process.chdir(layout.home);
+  const commands = new Commands(layout);
+  const peerListeners = new PeerListeners(layout);
+  /** By container name. Holds the error if the rootfs couldn't be created. */
+  const rootfsByContainer = new Map<string, Rootfs | Error>();
+  process.on('message', (request: ShimRequest) => {
     try {
-      carryOut(order);
+      handleRequest(request);
     } catch (error) {
-      if ('id' in order) tell({ news: 'failed', id: order.id, message: (error as Error).message });
+      if ('id' in request)
+        sendEvent({ type: 'failed', id: request.id, message: (error as Error).message });
     }
   });
-  whenDaemonIsGone(() => {
-    commands.endAll();
+  onDaemonExit(() => {
+    commands.killAll();
     process.exit();
   });
-  tell({ news: 'ready' });
+  sendEvent({ type: 'ready' });
 
-  function carryOut(order: PodOrder): void {
-    if (order.do === 'furnish') rooms.set(order.room, makeRoom(place, order));
-    else if (order.do === 'refurnish') refurnish(place, findRoom(order.room), order);
-    else if (order.do === 'run') commands.run(order.id, findRoom(order.room), order);
-    else if (order.do === 'signal') commands.signal(order.id, order.signal);
-    else if (order.do === 'resize') commands.resize(order.id, order.columns, order.rows);
-    else if (order.do === 'dial') dial(place, order);
-    else if (order.do === 'dial-datagrams') dialDatagrams(order);
-    else doors.know(order);
+  function handleRequest(request: ShimRequest): void {
+    if (request.do === 'furnish')
+      rootfsByContainer.set(request.container, tryCreateRootfs(layout, request));
+    else if (request.do === 'refurnish') refurnish(layout, getRootfs(request.container), request);
+    else if (request.do === 'run') commands.run(request.id, getRootfs(request.container), request);
+    else if (request.do === 'signal') commands.signal(request.id, request.signal);
+    else if (request.do === 'resize') commands.resize(request.id, request.columns, request.rows);
+    else if (request.do === 'dial') dial(layout, request);
+    else if (request.do === 'dial-datagrams') dialDatagrams(request);
+    else peerListeners.update(request);
   }
 
-  function findRoom(name: string): Rootfs {
-    const room = rooms.get(name)!;
-    if (room instanceof Error) throw room;
-    return room;
+  function getRootfs(name: string): Rootfs {
+    const rootfs = rootfsByContainer.get(name)!;
+    if (rootfs instanceof Error) throw rootfs;
+    return rootfs;
   }
 }
 
-function makeRoom(place: Place, room: Rootfs): Rootfs | Error {
+function tryCreateRootfs(layout: Place, rootfs: Rootfs): Rootfs | Error {
   try {
-    furnish(place, room);
-    return room;
+    furnish(layout, rootfs);
+    return rootfs;
   } catch (error) {
     return error as Error;
   }

@@ -2,33 +2,38 @@ import { Worker } from 'node:worker_threads';
 import { parseQuantity } from 'course/kit';
 import { readFlags } from './web/agnhost-ports.ts';
 
-/** So much more memory it takes at a time, and so often, so that a limit is noticed before this computer suffers. */
+/**
+ * Memory is allocated in small steps, so that exceeding a limit is noticed before the host suffers.
+ */
 const [stepBytes, stepMs] = [8 * 1024 * 1024, 20];
 
 const held: Buffer[] = [];
 
-/** Uses processors and memory, for tutorials about limits. Knows the flags of `polinux/stress` and of `vish/stress`. */
-export function runStress(words: readonly string[]): void {
+/**
+ * Consumes CPU and memory, for tutorials about limits. Accepts the flags of `polinux/stress` and
+ * `vish/stress`.
+ */
+export function runStress(args: readonly string[]): void {
   process.once('SIGTERM', () => process.exit(0));
-  const flags = readFlags(words);
+  const flags = readFlags(args);
   const processors = Number(flags.cpu ?? flags.c ?? flags.cpus ?? 0);
-  const bytes = readBytes(flags['vm-bytes'] ?? flags['mem-total'] ?? '0');
+  const bytes = parseBytes(flags['vm-bytes'] ?? flags['mem-total'] ?? '0');
   console.log(`stress: info: ${processors} cpu, ${bytes * Number(flags.vm ?? 1)} bytes`);
-  for (let each = 0; each < processors; each++) new Worker('for (;;) {}', { eval: true });
-  takeMemory(bytes * Number(flags.vm ?? 1));
+  for (let i = 0; i < processors; i++) new Worker('for (;;) {}', { eval: true });
+  allocateMemory(bytes * Number(flags.vm ?? 1));
   const seconds = Number.parseFloat(flags.timeout ?? flags.t ?? '0');
   if (seconds > 0) setTimeout(() => process.exit(0), seconds * 1000);
   setInterval(() => {}, 2 ** 30);
 }
 
-/** `150M`, `1Gi`. */
-function readBytes(text: string): number {
+/** Parses a quantity such as `150M` or `1Gi`. */
+function parseBytes(text: string): number {
   return Number(parseQuantity(text).nano) / 1e9;
 }
 
-function takeMemory(bytes: number): void {
+function allocateMemory(bytes: number): void {
   if (bytes <= 0) return;
-  // Filled, because memory that nobody has written into costs nothing.
+  // Fill the buffer, because untouched memory doesn't count as used.
   held.push(Buffer.alloc(Math.min(bytes, stepBytes), 1));
-  setTimeout(() => takeMemory(bytes - stepBytes), stepMs);
+  setTimeout(() => allocateMemory(bytes - stepBytes), stepMs);
 }

@@ -9,13 +9,13 @@ const folder = mkdtempSync(join(tmpdir(), 'script-'));
 afterEach(() => vi.unstubAllEnvs());
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** As BSD's: it has no long flags, and refuses a socket as its input. */
+/** Imitates BSD `script`, which has no long flags and rejects a socket as stdin. */
 const bsdScript = `#!/bin/sh
 [ "$1 $2" = '-q /dev/null' ] || exit 1
 [ -p /dev/stdin ] || { echo 'script: tcgetattr/ioctl: Operation not supported on socket'; exit 1; }
 shift 2; exec "$@"`;
 
-it("BSD's script gets the input through a pipe, and its exit code counts", () => {
+it('pipes stdin to BSD script and preserves the exit code', () => {
   writeFileSync(join(folder, 'script'), bsdScript, { mode: 0o755 });
   vi.stubEnv('PATH', `${folder}:${process.env.PATH}`);
   const [program, ...args] = withTerminal(['sh', '-c', 'read word; echo "got $word"; exit 3']);
@@ -23,7 +23,7 @@ it("BSD's script gets the input through a pipe, and its exit code counts", () =>
   expect(run).toMatchObject({ status: 3, stdout: 'got hello\n' });
 });
 
-it('a computer without script is told what to do', () => {
+it("suggests a fix when script isn't installed", () => {
   vi.stubEnv('PATH', join(folder, 'nothing'));
   expect(() => withTerminal(['sh'])).toThrow('Leave out -t');
 });

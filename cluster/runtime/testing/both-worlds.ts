@@ -1,7 +1,7 @@
 import { describe } from 'vitest';
 import { findIsolation } from '../isolation/find-isolation.ts';
 
-const { found, says } = findIsolation();
+const { isAvailable: found, description: says } = findIsolation();
 if (!found) console.warn(`SKIPPED: Pods behind walls. ${says}`);
 
 /** The same tests for Pods behind walls, where they can be had, and for plain processes. */

@@ -1,9 +1,12 @@
-/** A program for networks that images bring along. */
+/** A built-in network client that containers can run, such as curl or dig. */
 export interface Client {
-  /** What `--help` prints. */
+  /** The text that `--help` prints. */
   readonly usage: string;
-  /** Its exit code for a wrong command line. */
+  /** The exit code for an invalid command line. */
   readonly usageCode: number;
-  /** Gives the exit code. Throws Unsupported and BadUsage before it does anything. */
-  run(words: readonly string[]): Promise<number>;
+  /**
+   * Returns the exit code. Any UnsupportedError or UsageError is thrown before the client does
+   * anything.
+   */
+  run(args: readonly string[]): Promise<number>;
 }

@@ -6,7 +6,7 @@ import { openVolumes } from './volume.ts';
 /** The arguments with which bubblewrap shows a container its volumes. */
 export function bindVolumes(place: Place, room: Rootfs): string[] {
   const { folders = [], shared, readOnly = [] } = room;
-  const own = ownFolder(place, room.room);
+  const own = ownFolder(place, room.container);
   const given = folders.map((path) => ({ path, folder: join(own, path) }));
   const fixed = [...folders, ...readOnly];
   // Outer ones first, or they would hide what is mounted into them.

@@ -38,7 +38,7 @@ export function enterRootfs(
       ? ['--unshare-user', '--uid', String(user.uid), '--gid', String(user.gid)]
       : ['--cap-drop', 'ALL', '--cap-add', 'CAP_NET_BIND_SERVICE']),
     '--bind',
-    roomFolder(place, room.room),
+    roomFolder(place, room.container),
     '/',
     ...place.system.bound.flatMap((path) => ['--ro-bind', path, path]),
     '--ro-bind',
@@ -53,7 +53,7 @@ export function enterRootfs(
     ...ofPod,
     '--bind',
     lastWordsFile(place, room),
-    room.lastWords,
+    room.terminationMessagePath,
     ...opened,
     ...bindVolumes(place, room),
     // A runtime makes the working directory that an image lacks.

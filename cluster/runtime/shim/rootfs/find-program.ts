@@ -24,5 +24,5 @@ function outsidePath(place: Place, room: Rootfs, path: string): string {
   const mount = openVolumes(place, room).findLast((each) => path.startsWith(`${each.path}/`));
   if (mount) return join(mount.folder, path.slice(mount.path.length));
   const given = room.folders?.some((each) => path.startsWith(`${each}/`));
-  return join(given ? ownFolder(place, room.room) : roomFolder(place, room.room), path);
+  return join(given ? ownFolder(place, room.container) : roomFolder(place, room.container), path);
 }

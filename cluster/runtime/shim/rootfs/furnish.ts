@@ -38,7 +38,7 @@ const ownFiles = {
  * cluster. Throws if it cannot be as it should.
  */
 export function furnish(place: Place, room: Rootfs): void {
-  const [root, own] = [roomFolder(place, room.room), ownFolder(place, room.room)];
+  const [root, own] = [roomFolder(place, room.container), ownFolder(place, room.container)];
   for (const folder of [root, own]) rmSync(folder, { recursive: true, force: true });
   for (const folder of ['tmp', 'root', 'etc', 'proc', 'dev', 'var/log', 'run'])
     mkdirSync(join(root, folder), { recursive: true });
@@ -76,10 +76,10 @@ export function refurnish(
 
 /** Below which folder a file of the container has its path. */
 function findFolder(place: Place, room: Rootfs, path: string): string {
-  const root = roomFolder(place, room.room);
+  const root = roomFolder(place, room.container);
   if (!place.system) return root;
   if (listMounts(room).some((each) => path.startsWith(`${each}/`)))
-    return ownFolder(place, room.room);
+    return ownFolder(place, room.container);
   const opened = findOpened(place, room).find((each) => path.startsWith(`${each.path}/`));
   return opened ? opened.folder.slice(0, -opened.path.length) : root;
 }

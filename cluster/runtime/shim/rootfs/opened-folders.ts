@@ -28,12 +28,14 @@ export function findOpened(place: Place, room: Rootfs): OpenedFolder[] {
   const outer = [...paths].filter(
     (path) => ![...paths].some((each) => path.startsWith(`${each}/`)),
   );
-  return outer.sort().map((path) => ({ path, folder: join(place.home, 'open', room.room, path) }));
+  return outer
+    .sort()
+    .map((path) => ({ path, folder: join(place.home, 'open', room.container, path) }));
 }
 
 /** Makes them. What an earlier run of the container wrote there is gone. */
 export function openFolders(place: Place, room: Rootfs): void {
-  rmSync(join(place.home, 'open', room.room), { recursive: true, force: true });
+  rmSync(join(place.home, 'open', room.container), { recursive: true, force: true });
   for (const { path, folder } of findOpened(place, room)) {
     linkEntries(path, folder);
     for (const wanted of listOwnFolders(room))

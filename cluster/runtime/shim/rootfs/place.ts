@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
 
-type LastWords = Pick<Rootfs, 'room' | 'lastWords'>;
+type LastWords = Pick<Rootfs, 'container' | 'terminationMessagePath'>;
 
 /** Where a Pod's files lie, and whether its containers have walls around them. */
 export interface Place {
@@ -36,11 +36,14 @@ export function ownFolder({ home }: Place, room: string): string {
 }
 
 /** The file in which a container can say why it ends. */
-export function lastWordsFile(place: Place, { room, lastWords }: LastWords): string {
+export function lastWordsFile(
+  place: Place,
+  { container, terminationMessagePath }: LastWords,
+): string {
   // Without walls, the container's own path is below its folder.
   return place.system
-    ? join(place.home, 'last-words', room)
-    : join(roomFolder(place, room), join('/', lastWords));
+    ? join(place.home, 'last-words', container)
+    : join(roomFolder(place, container), join('/', terminationMessagePath));
 }
 
 /** Names of others, as /etc/hosts: all containers see the same file. */

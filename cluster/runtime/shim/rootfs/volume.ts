@@ -16,7 +16,7 @@ export interface Mount {
  * Where a container's volumes are, outer ones first. Folders that are missing are made. Throws if a part of a volume is a link that
  * leads out of it: another container can have put it there. Upstream: kubernetes pkg/volume/util/subpath/subpath_linux.go.
  */
-export function openVolumes(place: Place, { room, shared, demands = [] }: Rootfs): Mount[] {
+export function openVolumes(place: Place, { container, shared, demands = [] }: Rootfs): Mount[] {
   for (const demand of demands) if (place.disk) checkDisk(place.disk, demand);
   return Object.keys(shared)
     .sort()
@@ -27,7 +27,7 @@ export function openVolumes(place: Place, { room, shared, demands = [] }: Rootfs
       const folder = findInside(base, part, volume && place.system ? 0o777 : 0o755);
       if (folder) return { path, folder };
       throw new Error(
-        `failed to prepare subPath for volumeMount "${volume}" of container "${room}"`,
+        `failed to prepare subPath for volumeMount "${volume}" of container "${container}"`,
       );
     });
 }

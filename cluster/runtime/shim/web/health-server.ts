@@ -1,6 +1,10 @@
 import type { ServerHttp2Stream } from 'node:http2';
 import { buffer } from 'node:stream/consumers';
-import { healthPath, readQuestion, writeAnswer } from '../../probe/health-message.ts';
+import {
+  decodeHealthRequest,
+  encodeHealthResponse,
+  healthPath,
+} from '../../probe/health-message.ts';
 import { listPlaces, type ServeOptions, serve } from './serve-site.ts';
 
 const [notFound, unimplemented] = [5, 12];
@@ -31,7 +35,7 @@ export async function serveHealth(
   for (const place of listPlaces({ ...given, ports: [Number(flags.port ?? 5000)] }))
     createServer()
       .on('stream', async (stream, { ':path': path }) => {
-        const service = readQuestion(await buffer(stream));
+        const service = decodeHealthRequest(await buffer(stream));
         if (path !== healthPath) refuse(stream, unimplemented, 'unimplemented');
         else if (service !== (flags.service ?? '')) refuse(stream, notFound, 'unknown service');
         else answer(stream, isWell());
@@ -42,7 +46,7 @@ export async function serveHealth(
 function answer(stream: ServerHttp2Stream, isWell: boolean): void {
   stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true });
   stream.once('wantTrailers', () => stream.sendTrailers({ 'grpc-status': 0 }));
-  stream.end(writeAnswer(isWell));
+  stream.end(encodeHealthResponse(isWell));
 }
 
 function refuse(stream: ServerHttp2Stream, status: number, message: string): void {
