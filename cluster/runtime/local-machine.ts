@@ -20,7 +20,7 @@ import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
-import { runProbe } from './probe/ask-probe.ts';
+import { runProbe } from './probe/run-probe.ts';
 import { joinContainer } from './terminal/join-container.ts';
 import { openCommand } from './terminal/open-command.ts';
 

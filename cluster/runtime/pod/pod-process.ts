@@ -14,7 +14,7 @@ import type {
   StreamName,
 } from '../shim/messages.ts';
 import { killTree } from '../shim/send-signal.ts';
-import { DroppedPorts, type SilentSocket } from './silent-doors.ts';
+import { DroppedPorts, type SilentSocket } from './dropped-ports.ts';
 
 /** A command running in a Pod. */
 export interface RunningCommand {

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import { sendEvent } from './daemon-channel.ts';
 import type { Command, Rootfs } from './messages.ts';
 import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
 import { getProcessTree, listProcesses } from './process-table.ts';
@@ -8,7 +9,6 @@ import { findProgram } from './rootfs/find-program.ts';
 import { readLastWords } from './rootfs/last-words.ts';
 import { type Place, roomFolder } from './rootfs/place.ts';
 import { killTree, sendSignal } from './send-signal.ts';
-import { sendEvent } from './tell.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
 
 /** How long to keep trying to resize a terminal that's still starting, and how often. */

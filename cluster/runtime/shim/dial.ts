@@ -1,9 +1,9 @@
 import { createSocket } from 'node:dgram';
 import { connect, type NetConnectOpts } from 'node:net';
+import { sendEvent, sendUdpSocket } from './daemon-channel.ts';
 import { findLeasedPort } from './leased-port.ts';
 import type { ShimRequest } from './messages.ts';
 import type { Place } from './rootfs/place.ts';
-import { sendEvent, sendUdpSocket } from './tell.ts';
 
 /** Connects to a port in the Pod and hands the connection to the daemon. */
 export function dial(layout: Place, request: Extract<ShimRequest, { do: 'dial' }>): void {

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { sendEvent } from './daemon-channel.ts';
 import type { PeerPort } from './messages.ts';
-import { sendEvent } from './tell.ts';
 
 /**
  * The Unix socket in a Pod's directory that built-in programs use to reach peers when the Pod has

@@ -1,10 +1,10 @@
 import { createSocket } from 'node:dgram';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
+import { sendEvent, sendListeningSocket, sendUdpSocket } from './daemon-channel.ts';
 import { openGateway } from './gateway.ts';
 import type { PeerPort, PodNetworkConfig } from './messages.ts';
 import { hostsFile, type Place, resolverFile } from './rootfs/place.ts';
-import { sendEvent, sendListeningSocket, sendUdpSocket } from './tell.ts';
 
 /** The smallest backlog that Node accepts. */
 const backlog = 1;

@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { Commands } from './commands.ts';
+import { onDaemonExit, sendEvent } from './daemon-channel.ts';
 import { dial, dialDatagrams } from './dial.ts';
 import type { Rootfs, ShimRequest } from './messages.ts';
 import { PeerListeners } from './peer-listeners.ts';
 import { furnish, refurnish } from './rootfs/furnish.ts';
 import type { Place } from './rootfs/place.ts';
-import { onDaemonExit, sendEvent } from './tell.ts';
 
 /**
  * Runs a Pod's shim, which holds the Pod's network like the pause container and starts its

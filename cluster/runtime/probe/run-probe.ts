@@ -1,9 +1,9 @@
 import { text } from 'node:stream/consumers';
 import type { Probe } from 'course/kit';
 import type { RunningCommand } from '../pod/pod-process.ts';
-import { probeGrpc } from './ask-health.ts';
 import { createDialer, type Dialer, type ProbeTarget } from './dialer.ts';
-import { probeHttp } from './request-page.ts';
+import { probeGrpc } from './probe-grpc.ts';
+import { probeHttp } from './probe-http.ts';
 
 /**
  * Runs a probe against a container. Rejects with the kubelet's message if it fails or times out.
