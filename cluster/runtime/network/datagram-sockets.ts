@@ -17,7 +17,7 @@ export class DatagramSockets {
 
   /** `pod` is the Pod's UID. */
   add(pod: string, peer: PeerPort, socket: Socket): void {
-    const entry = { pod, door: peer, socket };
+    const entry = { pod, peer, socket };
     this.#open.add(entry);
     socket.once('close', () => this.#open.delete(entry));
   }

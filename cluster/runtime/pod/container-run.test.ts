@@ -6,7 +6,7 @@ import type { Command } from '../shim/messages.ts';
 import { ContainerRun } from './container-run.ts';
 import type { PodProcess } from './pod-process.ts';
 
-const log = { take: async () => {}, close: () => {} } as unknown as LogWriter;
+const log = { capture: async () => {}, close: () => {} } as unknown as LogWriter;
 
 /**
  * Runs a container that exits either immediately or after its start is reported. Returns the event
@@ -24,7 +24,7 @@ async function collectEvents(
   const ticks: MachineEvent['news'][][] = [];
   let isSameTick = false;
   const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
-  const running = { ...streams, exitCode, lastWords: () => undefined };
+  const running = { ...streams, exitCode, getTerminationMessage: () => undefined };
   const pod = { ready: Promise.resolve(), run: async () => running } as unknown as PodProcess;
   const run = new ContainerRun('one', { name: 'app', stdin }, log, ({ news }) => {
     if (!isSameTick) ticks.push([]);

@@ -36,7 +36,7 @@ export interface PodOptions {
   readonly maxLogFileBytes: () => number;
   readonly onConnection: PodProcessOptions['onConnection'];
   readonly onDatagrams: PodProcessOptions['onDatagrams'];
-  readonly emit: (news: MachineEvent) => void;
+  readonly emit: (event: MachineEvent) => void;
 }
 
 /** A Pod on this machine: its sandbox, plus the current and previous run of each container. */
@@ -129,13 +129,13 @@ export class LocalPod {
     ];
     const terminationMessagePath = container.terminationMessagePath || '/dev/termination-log';
     const rootfs = {
-      room: name,
+      container: name,
       files,
       folders,
       shared,
       readOnly,
       demands: hostPathChecks,
-      lastWords: terminationMessagePath,
+      terminationMessagePath,
       image: [...baseFiles, ...this.#options.environment.createWrappers(image, this.ip)],
     };
     this.process.furnish({ ...rootfs, ...resolveContainerUser(container, image) });

@@ -3,11 +3,11 @@ import { PodProcess } from './pod-process.ts';
 
 /** A fake shim whose command exits before its stdin can be handed over. */
 const quickExitShim = `
-  process.send({ news: 'ready' });
+  process.send({ type: 'ready' });
   process.on('message', ({ id }) => {
-    process.send({ news: 'stream', id, name: 'stdin' });
-    process.send({ news: 'ended', id, exitCode: 0 });
-    process.send({ news: 'running', id, pid: 2 });
+    process.send({ type: 'stream', id, name: 'stdin' });
+    process.send({ type: 'ended', id, exitCode: 0 });
+    process.send({ type: 'running', id, pid: 2 });
   });
   process.on('disconnect', () => process.exit());
 `;
@@ -20,14 +20,14 @@ const lateStreamShim = `
   const net = require('node:net');
   process.on('message', ({ id }) => {
     const server = net.createServer((socket) => {
-      process.send({ news: 'failed', id, message: 'no such program' });
-      process.send({ news: 'stream', id, name: 'stdout' }, socket);
+      process.send({ type: 'failed', id, message: 'no such program' });
+      process.send({ type: 'stream', id, name: 'stdout' }, socket);
     });
     server.listen(0, '127.0.0.1', () => {
       net.connect(server.address().port, '127.0.0.1').resume().on('close', () => process.exit());
     });
   });
-  process.send({ news: 'ready' });
+  process.send({ type: 'ready' });
 `;
 
 const command = { container: 'main', command: ['true'], env: {}, folder: '/', terminal: false };
