@@ -45,7 +45,7 @@ export class Machine {
       events: cluster.eventsOf(name),
       runtime: this.#runtime,
       machine: () => this.#describe(),
-      answers: ({ metadata }) => (this.#hanging.has(metadata.uid) ? 'failure' : 'success'),
+      runProbe: ({ metadata }) => (this.#hanging.has(metadata.uid) ? 'failure' : 'success'),
     });
     cluster.join([
       { name, turn: () => this.#isOn && this.#kubelet.turn() },
@@ -60,7 +60,7 @@ export class Machine {
   /** Nobody hears of the machine, and it hears of nobody. Its containers go on. */
   cut(): void {
     this.#isCut = true;
-    this.#kubelet.cut();
+    this.#kubelet.disconnect();
   }
 
   join(): void {

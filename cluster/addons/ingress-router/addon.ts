@@ -1,6 +1,6 @@
 import type {
-  CertificateAnswer,
-  RouteAnswer,
+  CertificateResult,
+  RouteResult,
 } from '../../kubernetes/components/ingress-router/question.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import type { Addon } from '../addon.ts';
@@ -18,11 +18,11 @@ export const ingressRouter: Addon = {
   id: 'ingress-router',
   async open({ ask, machines }) {
     const options: HttpRouterOptions = {
-      route: async (question) => (await ask('ingress router', question)) as RouteAnswer,
+      route: async (question) => (await ask('ingress router', question)) as RouteResult,
       dial: (address, port) => machines.dialService(address, port, hostClient),
     };
     const tls = chooseCertificate(
-      async (serverName) => (await ask('ingress router', { serverName })) as CertificateAnswer,
+      async (serverName) => (await ask('ingress router', { serverName })) as CertificateResult,
     );
     const [plain, secure] = [new HttpRouter(options), new HttpRouter({ ...options, tls })];
     const http = await listen(plain, usualPorts.http);

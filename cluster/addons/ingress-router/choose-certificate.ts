@@ -1,11 +1,11 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TlsOptions } from 'node:tls';
-import type { CertificateAnswer } from '../../kubernetes/components/ingress-router/question.ts';
+import type { CertificateResult } from '../../kubernetes/components/ingress-router/question.ts';
 import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
 
 /** Asks at each handshake for the certificate of the host. If there is none that works, the client gets the default one. */
 export function chooseCertificate(
-  find: (serverName: string) => Promise<CertificateAnswer>,
+  find: (serverName: string) => Promise<CertificateResult>,
 ): TlsOptions {
   return {
     ...makeSelfSigned('Default certificate of the Ingress router', 'ingress.local'),
@@ -18,7 +18,7 @@ export function chooseCertificate(
   };
 }
 
-function readSecret(found: CertificateAnswer): SecureContext | undefined {
+function readSecret(found: CertificateResult): SecureContext | undefined {
   if (!found) return undefined;
   const [cert, key] = [atob(found.certificate), atob(found.key)];
   // OpenSSL takes a key of another algorithm, and fails only in the handshake.

@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import type { RouteQuestion } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteQuery } from '../../kubernetes/components/ingress-router/question.ts';
 import { NoPodError } from '../../runtime/network/no-pod-error.ts';
 import { HttpRouter } from './http-router.ts';
 
@@ -12,7 +12,7 @@ const host = '127.0.0.1';
 let pod: Server;
 let router: HttpRouter;
 let port: number;
-let asked: RouteQuestion[];
+let asked: RouteQuery[];
 
 beforeEach(async () => {
   asked = [];

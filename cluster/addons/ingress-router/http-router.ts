@@ -12,10 +12,10 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TlsOptions } from 'node:tls';
 import type {
-  Refusal,
-  RouteAnswer,
-  RouteQuestion,
-  ServicePort,
+  RouteBackend,
+  RouteError,
+  RouteQuery,
+  RouteResult,
 } from '../../kubernetes/components/ingress-router/question.ts';
 import { DroppedError } from '../../runtime/network/dropped-error.ts';
 import { joinStreams } from '../../runtime/network/join-streams.ts';
@@ -29,7 +29,7 @@ const connectTimeoutMs = 5000;
 /** What a router works with. */
 export interface HttpRouterOptions {
   /** Where does a request go? Rejects when the learner's part throws. */
-  route(question: RouteQuestion): Promise<RouteAnswer>;
+  route(question: RouteQuery): Promise<RouteResult>;
   /** Connects with a Service. Rejects with NoPodError if there is no Pod behind it, and with DroppedError if a policy denies it. */
   dial(address: string, port: number): Promise<Duplex>;
   /** With this, it speaks HTTPS with its clients. Pods still get plain HTTP. */
@@ -38,7 +38,7 @@ export interface HttpRouterOptions {
 
 /** A connection with a Pod, for one request. */
 interface Connected {
-  readonly to: ServicePort;
+  readonly to: RouteBackend;
   readonly stream: Duplex;
 }
 
@@ -98,8 +98,8 @@ export class HttpRouter {
     await joinStreams(caller, Promise.resolve(connected.stream));
   }
 
-  async #connect(asked: IncomingMessage): Promise<Connected | Refusal> {
-    let to: RouteAnswer;
+  async #connect(asked: IncomingMessage): Promise<Connected | RouteError> {
+    let to: RouteResult;
     try {
       to = await this.#given.route(readRequest(asked));
     } catch (error) {
@@ -122,21 +122,21 @@ export class HttpRouter {
   }
 }
 
-function tellWay({ kind = 'Ingress', ingress, service }: ServicePort): string {
+function tellWay({ kind = 'Ingress', ingress, service }: RouteBackend): string {
   return `${kind} ${ingress} routes this request to Service ${service}`;
 }
 
-function tellSilence(to: ServicePort): Refusal {
+function tellSilence(to: RouteBackend): RouteError {
   const message = `${tellWay(to)}, but its Pod closed the connection without responding.`;
   return { status: 502, message };
 }
 
-function tellTimeout(to: ServicePort): Refusal {
+function tellTimeout(to: RouteBackend): RouteError {
   const message = `${tellWay(to)}, but a NetworkPolicy blocks the connection to its Pod. To allow it, add a rule with the ipBlock 127.0.0.1/32.`;
   return { status: 504, message };
 }
 
-function refuse(answer: ServerResponse, { status, message }: Refusal): void {
+function refuse(answer: ServerResponse, { status, message }: RouteError): void {
   const body = `${message}\n`;
   answer.writeHead(status, {
     'content-type': 'text/plain; charset=utf-8',

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import type { RouteQuestion } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteQuery } from '../../kubernetes/components/ingress-router/question.ts';
 
 /** Headers that are for the next hop only, by RFC 9110, section 7.6.1. Trailers are not passed on, so none are announced. */
 const ownHeaders = new Set([
@@ -13,7 +13,7 @@ const ownHeaders = new Set([
 ]);
 
 /** What a client asks for. A client that takes the router for a proxy writes the whole URL into its first line. */
-export function readRequest({ url = '/', headers }: IncomingMessage): RouteQuestion {
+export function readRequest({ url = '/', headers }: IncomingMessage): RouteQuery {
   const [, proxied, rest = url] = /^https?:\/\/([^/?]*)(.*)$/is.exec(url) ?? [];
   const path = rest.startsWith('/') ? rest : `/${rest.replace(/^\*$/, '')}`;
   return { host: proxied ?? headers.host ?? '', path };

@@ -1,5 +1,5 @@
 import type { Ingress, Service } from 'course/kit';
-import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteResult } from '../../kubernetes/components/ingress-router/question.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const services = '/api/v1/namespaces/default/services';
@@ -50,6 +50,6 @@ async function find(
   host: string,
   path: string,
 ): Promise<string | number> {
-  const answer = await cluster.question<RouteAnswer>('ingress router', { host, path });
+  const answer = await cluster.question<RouteResult>('ingress router', { host, path });
   return 'status' in answer ? answer.status : `${answer.address}:${answer.port}`;
 }

@@ -1,5 +1,5 @@
 import type { ConfigMap } from 'course/kit';
-import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteResult } from '../../kubernetes/components/ingress-router/question.ts';
 import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
 import { checkDemands } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -65,7 +65,7 @@ async function isDelivered(cluster: GoalCluster, certificate: string): Promise<b
 
 async function tellWrongRoute(cluster: GoalCluster): Promise<string | undefined> {
   for (const path of ['/', '/rings/7']) {
-    const to = await cluster.ask<RouteAnswer>({ to: 'ingress router', about: { host, path } });
+    const to = await cluster.ask<RouteResult>({ to: 'ingress router', about: { host, path } });
     if ('status' in to) return to.message;
     if (to.service !== `${cluster.namespace}/showcase`)
       return `The router sends \`${path}\` to the Service \`${to.service}\`.`;

@@ -1,4 +1,4 @@
-import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteResult } from '../../kubernetes/components/ingress-router/question.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import { tellStopped } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -17,7 +17,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   for (const [app, paths] of Object.entries(pages)) {
     const pods = await listOwnPods(cluster, app);
     for (const path of paths) {
-      const to = await cluster.ask<RouteAnswer>({ to: 'ingress router', about: { host, path } });
+      const to = await cluster.ask<RouteResult>({ to: 'ingress router', about: { host, path } });
       if ('status' in to || !(await answers(cluster, hostClient.ip, to, pods)))
         return `A request for \`${host}${path}\` gets no response from \`${app}\`.`;
     }

@@ -18,7 +18,7 @@ import {
   WriteLog,
 } from '#small-cluster';
 import type { Component, ComponentFacts } from '../component.ts';
-import { usualIngressClasses } from '../components/ingress-router/usual-class.ts';
+import { builtInIngressClasses } from '../components/ingress-router/usual-class.ts';
 import { Compactor } from '../etcd/compactor.ts';
 import type { ApiBackend, FinishRequest, WriteOptions } from '../http/api-backend.ts';
 import type { WebRequest } from '../http/web-request.ts';
@@ -202,7 +202,7 @@ export class ApiServer implements Component, ApiBackend {
     const { client } = this.#registries;
     bootstrapCluster(client, given.components, given.bindings);
     if (given.access) {
-      for (const each of usualIngressClasses) createIfMissing(client, 'ingressclasses', each);
+      for (const each of builtInIngressClasses) createIfMissing(client, 'ingressclasses', each);
       createIfMissing(client, 'storageclasses', defaultStorageClass);
       for (const each of systemClasses) createIfMissing(client, 'priorityclasses', each);
       const network = given.serviceNetwork ?? defaultServiceNetwork;

@@ -3,10 +3,10 @@ import type { MachineCommand, MachineEvent } from '#small-cluster';
 import type { Access } from '../apiserver/access.ts';
 import type { Cluster } from '../cluster.ts';
 import { KubeProxy } from '../components/kube-proxy/kube-proxy.ts';
-import { clusterSources } from '../components/kubelet/cluster-sources.ts';
+import { createContainerSources } from '../components/kubelet/cluster-sources.ts';
 import { Kubelet } from '../components/kubelet/kubelet.ts';
 import type { MachineDescription } from '../components/kubelet/node-description.ts';
-import { findAccounts } from '../components/kubelet/pod-accounts.ts';
+import { createTokenManager } from '../components/kubelet/pod-accounts.ts';
 import { RemoteRuntime } from '../node/runtime/remote-runtime.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { ClusterAddresses } from './addresses.ts';
@@ -58,7 +58,7 @@ export class LiveNode {
     cluster.joinRestartable(this.name, (caches) => {
       const { parts } = options;
       const { name } = this;
-      const accounts = findAccounts(options.access, caches, clock);
+      const accounts = createTokenManager(options.access, caches, clock);
       this.#proxy = new KubeProxy(parts['proxy/service-proxy'], name, caches, addresses.pods);
       this.#kubelet = new Kubelet({
         parts,
@@ -68,18 +68,18 @@ export class LiveNode {
         client: cluster.clientOf(name),
         events: cluster.eventsOf(name),
         runtime: this.#runtime,
-        books: this.#runtime.state,
-        answers: this.#runtime.runProbe,
+        runtimeState: this.#runtime.state,
+        runProbe: this.#runtime.runProbe,
         machine: () => this.#describe(),
-        sources: clusterSources(
+        sources: createContainerSources(
           caches,
           () => capacity,
-          accounts && ((pod, projection) => accounts.find(pod, projection)),
+          accounts && ((pod, projection) => accounts.getApiAccess(pod, projection)),
         ),
         description: () => options.description,
         mayRenew: () => options.mayRenew(name),
       });
-      if (this.#isCut) this.#kubelet.cut();
+      if (this.#isCut) this.#kubelet.disconnect();
       const turn = () => {
         if (this.#isCut) return;
         // The kubelet normally updates the shared caches, but it may be stopped.
@@ -97,7 +97,7 @@ export class LiveNode {
   /** Disconnects the node from the cluster. Its containers keep running. */
   cut(): void {
     this.#isCut = true;
-    this.#kubelet.cut();
+    this.#kubelet.disconnect();
   }
 
   reconnect(): void {

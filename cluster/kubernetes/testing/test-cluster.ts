@@ -54,7 +54,7 @@ export class TestCluster {
       client: this.cluster.clientOf(node),
       events: this.cluster.eventsOf(node),
       runtime: this.runtime,
-      answers: () => 'success',
+      runProbe: () => 'success',
       machine: () => ({
         capacity: { cpu: '4', memory: '8Gi', pods: '110' },
         addresses: [{ type: 'InternalIP', address: '192.168.0.1' }],

@@ -1,5 +1,5 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import type { VariablesQuestion } from '../../../kubernetes/components/kubelet/kubelet.ts';
+import type { ContainerEnvQuery } from '../../../kubernetes/components/kubelet/kubelet.ts';
 import { tellStopped } from '../deployed-pods.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 
@@ -32,7 +32,7 @@ export async function readVariable(
   name: string,
 ): Promise<string> {
   for (const container of spec?.containers ?? []) {
-    const about: VariablesQuestion = { uid: metadata.uid, container: container.name };
+    const about: ContainerEnvQuery = { uid: metadata.uid, container: container.name };
     const given = await cluster.ask<Container['env'] | null>({ to: spec?.nodeName ?? '', about });
     const found = (given ?? container.env)?.findLast((each) => each.name === name);
     if (found) return found.value ?? '';

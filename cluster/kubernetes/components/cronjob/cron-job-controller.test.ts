@@ -88,11 +88,11 @@ describe('CronJobController', async () => {
         .list('events')
         .items.filter(({ involvedObject }) => involvedObject.kind === 'CronJob')
         .map(({ reason }) => reason);
-    return { test: cluster, finishAllJobs, jobs, eventReasons };
+    return { cluster, finishAllJobs, jobs, eventReasons };
   };
 
   it('starts a Job every minute and keeps the last three successful ones', () => {
-    const { test: cluster, finishAllJobs, jobs } = setUp({});
+    const { cluster, finishAllJobs, jobs } = setUp({});
     for (let minute = 0; minute < 5; minute++) {
       cluster.pass(55);
       finishAllJobs();
@@ -108,7 +108,7 @@ describe('CronJobController', async () => {
     ['Forbid', 1],
     ['Replace', 1],
   ])('applies concurrencyPolicy %s to long-running Jobs', (concurrencyPolicy, count) => {
-    const { test: cluster, jobs } = setUp({ concurrencyPolicy });
+    const { cluster, jobs } = setUp({ concurrencyPolicy });
     cluster.pass(190);
     expect(jobs()).toHaveLength(count);
   });
@@ -120,7 +120,7 @@ describe('CronJobController', async () => {
   ])(
     'starts only one Job for the schedule %s after a pause of %i hours',
     (schedule, hours, seconds) => {
-      const { test: cluster, jobs, eventReasons } = setUp({ schedule });
+      const { cluster, jobs, eventReasons } = setUp({ schedule });
       cluster.pass(1);
       cluster.clock.advance(hours * 3_600_000);
       cluster.pass(15);
@@ -132,7 +132,7 @@ describe('CronJobController', async () => {
   );
 
   it("starts the current minute's Job after a pause, despite a starting deadline", () => {
-    const { test: cluster, jobs, eventReasons } = setUp({ startingDeadlineSeconds: 90 });
+    const { cluster, jobs, eventReasons } = setUp({ startingDeadlineSeconds: 90 });
     cluster.pass(1);
     cluster.clock.advance(14 * 3_600_000);
     cluster.pass(15);
@@ -141,12 +141,7 @@ describe('CronJobController', async () => {
   });
 
   it('records Events when Jobs are created, complete, are deleted or go missing', () => {
-    const {
-      test: cluster,
-      finishAllJobs,
-      jobs,
-      eventReasons,
-    } = setUp({ successfulJobsHistoryLimit: 0 });
+    const { cluster, finishAllJobs, jobs, eventReasons } = setUp({ successfulJobsHistoryLimit: 0 });
     cluster.pass(65);
     finishAllJobs();
     const [created, completed, deleted] = [
@@ -162,7 +157,7 @@ describe('CronJobController', async () => {
   });
 
   it('records a FailedCreate Event when a Job is rejected', () => {
-    const { test: cluster, eventReasons } = setUp({});
+    const { cluster, eventReasons } = setUp({});
     const spec = { hard: { 'count/jobs.batch': '0' } };
     cluster.you.create('resourcequotas', { metadata: { name: 'none' }, spec });
     cluster.pass(70);
@@ -170,7 +165,7 @@ describe('CronJobController', async () => {
   });
 
   it("evaluates the schedule in the CronJob's time zone", () => {
-    const { test: cluster, jobs } = setUp({ schedule: '0 * * * *', timeZone: 'Asia/Kathmandu' });
+    const { cluster, jobs } = setUp({ schedule: '0 * * * *', timeZone: 'Asia/Kathmandu' });
     cluster.pass(1);
     cluster.clock.advance(3_600_000);
     cluster.pass(15);
@@ -180,7 +175,7 @@ describe('CronJobController', async () => {
   });
 
   it('creates no Jobs while the CronJob is suspended', () => {
-    const { test: cluster, jobs } = setUp({ suspend: true });
+    const { cluster, jobs } = setUp({ suspend: true });
     cluster.pass(130);
     expect(jobs()).toEqual([]);
   });

@@ -1,10 +1,10 @@
 import { deepEqual, keyOf } from 'course/kit';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { tellScaling } from './tell-scaling.ts';
+import { summarizeScaleWrite } from './tell-scaling.ts';
 
-/** Numbers are measured every 15 seconds, so looking more often would show nothing new. */
-const everyMs = 15_000;
+/** Metrics are sampled every 15 seconds, so syncing more often would find nothing new. */
+const syncPeriodMs = 15_000;
 
 export const component = defineController({
   name: 'horizontal pod autoscaler',
@@ -21,24 +21,28 @@ export const component = defineController({
     allow(['patch'], '', 'replicationcontrollers/scale'),
     allow(['list'], '', 'pods'),
   ),
-  tells: { deployments: tellScaling, replicasets: tellScaling, statefulsets: tellScaling },
+  tells: {
+    deployments: summarizeScaleWrite,
+    replicasets: summarizeScaleWrite,
+    statefulsets: summarizeScaleWrite,
+  },
   start({ parts, client, clock, events, metrics, queue, informer }) {
-    const scalers = informer('horizontalpodautoscalers');
-    scalers.addEventHandler({
-      onAdd: (scaler) => queue.add(keyOf(scaler)),
-      // Its own status is no news. After each change of it, the same numbers would count again.
-      onUpdate: (before, scaler) => {
-        if (!deepEqual(before.spec, scaler.spec)) queue.add(keyOf(scaler));
+    const autoscalers = informer('horizontalpodautoscalers');
+    autoscalers.addEventHandler({
+      onAdd: (autoscaler) => queue.add(keyOf(autoscaler)),
+      // Ignore status updates. Otherwise each one would trigger another sync with the same metrics.
+      onUpdate: (old, autoscaler) => {
+        if (!deepEqual(old.spec, autoscaler.spec)) queue.add(keyOf(autoscaler));
       },
-      onDelete: (gone) => queue.add(keyOf('lastKnown' in gone ? gone.lastKnown : gone)),
+      onDelete: (deleted) => queue.add(keyOf('lastKnown' in deleted ? deleted.lastKnown : deleted)),
     });
     const { HorizontalPodAutoscalerController } = parts['addons/horizontal-pod-autoscaler'];
     return {
       controller: new HorizontalPodAutoscalerController({ client, clock, events, metrics }),
       patrol: {
-        everyMs,
+        everyMs: syncPeriodMs,
         go: () => {
-          for (const scaler of scalers.list()) queue.add(keyOf(scaler));
+          for (const autoscaler of autoscalers.list()) queue.add(keyOf(autoscaler));
         },
       },
     };

@@ -1,14 +1,14 @@
 import type { Deployment } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
 
-/** What is worth telling of a write of a workload: its new size. */
-export function tellScaling({ resource, before, after }: Write): WriteSummary | undefined {
+/** Summarizes a write that changes a workload's replica count. */
+export function summarizeScaleWrite({ resource, before, after }: Write): WriteSummary | undefined {
   const [old, workload] = [before as Deployment | undefined, after as Deployment | undefined];
-  const [former, size] = [old?.spec?.replicas, workload?.spec?.replicas];
-  if (!workload || former === size) return undefined;
+  const [oldReplicas, replicas] = [old?.spec?.replicas, workload?.spec?.replicas];
+  if (!workload || oldReplicas === replicas) return undefined;
   return {
     subject: workload.metadata?.name ?? '',
     label: `scale ${resource}`,
-    one: `scales % from ${former} to ${size}`,
+    one: `scales % from ${oldReplicas} to ${replicas}`,
   };
 }

@@ -1,77 +1,87 @@
 import { type Client, type Ingress, keyOf, type Service } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import { gatewayClass, readBackendFault } from './http-routes.ts';
-import { rewritePath, usePatterns } from './path-patterns.ts';
-import type { RouteAnswer, RouteQuestion, RuleOwner } from './question.ts';
-import { usualIngressClasses } from './usual-class.ts';
+import { gatewayClass, getBackendError } from './http-routes.ts';
+import { resolvePathPatterns, rewritePath } from './path-patterns.ts';
+import type { RouteQuery, RouteResult, RuleOwner } from './question.ts';
+import { builtInIngressClasses } from './usual-class.ts';
 
 type Router = Pick<ClusterParts['addons/ingress-router'], 'fitsHost' | 'route'>;
 type Target = NonNullable<ReturnType<Router['route']>>;
 
-/** HTTPRoutes also work if people have deleted the IngressClasses. */
-const routeClasses = usualIngressClasses.filter(({ metadata }) => metadata?.name === gatewayClass);
+/** A fixed list, so that HTTPRoutes keep working even if a user deletes the IngressClasses. */
+const routeClasses = builtInIngressClasses.filter(
+  ({ metadata }) => metadata?.name === gatewayClass,
+);
 
-/** The Gateway API demands 500 (apis/v1/httproute_types.go, BackendRefs). For an Ingress, it is the number of ingress-nginx. */
+/**
+ * The Gateway API requires 500 (apis/v1/httproute_types.go, BackendRefs). For an Ingress, 503
+ * matches ingress-nginx.
+ */
 const invalidBackendStatus: Record<RuleOwner, number> = { Ingress: 503, HTTPRoute: 500 };
 
-/** Where a request goes. It reads the objects as they are now, so that an Ingress works as soon as it is stored. HTTPRoutes get what no Ingress takes. */
-export function answerQuestion(
+/**
+ * Decides where a request goes. Reads the current objects rather than a cache, so an Ingress works
+ * as soon as it's stored. HTTPRoutes handle the requests that no Ingress matches.
+ */
+export function routeRequest(
   { route, fitsHost }: Router,
   client: Client,
-  request: RouteQuestion,
+  request: RouteQuery,
   listRoutes: () => Ingress[],
-): RouteAnswer {
+): RouteResult {
   const services = client.list('services').items;
   const [ingresses, classes] = [
     client.list('ingresses').items,
     client.list('ingressclasses').items,
   ];
-  const plain = ingresses.map((each) => usePatterns(each, request.path));
-  const target = route({ ingresses: plain, classes, services }, { ...request });
+  const resolved = ingresses.map((each) => resolvePathPatterns(each, request.path));
+  const target = route({ ingresses: resolved, classes, services }, { ...request });
   if (target) {
-    const answer = findPort(target, services);
-    const own = ingresses.find((each) => keyOf(each) === target.ingress);
-    const path = own && rewritePath(own, request.path, (host) => fitsHost(host, request.host));
-    return 'status' in answer || path === undefined ? answer : { ...answer, path };
+    const result = resolveBackend(target, services);
+    const matchedIngress = ingresses.find((each) => keyOf(each) === target.ingress);
+    const path =
+      matchedIngress &&
+      rewritePath(matchedIngress, request.path, (host) => fitsHost(host, request.host));
+    return 'status' in result || path === undefined ? result : { ...result, path };
   }
   const routes = listRoutes();
   const routed =
     routes.length > 0 &&
     route({ ingresses: routes, classes: routeClasses, services }, { ...request });
-  if (routed) return refuseBackend(routed) ?? findPort(routed, services, 'HTTPRoute');
-  const asked = routes.length > 0 ? 'Ingress or HTTPRoute' : 'Ingress';
+  if (routed) return rejectInvalidBackend(routed) ?? resolveBackend(routed, services, 'HTTPRoute');
+  const searchedKinds = routes.length > 0 ? 'Ingress or HTTPRoute' : 'Ingress';
   return {
     status: 404,
-    message: `No ${asked} served by this router has a rule for ${tell(request)}.`,
+    message: `No ${searchedKinds} served by this router has a rule for ${formatUrl(request)}.`,
   };
 }
 
-function refuseBackend({ ingress, service }: Target): RouteAnswer | undefined {
-  const fault = readBackendFault(service);
-  if (fault === undefined) return undefined;
-  const message = `HTTPRoute ${ingress} matches this request, but ${fault}.`;
+function rejectInvalidBackend({ ingress, service }: Target): RouteResult | undefined {
+  const problem = getBackendError(service);
+  if (problem === undefined) return undefined;
+  const message = `HTTPRoute ${ingress} matches this request, but ${problem}.`;
   return { status: invalidBackendStatus.HTTPRoute, message };
 }
 
-function findPort(
+function resolveBackend(
   { ingress, service, port }: Target,
   services: readonly Service[],
   kind?: RuleOwner,
-): RouteAnswer {
+): RouteResult {
   const owner = kind ?? 'Ingress';
-  const found = services.find((each) => keyOf(each) === service);
-  const refuse = (why: string): RouteAnswer => ({
+  const backendService = services.find((each) => keyOf(each) === service);
+  const reject = (reason: string): RouteResult => ({
     status: invalidBackendStatus[owner],
-    message: `${owner} ${ingress} sends this request to Service ${service}, but ${why}.`,
+    message: `${owner} ${ingress} sends this request to Service ${service}, but ${reason}.`,
   });
-  if (!found) return refuse("that Service doesn't exist");
+  if (!backendService) return reject("that Service doesn't exist");
   if (port === undefined)
-    return refuse(`that Service doesn't have the port that the ${owner} specifies`);
-  const { clusterIP: address } = found.spec ?? {};
-  if (!address || address === 'None') return refuse('that Service has no cluster IP');
+    return reject(`that Service doesn't have the port that the ${owner} specifies`);
+  const { clusterIP: address } = backendService.spec ?? {};
+  if (!address || address === 'None') return reject('that Service has no cluster IP');
   return { ingress, service, address, port, ...(kind && { kind }) };
 }
 
-function tell({ host, path }: RouteQuestion): string {
+function formatUrl({ host, path }: RouteQuery): string {
   return `${host}${path.replace(/\?.*$/s, '')}`;
 }

@@ -3,14 +3,17 @@ import type { Write, WriteSummary } from '#small-cluster';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { answerQuestion } from './answer-question.ts';
+import { routeRequest } from './answer-question.ts';
 import { findCertificate } from './find-certificate.ts';
 import { type GatewayObject, translateRoutes } from './http-routes.ts';
-import { IngressStatus } from './ingress-status.ts';
-import type { CertificateQuestion, RouteQuestion } from './question.ts';
+import { IngressStatusController } from './ingress-status.ts';
+import type { CertificateQuery, RouteQuery } from './question.ts';
 
 const gatewayGroup = 'gateway.networking.k8s.io';
-/** Its multiples spread evenly between 0 and 1, so a few requests already show the weights. */
+/**
+ * Multiples of the golden ratio, modulo 1, are evenly spread, so even a few requests reflect the
+ * backend weights.
+ */
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 
 export const component = defineController({
@@ -25,7 +28,7 @@ export const component = defineController({
     allow(readVerbs, gatewayGroup, 'gateways', 'httproutes'),
     allow(['update'], 'networking.k8s.io', 'ingresses/status'),
   ),
-  tells: { ingresses: tellIngress },
+  tells: { ingresses: summarizeIngressWrite },
   start({ parts, client, queue, informer, discovery }) {
     const router = parts['addons/ingress-router'];
     const [ingresses, classes] = [informer('ingresses'), informer('ingressclasses')];
@@ -38,26 +41,28 @@ export const component = defineController({
         .list()
         .filter(({ resource }) => resource === `${plural}.${gatewayGroup}`)
         .flatMap(({ resource }) => client.list(resource).items as GatewayObject[]);
-    let share = 0;
+    let fraction = 0;
     const listRoutes = (): Ingress[] => {
-      share = (share + goldenRatio) % 1;
-      return translateRoutes(list('gateways'), list('httproutes'), share);
+      fraction = (fraction + goldenRatio) % 1;
+      return translateRoutes(list('gateways'), list('httproutes'), fraction);
     };
     return {
-      controller: new IngressStatus({ client, ingresses, classes, router }),
-      answer(about) {
-        const question = about as RouteQuestion | CertificateQuestion;
-        return 'serverName' in question
-          ? findCertificate(router, client, question)
-          : answerQuestion(router, client, question, listRoutes);
+      controller: new IngressStatusController({ client, ingresses, classes, router }),
+      answer(input) {
+        const query = input as RouteQuery | CertificateQuery;
+        return 'serverName' in query
+          ? findCertificate(router, client, query)
+          : routeRequest(router, client, query, listRoutes);
       },
     };
   },
 });
 
-function tellIngress({ key: subject, after }: Write): WriteSummary | undefined {
-  const places = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
-  const one =
-    places.length > 0 ? 'starts routing requests for the Ingress %' : 'stops serving the Ingress %';
-  return { subject, label: 'status ingresses', one };
+function summarizeIngressWrite({ key: subject, after }: Write): WriteSummary | undefined {
+  const addresses = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
+  const template =
+    addresses.length > 0
+      ? 'starts routing requests for the Ingress %'
+      : 'stops serving the Ingress %';
+  return { subject, label: 'status ingresses', one: template };
 }

@@ -1,20 +1,21 @@
 import { byAge, type Client } from 'course/kit';
 import { findObject } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { CertificateAnswer, CertificateQuestion } from './question.ts';
+import type { CertificateQuery, CertificateResult } from './question.ts';
 
 /**
- * The certificate for a host, from the Secret as it is now. The host's own name comes before a wildcard, and then the oldest Ingress.
- * An entry of `tls` without hosts is for those of its Ingress's rules.
+ * Finds the certificate for a host, reading the current Secret. An exact host wins over a wildcard,
+ * and the oldest Ingress breaks ties. A `tls` entry without hosts covers the hosts in its Ingress's
+ * rules.
  */
 export function findCertificate(
   { isOwn, fitsHost }: Pick<ClusterParts['addons/ingress-router'], 'isOwn' | 'fitsHost'>,
   client: Client,
-  { serverName }: CertificateQuestion,
-): CertificateAnswer {
+  { serverName }: CertificateQuery,
+): CertificateResult {
   const classes = client.list('ingressclasses').items;
-  const own = client.list('ingresses').items.filter((each) => isOwn(each, classes));
-  const offers = own
+  const served = client.list('ingresses').items.filter((each) => isOwn(each, classes));
+  const candidates = served
     .sort(byAge)
     .flatMap(({ metadata: { namespace = '' }, spec }) =>
       (spec?.tls ?? []).flatMap(({ hosts, secretName }) =>
@@ -23,7 +24,7 @@ export function findCertificate(
           .map((host) => ({ rank: rankHost(host), namespace, secretName })),
       ),
     );
-  for (const { namespace, secretName } of offers.sort((a, b) => a.rank - b.rank)) {
+  for (const { namespace, secretName } of candidates.sort((a, b) => a.rank - b.rank)) {
     const secret = secretName ? findObject(client, 'secrets', namespace, secretName) : undefined;
     const { 'tls.crt': certificate, 'tls.key': key } = secret?.data ?? {};
     if (certificate && key) return { certificate, key };

@@ -6,11 +6,11 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 const apiVersion = 'gateway.networking.k8s.io/v1';
-let test: TestCluster;
+let testCluster: TestCluster;
 let api: TestApi;
 beforeEach(() => {
-  test = new TestCluster(parts, testAccess);
-  api = new TestApi(test);
+  testCluster = new TestCluster(parts, testAccess);
+  api = new TestApi(testCluster);
   for (const kind of ['Gateway', 'HTTPRoute']) {
     const [group, plural] = ['gateway.networking.k8s.io', `${kind.toLowerCase()}s`];
     const schema = {
@@ -26,7 +26,7 @@ beforeEach(() => {
     });
   }
   for (const name of ['old', 'new'])
-    test.you.create('services', { metadata: { name }, spec: { ports: [{ port: 80 }] } });
+    testCluster.you.create('services', { metadata: { name }, spec: { ports: [{ port: 80 }] } });
 });
 
 function create(kind: string, namespace: string, name: string, spec: unknown): void {
@@ -34,51 +34,54 @@ function create(kind: string, namespace: string, name: string, spec: unknown): v
   expect(api.ask('POST', url, { apiVersion, kind, metadata: { name }, spec }).code).toBe(201);
 }
 
-function open(namespace = 'default', listener = {}, gatewayClassName = 'course'): void {
+function createGateway(namespace = 'default', listener = {}, gatewayClassName = 'course'): void {
   const listeners = [{ name: 'http', protocol: 'HTTP', port: 80, ...listener }];
   create('Gateway', namespace, 'door', { gatewayClassName, listeners });
 }
 
-function route(rules: unknown[], parent = {}): void {
+function createRoute(rules: unknown[], parent = {}): void {
   const parentRefs = [{ name: 'door', ...parent }];
   create('HTTPRoute', 'default', 'shop', { parentRefs, hostnames: ['shop.example'], rules });
 }
 
-const to = (name: string, more = {}) => ({ backendRefs: [{ name, port: 80 }], ...more });
+const ruleFor = (name: string, extra = {}) => ({ backendRefs: [{ name, port: 80 }], ...extra });
 
-const askRouter = (path = '/', host = 'shop.example') =>
-  test.cluster.ask('ingress router', { host, path }) as Record<string, string>;
+const queryRouter = (path = '/', host = 'shop.example') =>
+  testCluster.cluster.ask('ingress router', { host, path }) as Record<string, string>;
 
-function ask(path?: string, host?: string): string | undefined {
-  const answer = askRouter(path, host);
-  return answer.service ?? answer.message;
+function resolve(path?: string, host?: string): string | undefined {
+  const result = queryRouter(path, host);
+  return result.service ?? result.message;
 }
 
-it('the most specific rule of an HTTPRoute gets the request', () => {
-  open();
+it('routes a request by the most specific HTTPRoute rule', () => {
+  createGateway();
   const matches = [{ path: { value: '/cart' } }, { path: { type: 'Exact', value: '/help' } }];
-  route([to('old'), to('new', { matches })]);
-  const answers = ['/', '/cart/pay', '/carts', '/help', '/help/me'].map((path) => ask(path));
-  expect(answers).toEqual(['old', 'new', 'old', 'new', 'old'].map((name) => `default/${name}`));
-  expect(ask('/', 'blog.example')).toBe(
+  createRoute([ruleFor('old'), ruleFor('new', { matches })]);
+  const results = ['/', '/cart/pay', '/carts', '/help', '/help/me'].map((path) => resolve(path));
+  expect(results).toEqual(['old', 'new', 'old', 'new', 'old'].map((name) => `default/${name}`));
+  expect(resolve('/', 'blog.example')).toBe(
     'No Ingress or HTTPRoute served by this router has a rule for blog.example/.',
   );
 });
 
-it.each([10, 0])('a Service with the weight %i of 100 gets this share', (weight) => {
-  open();
-  route([
-    {
-      backendRefs: [
-        { name: 'new', port: 80, weight },
-        { name: 'old', port: 80, weight: 100 - weight },
-      ],
-    },
-  ]);
-  const answers = Array.from({ length: 100 }, () => ask());
-  const count = answers.filter((answer) => answer === 'default/new').length;
-  expect(Math.abs(count - weight)).toBeLessThanOrEqual(weight / 10);
-});
+it.each([10, 0])(
+  'sends a Service with weight %i out of 100 that share of the requests',
+  (weight) => {
+    createGateway();
+    createRoute([
+      {
+        backendRefs: [
+          { name: 'new', port: 80, weight },
+          { name: 'old', port: 80, weight: 100 - weight },
+        ],
+      },
+    ]);
+    const results = Array.from({ length: 100 }, () => resolve());
+    const count = results.filter((result) => result === 'default/new').length;
+    expect(Math.abs(count - weight)).toBeLessThanOrEqual(weight / 10);
+  },
+);
 
 it.each([
   [
@@ -101,27 +104,27 @@ it.each([
     { sectionName: 'other' },
   ],
 ])('a Gateway %s accepts the route: %s', (_, accepts, namespace, listener, className, parent) => {
-  open(namespace, listener, className);
-  route([to('old')], { namespace, ...parent });
-  expect(ask() === 'default/old').toBe(accepts);
+  createGateway(namespace, listener, className);
+  createRoute([ruleFor('old')], { namespace, ...parent });
+  expect(resolve() === 'default/old').toBe(accepts);
 });
 
-it('rules that ask for more than the router knows, and broken objects, are left out', () => {
-  open();
+it('ignores malformed objects and rules with unsupported features', () => {
+  createGateway();
   create('HTTPRoute', 'default', 'broken', { rules: 7 });
-  route([
-    to('new', { matches: [{ headers: [{ name: 'a', value: 'b' }] }] }),
-    to('new', { filters: [{}] }),
+  createRoute([
+    ruleFor('new', { matches: [{ headers: [{ name: 'a', value: 'b' }] }] }),
+    ruleFor('new', { filters: [{}] }),
     'x',
-    to('old'),
+    ruleFor('old'),
   ]);
-  expect(ask()).toBe('default/old');
+  expect(resolve()).toBe('default/old');
 });
 
-it('a client learns which route names a missing Service', () => {
-  open();
-  route([to('gone')]);
-  expect(ask()).toBe(
+it('tells the client which route refers to a missing Service', () => {
+  createGateway();
+  createRoute([ruleFor('gone')]);
+  expect(resolve()).toBe(
     "HTTPRoute default/shop sends this request to Service default/gone, but that Service doesn't exist.",
   );
 });
@@ -138,21 +141,21 @@ it.each([
   ['no backend', [{ ...backend, weight: 0 }]],
   ['no backend', []],
   ['no backend', undefined],
-])('a rule keeps its requests, and answers 500 with "%s" for %j', (why, backendRefs) => {
-  open();
-  route([to('old'), { matches: [{ path: { value: '/cart' } }], backendRefs }]);
-  expect(askRouter('/cart')).toEqual({ status: 500, message: expect.stringContaining(why) });
-  expect(ask()).toBe('default/old');
+])('responds with 500 and "%s" for the backends %j', (message, backendRefs) => {
+  createGateway();
+  createRoute([ruleFor('old'), { matches: [{ path: { value: '/cart' } }], backendRefs }]);
+  expect(queryRouter('/cart')).toEqual({ status: 500, message: expect.stringContaining(message) });
+  expect(resolve()).toBe('default/old');
 });
 
-it('only the share of an invalid backend gets 500', () => {
-  open();
+it("responds with 500 only for an invalid backend's share of the requests", () => {
+  createGateway();
   const backendRefs = [
     { ...backend, namespace: 'default' },
     { ...backend, kind: 'Bucket' },
   ];
-  route([{ backendRefs }]);
-  const answers = Array.from({ length: 10 }, () => askRouter());
-  expect(answers.filter(({ status }) => Number(status) === 500)).toHaveLength(5);
-  expect(answers.filter(({ service }) => service === 'default/new')).toHaveLength(5);
+  createRoute([{ backendRefs }]);
+  const results = Array.from({ length: 10 }, () => queryRouter());
+  expect(results.filter(({ status }) => Number(status) === 500)).toHaveLength(5);
+  expect(results.filter(({ service }) => service === 'default/new')).toHaveLength(5);
 });

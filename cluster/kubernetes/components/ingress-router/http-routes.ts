@@ -10,10 +10,10 @@ import * as v from 'valibot';
 /** The `gatewayClassName` of the Gateways that this router serves. */
 export const gatewayClass = 'course';
 
-/** No name of an object has it. */
-const faultMark = '\n';
+/** Marks an error message stored in place of a Service name. No object name contains a newline. */
+const errorMarker = '\n';
 
-const text = v.optional(v.string());
+const optionalString = v.optional(v.string());
 
 const GatewaySpec = v.object({
   gatewayClassName: v.literal(gatewayClass),
@@ -21,13 +21,17 @@ const GatewaySpec = v.object({
     v.object({
       name: v.string(),
       protocol: v.string(),
-      allowedRoutes: v.optional(v.object({ namespaces: v.optional(v.object({ from: text })) })),
+      allowedRoutes: v.optional(
+        v.object({ namespaces: v.optional(v.object({ from: optionalString })) }),
+      ),
     }),
   ),
 });
 
 const RouteSpec = v.object({
-  parentRefs: v.array(v.object({ name: v.string(), namespace: text, sectionName: text })),
+  parentRefs: v.array(
+    v.object({ name: v.string(), namespace: optionalString, sectionName: optionalString }),
+  ),
   hostnames: v.optional(v.array(v.string()), []),
   rules: v.optional(v.array(v.unknown()), [{}]),
 });
@@ -40,40 +44,46 @@ const PathMatch = v.strictObject({
 const Backend = v.strictObject({
   group: v.optional(v.string(), ''),
   kind: v.optional(v.string(), 'Service'),
-  namespace: text,
+  namespace: optionalString,
   name: v.string(),
   port: v.optional(v.number()),
   weight: v.optional(v.pipe(v.number(), v.minValue(0)), 1),
 });
 
-/** Strict, because a rule that asks for more, such as a header or a filter, must not work as if it did not. */
+/**
+ * Strict, so that a rule with an unsupported feature such as a header match or filter is skipped,
+ * not applied without it.
+ */
 const Rule = v.strictObject({
-  name: text,
+  name: optionalString,
   matches: v.optional(v.array(v.strictObject({ path: v.optional(PathMatch, {}) })), []),
   backendRefs: v.optional(v.array(Backend), []),
 });
 
-/** A Gateway or an HTTPRoute. People bring the definitions of these kinds, so the spec can be anything. */
+/**
+ * A Gateway or an HTTPRoute. Users install these CRDs themselves, so the spec could be anything.
+ */
 export interface GatewayObject {
   readonly metadata: ObjectMeta;
   readonly spec?: unknown;
 }
 
 /**
- * The HTTPRoutes that a Gateway of this router accepts, each as an Ingress, so that a router needs to know only Ingresses.
- * `share` is at least 0 and below 1, and chooses among the Services of a rule by their weights.
+ * Translates the HTTPRoutes accepted by this router's Gateways into Ingresses, so that the router
+ * only has to understand Ingresses. `fraction`, in [0, 1), picks one of each rule's Services by
+ * weight.
  * Upstream: gateway-api v1.6.1, apis/v1/httproute_types.go and gateway_types.go.
  */
 export function translateRoutes(
   gateways: readonly GatewayObject[],
   routes: readonly GatewayObject[],
-  share: number,
+  fraction: number,
 ): Ingress[] {
   return routes.flatMap(({ metadata, spec }) => {
     if (!v.is(RouteSpec, spec)) return [];
     const { parentRefs, hostnames, rules } = v.parse(RouteSpec, spec);
     if (!parentRefs.some((parent) => isAccepted(parent, metadata, gateways))) return [];
-    const http = { paths: rules.flatMap((rule) => translateRule(rule, metadata, share)) };
+    const http = { paths: rules.flatMap((rule) => translateRule(rule, metadata, fraction)) };
     const hosts = hostnames.length > 0 ? hostnames : [''];
     const translated = hosts.map((host) => ({ host, http }));
     return [{ metadata, spec: { ingressClassName: gatewayClass, rules: translated } }];
@@ -90,20 +100,20 @@ function isAccepted(
   if (!v.is(GatewaySpec, spec)) return false;
   return spec.listeners.some((listener) => {
     const from = listener.allowedRoutes?.namespaces?.from ?? 'Same';
-    const isMeant =
+    const isTargeted =
       listener.protocol === 'HTTP' && listener.name === (sectionName ?? listener.name);
-    return isMeant && (from === 'All' || (from === 'Same' && namespace === route.namespace));
+    return isTargeted && (from === 'All' || (from === 'Same' && namespace === route.namespace));
   });
 }
 
 function translateRule(
   rule: unknown,
   route: ObjectMeta,
-  share: number,
+  fraction: number,
 ): NonNullable<IngressRule['http']>['paths'] {
   const { success, output } = v.safeParse(Rule, rule);
   if (!success) return [];
-  const backend = { service: translateBackend(chooseBackend(output.backendRefs, share), route) };
+  const backend = { service: translateBackend(chooseBackend(output.backendRefs, fraction), route) };
   const paths = output.matches.map(({ path }) => path);
   return (paths.length > 0 ? paths : [v.parse(PathMatch, {})]).map(({ type, value }) => ({
     path: value,
@@ -112,32 +122,43 @@ function translateRule(
   }));
 }
 
-/** A rule without a valid backend still takes its requests. So the fault takes the place of the Service's name. */
+/**
+ * Translates a backend. A rule with an invalid backend still captures its requests, so the error
+ * message replaces the Service name.
+ */
 function translateBackend(
   backend: v.InferOutput<typeof Backend> | undefined,
   route: ObjectMeta,
 ): IngressServiceBackend {
-  const fault = (why: string) => ({ name: faultMark + why, port: { number: 0 } });
-  if (!backend) return fault('its rule has no backend with a weight above 0');
+  const invalidBackend = (reason: string) => ({ name: errorMarker + reason, port: { number: 0 } });
+  if (!backend) return invalidBackend('its rule has no backend with a weight above 0');
   const { group, kind, namespace = route.namespace, name, port = 0 } = backend;
   if (group !== '' || kind !== 'Service')
-    return fault(`its backend ${name} has the kind ${kind}${group && `.${group}`}, not Service`);
+    return invalidBackend(
+      `its backend ${name} has the kind ${kind}${group && `.${group}`}, not Service`,
+    );
   if (namespace !== route.namespace)
-    return fault(
+    return invalidBackend(
       `its Service ${namespace}/${name} is in another namespace, and this router doesn't support ReferenceGrants`,
     );
   return { name, port: { number: port } };
 }
 
-/** Why the backend behind this Service of a translated route is invalid; undefined if it names a Service. */
-export function readBackendFault(service: string): string | undefined {
-  return service.split(faultMark)[1];
+/**
+ * Extracts the error that `translateBackend` stored in a Service name. Returns undefined for a real
+ * Service.
+ */
+export function getBackendError(service: string): string | undefined {
+  return service.split(errorMarker)[1];
 }
 
-function chooseBackend<T extends { weight: number }>(backends: T[], share: number): T | undefined {
-  let left = share * backends.reduce((sum, { weight }) => sum + weight, 0);
+function chooseBackend<T extends { weight: number }>(
+  backends: T[],
+  fraction: number,
+): T | undefined {
+  let remaining = fraction * backends.reduce((sum, { weight }) => sum + weight, 0);
   return backends.find(({ weight }) => {
-    left -= weight;
-    return left < 0;
+    remaining -= weight;
+    return remaining < 0;
   });
 }

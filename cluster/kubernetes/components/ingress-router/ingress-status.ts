@@ -9,34 +9,35 @@ import {
 } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
 
-/** Where the router listens: browsers and curl know that every name that ends in `.localhost` is there. */
+/** The router's address. Browsers and curl resolve every `.localhost` name to it. */
 const routerAddress = '127.0.0.1';
 
-/** What an IngressStatus works with. */
-export interface IngressStatusOptions {
+export interface IngressStatusControllerOptions {
   readonly client: Client;
   readonly ingresses: Lister<Ingress>;
   readonly classes: Lister<IngressClass>;
   readonly router: Pick<ClusterParts['addons/ingress-router'], 'isOwn'>;
 }
 
-/** Writes the router's address into the Ingresses that are its own, and removes it from those that are not any more. */
-export class IngressStatus implements Controller {
-  readonly #given: IngressStatusOptions;
+/**
+ * Adds the router's address to the status of the Ingresses it serves, and removes it from the rest.
+ */
+export class IngressStatusController implements Controller {
+  readonly #options: IngressStatusControllerOptions;
 
-  constructor(given: IngressStatusOptions) {
-    this.#given = given;
+  constructor(options: IngressStatusControllerOptions) {
+    this.#options = options;
   }
 
   sync(key: string): undefined {
-    const { client, ingresses, classes, router } = this.#given;
+    const { client, ingresses, classes, router } = this.#options;
     const { namespace, name } = splitKey(key);
     const ingress = ingresses.get(namespace, name);
     if (!ingress) return undefined;
     const before = ingress.status?.loadBalancer?.ingress ?? [];
     const others = before.filter(({ ip }) => ip !== routerAddress);
-    const isOwn = router.isOwn(ingress, classes.list());
-    const after = isOwn ? [...others, { ip: routerAddress }] : others;
+    const isServed = router.isOwn(ingress, classes.list());
+    const after = isServed ? [...others, { ip: routerAddress }] : others;
     if (!deepEqual(before, after))
       client.updateStatus('ingresses', {
         ...ingress,

@@ -6,53 +6,62 @@ const [rewriteTarget, useRegex] = ['rewrite-target', 'use-regex'].map(
 ) as [string, string];
 
 /**
- * Many tutorials are written for ingress-nginx. With one of its annotations, paths are patterns. Here they become the path of the
- * request if they fit it, so that a router needs to know nothing of patterns.
+ * Supports the ingress-nginx annotations that turn paths into regular expressions, because many
+ * tutorials use them. A matching pattern is replaced with the request's exact path, so the router
+ * needs no regex support.
  * Upstream: kubernetes/ingress-nginx docs/user-guide/ingress-path-matching.md.
  */
-export function usePatterns(ingress: Stored<Ingress>, request: string): Stored<Ingress> {
+export function resolvePathPatterns(
+  ingress: Stored<Ingress>,
+  requestPath: string,
+): Stored<Ingress> {
   const { annotations = {} } = ingress.metadata;
   if (!annotations[rewriteTarget] && annotations[useRegex] !== 'true') return ingress;
   const rules = ingress.spec?.rules?.map(({ http, ...rule }) => {
-    const fitting = findPattern(http?.paths ?? [], request);
-    const paths = fitting ? [{ ...fitting, path: pathOf(request), pathType: 'Exact' }] : [];
+    const matching = findPattern(http?.paths ?? [], requestPath);
+    const paths = matching
+      ? [{ ...matching, path: stripQuery(requestPath), pathType: 'Exact' }]
+      : [];
     return { ...rule, http: { paths } };
   });
   return { ...ingress, spec: { ...ingress.spec, ...(rules && { rules }) } };
 }
 
-/** What the Pod is asked in place of the path of the request; undefined if that stays as it is. */
+/**
+ * Returns the path to forward to the Pod according to `rewrite-target`, or undefined if it isn't
+ * rewritten.
+ */
 export function rewritePath(
   { metadata, spec }: Ingress,
-  request: string,
+  requestPath: string,
   fitsHost: (ruleHost: string) => boolean,
 ): string | undefined {
   const target = metadata?.annotations?.[rewriteTarget];
   const rules = spec?.rules?.filter(({ host = '' }) => host === '' || fitsHost(host)) ?? [];
-  const found = rules
+  const pattern = rules
     .toSorted((a, b) => (b.host ?? '').length - (a.host ?? '').length)
-    .map(({ http }) => findPattern(http?.paths ?? [], request)?.path)
+    .map(({ http }) => findPattern(http?.paths ?? [], requestPath)?.path)
     .find((path) => path !== undefined);
-  if (!target || found === undefined) return undefined;
-  const match = compile(found).matcher(pathOf(request));
+  if (!target || pattern === undefined) return undefined;
+  const match = compile(pattern).matcher(stripQuery(requestPath));
   match.lookingAt();
   const path = target.replace(/\$(\d)/g, (_, index: string) =>
     Number(index) <= match.groupCount() ? (match.group(Number(index)) ?? '') : '',
   );
-  return path + request.slice(pathOf(request).length);
+  return path + requestPath.slice(stripQuery(requestPath).length);
 }
 
-/** The longest one that fits comes first, as in nginx. */
+/** Returns the longest matching pattern, like nginx. */
 function findPattern<Path extends { readonly path?: string }>(
   paths: readonly Path[],
-  request: string,
+  requestPath: string,
 ): Path | undefined {
   return paths
-    .filter(({ path = '/' }) => compile(path).matcher(pathOf(request)).lookingAt())
+    .filter(({ path = '/' }) => compile(path).matcher(stripQuery(requestPath)).lookingAt())
     .toSorted((a, b) => (b.path ?? '').length - (a.path ?? '').length)[0];
 }
 
-/** A path that makes no sense as a pattern fits only itself. */
+/** Compiles a path as a regular expression, or as a literal if it isn't a valid one. */
 function compile(path: string): RE2JS {
   try {
     return RE2JS.compile(path, RE2JS.CASE_INSENSITIVE);
@@ -61,7 +70,6 @@ function compile(path: string): RE2JS {
   }
 }
 
-/** Without the query. */
-function pathOf(request: string): string {
-  return request.split('?')[0]!;
+function stripQuery(requestPath: string): string {
+  return requestPath.split('?')[0]!;
 }

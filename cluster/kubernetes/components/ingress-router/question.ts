@@ -1,43 +1,43 @@
-/** What the router's doors ask for each request. */
-export interface RouteQuestion {
-  /** The header `Host`. */
+/** The query that the router's HTTP server sends to this component for each request. */
+export interface RouteQuery {
+  /** The `Host` header. */
   readonly host: string;
-  /** With the query. */
+  /** Includes the query string. */
   readonly path: string;
 }
 
-/** Where the request goes, or what its client is told instead. */
-export type RouteAnswer = ServicePort | Refusal;
+/** The backend to forward the request to, or an error response for the client. */
+export type RouteResult = RouteBackend | RouteError;
 
-/** The kinds of objects that have rules for the router. */
+/** The kinds of objects that define routing rules. */
 export type RuleOwner = 'Ingress' | 'HTTPRoute';
 
-/** A port of a Service, and the Ingress that names it. */
-export interface ServicePort {
-  /** What `ingress` is. Absent: an Ingress. */
+/** The Service port that a request is routed to, and the Ingress or HTTPRoute that matched. */
+export interface RouteBackend {
+  /** The kind of the object named by `ingress`. Defaults to Ingress. */
   readonly kind?: RuleOwner;
-  /** `default/shop` */
+  /** The matching object's key, such as `default/shop`. */
   readonly ingress: string;
-  /** `default/web` */
+  /** The Service's key, such as `default/web`. */
   readonly service: string;
   readonly address: string;
   readonly port: number;
-  /** What its Pod is asked, if that is not what the client has asked. */
+  /** The path to forward to the Pod, if it was rewritten. */
   readonly path?: string;
 }
 
-/** An answer in the Service's place. */
-export interface Refusal {
+/** An error response that the router sends instead of forwarding the request. */
+export interface RouteError {
   readonly status: number;
-  /** A sentence for people. */
+  /** A human-readable explanation. */
   readonly message: string;
 }
 
-/** What the router asks for each handshake of TLS. */
-export interface CertificateQuestion {
-  /** The host that the client names (SNI). */
+/** The query that the router's server sends for each TLS handshake. */
+export interface CertificateQuery {
+  /** The host that the client requested (SNI). */
   readonly serverName: string;
 }
 
-/** The data of a Secret, in base64. Null: no Ingress has one for this host. */
-export type CertificateAnswer = { readonly certificate: string; readonly key: string } | null;
+/** The base64-encoded data of a TLS Secret, or null if no Ingress has one for the host. */
+export type CertificateResult = { readonly certificate: string; readonly key: string } | null;

@@ -4,10 +4,10 @@ import { defaultClass } from '../../apiserver/defaults-and-validation/network/in
 const spec = { controller: 'course.example/router' };
 
 /**
- * The classes on whose Ingresses the cluster's own router acts. The first is that of the Ingresses that name none. Most tutorials
- * name `nginx`.
+ * The IngressClasses that the cluster's router serves. The first is the default, and `nginx` is
+ * there because most tutorials use it.
  */
-export const usualIngressClasses: readonly IngressClass[] = [
+export const builtInIngressClasses: readonly IngressClass[] = [
   { metadata: { name: 'course', annotations: { [defaultClass]: 'true' } }, spec },
   { metadata: { name: 'nginx' }, spec },
 ];

@@ -7,13 +7,14 @@ import {
   type JobControl,
   type Stored,
 } from 'course/kit';
-import { judgeFailure } from './judge-failure.ts';
+import { matchPodFailurePolicy } from './judge-failure.ts';
 
-const decision = 'FailureTarget';
+const failureTarget = 'FailureTarget';
 
 /**
- * Does with the failed Pods of a Job what its `podFailurePolicy` says, before its controller counts them: an ignored one is let go,
- * and one that is too bad ends the Job. Upstream: kubernetes pkg/controller/job/job_controller.go, syncJob.
+ * Applies a Job's `podFailurePolicy` to its failed Pods before the controller counts them. `Ignore`
+ * removes the Pod's finalizer so that it isn't counted, and `FailJob` fails the Job.
+ * Upstream: kubernetes pkg/controller/job/job_controller.go, syncJob.
  */
 export function applyFailurePolicy(
   { client, clock }: { readonly client: Client; readonly clock: Clock },
@@ -22,16 +23,16 @@ export function applyFailurePolicy(
 ): void {
   const { spec, status } = job;
   const policy = spec?.podFailurePolicy;
-  if (!policy || status?.conditions?.some(({ type }) => type === decision)) return;
-  const isNew = (pod: Parameters<typeof hasJobFinalizer>[0]) =>
+  if (!policy || status?.conditions?.some(({ type }) => type === failureTarget)) return;
+  const isUncountedFailure = (pod: Parameters<typeof hasJobFinalizer>[0]) =>
     pod.status?.phase === 'Failed' && hasJobFinalizer(pod);
-  for (const pod of control.pods(job).filter(isNew)) {
-    const { action, message } = judgeFailure(policy, pod) ?? {};
+  for (const pod of control.pods(job).filter(isUncountedFailure)) {
+    const { action, message } = matchPodFailurePolicy(policy, pod) ?? {};
     if (action === 'Ignore') control.removeFinalizer(pod);
     if (action !== 'FailJob') continue;
     const time = formatTime(clock.now());
     const condition = {
-      type: decision,
+      type: failureTarget,
       status: 'True',
       reason: 'PodFailurePolicy',
       message,

@@ -9,15 +9,15 @@ import {
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { applyFailurePolicy } from './apply-failure-policy.ts';
-import { IndexedPods } from './indexed-pods.ts';
-import { LeavingPods } from './leaving-pods.ts';
+import { IndexedJobClient } from './indexed-pods.ts';
+import { TerminatingPodsClient } from './leaving-pods.ts';
 import { OrphanPods } from './orphan-pods.ts';
-import { tellJob } from './tell-job.ts';
+import { summarizeJobWrite } from './tell-job.ts';
 
 /** Keeps a Pod in the apiserver until its Job has counted it. */
 const jobFinalizer = 'batch.kubernetes.io/job-tracking';
-/** Who looks after a Job whose author names nobody else. */
-const jobManager = 'kubernetes.io/job-controller';
+/** The default for `spec.managedBy`. Jobs with any other value are left to another controller. */
+const jobControllerName = 'kubernetes.io/job-controller';
 
 export const component = defineController({
   name: 'job controller',
@@ -30,11 +30,11 @@ export const component = defineController({
     allow(['update'], 'batch', 'jobs/status'),
     allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { jobs: tellJob, pods: summarizePodWrite },
+  tells: { jobs: summarizeJobWrite, pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const [jobs, pods] = [informer('jobs'), informer('pods')];
-    const server = new LeavingPods(client);
-    const control = new JobControl({ client: server, clock, events });
+    const terminatingAwareClient = new TerminatingPodsClient(client);
+    const control = new JobControl({ client: terminatingAwareClient, clock, events });
     const orphans = new OrphanPods({ client, clock, events, pods });
     enqueueOwnersOnChange(queue, 'Job', jobs, pods);
     onAnyChange(pods, (pod) => {
@@ -48,12 +48,16 @@ export const component = defineController({
       if (key && !isAdoptable) queue.add(key);
     });
     const { JobController } = parts['controllers/job'];
-    const controller = new JobController({ client: new IndexedPods(server), clock, events });
+    const controller = new JobController({
+      client: new IndexedJobClient(terminatingAwareClient),
+      clock,
+      events,
+    });
     const sync = (key: string) => {
       orphans.release(key);
       const job = control.find(key);
       if (job) {
-        if ((job.spec?.managedBy ?? jobManager) !== jobManager) return undefined;
+        if ((job.spec?.managedBy ?? jobControllerName) !== jobControllerName) return undefined;
         claimObjects(client, 'pods', job, pods.list(job.metadata.namespace), jobFinalizer);
         applyFailurePolicy({ client, clock }, control, job);
       }

@@ -12,15 +12,16 @@ import {
 import { completionIndex, findObject, RelayClient } from '#small-cluster';
 
 /**
- * Numbers the Pods of Jobs with `completionMode: Indexed`. The controller only counts: since a number is given to no second Pod
- * until the first one has failed, as many successes as completions are one success for each number.
+ * A client wrapper that assigns indexes to the Pods of Jobs with `completionMode: Indexed`. The
+ * controller itself only counts. That's enough because an index is reused only after its Pod fails,
+ * so `completions` successes mean one success per index.
  * Upstream: kubernetes pkg/controller/job/indexed_job_utils.go.
  */
-export class IndexedPods extends RelayClient {
+export class IndexedJobClient extends RelayClient {
   readonly #server: Client;
 
   constructor(server: Client) {
-    super(server, (_, carryOut) => carryOut());
+    super(server, (_, execute) => execute());
     this.#server = server;
   }
 
@@ -29,7 +30,10 @@ export class IndexedPods extends RelayClient {
     object: ResourceTypes[R],
   ): StoredResource<R> {
     const isPod = resource === 'pods';
-    return super.create(resource, isPod ? (this.#number(object as Pod) as typeof object) : object);
+    return super.create(
+      resource,
+      isPod ? (this.#assignIndex(object as Pod) as typeof object) : object,
+    );
   }
 
   override updateStatus<R extends ResourceName>(
@@ -39,50 +43,51 @@ export class IndexedPods extends RelayClient {
     const isJob = resource === 'jobs';
     return super.updateStatus(
       resource,
-      isJob ? (this.#tell(object as Job) as typeof object) : object,
+      isJob ? (this.#addCompletedIndexes(object as Job) as typeof object) : object,
     );
   }
 
-  #number(pod: Pod): Pod {
+  #assignIndex(pod: Pod): Pod {
     const { namespace = 'default' } = pod.metadata ?? {};
     const owner = controllerOf(pod);
     const job = owner && findObject(this.#server, 'jobs', namespace, owner.name);
     if (!job || !isIndexed(job)) return pod;
-    const done = readRanges(job.status?.completedIndexes ?? '');
-    const present = this.#podsOf(job).filter((each) => !podOutcome(each));
-    const taken = new Set([...done, ...present.map(indexOf)]);
+    const completed = parseRanges(job.status?.completedIndexes ?? '');
+    const unfinished = this.#listPods(job).filter((each) => !podOutcome(each));
+    const taken = new Set([...completed, ...unfinished.map(getCompletionIndex)]);
     let index = 0;
     while (taken.has(index)) index += 1;
-    const mark = { [completionIndex]: String(index) };
+    const indexEntry = { [completionIndex]: String(index) };
     const { name: _, ...metadata } = pod.metadata ?? {};
     return {
       ...pod,
       metadata: {
         ...metadata,
         generateName: `${job.metadata.name}-${index}-`,
-        labels: { ...metadata.labels, ...mark },
-        annotations: { ...metadata.annotations, ...mark },
+        labels: { ...metadata.labels, ...indexEntry },
+        annotations: { ...metadata.annotations, ...indexEntry },
       },
       spec: { ...pod.spec!, hostname: `${job.metadata.name}-${index}` },
     };
   }
 
-  #tell(job: Job): Job {
+  #addCompletedIndexes(job: Job): Job {
     if (!isIndexed(job)) return job;
-    // A deleted Pod that has been counted as failed may still succeed. Its index has to run again.
+    // A deleted Pod that was counted as failed may still succeed, but its index has to run again.
     const { succeeded = [] } = job.status?.uncountedTerminatedPods ?? {};
-    const done = this.#podsOf(job as Stored<Job>)
+    const completed = this.#listPods(job as Stored<Job>)
       .filter(({ metadata }) => succeeded.includes(metadata.uid))
-      .map(indexOf);
-    // The controller's new status lacks the field, and the Pods of earlier indexes may be gone.
+      .map(getCompletionIndex);
+    // Merge with the stored indexes: the controller's new status omits them, and their Pods may be
+    // gone.
     const { namespace = '', name = '' } = job.metadata ?? {};
     const stored = findObject(this.#server, 'jobs', namespace, name);
-    const before = readRanges(stored?.status?.completedIndexes ?? '');
-    const completedIndexes = writeRanges([...new Set([...before, ...done])]);
+    const storedIndexes = parseRanges(stored?.status?.completedIndexes ?? '');
+    const completedIndexes = formatRanges([...new Set([...storedIndexes, ...completed])]);
     return { ...job, status: { ...job.status, ...(completedIndexes && { completedIndexes }) } };
   }
 
-  #podsOf({ metadata }: Stored<Job>): Stored<Pod>[] {
+  #listPods({ metadata }: Stored<Job>): Stored<Pod>[] {
     const { items } = this.#server.list('pods', metadata.namespace);
     return items.filter((pod) => controllerOf(pod)?.uid === metadata.uid);
   }
@@ -92,22 +97,22 @@ function isIndexed({ spec }: Job): boolean {
   return spec?.completionMode === 'Indexed';
 }
 
-function indexOf({ metadata }: Pod): number {
+function getCompletionIndex({ metadata }: Pod): number {
   return Number(metadata?.annotations?.[completionIndex]);
 }
 
-/** `0-2,4` for 0, 1, 2 and 4. */
-function writeRanges(numbers: readonly number[]): string {
+/** Formats 0, 1, 2 and 4 as `0-2,4`. */
+function formatRanges(numbers: readonly number[]): string {
   const ranges: [number, number][] = [];
-  for (const each of numbers.toSorted((a, b) => a - b)) {
+  for (const index of numbers.toSorted((a, b) => a - b)) {
     const last = ranges.at(-1);
-    if (last && last[1] === each - 1) last[1] = each;
-    else ranges.push([each, each]);
+    if (last && last[1] === index - 1) last[1] = index;
+    else ranges.push([index, index]);
   }
   return ranges.map(([from, to]) => (from === to ? String(from) : `${from}-${to}`)).join(',');
 }
 
-function readRanges(text: string): number[] {
+function parseRanges(text: string): number[] {
   return text
     .split(',')
     .filter((each) => each !== '')

@@ -14,15 +14,17 @@ import {
 import { findObject, RelayClient } from '#small-cluster';
 
 /**
- * A Pod that is being deleted has failed for most Jobs, and is replaced at once. Those with `podReplacementPolicy: Failed`
- * wait until it has ended: only then a `podFailurePolicy` can judge it. So their controller sees it as one that still works.
+ * A client wrapper that implements `podReplacementPolicy: Failed`. Most Jobs count a terminating
+ * Pod as failed and replace it immediately. These Jobs wait until it has finished, which a
+ * `podFailurePolicy` needs in order to evaluate it, so the wrapper shows such Pods to the
+ * controller as still active.
  * Upstream: kubernetes pkg/controller/job/job_controller.go, isPodFailed and onlyReplaceFailedPods.
  */
-export class LeavingPods extends RelayClient {
+export class TerminatingPodsClient extends RelayClient {
   readonly #server: Client;
 
   constructor(server: Client) {
-    super(server, (_, carryOut) => carryOut());
+    super(server, (_, execute) => execute());
     this.#server = server;
   }
 
@@ -34,38 +36,46 @@ export class LeavingPods extends RelayClient {
     const list = super.list(resource, namespace, options);
     if (resource !== 'pods') return list;
     const items = (list.items as Stored<Pod>[]).map((pod) =>
-      this.#isAwaited(pod) ? stay(pod) : pod,
+      this.#isAwaited(pod) ? withoutDeletionTimestamp(pod) : pod,
     );
     return { ...list, items: items as typeof list.items };
   }
 
-  /** What people read says the truth about them. */
+  /** Corrects a Job's status, so that users see these Pods as terminating rather than active. */
   override updateStatus<R extends ResourceName>(
     resource: R,
     object: ResourceTypes[R],
   ): StoredResource<R> {
     if (resource !== 'jobs') return super.updateStatus(resource, object);
     const { metadata, status = {} } = object as Stored<Job>;
-    const leaving = this.#server
+    const awaitedCount = this.#server
       .list('pods', metadata.namespace)
       .items.filter(
         (pod) => controllerOf(pod)?.uid === metadata.uid && this.#isAwaited(pod),
       ).length;
     const { active = 0, terminating = 0 } = status;
-    const told = { ...status, active: active - leaving, terminating: terminating + leaving };
-    return super.updateStatus(resource, leaving > 0 ? { ...object, status: told } : object);
+    const corrected = {
+      ...status,
+      active: active - awaitedCount,
+      terminating: terminating + awaitedCount,
+    };
+    return super.updateStatus(
+      resource,
+      awaitedCount > 0 ? { ...object, status: corrected } : object,
+    );
   }
 
   #isAwaited(pod: Stored<Pod>): boolean {
     const { deletionTimestamp, namespace = '' } = pod.metadata;
     const owner = controllerOf(pod);
-    if (!deletionTimestamp || owner?.kind !== 'Job' || podOutcome(stay(pod))) return false;
+    if (!deletionTimestamp || owner?.kind !== 'Job' || podOutcome(withoutDeletionTimestamp(pod)))
+      return false;
     const { spec } = findObject(this.#server, 'jobs', namespace, owner.name) ?? {};
     return spec?.podReplacementPolicy === 'Failed';
   }
 }
 
-function stay({ metadata, ...pod }: Stored<Pod>): Stored<Pod> {
-  const { deletionTimestamp: _, ...kept } = metadata;
-  return { ...pod, metadata: kept };
+function withoutDeletionTimestamp({ metadata, ...pod }: Stored<Pod>): Stored<Pod> {
+  const { deletionTimestamp: _, ...rest } = metadata;
+  return { ...pod, metadata: rest };
 }

@@ -13,8 +13,7 @@ import {
 } from 'course/kit';
 import { findObject } from '#small-cluster';
 
-/** What OrphanPods work with. */
-export interface OrphanPodsParts {
+export interface OrphanPodsOptions {
   readonly client: Client;
   readonly clock: Clock;
   readonly events: EventRecorder;
@@ -22,34 +21,40 @@ export interface OrphanPodsParts {
 }
 
 /**
- * Pods with the finalizer of a Job that no longer counts them. Their finalizer is removed, whatever the Job's controller does:
- * otherwise they could never be deleted. Upstream: kubernetes pkg/controller/job/job_controller.go, syncOrphanPod.
+ * Removes the tracking finalizer from Pods that no Job counts anymore, whatever the exercise's
+ * controller does. Otherwise they could never be deleted.
+ * Upstream: kubernetes pkg/controller/job/job_controller.go, syncOrphanPod.
  */
 export class OrphanPods {
-  readonly #parts: OrphanPodsParts;
+  readonly #options: OrphanPodsOptions;
   readonly #control: JobControl;
 
-  constructor(parts: OrphanPodsParts) {
-    this.#parts = parts;
-    this.#control = new JobControl(parts);
+  constructor(options: OrphanPodsOptions) {
+    this.#options = options;
+    this.#control = new JobControl(options);
   }
 
-  /** The key under which `release` finds a Pod that has lost its owner. All others are found under that of their Job. */
+  /**
+   * Returns the queue key for a Pod that has lost its owner. Other Pods are handled under their
+   * Job's key.
+   */
   keyFor(pod: Stored<Pod>): string | undefined {
     return hasJobFinalizer(pod) && !controllerOf(pod) ? keyOf(pod) : undefined;
   }
 
-  /** Looks at the Pods of the Job with this key, and at the Pod with this key. */
+  /**
+   * Removes the finalizer from orphans, given the key of either their former Job or the Pod itself.
+   */
   release(key: string): void {
     const { namespace, name } = splitKey(key);
-    const held = this.#parts.pods
+    const tracked = this.#options.pods
       .list(namespace)
       .filter((pod) => hasJobFinalizer(pod) && this.#belongsTo(pod, key, name));
-    if (held.length === 0) return;
-    // The cache may not know a new Job yet.
-    const job = findObject(this.#parts.client, 'jobs', namespace, name);
+    if (tracked.length === 0) return;
+    // Bypass the cache, which may not have a new Job yet.
+    const job = findObject(this.#options.client, 'jobs', namespace, name);
     const uid = job?.metadata.deletionTimestamp ? undefined : job?.metadata.uid;
-    for (const pod of held)
+    for (const pod of tracked)
       if (uid === undefined || controllerOf(pod)?.uid !== uid) this.#control.removeFinalizer(pod);
   }
 

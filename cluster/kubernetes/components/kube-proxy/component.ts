@@ -1,7 +1,10 @@
 import type { ComponentFacts } from '../../component.ts';
 import { allow, groupSubject, readVerbs } from '../roles.ts';
 
-/** There is one for each node, which shares the identity and the caches of the kubelet there. It writes nothing. */
+/**
+ * Each node runs one kube-proxy, which shares the kubelet's identity and caches. It never writes to
+ * the API.
+ */
 export const component: ComponentFacts = {
   name: 'kube-proxy',
   parts: ['proxy/service-proxy'],

@@ -4,10 +4,18 @@ import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { RecentLists } from './recent-lists.ts';
 
-/** Services with one of these labels are left to others. Upstream: kubernetes cmd/kube-proxy/app/server.go. */
-const foreign = ['service-proxy-name', 'headless'].map((name) => `service.kubernetes.io/${name}`);
+/**
+ * kube-proxy ignores Services with any of these labels. Upstream: kubernetes
+ * cmd/kube-proxy/app/server.go.
+ */
+const ignoredLabels = ['service-proxy-name', 'headless'].map(
+  (name) => `service.kubernetes.io/${name}`,
+);
 
-/** kube-proxy of one node: keeps the kernel's rules in line with Services and EndpointSlices. */
+/**
+ * One node's kube-proxy. Keeps the simulated iptables rules in sync with Services and
+ * EndpointSlices.
+ */
 export class KubeProxy implements Component {
   readonly name = 'kube-proxy';
   readonly #part: ClusterParts['proxy/service-proxy'];
@@ -18,7 +26,7 @@ export class KubeProxy implements Component {
   #isStale = true;
   readonly #recent = new RecentLists();
 
-  /** `clusterCIDR` is the network of all Pods. */
+  /** `clusterCIDR` is the Pod network. */
   constructor(
     part: ClusterParts['proxy/service-proxy'],
     node: string,
@@ -29,35 +37,41 @@ export class KubeProxy implements Component {
     this.#part = part;
     this.#node = node;
     this.#caches = caches;
-    const stale = () => {
+    const markStale = () => {
       this.#isStale = true;
     };
-    const handler = { onAdd: stale, onUpdate: stale, onDelete: stale };
+    const handler = { onAdd: markStale, onUpdate: markStale, onDelete: markStale };
     caches.of('services').addEventHandler(handler);
     caches.of('endpointslices').addEventHandler(handler);
   }
 
-  /** Renders the rules anew when something has changed. Throws IptablesError for a text that is none; the old rules stay. */
+  /**
+   * Regenerates the rules if anything has changed. If they don't parse, throws IptablesError and
+   * keeps the old rules.
+   */
   turn(): void {
     if (!this.#isStale) return;
     const services = this.#caches
       .of('services')
       .list()
-      .filter(({ metadata: { labels = {} } }) => !foreign.some((label) => label in labels));
+      .filter(({ metadata: { labels = {} } }) => !ignoredLabels.some((label) => label in labels));
     const slices = this.#caches.of('endpointslices');
     const node = { name: this.#node, clusterCIDR: this.#clusterCIDR };
     this.#rules = parseIptables(this.#part.iptablesRules(services, slices.list(), node));
     this.#isStale = false;
   }
 
-  /** What becomes of the first packet of a connection: all ends, each with its probability. `now` in milliseconds. */
+  /**
+   * Traces a connection's first packet and returns every possible outcome with its probability.
+   * `now` is in milliseconds.
+   */
   connect(packet: Packet, address: string, now = 0): PacketOutcome[] {
-    const recent = this.#recent.read(now);
+    const recent = this.#recent.getAges(now);
     return tracePacket(this.#rules, packet, { addresses: [address], recent });
   }
 
-  /** The packet has come to this end, out of all that were possible. */
+  /** Records the outcome that actually happened, for session affinity. */
   remember({ remembered, source }: PacketOutcome, now: number): void {
-    this.#recent.note(remembered, source, now);
+    this.#recent.record(remembered, source, now);
   }
 }

@@ -1,24 +1,30 @@
 import type { PacketHost } from 'course/kit';
 
-/** Nobody asks for senders that were put on a list longer ago: the API takes no larger timeout. */
-const longestMs = 86_400_000;
+/**
+ * Older entries can be dropped, because this is the longest session affinity timeout that the API
+ * accepts.
+ */
+const maxAgeMs = 86_400_000;
 
-/** The kernel's lists for `-m recent`: who was sent to an endpoint, and when. So a Service can send a client there again. */
+/**
+ * Simulates the kernel's lists for iptables `-m recent`, which record when a client was sent to an
+ * endpoint so that a Service can send it there again.
+ */
 export class RecentLists {
-  /** By list and sender, in milliseconds. */
+  /** Timestamps in milliseconds, by list and then by sender. */
   readonly #times = new Map<string, Map<string, number>>();
 
-  note(lists: readonly string[], sender: string, now: number): void {
+  record(lists: readonly string[], sender: string, now: number): void {
     for (const list of lists) {
       const times = this.#times.get(list) ?? new Map();
       this.#times.set(list, times.set(sender, now));
     }
   }
 
-  /** How many seconds ago each sender was put on each list. */
-  read(now: number): NonNullable<PacketHost['recent']> {
+  /** Returns how many seconds ago each sender was added to each list. */
+  getAges(now: number): NonNullable<PacketHost['recent']> {
     const ages = [...this.#times].map(([list, times]) => {
-      for (const [sender, at] of times) if (now - at > longestMs) times.delete(sender);
+      for (const [sender, at] of times) if (now - at > maxAgeMs) times.delete(sender);
       if (times.size === 0) this.#times.delete(list);
       return [
         list,

@@ -2,8 +2,11 @@ import type { Quantity } from 'course/kit';
 import { type ContainerSources, MissingSource } from '#small-cluster';
 import type { Caches } from '../../manager/caches.ts';
 
-/** What real containers are given, as a kubelet's own caches have it. */
-export function clusterSources(
+/**
+ * Looks up the objects that real containers need for their environment and volumes in the kubelet's
+ * caches.
+ */
+export function createContainerSources(
   caches: Caches,
   allocatable: () => Readonly<Record<string, Quantity>>,
   apiAccess?: NonNullable<ContainerSources['apiAccess']>,
@@ -21,7 +24,8 @@ export function clusterSources(
     claim: (namespace, name) => claims.get(namespace, name),
     volume: (name) => volumes.get('', name),
     services() {
-      // A container that starts too early would miss them for all of its life.
+      // A container that started before the cache synced would lack the Service variables for its
+      // whole life.
       if (services.hasSynced()) return services.list();
       throw new MissingSource('services have not yet been read at least once');
     },

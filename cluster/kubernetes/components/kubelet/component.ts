@@ -3,7 +3,10 @@ import type { ComponentFacts } from '../../component.ts';
 import { allow, groupSubject, readVerbs } from '../roles.ts';
 import { tellLease } from './tell-lease.ts';
 
-/** There is one for each node. The name is that of none of them: each speaks as its node, `node-1`. */
+/**
+ * Each node runs one kubelet. None of them uses this name: each acts under its node's name, such as
+ * `node-1`.
+ */
 export const component: ComponentFacts = {
   name: 'kubelet',
   parts: [

@@ -6,12 +6,12 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 
-const pods = '/api/v1/namespaces/default/pods';
-const jobs = '/apis/batch/v1/namespaces/default/jobs';
-const good = { name: 'main', image: 'web' };
-const bad = { name: 'main', image: 'typo' };
-const init = (image: string, more: object = {}) => ({ name: 'init', image, ...more });
-const unknown = 'ContainerStatusUnknown';
+const podsPath = '/api/v1/namespaces/default/pods';
+const jobsPath = '/apis/batch/v1/namespaces/default/jobs';
+const validContainer = { name: 'main', image: 'web' };
+const missingImageContainer = { name: 'main', image: 'typo' };
+const initContainer = (image: string, extra: object = {}) => ({ name: 'init', image, ...extra });
+const unknownReason = 'ContainerStatusUnknown';
 
 const exercise = 'kubelet/pod-phase-and-conditions';
 const answerKey = join(import.meta.dirname, '../../../../grader/answer-keys', exercise);
@@ -20,40 +20,55 @@ const solutions = ['accepted', 'released'].flatMap((folder) =>
 );
 
 it.each(['reference.ts', ...solutions])(
-  "a Job's deleted Pod goes away although its image can't be pulled, with %s",
+  "removes a Job's deleted Pod even though its image can't be pulled, with %s",
   async (file) => {
     const parts = { ...(await loadReferences()), [exercise]: await import(join(answerKey, file)) };
     const api = simulateCluster(parts, FakeMachine);
-    const template = { spec: { restartPolicy: 'Never', containers: [bad] } };
+    const template = { spec: { restartPolicy: 'Never', containers: [missingImageContainer] } };
     const spec = { template, podReplacementPolicy: 'Failed', backoffLimit: 0 };
-    await api.do('POST', jobs, { metadata: { name: 'sum' }, spec });
+    await api.do('POST', jobsPath, { metadata: { name: 'sum' }, spec });
     await api.backend.pass(5);
-    await api.do('DELETE', pods);
+    await api.do('DELETE', podsPath);
     await api.backend.pass(5);
-    expect((await api.get(pods)).items).toEqual([]);
-    expect((await api.get(`${jobs}/sum`)).status).toMatchObject({ failed: 1, terminating: 0 });
+    expect((await api.get(podsPath)).items).toEqual([]);
+    expect((await api.get(`${jobsPath}/sum`)).status).toMatchObject({ failed: 1, terminating: 0 });
   },
 );
 
 it.each([
-  ['its image', { containers: [bad] }, [unknown]],
-  ['a volume', { volumes: [{ name: 'files', configMap: { name: 'missing' } }] }, [unknown]],
-  ['one of two images', { containers: [good, { ...bad, name: 'other' }] }, ['Error', unknown]],
-  ["an init container's image", { initContainers: [init('typo')] }, [unknown, 'PodInitializing']],
-  ['a running init container', { initContainers: [init('web')] }, ['Error', 'PodInitializing']],
+  ['its image', { containers: [missingImageContainer] }, [unknownReason]],
+  ['a volume', { volumes: [{ name: 'files', configMap: { name: 'missing' } }] }, [unknownReason]],
   [
-    'its image, beside a running sidecar',
-    { initContainers: [init('web', { restartPolicy: 'Always' })], containers: [bad] },
+    'one of two images',
+    { containers: [validContainer, { ...missingImageContainer, name: 'other' }] },
+    ['Error', unknownReason],
+  ],
+  [
+    "an init container's image",
+    { initContainers: [initContainer('typo')] },
+    [unknownReason, 'PodInitializing'],
+  ],
+  [
+    'a running init container',
+    { initContainers: [initContainer('web')] },
     ['Error', 'PodInitializing'],
   ],
-])('a Pod fails if it is deleted while it waits for %s', async (_, spec, reasons) => {
+  [
+    'its image while a sidecar is running',
+    {
+      initContainers: [initContainer('web', { restartPolicy: 'Always' })],
+      containers: [missingImageContainer],
+    },
+    ['Error', 'PodInitializing'],
+  ],
+])('fails a Pod that is deleted while waiting for %s', async (_, spec, reasons) => {
   const api = simulateCluster(await loadReferences(), FakeMachine);
   const metadata = { name: 'web', finalizers: ['example.com/hold'] };
-  await api.do('POST', pods, { metadata, spec: { containers: [good], ...spec } });
+  await api.do('POST', podsPath, { metadata, spec: { containers: [validContainer], ...spec } });
   await api.backend.pass(5);
-  await api.do('DELETE', `${pods}/web`);
+  await api.do('DELETE', `${podsPath}/web`);
   await api.backend.pass(5);
-  const { status } = await api.get(`${pods}/web`);
+  const { status } = await api.get(`${podsPath}/web`);
   const { phase, initContainerStatuses = [], containerStatuses } = status;
   const reasonOf = ({ state }: ContainerStatus) => (state?.terminated ?? state?.waiting)?.reason;
   expect(phase).toBe('Failed');

@@ -3,60 +3,69 @@ import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
 import { type NodeOptions, withAddresses } from '#small-cluster';
 import { tokenVolumePrefix } from '../../apiserver/admission/accounts/mount-service-account-token.ts';
 
-/** A real kubelet takes up to a minute. */
-const everyMs = 5000;
+/** A real kubelet can take up to a minute. */
+const refreshIntervalMs = 5000;
 
-/** Gives containers that run what has changed in their ConfigMaps and Secrets, and in the labels of their Pod. */
+/**
+ * Updates the mounted files of running containers when their ConfigMaps, Secrets or Pod labels
+ * change.
+ */
 export class FileRefresher {
   readonly #runtime: ContainerRuntime;
-  readonly #provisions: NodeOptions & { readonly preparer: ContainerPreparer };
+  readonly #nodeOptions: NodeOptions & { readonly preparer: ContainerPreparer };
   readonly #clock: Clock;
-  /** What each run has been given, as text. */
-  readonly #given = new Map<string, string>();
-  #lookedAt = 0;
+  /** The files last sent to each container, as JSON, by container id. */
+  readonly #lastSent = new Map<string, string>();
+  #lastRefreshAt = 0;
 
   constructor(
     runtime: ContainerRuntime,
-    provisions: NodeOptions & { readonly preparer: ContainerPreparer },
+    nodeOptions: NodeOptions & { readonly preparer: ContainerPreparer },
     clock: Clock,
   ) {
     this.#runtime = runtime;
-    this.#provisions = provisions;
+    this.#nodeOptions = nodeOptions;
     this.#clock = clock;
   }
 
   refresh(pods: readonly Stored<Pod>[]): void {
     const now = this.#clock.now();
-    if (now - this.#lookedAt < everyMs) return;
-    this.#lookedAt = now;
-    const alive = new Set<string>();
-    for (const pod of pods.filter(hasFiles)) {
+    if (now - this.#lastRefreshAt < refreshIntervalMs) return;
+    this.#lastRefreshAt = now;
+    const runningIds = new Set<string>();
+    for (const pod of pods.filter(hasRefreshableFiles)) {
       const { sandboxes, containers } = this.#runtime.podStatus(pod.metadata.uid);
-      const placed = withAddresses(pod, sandboxes[0]?.ip, this.#provisions);
+      const podWithAddresses = withAddresses(pod, sandboxes[0]?.ip, this.#nodeOptions);
       for (const { id, name, state } of containers)
         if (state === 'Running') {
-          alive.add(id);
-          this.#refreshRun(placed, name, id);
+          runningIds.add(id);
+          this.#refreshContainer(podWithAddresses, name, id);
         }
     }
-    for (const id of this.#given.keys()) if (!alive.has(id)) this.#given.delete(id);
+    for (const id of this.#lastSent.keys()) if (!runningIds.has(id)) this.#lastSent.delete(id);
   }
 
-  /** At its first look, it does not know what the container was given: something can have changed since then. */
-  #refreshRun(pod: Pod, name: string, id: string): void {
+  /**
+   * Sends a container its files if they changed. The first check always sends them, since they may
+   * have changed after the container started.
+   */
+  #refreshContainer(pod: Pod, name: string, id: string): void {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
     const container = [...containers, ...initContainers].find((each) => each.name === name);
     if (!container) return;
-    const given = this.#provisions.preparer.refreshFiles(pod, container);
-    const text = JSON.stringify(given);
-    if (given.folders?.length && this.#given.get(id) !== text)
-      this.#runtime.refreshFiles?.(id, given);
-    this.#given.set(id, text);
+    const files = this.#nodeOptions.preparer.refreshFiles(pod, container);
+    const serialized = JSON.stringify(files);
+    if (files.folders?.length && this.#lastSent.get(id) !== serialized)
+      this.#runtime.refreshFiles?.(id, files);
+    this.#lastSent.set(id, serialized);
   }
 }
 
-/** Nearly every Pod has a token, which stays. */
-function hasFiles({ spec }: Stored<Pod>): boolean {
+/**
+ * Returns true if a Pod has volumes whose files may change. The service account token, which almost
+ * every Pod has, is excluded because it doesn't.
+ */
+function hasRefreshableFiles({ spec }: Stored<Pod>): boolean {
   return (spec?.volumes ?? []).some(
     ({ name, configMap, secret, projected, downwardAPI }) =>
       !name.startsWith(tokenVolumePrefix) && (configMap ?? secret ?? projected ?? downwardAPI),

@@ -9,72 +9,88 @@ import {
 } from '#small-cluster';
 
 /**
- * The ephemeral containers that people put into a Pod to look around (`kubectl debug`). Each is started once, and the Pod's own
- * fate does not depend on it, so the parts that look after the Pod do not hear of it.
+ * Runs the ephemeral containers that `kubectl debug` adds to a Pod. Each is started once and
+ * doesn't affect the Pod's lifecycle, so the exercises' kubelet code never sees them.
  */
-export class GuestContainers {
+export class EphemeralContainerManager {
   readonly #runtime: ContainerRuntime;
-  readonly #provisions: NodeOptions & { readonly preparer: ContainerPreparer };
+  readonly #nodeOptions: NodeOptions & { readonly preparer: ContainerPreparer };
 
-  /** Their runs, by Pod and name: one without an image leaves no other trace. */
+  /**
+   * Container ids by Pod and name. A container whose image can't be pulled leaves no other trace.
+   */
   readonly #started = new Map<string, string>();
 
   constructor(
     runtime: ContainerRuntime,
-    provisions: NodeOptions & { readonly preparer: ContainerPreparer },
+    nodeOptions: NodeOptions & { readonly preparer: ContainerPreparer },
   ) {
     this.#runtime = runtime;
-    this.#provisions = provisions;
+    this.#nodeOptions = nodeOptions;
   }
 
-  /** Starts those that are new, and adds to the status what has become of all. */
-  join(pod: Stored<Pod>, status: PodStatus): PodStatus {
-    const guests = pod.spec?.ephemeralContainers ?? [];
-    if (guests.length === 0) return status;
-    const known = status.ephemeralContainerStatuses ?? [];
+  /**
+   * Starts new ephemeral containers and returns the Pod status with all of their statuses added.
+   */
+  sync(pod: Stored<Pod>, status: PodStatus): PodStatus {
+    const ephemeralContainers = pod.spec?.ephemeralContainers ?? [];
+    if (ephemeralContainers.length === 0) return status;
+    const statuses = status.ephemeralContainerStatuses ?? [];
     if (status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined)
-      for (const guest of guests) if (!this.#isStarted(pod, guest, known)) this.#start(pod, guest);
+      for (const ephemeral of ephemeralContainers)
+        if (!this.#isStarted(pod, ephemeral, statuses)) this.#start(pod, ephemeral);
     const containers = this.#runtime.ephemeralContainers?.(pod.metadata.uid) ?? [];
-    const tell = (guest: Container) => {
-      const seen = { sandboxes: [], containers };
-      return containerStatus(pod, guest, seen, this.#findObstacle(pod, guest, known));
+    const getStatus = (ephemeral: Container) => {
+      const runtimeStatus = { sandboxes: [], containers };
+      return containerStatus(
+        pod,
+        ephemeral,
+        runtimeStatus,
+        this.#findImageError(pod, ephemeral, statuses),
+      );
     };
-    return { ...status, ephemeralContainerStatuses: guests.map(tell) };
+    return { ...status, ephemeralContainerStatuses: ephemeralContainers.map(getStatus) };
   }
 
-  /** What keeps it from its image: the node before the start, or the machine after it. */
-  #findObstacle(pod: Stored<Pod>, guest: Container, known: readonly ContainerStatus[]) {
-    const message = this.#runtime.startFailure?.(this.#started.get(keyOfGuest(pod, guest)) ?? '');
+  /**
+   * Returns the container's image error, if any. The node detects some before the start, and the
+   * machine reports others afterwards.
+   */
+  #findImageError(pod: Stored<Pod>, ephemeral: Container, statuses: readonly ContainerStatus[]) {
+    const message = this.#runtime.startFailure?.(
+      this.#started.get(getContainerKey(pod, ephemeral)) ?? '',
+    );
     if (message !== undefined) return { reason: 'ErrImagePull', message, until: 0 } as const;
-    const reason = !this.#isStarted(pod, guest, known) && this.#provisions.images?.findError(guest);
+    const reason =
+      !this.#isStarted(pod, ephemeral, statuses) && this.#nodeOptions.images?.findError(ephemeral);
     if (!reason) return undefined;
-    return { reason, message: describeImageError(reason, guest.image ?? '').message, until: 0 };
+    return { reason, message: describeImageError(reason, ephemeral.image ?? '').message, until: 0 };
   }
 
-  #isStarted({ metadata }: Stored<Pod>, { name }: Container, known: readonly ContainerStatus[]) {
+  #isStarted({ metadata }: Stored<Pod>, { name }: Container, statuses: readonly ContainerStatus[]) {
     const runs = this.#runtime.ephemeralContainers?.(metadata.uid) ?? [];
     return (
-      this.#started.has(keyOfGuest({ metadata }, { name })) ||
+      this.#started.has(getContainerKey({ metadata }, { name })) ||
       runs.some((run) => run.name === name) ||
-      known.some((each) => each.name === name && each.containerID !== undefined)
+      statuses.some((each) => each.name === name && each.containerID !== undefined)
     );
   }
 
-  #start(pod: Stored<Pod>, guest: Container): void {
-    if (this.#provisions.images?.findError(guest)) return;
+  #start(pod: Stored<Pod>, ephemeral: Container): void {
+    if (this.#nodeOptions.images?.findError(ephemeral)) return;
     const [sandbox] = this.#runtime.podStatus(pod.metadata.uid).sandboxes;
-    const placed = withAddresses(pod, sandbox?.ip, this.#provisions);
+    const podWithAddresses = withAddresses(pod, sandbox?.ip, this.#nodeOptions);
     try {
-      const { container, mounts } = this.#provisions.preparer.prepare(placed, guest);
+      const { container, mounts } = this.#nodeOptions.preparer.prepare(podWithAddresses, ephemeral);
       const { id } = this.#runtime.startContainer(pod, container, mounts);
-      this.#started.set(keyOfGuest(pod, guest), id);
+      this.#started.set(getContainerKey(pod, ephemeral), id);
     } catch (error) {
-      // Something that it names does not exist yet.
+      // An object that it refers to doesn't exist yet.
       if (!(error instanceof MissingSource)) throw error;
     }
   }
 }
 
-function keyOfGuest({ metadata }: Pick<Stored<Pod>, 'metadata'>, { name }: Container): string {
+function getContainerKey({ metadata }: Pick<Stored<Pod>, 'metadata'>, { name }: Container): string {
   return `${metadata.uid}/${name}`;
 }

@@ -7,138 +7,161 @@ import { ImageManager } from '../../node/images/image-manager.ts';
 import type { RuntimeState } from '../../node/runtime/runtime-state.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { FileRefresher } from './file-refresher.ts';
-import { GuestContainers } from './guest-containers.ts';
-import { describeNode, type MachineDescription, nodeLabels } from './node-description.ts';
+import { EphemeralContainerManager } from './guest-containers.ts';
+import { getNodeLabels, type MachineDescription, updateNodeInfo } from './node-description.ts';
 
-const heartbeatMs = 10_000;
+const heartbeatIntervalMs = 10_000;
 
 type NodeHeartbeat = ClusterParts['kubelet/node-registration-heartbeat']['NodeHeartbeat'];
 
-/** What is known of a machine, as NodeHeartbeat asks for it. */
-export type MachineFacts = ReturnType<ConstructorParameters<NodeHeartbeat>[0]['machine']>;
+/** The machine information that NodeHeartbeat needs. */
+export type KubeletMachineInfo = ReturnType<ConstructorParameters<NodeHeartbeat>[0]['machine']>;
 
-/** Asks a kubelet which variables a container of the Pod with this uid got at its last start. */
-export interface VariablesQuestion {
+/**
+ * Asks a kubelet for the environment variables that a container was last started with. `uid`
+ * identifies the Pod.
+ */
+export interface ContainerEnvQuery {
   readonly uid: string;
   readonly container: string;
 }
 
-/** What a kubelet is given. */
-export interface KubeletSurroundings {
+export interface KubeletOptions {
   readonly parts: ClusterParts;
-  /** The name of its node: `node-1`. */
+  /** The node's name, such as `node-1`. */
   readonly node: string;
   readonly client: Client;
   readonly caches: Caches;
   readonly clock: Clock;
   readonly events: EventRecorder;
   readonly runtime: ContainerRuntime;
-  readonly answers: ProbeRunner;
-  readonly machine: () => MachineFacts;
-  /** For real containers: what they are given. Then the node also refuses Pods for which it has no room. */
+  readonly runProbe: ProbeRunner;
+  readonly machine: () => KubeletMachineInfo;
+  /**
+   * For real containers: the source of their environment and files. If set, the node also rejects
+   * Pods that don't fit.
+   */
   readonly sources?: ContainerSources;
-  /** For real containers: where the node's images are noted. */
-  readonly books?: RuntimeState;
-  /** What else the Node tells of its machine. */
+  /** For real containers: the runtime state that tracks the node's images. */
+  readonly runtimeState?: RuntimeState;
+  /** Additional machine details to report in the Node. */
   readonly description?: () => MachineDescription;
-  /** Whether the apiserver has a seat for the renewal of the lease, with which the status goes. Absent: always. */
+  /**
+   * Whether flow control has a seat for the lease renewal and the status update that goes with it.
+   * Defaults to always.
+   */
   readonly mayRenew?: () => boolean;
 }
 
-/** The kubelet of one node: looks after its Pods, and says that the node is there. */
+/** One node's kubelet. Runs the node's Pods and sends its heartbeats. */
 export class Kubelet implements Component {
   readonly name: string;
-  readonly #given: KubeletSurroundings;
+  readonly #options: KubeletOptions;
   readonly #pods: SmallKubelet;
   readonly #heartbeat: InstanceType<NodeHeartbeat>;
   readonly #refresher: FileRefresher | undefined;
-  readonly #guests: GuestContainers | undefined;
+  readonly #ephemeralContainers: EphemeralContainerManager | undefined;
   readonly #images: ImageManager | undefined;
-  #isCut = false;
-  #beatAt = Number.NEGATIVE_INFINITY;
+  #isDisconnected = false;
+  #lastHeartbeatAt = Number.NEGATIVE_INFINITY;
 
-  constructor(given: KubeletSurroundings) {
-    const { parts, node, client, clock, runtime, answers, machine } = given;
+  constructor(options: KubeletOptions) {
+    const { parts, node, client, clock, runtime, runProbe, machine } = options;
     this.name = node;
-    this.#given = given;
-    const own = {
+    this.#options = options;
+    const podParts = {
       actions: parts['kubelet/compute-pod-actions'],
       status: parts['kubelet/pod-phase-and-conditions'],
       probes: parts['kubelet/probe-worker'],
     };
     this.#images =
-      given.books && new ImageManager(parts['kubelet/image-store'], given.books, clock);
-    const provisions: NodeOptions = {
-      ...(given.sources && provide(given.sources, machine())),
+      options.runtimeState &&
+      new ImageManager(parts['kubelet/image-store'], options.runtimeState, clock);
+    const nodeOptions: NodeOptions = {
+      ...(options.sources && createNodeOptions(options.sources, machine())),
       ...(this.#images && { images: this.#images }),
     };
-    const { preparer } = provisions;
-    this.#refresher = preparer && new FileRefresher(runtime, { ...provisions, preparer }, clock);
-    this.#guests = preparer && new GuestContainers(runtime, { ...provisions, preparer });
-    this.#pods = new SmallKubelet(own, clock, runtime, answers, provisions);
+    const { preparer } = nodeOptions;
+    this.#refresher = preparer && new FileRefresher(runtime, { ...nodeOptions, preparer }, clock);
+    this.#ephemeralContainers =
+      preparer && new EphemeralContainerManager(runtime, { ...nodeOptions, preparer });
+    this.#pods = new SmallKubelet(podParts, clock, runtime, runProbe, nodeOptions);
     this.#heartbeat = new parts['kubelet/node-registration-heartbeat'].NodeHeartbeat({
       client,
       clock,
       registerNode: true,
       reservations: {},
       machine,
-      node: { metadata: { name: node, labels: nodeLabels(node, given.description?.()) } },
+      node: { metadata: { name: node, labels: getNodeLabels(node, options.description?.()) } },
     });
   }
 
   turn(): void {
-    const { caches, client, clock, description } = this.#given;
+    const { caches, client, clock, description } = this.#options;
     const pods = caches.of('pods');
-    if (!this.#isCut) caches.poll();
-    const own = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
-    const pulls = own.map((pod) => ({ pod, events: this.#images?.recordPulls(pod) ?? [] }));
+    if (!this.#isDisconnected) caches.poll();
+    const nodePods = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
+    const pulls = nodePods.map((pod) => ({ pod, events: this.#images?.recordPulls(pod) ?? [] }));
     this.#images?.collectGarbage();
-    // As long as it does not know its Pods, it must not take those that run for unwanted.
-    const reports = pods.hasSynced() ? this.#pods.work(own) : [];
-    this.#refresher?.refresh(own);
-    if (this.#isCut) return;
-    for (const { pod, events } of pulls) this.#tellEvents(pod, events);
+    // Wait for the cache to sync, or running Pods would be mistaken for orphans.
+    const reports = pods.hasSynced() ? this.#pods.work(nodePods) : [];
+    this.#refresher?.refresh(nodePods);
+    if (this.#isDisconnected) return;
+    for (const { pod, events } of pulls) this.#recordEvents(pod, events);
     for (const { pod, events } of reports)
-      this.#tellEvents(
+      this.#recordEvents(
         pod,
         events.flatMap(({ apiEvents }) => apiEvents),
       );
-    const told = reports.map((report) => ({
+    const fullReports = reports.map((report) => ({
       ...report,
-      status: this.#guests?.join(report.pod, report.status) ?? report.status,
+      status: this.#ephemeralContainers?.sync(report.pod, report.status) ?? report.status,
     }));
-    postReports(client, told);
-    if (clock.now() - this.#beatAt < heartbeatMs || this.#given.mayRenew?.() === false) return;
-    this.#beatAt = clock.now();
+    postReports(client, fullReports);
+    if (
+      clock.now() - this.#lastHeartbeatAt < heartbeatIntervalMs ||
+      this.#options.mayRenew?.() === false
+    )
+      return;
+    this.#lastHeartbeatAt = clock.now();
     this.#heartbeat.syncStatus();
     if (description)
-      describeNode(client, this.name, description(), this.#images?.getNodeImages() ?? []);
+      updateNodeInfo(client, this.name, description(), this.#images?.getNodeImages() ?? []);
     this.#heartbeat.renewLease();
   }
 
-  /** Undefined if the container's spec has all values. */
-  answer({ uid, container }: VariablesQuestion): Container['env'] {
-    return this.#given.books?.find(uid)?.runs.find(({ name }) => name === container)?.env;
+  /**
+   * Returns a container's resolved environment, or undefined if its spec already has all the
+   * values.
+   */
+  answer({ uid, container }: ContainerEnvQuery): Container['env'] {
+    return this.#options.runtimeState?.find(uid)?.runs.find(({ name }) => name === container)?.env;
   }
 
-  #tellEvents(pod: Stored<Pod>, events: readonly PodEvent[]): void {
+  #recordEvents(pod: Stored<Pod>, events: readonly PodEvent[]): void {
     for (const { type, reason, message } of events)
-      this.#given.events.event(pod, type, reason, message);
+      this.#options.events.event(pod, type, reason, message);
   }
 
-  /** Nobody hears of it, and it hears of nobody. It goes on with what it knows. */
-  cut(): void {
-    this.#isCut = true;
+  /**
+   * Simulates a network partition from the apiserver. The kubelet keeps running on its cached
+   * state.
+   */
+  disconnect(): void {
+    this.#isDisconnected = true;
   }
 
-  /** Its watches have broken: it begins with new lists. */
+  /** Ends the partition and relists everything, since the watches have broken. */
   reconnect(): void {
-    this.#isCut = false;
-    this.#given.caches.poll('all');
+    this.#isDisconnected = false;
+    this.#options.caches.poll('all');
   }
 }
 
-function provide(sources: ContainerSources, { addresses, capacity }: MachineFacts): NodeOptions {
+function createNodeOptions(
+  sources: ContainerSources,
+  { addresses, capacity }: KubeletMachineInfo,
+): NodeOptions {
   const hostIP = addresses.find(({ type }) => type === 'InternalIP')?.address;
   const preparer = new ContainerPreparer(sources);
   return { preparer, allocatable: capacity, ...(hostIP !== undefined && { hostIP }) };

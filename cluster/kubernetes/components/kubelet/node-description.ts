@@ -8,19 +8,19 @@ import {
 } from 'course/kit';
 import { unlessRefused } from '../../unless-refused.ts';
 
-/** What does not change about a machine while it runs. */
+/** Details of a machine that don't change while it's running. */
 export interface MachineDescription {
-  /** As Go names it: `linux`, `darwin`. */
+  /** Go's name for it, such as `linux` or `darwin`. */
   readonly operatingSystem: string;
-  /** As Go names it: `amd64`, `arm64`. */
+  /** Go's name for it, such as `amd64` or `arm64`. */
   readonly architecture: string;
   readonly kernelVersion: string;
-  /** For people: `Debian GNU/Linux 12 (bookworm)`. */
+  /** A display name, such as `Debian GNU/Linux 12 (bookworm)`. */
   readonly osImage: string;
 }
 
-/** The labels that a kubelet gives its Node. */
-export function nodeLabels(node: string, machine?: MachineDescription): Record<string, string> {
+/** Returns the labels that a kubelet sets on its Node. */
+export function getNodeLabels(node: string, machine?: MachineDescription): Record<string, string> {
   return {
     'kubernetes.io/hostname': node,
     ...(machine && {
@@ -31,29 +31,29 @@ export function nodeLabels(node: string, machine?: MachineDescription): Record<s
 }
 
 /**
- * Writes into a Node's status what `kubectl get nodes -o wide` and `kubectl describe node` tell of its machine. The heartbeat
- * leaves it there.
+ * Writes the machine details and images that `kubectl get nodes -o wide` and
+ * `kubectl describe node` show to a Node's status. The heartbeat preserves them.
  */
-export function describeNode(
+export function updateNodeInfo(
   client: Client,
   name: string,
   machine: MachineDescription,
-  stored: readonly ContainerImage[],
+  nodeImages: readonly ContainerImage[],
 ): void {
-  // After a refusal, the next heartbeat tries again.
+  // If the write is rejected, the next heartbeat retries.
   unlessRefused(() => {
     const node = client.get('nodes', '', name);
     const { nodeInfo, images = [] } = node.status ?? {};
-    const told = { nodeInfo: nodeInfoOf(name, machine), images: [...stored] };
-    if (deepEqual({ nodeInfo, images }, told)) return;
-    client.updateStatus('nodes', { ...node, status: { ...node.status, ...told } });
+    const desired = { nodeInfo: createNodeInfo(name, machine), images: [...nodeImages] };
+    if (deepEqual({ nodeInfo, images }, desired)) return;
+    client.updateStatus('nodes', { ...node, status: { ...node.status, ...desired } });
   });
 }
 
-function nodeInfoOf(name: string, machine: MachineDescription): NodeSystemInfo {
+function createNodeInfo(name: string, machine: MachineDescription): NodeSystemInfo {
   const { operatingSystem, architecture, kernelVersion, osImage } = machine;
   const id = hex(sha256(name));
-  const uuidOf = (digits: string) =>
+  const formatUuid = (digits: string) =>
     digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*$/, '$1-$2-$3-$4-$5');
   return {
     operatingSystem,
@@ -61,8 +61,8 @@ function nodeInfoOf(name: string, machine: MachineDescription): NodeSystemInfo {
     kernelVersion,
     osImage,
     machineID: id.slice(0, 32),
-    systemUUID: uuidOf(id),
-    bootID: uuidOf(id.slice(32)),
+    systemUUID: formatUuid(id),
+    bootID: formatUuid(id.slice(32)),
     containerRuntimeVersion: 'containerd://course',
     kubeletVersion: 'v1.32.0-course',
     kubeProxyVersion: 'v1.32.0-course',

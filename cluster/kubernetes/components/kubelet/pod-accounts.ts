@@ -11,77 +11,99 @@ import type { Access } from '../../apiserver/access.ts';
 import { signToken } from '../../apiserver/auth/service-account-tokens.ts';
 import type { Caches } from '../../manager/caches.ts';
 
-/** As long as those of the real apiserver hold for programs that read their file only once. */
-const usualSeconds = 365 * 24 * 3600;
-/** Who asks for so many seconds gets the usual ones. Upstream: kubernetes pkg/serviceaccount/claims.go, WarnOnlyBoundTokenExpirationSeconds. */
-const extendedSeconds = 3607;
+/**
+ * The lifetime that the real apiserver extends tokens to, for programs that read the token file
+ * only once.
+ */
+const extendedLifetimeSeconds = 365 * 24 * 3600;
+/**
+ * A request for exactly this many seconds gets the extended lifetime. Upstream: kubernetes
+ * pkg/serviceaccount/claims.go, WarnOnlyBoundTokenExpirationSeconds.
+ */
+const warnOnlyExpirationSeconds = 3607;
 
-/** More than a node has Pods. */
-const mostTokens = 200;
+/** More than the number of Pods that a node can run. */
+const maxCachedTokens = 200;
 
-/** Undefined where the apiserver takes no tokens. */
-export function findAccounts(
+/**
+ * Creates a token manager, or returns undefined if the apiserver doesn't accept service account
+ * tokens.
+ */
+export function createTokenManager(
   { tokenKey, serverAuthority }: Access,
   caches: Caches,
   clock: Clock,
-): PodAccounts | undefined {
+): TokenManager | undefined {
   if (!tokenKey || !serverAuthority) return undefined;
-  return new PodAccounts({ tokenKey, ca: serverAuthority, caches, clock });
+  return new TokenManager({ tokenKey, ca: serverAuthority, caches, clock });
 }
 
-interface Surroundings {
+interface TokenManagerOptions {
   readonly tokenKey: PrivateJwk;
   readonly ca: string;
   readonly caches: Caches;
   readonly clock: Clock;
 }
 
-interface KeptToken {
+interface CachedToken {
   readonly token: string;
-  /** Then it gets old. */
-  readonly until: number;
+  /** When the token is due to be replaced. */
+  readonly refreshAt: number;
 }
 
-/** With which tokens Pods speak to the apiserver. A real kubelet asks the apiserver for them, and here it signs them. */
-export class PodAccounts {
-  readonly #given: Surroundings;
-  /** By the Pod and its wish. Each signature would be another one, and the file would seem to change. */
-  readonly #tokens = new Map<string, KeptToken>();
+/**
+ * Issues the service account tokens that Pods use to call the apiserver. A real kubelet requests
+ * them from the apiserver, but this one signs them itself.
+ */
+export class TokenManager {
+  readonly #options: TokenManagerOptions;
+  /**
+   * Tokens by Pod, audience and lifetime. Without the cache, each signature would differ and the
+   * token file would appear to change.
+   */
+  readonly #tokens = new Map<string, CachedToken>();
 
-  constructor(given: Surroundings) {
-    this.#given = given;
-    for (const resource of ['serviceaccounts', 'nodes'] as const) given.caches.of(resource);
+  constructor(options: TokenManagerOptions) {
+    this.#options = options;
+    for (const resource of ['serviceaccounts', 'nodes'] as const) options.caches.of(resource);
   }
 
-  /** Throws MissingSource. */
-  find(pod: Pod, wish: Partial<ServiceAccountTokenProjection> = {}): ApiAccess {
+  /**
+   * Returns a Pod's token and CA certificate. Throws MissingSource if its ServiceAccount doesn't
+   * exist.
+   */
+  getApiAccess(pod: Pod, projection: Partial<ServiceAccountTokenProjection> = {}): ApiAccess {
     const { namespace = 'default', uid = '' } = pod.metadata ?? {};
     const { serviceAccountName: name = 'default' } = pod.spec ?? {};
-    const account = this.#given.caches.of('serviceaccounts').get(namespace, name);
+    const account = this.#options.caches.of('serviceaccounts').get(namespace, name);
     if (!account) throw new MissingSource(`serviceaccount "${name}" not found`);
-    const { audience, expirationSeconds = extendedSeconds } = wish;
-    const seconds = expirationSeconds === extendedSeconds ? usualSeconds : expirationSeconds;
+    const { audience, expirationSeconds = warnOnlyExpirationSeconds } = projection;
+    const seconds =
+      expirationSeconds === warnOnlyExpirationSeconds ? extendedLifetimeSeconds : expirationSeconds;
     const id = [uid, audience, seconds].join();
-    const known = this.#tokens.get(id);
-    const isFresh = known && this.#given.clock.now() < known.until;
-    const kept = isFresh ? known : this.#sign(pod, account, seconds, audience);
-    this.#remember(id, kept);
+    const cached = this.#tokens.get(id);
+    const isFresh = cached && this.#options.clock.now() < cached.refreshAt;
+    const current = isFresh ? cached : this.#sign(pod, account, seconds, audience);
+    this.#cacheToken(id, current);
     const { automountServiceAccountToken: automount = true } = account;
-    return { token: kept.token, ca: this.#given.ca, automount };
+    return { token: current.token, ca: this.#options.ca, automount };
   }
 
-  /** A token is exchanged when four fifths of its time are over. Upstream: kubernetes pkg/kubelet/token/token_manager.go. */
+  /**
+   * Signs a token, to be replaced after 80% of its lifetime. Upstream: kubernetes
+   * pkg/kubelet/token/token_manager.go.
+   */
   #sign(
     { metadata, spec }: Pod,
     account: Stored<ServiceAccount>,
     seconds: number,
     audience: string | undefined,
-  ): KeptToken {
-    const { clock, tokenKey, caches } = this.#given;
+  ): CachedToken {
+    const { clock, tokenKey, caches } = this.#options;
     const now = clock.now();
     const pod = { name: metadata?.name ?? '', uid: metadata?.uid ?? '' };
     const node = caches.of('nodes').get('', spec?.nodeName ?? '')?.metadata;
-    const wish = {
+    const tokenOptions = {
       account,
       pod,
       now,
@@ -90,13 +112,13 @@ export class PodAccounts {
       ...(node && { node: { name: node.name, uid: node.uid } }),
       ...(audience && { audiences: [audience] }),
     };
-    return { token: signToken(wish, tokenKey), until: now + seconds * 800 };
+    return { token: signToken(tokenOptions, tokenKey), refreshAt: now + seconds * 800 };
   }
 
-  #remember(id: string, token: KeptToken): void {
+  #cacheToken(id: string, token: CachedToken): void {
     this.#tokens.delete(id);
     this.#tokens.set(id, token);
-    if (this.#tokens.size <= mostTokens) return;
+    if (this.#tokens.size <= maxCachedTokens) return;
     const [oldest = ''] = this.#tokens.keys();
     this.#tokens.delete(oldest);
   }

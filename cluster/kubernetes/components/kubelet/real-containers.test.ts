@@ -5,7 +5,7 @@ import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
 import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 import { RemoteRuntime } from '../../node/runtime/remote-runtime.ts';
-import { clusterSources } from './cluster-sources.ts';
+import { createContainerSources } from './cluster-sources.ts';
 import { Kubelet } from './kubelet.ts';
 
 const node = 'node-1';
@@ -34,7 +34,7 @@ async function startCluster() {
     caches,
     clock,
     runtime,
-    answers: runtime.runProbe,
+    runProbe: runtime.runProbe,
     events: cluster.eventsOf(node),
     machine: () => ({
       capacity,
@@ -42,7 +42,7 @@ async function startCluster() {
       errors: [],
       addresses: [{ type: 'InternalIP', address: '127.0.0.1' }],
     }),
-    sources: clusterSources(caches, () => capacity),
+    sources: createContainerSources(caches, () => capacity),
     description: () => description,
   });
   cluster.join([kubelet]);
