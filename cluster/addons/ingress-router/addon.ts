@@ -1,7 +1,7 @@
 import type {
   CertificateResult,
   RouteResult,
-} from '../../kubernetes/components/ingress-router/question.ts';
+} from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import type { Addon } from '../addon.ts';
 import { chooseCertificate } from './choose-certificate.ts';

@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TlsOptions } from 'node:tls';
-import type { CertificateResult } from '../../kubernetes/components/ingress-router/question.ts';
+import type { CertificateResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
 
 /** Asks at each handshake for the certificate of the host. If there is none that works, the client gets the default one. */

@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import type { RouteQuery } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteQuery } from '../../kubernetes/components/ingress-router/queries.ts';
 import { NoPodError } from '../../runtime/network/no-pod-error.ts';
 import { HttpRouter } from './http-router.ts';
 

@@ -16,7 +16,7 @@ import type {
   RouteError,
   RouteQuery,
   RouteResult,
-} from '../../kubernetes/components/ingress-router/question.ts';
+} from '../../kubernetes/components/ingress-router/queries.ts';
 import { DroppedError } from '../../runtime/network/dropped-error.ts';
 import { joinStreams } from '../../runtime/network/join-streams.ts';
 import { NoPodError } from '../../runtime/network/no-pod-error.ts';

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import type { RouteQuery } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteQuery } from '../../kubernetes/components/ingress-router/queries.ts';
 
 /** Headers that are for the next hop only, by RFC 9110, section 7.6.1. Trailers are not passed on, so none are announced. */
 const ownHeaders = new Set([

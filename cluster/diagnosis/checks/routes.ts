@@ -1,5 +1,5 @@
 import type { Ingress, Service } from 'course/kit';
-import type { RouteResult } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const services = '/api/v1/namespaces/default/services';

@@ -1,5 +1,5 @@
 import type { ConfigMap } from 'course/kit';
-import type { RouteResult } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
 import { checkDemands } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';

@@ -1,4 +1,4 @@
-import type { RouteResult } from '../../kubernetes/components/ingress-router/question.ts';
+import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import { tellStopped } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';

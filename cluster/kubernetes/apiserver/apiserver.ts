@@ -18,7 +18,7 @@ import {
   WriteLog,
 } from '#small-cluster';
 import type { Component, ComponentFacts } from '../component.ts';
-import { builtInIngressClasses } from '../components/ingress-router/usual-class.ts';
+import { builtInIngressClasses } from '../components/ingress-router/ingress-classes.ts';
 import { Compactor } from '../etcd/compactor.ts';
 import type { ApiBackend, FinishRequest, WriteOptions } from '../http/api-backend.ts';
 import type { WebRequest } from '../http/web-request.ts';

@@ -1,7 +1,7 @@
 import { deepEqual, keyOf } from 'course/kit';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { summarizeScaleWrite } from './tell-scaling.ts';
+import { summarizeScaleWrite } from './summarize-scale-write.ts';
 
 /** Metrics are sampled every 15 seconds, so syncing more often would find nothing new. */
 const syncPeriodMs = 15_000;

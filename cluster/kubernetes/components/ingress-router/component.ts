@@ -3,11 +3,11 @@ import type { Write, WriteSummary } from '#small-cluster';
 import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { routeRequest } from './answer-question.ts';
 import { findCertificate } from './find-certificate.ts';
 import { type GatewayObject, translateRoutes } from './http-routes.ts';
-import { IngressStatusController } from './ingress-status.ts';
-import type { CertificateQuery, RouteQuery } from './question.ts';
+import { IngressStatusController } from './ingress-status-controller.ts';
+import type { CertificateQuery, RouteQuery } from './queries.ts';
+import { routeRequest } from './route-request.ts';
 
 const gatewayGroup = 'gateway.networking.k8s.io';
 /**

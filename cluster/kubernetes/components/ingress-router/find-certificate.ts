@@ -1,7 +1,7 @@
 import { byAge, type Client } from 'course/kit';
 import { findObject } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { CertificateQuery, CertificateResult } from './question.ts';
+import type { CertificateQuery, CertificateResult } from './queries.ts';
 
 /**
  * Finds the certificate for a host, reading the current Secret. An exact host wins over a wildcard,

@@ -7,7 +7,7 @@ import {
   type JobControl,
   type Stored,
 } from 'course/kit';
-import { matchPodFailurePolicy } from './judge-failure.ts';
+import { matchPodFailurePolicy } from './match-pod-failure-policy.ts';
 
 const failureTarget = 'FailureTarget';
 

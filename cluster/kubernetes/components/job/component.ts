@@ -9,10 +9,10 @@ import {
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { applyFailurePolicy } from './apply-failure-policy.ts';
-import { IndexedJobClient } from './indexed-pods.ts';
-import { TerminatingPodsClient } from './leaving-pods.ts';
+import { IndexedJobClient } from './indexed-job-client.ts';
 import { OrphanPods } from './orphan-pods.ts';
-import { summarizeJobWrite } from './tell-job.ts';
+import { summarizeJobWrite } from './summarize-job-write.ts';
+import { TerminatingPodsClient } from './terminating-pods-client.ts';
 
 /** Keeps a Pod in the apiserver until its Job has counted it. */
 const jobFinalizer = 'batch.kubernetes.io/job-tracking';

@@ -6,8 +6,8 @@ import type { Caches } from '../../manager/caches.ts';
 import { ImageManager } from '../../node/images/image-manager.ts';
 import type { RuntimeState } from '../../node/runtime/runtime-state.ts';
 import type { ClusterParts } from '../../parts.ts';
+import { EphemeralContainerManager } from './ephemeral-container-manager.ts';
 import { FileRefresher } from './file-refresher.ts';
-import { EphemeralContainerManager } from './guest-containers.ts';
 import { getNodeLabels, type MachineDescription, updateNodeInfo } from './node-description.ts';
 
 const heartbeatIntervalMs = 10_000;

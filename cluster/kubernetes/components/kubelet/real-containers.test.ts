@@ -5,7 +5,7 @@ import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
 import { FakeMachine } from '../../node/runtime/fake-machine.ts';
 import { RemoteRuntime } from '../../node/runtime/remote-runtime.ts';
-import { createContainerSources } from './cluster-sources.ts';
+import { createContainerSources } from './container-sources.ts';
 import { Kubelet } from './kubelet.ts';
 
 const node = 'node-1';

@@ -1,9 +1,9 @@
 import { type Client, type Ingress, keyOf, type Service } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
 import { gatewayClass, getBackendError } from './http-routes.ts';
+import { builtInIngressClasses } from './ingress-classes.ts';
 import { resolvePathPatterns, rewritePath } from './path-patterns.ts';
-import type { RouteQuery, RouteResult, RuleOwner } from './question.ts';
-import { builtInIngressClasses } from './usual-class.ts';
+import type { RouteQuery, RouteResult, RuleOwner } from './queries.ts';
 
 type Router = Pick<ClusterParts['addons/ingress-router'], 'fitsHost' | 'route'>;
 type Target = NonNullable<ReturnType<Router['route']>>;
