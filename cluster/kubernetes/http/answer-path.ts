@@ -1,6 +1,6 @@
 import type { RequestInfo } from 'course/kit';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
-import { oldOpenApiDocument } from '../objects/openapi/old-document.ts';
+import { openApiV2Document } from '../objects/openapi/old-document.ts';
 import { openApiDocument, openApiIndex } from '../objects/openapi/openapi.ts';
 import { answerObject } from './answers.ts';
 import type { ApiBackend } from './api-backend.ts';
@@ -45,7 +45,7 @@ const gnostic = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
  */
 function answerOldOpenApi({ headers }: WebRequest, catalog: Catalog): WebAnswer {
   if (!headers.accept?.join().includes('proto-openapi'))
-    return answerObject(oldOpenApiDocument(listVersions(catalog)));
+    return answerObject(openApiV2Document(listVersions(catalog)));
   // The field `swagger` in protobuf: its number and type, its length, its text.
   return { status: 200, headers: { 'content-type': gnostic }, body: '\n\u{3}2.0' };
 }

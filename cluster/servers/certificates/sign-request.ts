@@ -39,7 +39,7 @@ export function signRequest(
     notAfter: now + Math.min(wanted, year),
     extensions: [
       ...describeUse(findAll(usages, bits), findAll(usages, purposes)),
-      ...(names.length > 0 ? [listNames(names.map(({ whole }) => Buffer.from(whole)))] : []),
+      ...(names.length > 0 ? [listNames(names.map(({ raw }) => Buffer.from(raw)))] : []),
     ],
   };
   const issuer: Issuer = { commonName: signerName, key: createPrivateKey(signer.key) };

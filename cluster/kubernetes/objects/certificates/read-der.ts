@@ -7,7 +7,7 @@ export interface DerValue {
   readonly tag: number;
   readonly content: Uint8Array;
   /** The complete encoding: tag, length and content. */
-  readonly whole: Uint8Array;
+  readonly raw: Uint8Array;
 }
 
 /** Parses consecutive DER values. Throws if the bytes aren't valid DER. */
@@ -18,7 +18,7 @@ export function readDer(bytes: Uint8Array): DerValue[] {
     const end = from + length;
     if (!(end <= bytes.length)) throw new Error('asn1: syntax error: data truncated');
     const [content, raw] = [bytes.subarray(from, end), bytes.subarray(start, end)];
-    values.push({ tag: bytes[start]!, content, whole: raw });
+    values.push({ tag: bytes[start]!, content, raw });
     start = end;
   }
   return values;

@@ -20,7 +20,7 @@ export interface SigningRequest {
 
 export interface SubjectName {
   readonly type: 'email' | 'DNS' | 'URI' | 'IP' | 'other';
-  readonly whole: Uint8Array;
+  readonly raw: Uint8Array;
 }
 
 const oids = {
@@ -51,12 +51,12 @@ export function readSigningRequest(request: string): SigningRequest {
   const valuesOf = (oid: string) =>
     parts.filter(([type]) => hasOid(type, oid)).map(([, text]) => utf8(text!.content));
   return {
-    subject: subject.whole,
+    subject: subject.raw,
     commonName: valuesOf(oids.commonName).at(-1) ?? '',
     organizations: valuesOf(oids.organization),
-    publicKey: publicKey.whole,
+    publicKey: publicKey.raw,
     names: readNames(attributes[0]),
-    signed: content!.whole,
+    signed: content!.raw,
     algorithm: readIdentifier(children(algorithm)[0]!.content),
     // Skip the first byte, the number of unused bits, which is always 0.
     signature: signature.content.subarray(1),
@@ -78,9 +78,9 @@ function readNames(attributes: DerValue | undefined): SubjectName[] {
     .find(([type]) => hasOid(type, oids.extensionRequest));
   const extensions = children(children(extensionRequest?.[1])[0]).map(children);
   const names = extensions.find(([type]) => hasOid(type, oids.alternativeNames))?.at(-1);
-  return children(names && readDer(names.content)[0]).map(({ tag, whole }) => ({
+  return children(names && readDer(names.content)[0]).map(({ tag, raw }) => ({
     type: nameTypes[tag] ?? 'other',
-    whole,
+    whole: raw,
   }));
 }
 

@@ -1,7 +1,7 @@
 import type { JsonObject, Unstructured } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { findKindType } from '#apimachinery';
-import { type Reading, readObject } from './read-fields.ts';
+import { type DecodeContext, readObject } from './read-fields.ts';
 
 /** How the server treats unknown and duplicate fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
@@ -22,7 +22,7 @@ export function checkObject(
   object: JsonObject,
   type: ApiType | undefined,
   validation: FieldValidation,
-  repeated: Reading['repeated'] = new Map(),
+  repeated: DecodeContext['repeated'] = new Map(),
 ): DecodedObject {
   const complaints = new Set<string>();
   const reading = { repeated, complaints };
@@ -34,6 +34,6 @@ export function checkObject(
 
 const metadataOnlyType = findKindType('v1', 'PartialObjectMetadata')!;
 
-function readCustomObject({ metadata, ...fields }: JsonObject, reading: Reading): JsonObject {
+function readCustomObject({ metadata, ...fields }: JsonObject, reading: DecodeContext): JsonObject {
   return { ...fields, ...readObject({ metadata }, metadataOnlyType, reading) };
 }

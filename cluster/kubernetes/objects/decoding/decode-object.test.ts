@@ -8,7 +8,7 @@ const deployments = findResourceType('deployments');
 const pods = findResourceType('pods');
 const services = findResourceType('services');
 
-/** A body as a server gets it: one character a byte. */
+/** Encodes a body as the server receives it, with one character per byte. */
 function bodyOf(value: unknown): string {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   return Buffer.from(text).toString('latin1');
@@ -18,27 +18,27 @@ function decode(value: unknown, type = pods, validation: FieldValidation = 'Stri
   return decodeObject({ contentType: 'application/json', body: bodyOf(value), validation }, type);
 }
 
-function refusal(...args: Parameters<typeof decode>): string {
+function decodeError(...args: Parameters<typeof decode>): string {
   try {
     decode(...args);
   } catch (error) {
     if (error instanceof ApiError) return `${error.code} ${error.message}`;
     throw error;
   }
-  return 'taken';
+  return 'accepted';
 }
 
 const inPod = (container: object) => ({ spec: { containers: [container] } });
 
 describe('decoding an object', () => {
-  it('drops null and what says nothing, and keeps a choice of nothing', () => {
-    const nothing = {
+  it('drops nulls and zero values that mean unset, but keeps a meaningful zero', () => {
+    const emptyFields = {
       creationTimestamp: null,
       labels: null,
       annotations: {},
       resourceVersion: '0',
     };
-    const object = { metadata: { name: 'web', ...nothing } };
+    const object = { metadata: { name: 'web', ...emptyFields } };
     expect(decode(object).object).toEqual({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -50,7 +50,7 @@ describe('decoding an object', () => {
     expect(decode({ spec: { ports } }, services).object.spec).toEqual({ ports: [{ port: 80 }] });
   });
 
-  it('writes quantities as texts, and resources in their shortest form', () => {
+  it('converts quantities to strings, and resource lists to canonical form', () => {
     const limits = { cpu: 1, memory: '1024Mi', 'nvidia.com/gpu': '2' };
     const { object } = decode(inPod({ resources: { limits, requests: { cpu: 0.5 } } }));
     expect(object.spec).toEqual(
@@ -63,12 +63,13 @@ describe('decoding an object', () => {
     );
   });
 
-  it('reads UTF-8 and keeps a label that is called __proto__', () => {
+  it('decodes UTF-8 and keeps a label named __proto__', () => {
     const { object } = decode('{"metadata":{"labels":{"__proto__":"grün"}}}');
     expect(JSON.stringify(object.metadata)).toBe('{"labels":{"__proto__":"grün"}}');
   });
 
-  // The texts are those of kubernetes-sigs/json, decode.go and kubernetes_patch.go, inside that of apiserver handlers/rest.go.
+  // The messages come from kubernetes-sigs/json (decode.go and kubernetes_patch.go), wrapped by
+  // apiserver handlers/rest.go.
   it.each([
     [{ spec: { replicaz: 1 } }, 'strict decoding error: unknown field "spec.replicaz"'],
     [
@@ -95,9 +96,9 @@ describe('decoding an object', () => {
       { spec: [] },
       'json: cannot unmarshal array into Go struct field Deployment.spec of type v1.DeploymentSpec',
     ],
-  ])('refuses %j', (object, why) => {
-    const start = '400 Deployment in version "v1" cannot be handled as a Deployment: ';
-    expect(refusal(object, deployments)).toBe(start + why);
+  ])('rejects the Deployment %j', (object, message) => {
+    const prefix = '400 Deployment in version "v1" cannot be handled as a Deployment: ';
+    expect(decodeError(object, deployments)).toBe(prefix + message);
   });
 
   it.each([
@@ -125,8 +126,10 @@ describe('decoding an object', () => {
       { metadata: { creationTimestamp: 'today' } },
       'parsing time "today" as "2006-01-02T15:04:05Z07:00": cannot parse "today" as "2006"',
     ],
-  ])('refuses a Pod %j', (object, why) => {
-    expect(refusal(object)).toBe(`400 Pod in version "v1" cannot be handled as a Pod: ${why}`);
+  ])('rejects the Pod %j', (object, message) => {
+    expect(decodeError(object)).toBe(
+      `400 Pod in version "v1" cannot be handled as a Pod: ${message}`,
+    );
   });
 
   it.each([
@@ -136,12 +139,12 @@ describe('decoding an object', () => {
     ['{"a":[1 2]}', `invalid character '2' after array element ({"a":[1 2]})`],
     ['kind: Pod', `invalid character 'k' looking for beginning of value (6b696e643a20506f64)`],
     ['{"a":"b', 'unexpected end of JSON input ({"a":"b)'],
-  ])('refuses %j, which is no JSON', (body, why) => {
-    const start = "400 the object provided is unrecognized (must be of type Pod): couldn't get ";
-    expect(refusal(body)).toBe(`${start}version/kind; json parse error: ${why}`);
+  ])('rejects the invalid JSON %j', (body, message) => {
+    const prefix = "400 the object provided is unrecognized (must be of type Pod): couldn't get ";
+    expect(decodeError(body)).toBe(`${prefix}version/kind; json parse error: ${message}`);
   });
 
-  it('warns of unknown fields, or says nothing, and drops them both times', () => {
+  it('drops unknown fields, with a warning under Warn and silently under Ignore', () => {
     const object = { metadata: {}, spec: { replicas: 2, replicaz: 1 } };
     const warned = decode(object, deployments, 'Warn');
     expect(warned.warnings).toEqual(['unknown field "spec.replicaz"']);
@@ -150,23 +153,23 @@ describe('decoding an object', () => {
     expect(ignored).toEqual({ ...warned, warnings: [] });
   });
 
-  it('refuses an object of another kind than the URL says', () => {
+  it("rejects an object whose kind or version doesn't match the URL", () => {
     const kind = { apiVersion: 'apps/v1', kind: 'Deployment' };
-    expect(refusal(kind)).toBe(
+    expect(decodeError(kind)).toBe(
       '400 Deployment in version "v1" cannot be handled as a Pod: converting (v1.Deployment) to (core.Pod): unknown conversion',
     );
     const scaler = { apiVersion: 'autoscaling/v1', kind: 'HorizontalPodAutoscaler' };
-    expect(refusal(scaler, findResourceType('horizontalpodautoscalers'))).toBe(
+    expect(decodeError(scaler, findResourceType('horizontalpodautoscalers'))).toBe(
       '400 the API version in the data (autoscaling/v1) does not match the expected API version (autoscaling/v2)',
     );
   });
 
-  it('takes the options of a delete, which belong to every group', () => {
+  it('accepts DeleteOptions, which belong to every group', () => {
     const options = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' };
     expect(decode(options, findKindType('v1', 'DeleteOptions')).object).toEqual(options);
   });
 
-  it('finds the type of an object that says itself what it is', () => {
+  it("infers the type from the object's apiVersion and kind", () => {
     const request = {
       contentType: 'application/json; charset=utf-8',
       validation: 'Strict',
@@ -179,7 +182,7 @@ describe('decoding an object', () => {
     );
   });
 
-  it('keeps a custom resource as it is, but for nonsense in its metadata', () => {
+  it('leaves a custom resource unchanged, apart from normalizing its metadata', () => {
     const kind = { apiVersion: 'example.com/v1', kind: 'Database' };
     const database = { ...kind, metadata: { labels: null }, spec: { size: null, any: [1] } };
     const body = bodyOf(database);
@@ -187,7 +190,7 @@ describe('decoding an object', () => {
     expect(decodeObject(request, undefined).object).toEqual({ ...database, metadata: {} });
   });
 
-  it('refuses other types of bodies', () => {
+  it('rejects unsupported content types', () => {
     const request = { contentType: 'text/plain', body: 'hello', validation: 'Strict' } as const;
     expect(() => decodeObject(request, pods)).toThrow('unknown format - accepted media types');
   });

@@ -2,65 +2,69 @@ import { ApiError, badRequest } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { findKindType } from '#apimachinery';
 import { checkObject, type DecodedObject, type FieldValidation } from './check-object.ts';
-import { type OpenBody, openBody } from './open-body.ts';
+import { type ParsedBody, parseBody } from './open-body.ts';
 import { summarizeBody } from './summarize-body.ts';
-import { apiVersionOf, kindOf, nameInternalType, nameType, versionOf } from './type-words.ts';
+import { apiVersionOf, formatGoType, formatInternalType, kindOf, versionOf } from './type-words.ts';
 
-/** A body with an object in it. */
+/** A request body that contains an object. */
 export interface ObjectRequest {
   readonly contentType: string;
-  /** One character a byte. */
+  /** A binary string, with one character per byte. */
   readonly body: string;
   readonly validation: FieldValidation;
 }
 
 /**
- * Reads the object in a body. `type` is what the URL asks for. Without one, the object says itself what it is: its `apiVersion`
- * and `kind` are there afterwards. A custom resource stays as it was sent. Throws ApiError 400 and 415.
+ * Decodes the object in a request body. `type` is the type that the URL implies. Without it, the
+ * body's `apiVersion` and `kind` determine the type. The result always has both fields, and a
+ * custom resource is left as it was sent. Throws ApiError 400 or 415.
  * Upstream: apiserver pkg/endpoints/handlers/create.go.
  */
 export function decodeObject(request: ObjectRequest, type: ApiType | undefined): DecodedObject {
   const { contentType, body, validation } = request;
-  const wanted = type && kindOf(type);
-  const opened = orRefuse(
-    () => openBody(contentType, body),
-    (why) => {
-      const must = wanted ? ` (must be of type ${wanted})` : '';
-      return `the object provided is unrecognized${must}: ${why} (${summarizeBody(body)})`;
+  const expectedKind = type && kindOf(type);
+  const parsed = orBadRequest(
+    () => parseBody(contentType, body),
+    (reason) => {
+      const typeHint = expectedKind ? ` (must be of type ${expectedKind})` : '';
+      return `the object provided is unrecognized${typeHint}: ${reason} (${summarizeBody(body)})`;
     },
   );
-  const sent = fillKind(opened, type);
-  if (!sent.kind) throw badRequest(`Object 'Kind' is missing in '${body}'`);
-  if (!sent.apiVersion) throw badRequest(`Object 'apiVersion' is missing in '${body}'`);
-  return orRefuse(
+  const typeMeta = defaultTypeMeta(parsed, type);
+  if (!typeMeta.kind) throw badRequest(`Object 'Kind' is missing in '${body}'`);
+  if (!typeMeta.apiVersion) throw badRequest(`Object 'apiVersion' is missing in '${body}'`);
+  return orBadRequest(
     () => {
-      const found = findSentType(sent, type);
-      const fields = { ...opened.read(found), ...sent };
-      return checkObject(fields, found, validation, opened.repeated);
+      const sentType = findSentType(typeMeta, type);
+      const fields = { ...parsed.read(sentType), ...typeMeta };
+      return checkObject(fields, sentType, validation, parsed.repeated);
     },
-    (why) => {
-      const version = JSON.stringify(versionOf(sent.apiVersion));
-      return `${sent.kind} in version ${version} cannot be handled as a ${wanted ?? sent.kind}: ${why}`;
+    (reason) => {
+      const version = JSON.stringify(versionOf(typeMeta.apiVersion));
+      return `${typeMeta.kind} in version ${version} cannot be handled as a ${expectedKind ?? typeMeta.kind}: ${reason}`;
     },
   );
 }
 
-type Kind = Pick<OpenBody, 'apiVersion' | 'kind'>;
+type TypeMeta = Pick<ParsedBody, 'apiVersion' | 'kind'>;
 
-/** What the client left out is what the URL says. */
-function fillKind({ apiVersion, kind }: Kind, type: ApiType | undefined): Kind {
-  const own = type ? apiVersionOf(type) : '';
+/** Defaults a missing `apiVersion` or `kind` from the URL's type. */
+function defaultTypeMeta({ apiVersion, kind }: TypeMeta, type: ApiType | undefined): TypeMeta {
+  const defaultApiVersion = type ? apiVersionOf(type) : '';
   return {
-    // Every group has the kinds of `meta`.
-    apiVersion: apiVersion || own.replace('meta/', ''),
+    // The `meta` kinds belong to every group.
+    apiVersion: apiVersion || defaultApiVersion.replace('meta/', ''),
     kind: kind || (type ? kindOf(type) : ''),
   };
 }
 
-function findSentType({ apiVersion, kind }: Kind, type: ApiType | undefined): ApiType | undefined {
-  const found = findKindType(apiVersion, kind);
-  if (!type || found === type) return found;
-  if (!found && !(kind === kindOf(type) && isRetired(apiVersion)))
+function findSentType(
+  { apiVersion, kind }: TypeMeta,
+  type: ApiType | undefined,
+): ApiType | undefined {
+  const sentType = findKindType(apiVersion, kind);
+  if (!type || sentType === type) return sentType;
+  if (!sentType && !(kind === kindOf(type) && isRetired(apiVersion)))
     throw new Error(
       `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`,
     );
@@ -70,20 +74,23 @@ function findSentType({ apiVersion, kind }: Kind, type: ApiType | undefined): Ap
       `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`,
     );
   throw new Error(
-    `converting (${nameType(found!.name)}) to (${nameInternalType(type)}): unknown conversion`,
+    `converting (${formatGoType(sentType!.name)}) to (${formatInternalType(type)}): unknown conversion`,
   );
 }
 
-/** The real server still knows the versions that it no longer serves, and old manifests have them. */
+/**
+ * Detects beta versions, which old manifests still use. Upstream recognizes them but no longer
+ * serves them.
+ */
 function isRetired(apiVersion: string): boolean {
   return /^[\w.]+\/v[12]beta[123]$/.test(apiVersion);
 }
 
-/** Whatever cannot be read is a 400. */
-function orRefuse<T>(read: () => T, tell: (why: string) => string): T {
+/** Runs `read` and converts any error other than an ApiError to a 400. */
+function orBadRequest<T>(read: () => T, formatMessage: (reason: string) => string): T {
   try {
     return read();
   } catch (error) {
-    throw error instanceof ApiError ? error : badRequest(tell((error as Error).message));
+    throw error instanceof ApiError ? error : badRequest(formatMessage((error as Error).message));
   }
 }

@@ -5,40 +5,43 @@ import { readEnvelope, toBytes } from './protobuf/read-envelope.ts';
 import { readMessage } from './protobuf/read-message.ts';
 import { describeValue } from './read-scalar.ts';
 
-/** A body of which so much is known that somebody can say which type it has. */
-export interface OpenBody {
-  /** Empty when the client did not say. */
+/** A request body that has been parsed far enough to determine its type. */
+export interface ParsedBody {
+  /** Empty if the client didn't set it. */
   readonly apiVersion: string;
   readonly kind: string;
   readonly repeated: ReadonlyMap<object, readonly string[]>;
-  /** Protobuf cannot be read without a type. */
+  /** Decodes the rest of the body. Protobuf requires a type. */
   readonly read: (type: ApiType | undefined) => JsonObject;
 }
 
-const readers: Readonly<Record<string, (body: string) => OpenBody>> = {
-  'application/json': openJson,
-  'application/vnd.kubernetes.protobuf': openProtobuf,
+const parsers: Readonly<Record<string, (body: string) => ParsedBody>> = {
+  'application/json': parseJsonBody,
+  'application/vnd.kubernetes.protobuf': parseProtobufBody,
 };
 
-/** Finds out what a body holds. Throws ApiError 415 for a type that nobody reads here, and Error for a broken body. */
-export function openBody(contentType: string, body: string): OpenBody {
+/**
+ * Parses a body according to its content type. Throws ApiError 415 for an unsupported type, and
+ * Error for a malformed body.
+ */
+export function parseBody(contentType: string, body: string): ParsedBody {
   const [mediaType = ''] = contentType.split(';');
-  const reader = readers[mediaType.trim().toLowerCase() || 'application/json'];
-  if (reader) return reader(body);
+  const parser = parsers[mediaType.trim().toLowerCase() || 'application/json'];
+  if (parser) return parser(body);
   const accepted = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted}`;
   throw new ApiError({ code: 415, reason: 'UnsupportedMediaType', message });
 }
 
 /** Upstream: apimachinery pkg/runtime/serializer/json/meta.go. */
-function openJson(body: string): OpenBody {
+function parseJsonBody(body: string): ParsedBody {
   try {
     const { value, repeated } = parseJson(new TextDecoder().decode(toBytes(body)));
-    if (!isObject(value)) throw refuseValue(value, 'value', 'runtime.TypeMeta');
+    if (!isObject(value)) throw unmarshalError(value, 'value', 'runtime.TypeMeta');
     const [apiVersion, kind] = ['apiVersion', 'kind'].map((name) => {
       const text = value[name] ?? '';
       if (typeof text === 'string') return text;
-      throw refuseValue(text, `struct field .${name}`, 'string');
+      throw unmarshalError(text, `struct field .${name}`, 'string');
     });
     return { apiVersion: apiVersion!, kind: kind!, repeated, read: () => value };
   } catch (error) {
@@ -47,12 +50,12 @@ function openJson(body: string): OpenBody {
   }
 }
 
-function refuseValue(value: unknown, place: string, wanted: string): Error {
-  const found = value === null ? 'null' : describeValue(value);
-  return new Error(`json: cannot unmarshal ${found} into Go ${place} of type ${wanted}`);
+function unmarshalError(value: unknown, target: string, expected: string): Error {
+  const actual = value === null ? 'null' : describeValue(value);
+  return new Error(`json: cannot unmarshal ${actual} into Go ${target} of type ${expected}`);
 }
 
-function openProtobuf(body: string): OpenBody {
+function parseProtobufBody(body: string): ParsedBody {
   const { apiVersion, kind, message } = readEnvelope(body);
   return {
     apiVersion,

@@ -1,6 +1,6 @@
 import { formatTime } from 'course/kit';
 
-/** Parts of a time in RFC 3339, as Go names them in its errors. */
+/** The components of an RFC 3339 time, with the layout strings that Go's errors use for them. */
 const parts: readonly (readonly [layout: string, pattern: RegExp])[] = [
   ['2006', /^\d{4}/],
   ['-', /^-/],
@@ -16,26 +16,29 @@ const parts: readonly (readonly [layout: string, pattern: RegExp])[] = [
   ['Z07:00', /^(Z|[-+]\d\d:\d\d)/],
 ];
 const layout = parts.map(([part]) => part).join('');
-const whole = new RegExp(`^${parts.map(([, { source }]) => source.slice(1)).join('')}$`);
+const timePattern = new RegExp(`^${parts.map(([, { source }]) => source.slice(1)).join('')}$`);
 
-/** A time as it is stored: in UTC, a Time without fractions of a second. Throws Error with the text of Go's time.Parse. */
+/**
+ * Normalizes a timestamp to UTC, in whole seconds for a Time and microseconds for a MicroTime.
+ * Throws the same message as Go's time.Parse.
+ */
 export function parseGoTime(text: string, type: 'Time' | 'MicroTime'): string {
-  const refuse = (why: string) => new Error(`parsing time ${JSON.stringify(text)}${why}`);
-  if (!whole.test(text)) throw refuse(explainForm(text));
+  const parseError = (detail: string) => new Error(`parsing time ${JSON.stringify(text)}${detail}`);
+  if (!timePattern.test(text)) throw parseError(describeMismatch(text));
   const ms = Date.parse(text);
-  if (Number.isNaN(ms)) throw refuse(': day out of range');
+  if (Number.isNaN(ms)) throw parseError(': day out of range');
   if (type === 'Time') return formatTime(ms);
   const [, fraction = ''] = /\.(\d+)/.exec(text) ?? [];
   return `${new Date(ms).toISOString().slice(0, 20)}${fraction.slice(0, 6).padEnd(6, '0')}Z`;
 }
 
-function explainForm(text: string): string {
+function describeMismatch(text: string): string {
   let rest = text;
   for (const [part, pattern] of parts) {
-    const [found] = pattern.exec(rest) ?? [];
-    if (found === undefined)
+    const [match] = pattern.exec(rest) ?? [];
+    if (match === undefined)
       return ` as "${layout}": cannot parse ${JSON.stringify(rest)} as "${part}"`;
-    rest = rest.slice(found.length);
+    rest = rest.slice(match.length);
   }
   return `: extra text: ${JSON.stringify(rest)}`;
 }

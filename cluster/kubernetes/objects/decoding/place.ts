@@ -1,29 +1,29 @@
 import type { ApiType } from '#apimachinery';
 import { kindOf } from './type-words.ts';
 
-/** Where a value stands in an object. Only an error needs it as a text. */
-export interface Place {
-  /** Of the object whose field it is; undefined at the top. */
-  readonly above: Place | undefined;
-  /** The type of that object. */
+/** The location of a value in an object. It's only formatted as a string when there is an error. */
+export interface FieldLocation {
+  /** The location of the enclosing object, or undefined at the root. */
+  readonly parent: FieldLocation | undefined;
+  /** The type of the enclosing object. */
   readonly owner: ApiType;
   readonly name: string;
-  /** In a list its index, in a map its key. */
+  /** The list index or map key. */
   readonly entry?: number | string;
 }
 
-/** `spec.containers[0].image` */
-export function writePath({ above, name, entry }: Place): string {
-  const field = above ? `${writePath(above)}.${name}` : name;
+/** Formats a location as a path, such as `spec.containers[0].image`. */
+export function formatFieldPath({ parent, name, entry }: FieldLocation): string {
+  const field = parent ? `${formatFieldPath(parent)}.${name}` : name;
   if (entry === undefined) return field;
   return typeof entry === 'number' ? `${field}[${entry}]` : `${field}.${entry}`;
 }
 
-/** `Container.spec.containers.image`: as Go calls a field. */
-export function nameGoField(place: Place): string {
-  return `${kindOf(place.owner)}.${listNames(place).join('.')}`;
+/** Formats a location as Go's errors do, such as `Container.spec.containers.image`. */
+export function formatGoField(location: FieldLocation): string {
+  return `${kindOf(location.owner)}.${listFieldNames(location).join('.')}`;
 }
 
-function listNames({ above, name }: Place): string[] {
-  return above ? [...listNames(above), name] : [name];
+function listFieldNames({ parent, name }: FieldLocation): string[] {
+  return parent ? [...listFieldNames(parent), name] : [name];
 }

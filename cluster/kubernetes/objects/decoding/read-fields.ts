@@ -7,104 +7,131 @@ import {
 } from 'course/kit';
 import type { ApiField, ApiType } from '#apimachinery';
 import { findField, findFieldType } from '#apimachinery';
-import { nameGoField, type Place, writePath } from './place.ts';
+import { type FieldLocation, formatFieldPath, formatGoField } from './place.ts';
 import { describeValue, readScalar, TypeMismatch } from './read-scalar.ts';
-import { nameFieldType, nameType } from './type-words.ts';
-import { saysNothing } from './zero-values.ts';
+import { formatGoFieldType, formatGoType } from './type-words.ts';
+import { isUnset } from './zero-values.ts';
 
-/** What is known of an object while it is read. */
-export interface Reading {
-  /** By object: the names that stood in it more than once. */
+/** State that is shared while an object is decoded. */
+export interface DecodeContext {
+  /** The keys that appeared more than once, by object. */
   readonly repeated: ReadonlyMap<object, readonly string[]>;
-  /** What strict decoding refuses: `unknown field "spec.replicaz"`. */
+  /** Errors that strict decoding would report, such as `unknown field "spec.replicaz"`. */
   readonly complaints: Set<string>;
 }
 
 /**
- * An object as its type has it: without null, without unknown fields, with texts for quantities. Throws Error with the real
- * server's text for a value of a wrong type. Upstream: kubernetes-sigs/json, internal/golang/encoding/json/decode.go.
+ * Normalizes an object according to its type: drops nulls and unknown fields, and converts
+ * quantities to strings. Throws upstream's error for a value of the wrong type.
+ * Upstream: kubernetes-sigs/json, internal/golang/encoding/json/decode.go.
  */
-export function readObject(object: JsonObject, type: ApiType, reading: Reading): JsonObject {
-  return readFields(object, type, undefined, reading);
+export function readObject(object: JsonObject, type: ApiType, context: DecodeContext): JsonObject {
+  return readFields(object, type, undefined, context);
 }
 
 function readFields(
   object: JsonObject,
   type: ApiType,
-  above: Place | undefined,
-  reading: Reading,
+  parent: FieldLocation | undefined,
+  context: DecodeContext,
 ): JsonObject {
   const fields: Record<string, unknown> = {};
   for (const name of Object.keys(object)) {
     const field = findField(type, name);
     const value = object[name];
-    const place = { above, owner: type, name };
-    if (!field) complain('unknown', place, reading);
+    const location = { above: parent, owner: type, name };
+    if (!field) addStrictError('unknown', location, context);
     if (!field || value === null || value === undefined) continue;
-    const read = readField(value, field, place, reading);
-    if (!saysNothing(field, read)) fields[name] = read;
+    const decoded = readField(value, field, location, context);
+    if (!isUnset(field, decoded)) fields[name] = decoded;
   }
-  for (const name of reading.repeated.get(object) ?? [])
-    if (findField(type, name)) complain('duplicate', { above, owner: type, name }, reading);
+  for (const name of context.repeated.get(object) ?? [])
+    if (findField(type, name)) addStrictError('duplicate', { parent, owner: type, name }, context);
   return fields as JsonObject;
 }
 
-function readField(value: unknown, field: ApiField, place: Place, reading: Reading): unknown {
-  if (field.shape === 'one') return readSingle(value, field, place, reading);
-  const read = (each: unknown, entry: number | string) =>
-    readSingle(each, field, { entry, ...place }, reading);
+function readField(
+  value: unknown,
+  field: ApiField,
+  location: FieldLocation,
+  context: DecodeContext,
+): unknown {
+  if (field.shape === 'one') return readSingle(value, field, location, context);
+  const readEntry = (each: unknown, entry: number | string) =>
+    readSingle(each, field, { entry, ...location }, context);
   if (field.shape === 'list') {
-    if (!Array.isArray(value)) throw refuse(describeValue(value), nameFieldType(field), place);
-    return value.map(read);
+    if (!Array.isArray(value))
+      throw unmarshalError(describeValue(value), formatGoFieldType(field), location);
+    return value.map(readEntry);
   }
-  if (!isObject(value)) throw refuse(describeValue(value), nameFieldType(field), place);
-  for (const entry of reading.repeated.get(value) ?? [])
-    complain('duplicate', { entry, ...place }, reading);
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, read(each, key)]));
+  if (!isObject(value))
+    throw unmarshalError(describeValue(value), formatGoFieldType(field), location);
+  for (const entry of context.repeated.get(value) ?? [])
+    addStrictError('duplicate', { entry, ...location }, context);
+  return Object.fromEntries(
+    Object.entries(value).map(([key, each]) => [key, readEntry(each, key)]),
+  );
 }
 
-function readSingle(value: unknown, field: ApiField, place: Place, reading: Reading): unknown {
+function readSingle(
+  value: unknown,
+  field: ApiField,
+  location: FieldLocation,
+  context: DecodeContext,
+): unknown {
   const type = findFieldType(field);
-  if (!type) return readAt(value ?? zeroOf(field.type), field, place);
+  if (!type) return readScalarField(value ?? zeroOf(field.type), field, location);
   if (value === null) return {};
   if (field.orBool && typeof value === 'boolean') return value;
-  if (!isObject(value)) throw refuse(describeValue(value), nameType(field.type), place);
-  return readFields(value, type, place, reading);
+  if (!isObject(value))
+    throw unmarshalError(describeValue(value), formatGoType(field.type), location);
+  return readFields(value, type, location, context);
 }
 
-function readAt(value: unknown, { type, shape, goStringType }: ApiField, place: Place): unknown {
+function readScalarField(
+  value: unknown,
+  { type, shape, goStringType }: ApiField,
+  location: FieldLocation,
+): unknown {
   try {
-    const read = readScalar(value, type);
-    return type === 'Quantity' && shape === 'map' ? roundUp(read as string) : read;
+    const decoded = readScalar(value, type);
+    return type === 'Quantity' && shape === 'map' ? roundUp(decoded as string) : decoded;
   } catch (error) {
     if (error instanceof TypeMismatch)
-      throw refuse(error.found, goStringType ?? error.wanted, place);
+      throw unmarshalError(error.actual, goStringType ?? error.expected, location);
     throw error;
   }
 }
 
-/** Lists of resources are written in their shortest form, in thousandths at least (SetDefaults_ResourceList). */
+/**
+ * Converts a resource quantity to canonical form, rounded up to milli precision, as
+ * SetDefaults_ResourceList does.
+ */
 function roundUp(text: string): string {
   const amount = parseQuantity(text);
-  const isFine = amount.nano % 1_000_000n !== 0n;
+  const needsRounding = amount.nano % 1_000_000n !== 0n;
   return formatQuantity(
-    isFine ? { ...amount, nano: BigInt(quantityMilliValue(amount)) * 1_000_000n } : amount,
+    needsRounding ? { ...amount, nano: BigInt(quantityMilliValue(amount)) * 1_000_000n } : amount,
   );
 }
 
-/** In a list or map, null stands for an entry that says nothing. */
+/** Returns a type's zero value, which replaces null in a list or map. */
 function zeroOf(type: string): unknown {
   if (type === 'JSON') return null;
   if (type === 'bool') return false;
   return ['int32', 'int64', 'IntOrString', 'Quantity'].includes(type) ? 0 : '';
 }
 
-function complain(what: 'unknown' | 'duplicate', place: Place, { complaints }: Reading): void {
-  complaints.add(`${what} field ${JSON.stringify(writePath(place))}`);
+function addStrictError(
+  problem: 'unknown' | 'duplicate',
+  location: FieldLocation,
+  { complaints: strictErrors }: DecodeContext,
+): void {
+  strictErrors.add(`${problem} field ${JSON.stringify(formatFieldPath(location))}`);
 }
 
-function refuse(found: string, wanted: string, place: Place): Error {
+function unmarshalError(actual: string, expected: string, location: FieldLocation): Error {
   return new Error(
-    `json: cannot unmarshal ${found} into Go struct field ${nameGoField(place)} of type ${wanted}`,
+    `json: cannot unmarshal ${actual} into Go struct field ${formatGoField(location)} of type ${expected}`,
   );
 }

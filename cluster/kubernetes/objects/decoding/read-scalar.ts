@@ -1,26 +1,30 @@
 import { fromBase64, parseQuantity } from 'course/kit';
 import { parseGoTime } from './parse-go-time.ts';
 
-/** A value has another type than its field. `found` says what stands there, `wanted` is the name of the type in Go. */
+/**
+ * Thrown when a value doesn't match its field's type. `actual` describes the value, and `expected`
+ * is the Go type.
+ */
 export class TypeMismatch extends Error {
   override readonly name = 'TypeMismatch';
   constructor(
-    readonly found: string,
-    readonly wanted: string,
+    readonly actual: string,
+    readonly expected: string,
   ) {
-    super(`cannot unmarshal ${found} into ${wanted}`);
+    super(`cannot unmarshal ${actual} into ${expected}`);
   }
 }
 
-/** `array`, `object`, `string`, `number`, `bool`: what Go calls a value of JSON. */
+/** Returns Go's name for a JSON value's type: `array`, `object`, `string`, `number` or `bool`. */
 export function describeValue(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
 /**
- * A scalar of the API as it is stored. Throws TypeMismatch for a value of the wrong type, and Error with the real server's
- * text for one that cannot be read. Upstream: apimachinery: api/resource/quantity.go, apis/meta/v1/time.go, util/intstr.
+ * Converts a scalar to its stored form. Throws TypeMismatch for the wrong type, and upstream's
+ * error for a malformed value.
+ * Upstream: apimachinery api/resource/quantity.go, apis/meta/v1/time.go and util/intstr.
  */
 export function readScalar(value: unknown, type: string): unknown {
   switch (type) {
@@ -36,38 +40,41 @@ export function readScalar(value: unknown, type: string): unknown {
       return typeof value === 'string' ? value : readInteger(value, 'int32');
     case 'Time':
     case 'MicroTime':
-      return parseGoTime(requireText(value), type);
+      return parseGoTime(requireString(value), type);
     case 'bytes':
-      return readBase64(requireText(value, '[]uint8'));
+      return readBase64(requireString(value, '[]uint8'));
     case 'bool':
       if (typeof value === 'boolean') return value;
       throw new TypeMismatch(describeValue(value), 'bool');
     case 'ExtraValue':
-      if (Array.isArray(value)) return value.map((each) => requireText(each));
+      if (Array.isArray(value)) return value.map((each) => requireString(each));
       throw new TypeMismatch(describeValue(value), 'v1.ExtraValue');
     case 'string':
     case 'Duration':
-      return requireText(value);
+      return requireString(value);
     default:
       return value;
   }
 }
 
-function requireText(value: unknown, wanted = 'string'): string {
+function requireString(value: unknown, expected = 'string'): string {
   if (typeof value === 'string') return value;
-  throw new TypeMismatch(describeValue(value), wanted);
+  throw new TypeMismatch(describeValue(value), expected);
 }
 
-/** Go skips line breaks. It names the first character that does not belong there, or else the beginning of the last group. */
+/**
+ * Validates base64 as Go does. Line breaks are skipped, and an error points to the first invalid
+ * character, or else to the start of the last group.
+ */
 function readBase64(text: string): string {
   const joined = text.replace(/[\r\n]/g, '');
   try {
     fromBase64(joined);
     return joined;
   } catch {
-    const stray = text.search(/[^A-Za-z0-9+/=\r\n]/);
-    const at = stray >= 0 ? stray : text.length - (text.length % 4);
-    throw new Error(`illegal base64 data at input byte ${at}`);
+    const invalidIndex = text.search(/[^A-Za-z0-9+/=\r\n]/);
+    const offset = invalidIndex >= 0 ? invalidIndex : text.length - (text.length % 4);
+    throw new Error(`illegal base64 data at input byte ${offset}`);
   }
 }
 
@@ -78,7 +85,7 @@ function readInteger(value: unknown, type: 'int32' | 'int64'): number {
   throw new TypeMismatch(`number ${value}`, type);
 }
 
-/** `cpu: 1` means the text "1". */
+/** Numbers are accepted too, so `cpu: 1` becomes "1". */
 function readQuantity(value: unknown): string {
   const text = typeof value === 'object' ? JSON.stringify(value) : String(value).trim();
   parseQuantity(text);

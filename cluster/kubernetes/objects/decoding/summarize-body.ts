@@ -1,11 +1,14 @@
-const most = 30;
+const maxBytes = 30;
 
-/** The beginning of a body, for the text of an error; bytes that are no JSON in hex. Upstream: apiserver pkg/endpoints/handlers/rest.go. */
+/**
+ * Returns the start of a body for an error message, in hex unless it looks like JSON.
+ * Upstream: apiserver pkg/endpoints/handlers/rest.go.
+ */
 export function summarizeBody(body: string): string {
   if (body === '') return '<empty>';
-  const start = body.slice(0, most);
+  const start = body.slice(0, maxBytes);
   const shown = body.startsWith('{') ? start : [...start].map(toHex).join('');
-  return shown + (body.length > most ? ' ...' : '');
+  return shown + (body.length > maxBytes ? ' ...' : '');
 }
 
 function toHex(character: string): string {

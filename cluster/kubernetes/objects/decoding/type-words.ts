@@ -1,7 +1,7 @@
 import type { ApiField, ApiType } from '#apimachinery';
 
-/** How the texts of the real server call types: by their names in Go. */
-const scalarWords: Readonly<Record<string, string>> = {
+/** The Go names of scalar types, as they appear in upstream's error messages. */
+const goScalarNames: Readonly<Record<string, string>> = {
   bytes: '[]uint8',
   Quantity: 'resource.Quantity',
   IntOrString: 'intstr.IntOrString',
@@ -13,35 +13,37 @@ const scalarWords: Readonly<Record<string, string>> = {
   RawExtension: 'runtime.RawExtension',
 };
 
-/** `DeploymentSpec` for the type `apps/v1.DeploymentSpec`. */
+/** Returns `DeploymentSpec` for the type `apps/v1.DeploymentSpec`. */
 export function kindOf({ name }: ApiType): string {
   return name.slice(name.lastIndexOf('.') + 1);
 }
 
-/** `apps/v1` for the type `apps/v1.DeploymentSpec`. */
+/** Returns `apps/v1` for the type `apps/v1.DeploymentSpec`. */
 export function apiVersionOf({ name }: ApiType): string {
   return name.slice(0, name.lastIndexOf('.'));
 }
 
-/** `v1` of `apps/v1`. */
+/** Returns `v1` for `apps/v1`. */
 export function versionOf(apiVersion: string): string {
   return apiVersion.slice(apiVersion.indexOf('/') + 1);
 }
 
-/** `[]v1.Container`, `map[string]string`, `int32`. */
-export function nameFieldType({ type, shape, goStringType }: ApiField): string {
+/** Returns a field's Go type, such as `[]v1.Container`, `map[string]string` or `int32`. */
+export function formatGoFieldType({ type, shape, goStringType }: ApiField): string {
   if (shape === 'map' && type === 'Quantity') return 'v1.ResourceList';
   const prefix = { one: '', list: '[]', map: 'map[string]' }[shape];
-  return prefix + (goStringType ?? nameType(type));
+  return prefix + (goStringType ?? formatGoType(type));
 }
 
-/** `v1.Container`, `int32`. */
-export function nameType(type: string): string {
-  return scalarWords[type] ?? versionOf(type);
+/** Returns a type's Go name, such as `v1.Container` or `int32`. */
+export function formatGoType(type: string): string {
+  return goScalarNames[type] ?? versionOf(type);
 }
 
-/** `core.Pod` for the type `v1.Pod`: into this the real server converts what it is sent. */
-export function nameInternalType(type: ApiType): string {
+/**
+ * Returns the internal type that upstream converts requests to, such as `core.Pod` for `v1.Pod`.
+ */
+export function formatInternalType(type: ApiType): string {
   const [group = ''] = apiVersionOf(type).split(/[./]/);
   return `${group === 'v1' ? 'core' : group}.${kindOf(type)}`;
 }

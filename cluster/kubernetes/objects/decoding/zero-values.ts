@@ -1,13 +1,13 @@
 import { isObject } from 'course/kit';
 import type { ApiField } from '#apimachinery';
 
-/** Numbers that say nothing when they are 0. Others do: `replicas: 0`. */
-const countsFromOne: ReadonlySet<string> = new Set([
+/** Numeric fields where 0 means unset. Elsewhere it's a real value, as in `replicas: 0`. */
+const unsetWhenZero: ReadonlySet<string> = new Set([
   'generation',
   'minReadySeconds',
   'hostPort',
   'nodePort',
-  // Each program in Go sends it.
+  // Every Go client sends this one.
   'targetPort',
   'healthCheckNodePort',
   'number',
@@ -18,8 +18,11 @@ const countsFromOne: ReadonlySet<string> = new Set([
   'failureThreshold',
 ]);
 
-/** Switches that are off when nobody names them. For others, `false` is a choice: `enableServiceLinks: false`. */
-const offByDefault: ReadonlySet<string> = new Set([
+/**
+ * Boolean fields where false means unset. Elsewhere it's a real value, as in
+ * `enableServiceLinks: false`.
+ */
+const unsetWhenFalse: ReadonlySet<string> = new Set([
   'hostNetwork',
   'hostPID',
   'hostIPC',
@@ -33,19 +36,20 @@ const offByDefault: ReadonlySet<string> = new Set([
   'globalDefault',
 ]);
 
-/** Maps that are not there when they are empty: `kubectl diff` would show them. */
-const maps: ReadonlySet<string> = new Set(['labels', 'annotations']);
+/** Maps that are dropped when empty, because `kubectl diff` would show them. */
+const unsetWhenEmpty: ReadonlySet<string> = new Set(['labels', 'annotations']);
 
 /**
- * Whether a field with this value means the same as no field. Protobuf sends such values, and some clients send them in JSON.
- * Upstream: the fields of kubernetes api types.go that are no pointers.
+ * Returns true if a value is equivalent to omitting the field. Protobuf sends such values, and so
+ * do some JSON clients.
+ * Upstream: the non-pointer fields in kubernetes api types.go.
  */
-export function saysNothing({ name, type, isPointer }: ApiField, value: unknown): boolean {
+export function isUnset({ name, type, isPointer }: ApiField, value: unknown): boolean {
   if (isPointer || type === 'JSON') return false;
   if (value === '') return true;
-  // A client that writes back what it has, whatever is there now.
+  // A resourceVersion of "0" requests an unconditional update.
   if (value === '0') return name === 'resourceVersion';
-  if (value === 0) return countsFromOne.has(name);
-  if (value === false) return offByDefault.has(name);
-  return maps.has(name) && isObject(value) && Object.keys(value).length === 0;
+  if (value === 0) return unsetWhenZero.has(name);
+  if (value === false) return unsetWhenFalse.has(name);
+  return unsetWhenEmpty.has(name) && isObject(value) && Object.keys(value).length === 0;
 }

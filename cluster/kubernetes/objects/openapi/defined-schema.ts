@@ -1,40 +1,40 @@
 import { findKindType } from '#apimachinery';
 import type { DefinedVersion } from '../../apiserver/crd/definition.ts';
 import { explainField } from './explain.ts';
-import { nameSchema, refer } from './schema-names.ts';
+import { getSchemaName, schemaRef } from './schema-names.ts';
 
-/** The type that tells of `metadata`, which no definition describes. */
-export const metadataOwner = findKindType('v1', 'PartialObjectMetadata')!;
-const metadata = metadataOwner.fields.find(({ name }) => name === 'metadata')!;
+/** The type that supplies the `metadata` schema, which CRDs don't define. */
+export const partialMetadataType = findKindType('v1', 'PartialObjectMetadata')!;
+const metadata = partialMetadataType.fields.find(({ name }) => name === 'metadata')!;
 
 /**
- * The schema of a resource that people have defined: what they say, and the fields that every object has. Upstream:
- * apiextensions-apiserver pkg/controller/openapi/builder/builder.go.
+ * Builds a custom resource's schema from its CRD, adding the fields that every object has.
+ * Upstream: apiextensions-apiserver pkg/controller/openapi/builder/builder.go.
  */
-export function makeDefinedSchema({ schema }: Pick<DefinedVersion, 'schema'> = {}): object {
-  const { openAPIV3Schema: { properties, ...own } = {} } = schema ?? {};
-  const text = (name: string) => {
-    const field = metadataOwner.fields.find((each) => each.name === name)!;
-    return { type: 'string', description: explainField(metadataOwner, field) };
+export function buildCustomSchema({ schema }: Pick<DefinedVersion, 'schema'> = {}): object {
+  const { openAPIV3Schema: { properties, ...rest } = {} } = schema ?? {};
+  const stringField = (name: string) => {
+    const field = partialMetadataType.fields.find((each) => each.name === name)!;
+    return { type: 'string', description: explainField(partialMetadataType, field) };
   };
   return {
     type: 'object',
-    ...own,
+    ...rest,
     properties: {
       ...properties,
-      apiVersion: text('apiVersion'),
-      kind: text('kind'),
+      apiVersion: stringField('apiVersion'),
+      kind: stringField('kind'),
       metadata: {
-        description: explainField(metadataOwner, metadata),
-        allOf: [refer(nameSchema({ name: metadata.type }))],
+        description: explainField(partialMetadataType, metadata),
+        allOf: [schemaRef(getSchemaName({ name: metadata.type }))],
         default: {},
       },
     },
   };
 }
 
-/** What OpenAPI calls a defined kind: `com.example.v1.Widget`. */
-export function nameDefinedSchema(apiVersion: string, kind: string): string {
+/** Returns a custom kind's OpenAPI name, such as `com.example.v1.Widget`. */
+export function getCustomSchemaName(apiVersion: string, kind: string): string {
   const [group = '', version = ''] = apiVersion.split('/');
   return [...group.split('.').reverse(), version, kind].join('.');
 }

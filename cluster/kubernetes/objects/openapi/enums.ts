@@ -1,4 +1,8 @@
-/** The words that a text can be, by the name of its type in Go. `kubectl explain` lists them, and so do refusals. Upstream: the real server's OpenAPI document. */
+/**
+ * The allowed values of string enums, by Go type name. `kubectl explain` and validation errors list
+ * them.
+ * Upstream: the real apiserver's OpenAPI document.
+ */
 export const enums = {
   'v1.AddressType': ['FQDN', 'IPv4', 'IPv6'],
   'v1.AppArmorProfileType': ['Localhost', 'RuntimeDefault', 'Unconfined'],

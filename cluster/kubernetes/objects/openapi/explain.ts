@@ -9,10 +9,12 @@ import { podExplanations } from './explanations/pods.ts';
 import { storageExplanations } from './explanations/storage.ts';
 import { workloadExplanations } from './explanations/workloads.ts';
 
-/** What is told about a type: under '' what the type is, then each field by its name. */
+/**
+ * Descriptions for `kubectl explain`, by type and then by field name. The key '' describes the type
+ * itself.
+ */
 export type Explanations = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** All texts, by type. */
 export const explanations: Explanations = {
   ...metaExplanations,
   ...coreExplanations,
@@ -25,13 +27,13 @@ export const explanations: Explanations = {
   ...definitionExplanations,
 };
 
-/** What a type is, in a sentence or two; '' if nobody has written it. */
+/** Returns a type's description, or '' if it has none. */
 export function explainType({ name }: ApiType): string {
   return explanations[name]?.[''] ?? '';
 }
 
-/** Fields that every object has. */
-const everywhere: Readonly<Record<string, string>> = {
+/** Descriptions of the fields that all objects share. */
+const commonFieldExplanations: Readonly<Record<string, string>> = {
   apiVersion:
     'APIVersion defines the API group and version that this kind of object belongs to, such as `apps/v1`.',
   kind: 'The kind of this object, such as `Pod`.',
@@ -40,9 +42,9 @@ const everywhere: Readonly<Record<string, string>> = {
   status: 'The current state. Controllers write it, and you read it.',
 };
 
-/** What a field is for; '' if nobody has written it. */
+/** Returns a field's description, or '' if it has none. */
 export function explainField(type: ApiType, { name }: ApiField): string {
-  const told = explanations[type.name] ?? {};
+  const descriptions = explanations[type.name] ?? {};
   const isKind = type.fields[0]?.name === 'apiVersion' && type.fields[0].number === 0;
-  return told[name] ?? (isKind ? everywhere[name] : undefined) ?? '';
+  return descriptions[name] ?? (isKind ? commonFieldExplanations[name] : undefined) ?? '';
 }

@@ -1,7 +1,7 @@
 import { isObject } from 'course/kit';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import type { Schema } from '../../apiserver/crd/schema.ts';
-import { nameDefinedSchema } from './defined-schema.ts';
+import { getCustomSchemaName } from './defined-schema.ts';
 import { openApiDocument } from './openapi.ts';
 
 interface Group {
@@ -10,22 +10,24 @@ interface Group {
 }
 
 /**
- * The answer to `/openapi/v2`: all kinds in one document of the old version, without requests. Upstream: apiextensions-apiserver
- * pkg/controller/openapi/v2/conversion.go.
+ * Builds the `/openapi/v2` response: a single Swagger 2.0 document with all kinds and no paths.
+ * Upstream: apiextensions-apiserver pkg/controller/openapi/v2/conversion.go.
  */
-export function oldOpenApiDocument(groups: readonly Group[]): object {
+export function openApiV2Document(groups: readonly Group[]): object {
   const definitions = groups.flatMap(({ apiVersion, resources }) => {
-    const simple = resources.map((each) => (each.definition ? simplifyResource(each) : each));
-    const { components } = openApiDocument(apiVersion, simple) as {
+    const simplified = resources.map((each) => (each.definition ? simplifyResource(each) : each));
+    const { components } = openApiDocument(apiVersion, simplified) as {
       components: { schemas: Readonly<Record<string, unknown>> };
     };
-    const own = resources.filter(({ definition }) => definition);
-    const empty = new Set(
-      own.filter(keepsAll).map(({ kind }) => nameDefinedSchema(apiVersion, kind)),
+    const customResources = resources.filter(({ definition }) => definition);
+    const schemaless = new Set(
+      customResources
+        .filter(preservesUnknownFields)
+        .map(({ kind }) => getCustomSchemaName(apiVersion, kind)),
     );
     return Object.entries(components.schemas).map(([name, schema]) => [
       name,
-      empty.has(name) ? withoutFields(schema as Record<string, unknown>) : translate(schema),
+      schemaless.has(name) ? withoutFields(schema as Record<string, unknown>) : convertToV2(schema),
     ]);
   });
   return {
@@ -36,11 +38,11 @@ export function oldOpenApiDocument(groups: readonly Group[]): object {
   };
 }
 
-function keepsAll({ definition }: ServedResource): boolean {
+function preservesUnknownFields({ definition }: ServedResource): boolean {
   return definition?.schema?.openAPIV3Schema?.['x-kubernetes-preserve-unknown-fields'] === true;
 }
 
-/** The old version cannot say that an object has other fields than those that it names. */
+/** Drops a schema's properties, because v2 can't express that additional fields are allowed. */
 function withoutFields({ 'x-kubernetes-group-version-kind': kinds }: Record<string, unknown>) {
   return { type: 'object', 'x-kubernetes-group-version-kind': kinds };
 }
@@ -51,10 +53,10 @@ function simplifyResource(resource: ServedResource): ServedResource {
   return { ...resource, definition: { ...version, schema: { openAPIV3Schema } } };
 }
 
-/** What a definition says, without what the old version does not know. */
+/** Removes the parts of a CRD's schema that v2 doesn't support. */
 function simplify(schema: Schema): Schema {
-  const { allOf: _, anyOf: __, oneOf: ___, not: ____, default: _____, ...known } = schema;
-  const { nullable, type, properties, items, additionalProperties, ...rest } = known;
+  const { allOf: _, anyOf: __, oneOf: ___, not: ____, default: _____, ...supported } = schema;
+  const { nullable, type, properties, items, additionalProperties, ...rest } = supported;
   if (nullable || schema['x-kubernetes-preserve-unknown-fields'])
     return { ...rest, ...(!nullable && type && { type }) };
   return {
@@ -75,23 +77,26 @@ function simplify(schema: Schema): Schema {
   };
 }
 
-/** References stand in other places, and can have neighbours. */
-function translate(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(translate);
+/**
+ * Converts a v3 schema to v2, where references have a different prefix and may have sibling
+ * keywords.
+ */
+function convertToV2(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(convertToV2);
   if (!isObject(value)) return value;
   const { allOf, oneOf: _, ...rest } = value as Record<string, unknown>;
   const [reference] = Array.isArray(allOf) ? allOf : [];
   const { default: __, ...described } = rest;
   const fields = reference ? { ...described, ...reference } : rest;
   return Object.fromEntries(
-    Object.entries(fields).map(([name, each]) => [name, translateWord(name, each)]),
+    Object.entries(fields).map(([name, each]) => [name, convertKeyword(name, each)]),
   );
 }
 
-function translateWord(name: string, value: unknown): unknown {
+function convertKeyword(name: string, value: unknown): unknown {
   if (name === '$ref') return String(value).replace('#/components/schemas/', '#/definitions/');
-  if (name !== 'properties') return translate(value);
-  // These are names of fields, and a field can be called `$ref`.
+  if (name !== 'properties') return convertToV2(value);
+  // These keys are field names rather than keywords, and a field can be named `$ref`.
   const fields = Object.entries(value as object);
-  return Object.fromEntries(fields.map(([field, schema]) => [field, translate(schema)]));
+  return Object.fromEntries(fields.map(([field, schema]) => [field, convertToV2(schema)]));
 }

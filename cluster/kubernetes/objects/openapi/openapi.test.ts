@@ -8,7 +8,7 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { crdResource } from '../../apiserver/catalog/built-in.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import { explanations } from './explain.ts';
-import { oldOpenApiDocument } from './old-document.ts';
+import { openApiV2Document } from './old-document.ts';
 import { openApiDocument } from './openapi.ts';
 import { runKubectl } from './testing/run-kubectl.ts';
 import { serveObjects } from './testing/serve-objects.ts';
@@ -38,17 +38,17 @@ spec:
   ports: [{port: 80}]
 `;
 
-describe('the texts of explain', () => {
+describe('kubectl explain descriptions', () => {
   it.each([
     'networking.k8s.io/v1.NetworkPolicyIngressRule',
     'networking.k8s.io/v1.NetworkPolicyPeer',
     'networking.k8s.io/v1.IngressTLS',
-  ])('cover each field of %s', (name) => {
+  ])('cover every field of %s', (name) => {
     const fields = [...listFields(getTypeTable().get(name)!).keys()];
     expect(Object.keys(explanations[name] ?? {}).sort()).toEqual(['', ...fields].sort());
   });
 
-  it('are about types and fields that there are', () => {
+  it('refer only to existing types and fields', () => {
     for (const [name, texts] of Object.entries(explanations)) {
       const type = getTypeTable().get(name);
       expect(type, name).toBeDefined();
@@ -59,7 +59,7 @@ describe('the texts of explain', () => {
 });
 
 describe('the OpenAPI document', () => {
-  it('says which fields must be there, and which words a field takes', () => {
+  it('lists required fields and enum values', () => {
     const text = JSON.stringify(openApiDocument('v1', [apiResources.pods]));
     const { schemas } = JSON.parse(text).components;
     expect(schemas['io.k8s.api.core.v1.TopologySpreadConstraint']).toMatchObject({
@@ -68,29 +68,31 @@ describe('the OpenAPI document', () => {
     });
   });
 
-  it('names only schemas that it has', () => {
+  it('has no dangling references', () => {
     const text = JSON.stringify(openApiDocument('apps/v1', [apiResources.deployments]));
     const { schemas } = JSON.parse(text).components;
-    const named = [...text.matchAll(/#\/components\/schemas\/([^"]+)/g)].map(([, name]) => name!);
-    expect(named.length).toBeGreaterThan(100);
-    expect(named.filter((name) => !Object.hasOwn(schemas, name))).toEqual([]);
+    const referenced = [...text.matchAll(/#\/components\/schemas\/([^"]+)/g)].map(
+      ([, name]) => name!,
+    );
+    expect(referenced.length).toBeGreaterThan(100);
+    expect(referenced.filter((name) => !Object.hasOwn(schemas, name))).toEqual([]);
   });
 
-  it('has no schema that says nothing, because kubectl cannot show it', () => {
+  it("has no empty schemas, because kubectl can't display them", () => {
     const text = JSON.stringify(openApiDocument(crdResource.apiVersion, [crdResource]));
     expect(text).toContain('"openAPIV3Schema"');
     expect(text).not.toMatch(/"(?!default"|properties")[^"]+":\{\}/);
   });
 
-  it('knows in the old version, too, that a field can be called as a word of schemas', () => {
+  it('preserves fields that are named like schema keywords in v2', () => {
     const { apiVersion } = crdResource;
-    const old = oldOpenApiDocument([{ apiVersion, resources: [crdResource] }]);
-    const text = JSON.stringify(old);
+    const v2Document = openApiV2Document([{ apiVersion, resources: [crdResource] }]);
+    const text = JSON.stringify(v2Document);
     expect(text).toContain('"$ref":{"type":"string"}');
     expect(text).toContain('"allOf":{"type":"array"');
   });
 
-  it('has what people say about the resources that they define', () => {
+  it('includes the schemas from CRDs', () => {
     const spec = { type: 'object', description: 'What you want.' };
     const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
     const definition = { name: 'v1', served: true, storage: true, schema };
@@ -124,22 +126,22 @@ describe.skipIf(!kubectl)('kubectl', () => {
   });
   afterAll(() => void server.close());
 
-  it('explains a field, what its type is, and its fields', async () => {
-    const told = await run('explain pod.spec.containers');
-    expect(told).toContain('FIELD: containers <[]Container>');
-    expect(told).toContain('They all start at the same time');
-    expect(told).toMatch(/name\s+<string> -required-\s+The name of the container/);
+  it('explains a field, its type and its subfields', async () => {
+    const output = await run('explain pod.spec.containers');
+    expect(output).toContain('FIELD: containers <[]Container>');
+    expect(output).toContain('They all start at the same time');
+    expect(output).toMatch(/name\s+<string> -required-\s+The name of the container/);
   });
 
-  it('explains all fields of a kind', async () => {
-    const told = await run('explain deployment --recursive');
-    expect(told).toMatch(
+  it('explains a kind recursively', async () => {
+    const output = await run('explain deployment --recursive');
+    expect(output).toMatch(
       /strategy\s+<DeploymentStrategy>\s+rollingUpdate\s+<RollingUpdateDeployment>/,
     );
   });
 
   it.skipIf(!kubectl)(
-    'creates what a file says, and finds it unchanged when it is applied again',
+    'applies a manifest, and reports it as unchanged the second time',
     async () => {
       expect(await run('apply -f -', manifest)).toBe(
         'deployment.apps/web created\nservice/web created\n',
@@ -153,22 +155,19 @@ describe.skipIf(!kubectl)('kubectl', () => {
     },
   );
 
-  it.skipIf(!kubectl)(
-    'creates objects from its arguments, which it sends as protobuf',
-    async () => {
-      const told = await run('create deployment one --image=busybox --replicas=2');
-      expect(told).toBe('deployment.apps/one created\n');
-      expect(await run('get deployment one -o jsonpath={.spec.replicas}')).toBe('2');
-    },
-  );
+  it.skipIf(!kubectl)('creates objects from command-line arguments, sent as protobuf', async () => {
+    const output = await run('create deployment one --image=busybox --replicas=2');
+    expect(output).toBe('deployment.apps/one created\n');
+    expect(await run('get deployment one -o jsonpath={.spec.replicas}')).toBe('2');
+  });
 
-  it('shows why the server refuses a file', async () => {
+  it('shows why the server rejects a manifest', async () => {
     const typo = manifest.replace('replicas', 'replicaz').replaceAll('name: web', 'name: typo');
     expect(await run('create -f -', typo)).toContain(
       'Deployment in version "v1" cannot be handled as a Deployment: strict decoding error: unknown field "spec.replicaz"',
     );
-    const stranger = manifest.replace('matchLabels: {app: web}', 'matchLabels: {app: db}');
-    expect(await run('create -f -', stranger.replaceAll('name: web', 'name: db'))).toContain(
+    const mismatched = manifest.replace('matchLabels: {app: web}', 'matchLabels: {app: db}');
+    expect(await run('create -f -', mismatched.replaceAll('name: web', 'name: db'))).toContain(
       'The Deployment "db" is invalid: spec.template.metadata.labels: Invalid value: {"app":"web"}: `selector` does not match template `labels`',
     );
   });

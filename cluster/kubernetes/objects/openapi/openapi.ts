@@ -2,12 +2,15 @@ import type { ApiResource } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { findFieldType, findKindType } from '#apimachinery';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
-import { makeDefinedSchema, metadataOwner, nameDefinedSchema } from './defined-schema.ts';
+import { buildCustomSchema, getCustomSchemaName, partialMetadataType } from './defined-schema.ts';
 import { namedScalars } from './scalar-schemas.ts';
-import { nameSchema } from './schema-names.ts';
-import { makeTypeSchema } from './type-schema.ts';
+import { getSchemaName } from './schema-names.ts';
+import { buildTypeSchema } from './type-schema.ts';
 
-/** The answer to `/openapi/v3`: where the document of each group version is. `groupVersions`: `v1`, `apps/v1`. */
+/**
+ * Builds the `/openapi/v3` response, which links to the document of each group version, such as
+ * `v1` or `apps/v1`.
+ */
 export function openApiIndex(groupVersions: readonly string[]): object {
   const paths = groupVersions.map((apiVersion) => {
     const path = rootOf(apiVersion);
@@ -16,28 +19,31 @@ export function openApiIndex(groupVersions: readonly string[]): object {
   return { paths: Object.fromEntries(paths) };
 }
 
-/** A resource; one that people have defined comes with what they say about it. */
+/** A resource and, if it's a custom resource, the version from its CRD. */
 type DescribedResource = ApiResource & Pick<ServedResource, 'definition'>;
 
 /**
- * The answer to `/openapi/v3/api/v1` or `/openapi/v3/apis/apps/v1`: what `kubectl explain` shows, and what `create -f`, `apply`
- * and `edit` have to know.
+ * Builds the response for a path such as `/openapi/v3/apis/apps/v1`. kubectl uses it for `explain`,
+ * `create -f`, `apply` and `edit`.
  */
 export function openApiDocument(
   apiVersion: string,
   resources: readonly DescribedResource[],
 ): object {
-  const kinds = resources.map((resource) => makeKindSchema(apiVersion, resource));
+  const kinds = resources.map((resource) => buildKindSchema(apiVersion, resource));
   const types = resources.map(({ kind, definition }) =>
-    definition ? metadataOwner : (findKindType(apiVersion, kind) ?? metadataOwner),
+    definition ? partialMetadataType : (findKindType(apiVersion, kind) ?? partialMetadataType),
   );
-  const parts = [...collectTypes(types)].map((type) => [nameSchema(type), makeTypeSchema(type)]);
+  const typeSchemas = [...collectTypes(types)].map((type) => [
+    getSchemaName(type),
+    buildTypeSchema(type),
+  ]);
   return {
     openapi: '3.0.0',
     info: { title: 'Kubernetes', version: 'v1.32.0' },
     paths: Object.fromEntries(resources.flatMap((resource) => listPaths(apiVersion, resource))),
     components: {
-      schemas: Object.fromEntries([...parts, ...Object.entries(namedScalars), ...kinds]),
+      schemas: Object.fromEntries([...typeSchemas, ...Object.entries(namedScalars), ...kinds]),
     },
   };
 }
@@ -46,34 +52,40 @@ function rootOf(apiVersion: string): string {
   return apiVersion.includes('/') ? `apis/${apiVersion}` : `api/${apiVersion}`;
 }
 
-function nameKind(apiVersion: string, kind: string) {
+function toGroupVersionKind(apiVersion: string, kind: string) {
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
   return { group, kind, version };
 }
 
-function makeKindSchema(apiVersion: string, { kind, definition }: DescribedResource) {
+function buildKindSchema(apiVersion: string, { kind, definition }: DescribedResource) {
   const type = definition ? undefined : findKindType(apiVersion, kind);
-  const schema = type ? makeTypeSchema(type) : makeDefinedSchema(definition);
-  const name = type ? nameSchema(type) : nameDefinedSchema(apiVersion, kind);
-  return [name, { ...schema, 'x-kubernetes-group-version-kind': [nameKind(apiVersion, kind)] }];
+  const schema = type ? buildTypeSchema(type) : buildCustomSchema(definition);
+  const name = type ? getSchemaName(type) : getCustomSchemaName(apiVersion, kind);
+  return [
+    name,
+    { ...schema, 'x-kubernetes-group-version-kind': [toGroupVersionKind(apiVersion, kind)] },
+  ];
 }
 
-/** These types, and all that their fields lead to. */
-function collectTypes(types: readonly ApiType[], found = new Set<ApiType>()): Set<ApiType> {
+/** Collects these types and all types that their fields refer to, recursively. */
+function collectTypes(types: readonly ApiType[], collected = new Set<ApiType>()): Set<ApiType> {
   for (const type of types)
-    if (!found.has(type)) {
-      found.add(type);
+    if (!collected.has(type)) {
+      collected.add(type);
       collectTypes(
         type.fields.flatMap((field) => findFieldType(field) ?? []),
-        found,
+        collected,
       );
     }
-  return found;
+  return collected;
 }
 
-/** From the patch of a resource, kubectl learns whether the server itself looks for unknown fields. */
+/**
+ * Describes only the patch operation, from which kubectl learns whether the server validates
+ * fields.
+ */
 function listPaths(apiVersion: string, { resource, kind, namespaced }: ApiResource) {
-  const place = namespaced ? 'namespaces/{namespace}/' : '';
+  const scope = namespaced ? 'namespaces/{namespace}/' : '';
   const parameters = ['dryRun', 'fieldManager', 'fieldValidation', 'force'].map((name) => ({
     name,
     in: 'query',
@@ -84,7 +96,7 @@ function listPaths(apiVersion: string, { resource, kind, namespaced }: ApiResour
     parameters,
     responses: { 200: { description: 'OK' } },
     'x-kubernetes-action': 'patch',
-    'x-kubernetes-group-version-kind': nameKind(apiVersion, kind),
+    'x-kubernetes-group-version-kind': toGroupVersionKind(apiVersion, kind),
   };
-  return [[`/${rootOf(apiVersion)}/${place}${resource}/{name}`, { patch }]];
+  return [[`/${rootOf(apiVersion)}/${scope}${resource}/{name}`, { patch }]];
 }

@@ -1,9 +1,9 @@
-import { refer } from './schema-names.ts';
+import { schemaRef } from './schema-names.ts';
 
 const quantity = 'io.k8s.apimachinery.pkg.api.resource.Quantity';
 const intOrString = 'io.k8s.apimachinery.pkg.util.intstr.IntOrString';
 
-/** Scalars with a schema of their own, so that kubectl shows their names. */
+/** Scalars that get their own named schema, so that kubectl shows the type name. */
 export const namedScalars = {
   [quantity]: {
     description:
@@ -17,7 +17,7 @@ export const namedScalars = {
   },
 } as const;
 
-/** How OpenAPI writes each scalar of the table of types. */
+/** The OpenAPI schema of each scalar in the type table. */
 export const scalarSchemas: Readonly<Record<string, object>> = {
   string: { type: 'string' },
   bool: { type: 'boolean' },
@@ -28,11 +28,11 @@ export const scalarSchemas: Readonly<Record<string, object>> = {
   Time: { type: 'string', format: 'date-time' },
   MicroTime: { type: 'string', format: 'date-time' },
   Duration: { type: 'string' },
-  Quantity: refer(quantity),
-  IntOrString: refer(intOrString),
+  Quantity: schemaRef(quantity),
+  IntOrString: schemaRef(intOrString),
   ExtraValue: { type: 'array', items: { type: 'string' } },
   FieldsV1: { type: 'object' },
   RawExtension: { type: 'object' },
-  // kubectl cannot show a schema that says nothing.
+  // kubectl can't display an empty schema.
   JSON: { description: 'Any value.' },
 };

@@ -1,24 +1,27 @@
 import { requireDepth } from '#apimachinery';
 
-/** JSON as it was sent: an object cannot hold a field twice, so the second time is written down here. */
+/** A parsed JSON value, plus the duplicate keys that a JavaScript object can't represent. */
 export interface ParsedJson {
   readonly value: unknown;
-  /** By object: the names that stood in it more than once. */
+  /** The keys that appeared more than once, by object. */
   readonly repeated: ReadonlyMap<object, readonly string[]>;
 }
 
-/** Reads JSON. Throws Error with the words of Go's scanner (encoding/json/scanner.go), which the real server passes on. */
+/**
+ * Parses JSON. Throws the messages of Go's scanner (encoding/json/scanner.go), which upstream
+ * passes on to clients.
+ */
 export function parseJson(text: string): ParsedJson {
   return new JsonReader(text).readAll();
 }
 
-const space = /[ \t\n\r]*/y;
+const whitespace = /[ \t\n\r]*/y;
 const literal = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?/y;
 
 class JsonReader {
   readonly #text: string;
-  readonly #repeated = new Map<object, readonly string[]>();
-  #at = 0;
+  readonly #duplicateKeys = new Map<object, readonly string[]>();
+  #position = 0;
   #depth = 0;
 
   constructor(text: string) {
@@ -27,98 +30,99 @@ class JsonReader {
 
   readAll(): ParsedJson {
     const value = this.#readValue();
-    if (this.#next() !== undefined) throw this.#refuse('after top-level value');
-    return { value, repeated: this.#repeated };
+    if (this.#peek() !== undefined) throw this.#syntaxError('after top-level value');
+    return { value, repeated: this.#duplicateKeys };
   }
 
   #readValue(): unknown {
-    const first = this.#next();
+    const first = this.#peek();
     if (first === '{') return this.#readObject();
-    if (first === '[') return this.#readList();
-    if (first === '"') return this.#readText();
-    const word = this.#match(literal);
-    if (word === '') throw this.#refuse('looking for beginning of value');
-    return JSON.parse(word);
+    if (first === '[') return this.#readArray();
+    if (first === '"') return this.#readString();
+    const token = this.#match(literal);
+    if (token === '') throw this.#syntaxError('looking for beginning of value');
+    return JSON.parse(token);
   }
 
   #readObject(): object {
     const entries = new Map<string, unknown>();
-    const again: string[] = [];
+    const duplicates: string[] = [];
     this.#readEntries('}', 'after object key:value pair', () => {
-      if (this.#next() !== '"') throw this.#refuse('looking for beginning of object key string');
-      const name = this.#readText();
+      if (this.#peek() !== '"')
+        throw this.#syntaxError('looking for beginning of object key string');
+      const name = this.#readString();
       this.#expect(':', 'after object key');
-      if (entries.has(name)) again.push(name);
+      if (entries.has(name)) duplicates.push(name);
       entries.set(name, this.#readValue());
     });
     const object = Object.fromEntries(entries);
-    if (again.length > 0) this.#repeated.set(object, again);
+    if (duplicates.length > 0) this.#duplicateKeys.set(object, duplicates);
     return object;
   }
 
-  #readList(): unknown[] {
+  #readArray(): unknown[] {
     const list: unknown[] = [];
     this.#readEntries(']', 'after array element', () => list.push(this.#readValue()));
     return list;
   }
 
-  /** Reads all up to the closing bracket. */
-  #readEntries(close: '}' | ']', where: string, readEntry: () => void): void {
-    this.#at += 1;
+  /** Reads comma-separated entries up to the closing bracket. */
+  #readEntries(close: '}' | ']', context: string, readEntry: () => void): void {
+    this.#position += 1;
     requireDepth(++this.#depth);
-    if (this.#next() !== close)
+    if (this.#peek() !== close)
       for (;;) {
         readEntry();
-        if (this.#next() !== ',') break;
-        this.#at += 1;
+        if (this.#peek() !== ',') break;
+        this.#position += 1;
       }
-    this.#expect(close, where);
+    this.#expect(close, context);
     this.#depth -= 1;
   }
 
-  #readText(): string {
-    const start = this.#at;
-    this.#at = findTextEnd(this.#text, start);
-    if (this.#at === 0) throw new Error('unexpected end of JSON input');
+  #readString(): string {
+    const start = this.#position;
+    this.#position = findStringEnd(this.#text, start);
+    if (this.#position === 0) throw new Error('unexpected end of JSON input');
     try {
-      return JSON.parse(this.#text.slice(start, this.#at));
+      return JSON.parse(this.#text.slice(start, this.#position));
     } catch {
       throw new Error('invalid character in string literal');
     }
   }
 
-  /** The next character that is no space, without taking it. */
-  #next(): string | undefined {
-    this.#match(space);
-    return this.#text[this.#at];
+  /** Skips whitespace and returns the next character without consuming it. */
+  #peek(): string | undefined {
+    this.#match(whitespace);
+    return this.#text[this.#position];
   }
 
-  #expect(character: string, where: string): void {
-    if (this.#next() !== character) throw this.#refuse(where);
-    this.#at += 1;
+  #expect(character: string, context: string): void {
+    if (this.#peek() !== character) throw this.#syntaxError(context);
+    this.#position += 1;
   }
 
   #match(pattern: RegExp): string {
-    pattern.lastIndex = this.#at;
+    pattern.lastIndex = this.#position;
     const [found = ''] = pattern.exec(this.#text) ?? [];
-    this.#at += found.length;
+    this.#position += found.length;
     return found;
   }
 
-  #refuse(where: string): Error {
-    const found = this.#text[this.#at];
+  #syntaxError(context: string): Error {
+    const found = this.#text[this.#position];
     if (found === undefined) return new Error('unexpected end of JSON input');
-    return new Error(`invalid character ${quoteCharacter(found)} ${where}`);
+    return new Error(`invalid character ${quoteCharacter(found)} ${context}`);
   }
 }
 
-/** The place behind the closing quote; 0 when there is none. */
-function findTextEnd(text: string, start: number): number {
+/** Returns the index after the closing quote, or 0 if there is none. */
+function findStringEnd(text: string, start: number): number {
   for (let end = start; ; ) {
     end = text.indexOf('"', end + 1);
-    let slashes = 0;
-    while (text[end - 1 - slashes] === '\\') slashes++;
-    if (end < 0 || slashes % 2 === 0) return end + 1;
+    let backslashes = 0;
+    while (text[end - 1 - backslashes] === '\\') backslashes++;
+    if (end < 0 || backslashes % 2 === 0) return end + 1;
   }
 }
 

@@ -12,8 +12,8 @@ function decodeSent(commandLine: keyof typeof kubectlBodies) {
   return decode(Buffer.from(kubectlBodies[commandLine], 'base64').toString('latin1'));
 }
 
-describe('what kubectl 1.32 sends as protobuf', () => {
-  it('is a Deployment without the zeros that protobuf carries', () => {
+describe('decoding protobuf from kubectl 1.32', () => {
+  it("decodes a Deployment and drops protobuf's zero values", () => {
     const labels = { app: 'web' };
     const container = { name: 'nginx', image: 'nginx:1.27', resources: {} };
     const sent = decodeSent('create deployment web --image=nginx:1.27 --replicas=3 --port=80');
@@ -30,7 +30,7 @@ describe('what kubectl 1.32 sends as protobuf', () => {
     });
   });
 
-  it('is a Service, whose target can be a number or a name', () => {
+  it('decodes a Service with a numeric or named targetPort', () => {
     const targets = (['clusterip web --tcp=80:8080', 'nodeport web --tcp=5678:http'] as const).map(
       (line) => decodeSent(`create service ${line}`).spec,
     );
@@ -40,7 +40,7 @@ describe('what kubectl 1.32 sends as protobuf', () => {
     ]);
   });
 
-  it('is a Secret with base64, a ConfigMap with UTF-8, a quota with quantities', () => {
+  it('decodes base64 in a Secret, UTF-8 in a ConfigMap and quantities in a ResourceQuota', () => {
     expect(decodeSent('create secret generic key --from-literal=password=secret').data).toEqual({
       password: 'c2VjcmV0',
     });
@@ -51,7 +51,7 @@ describe('what kubectl 1.32 sends as protobuf', () => {
     });
   });
 
-  it('is a question about rights, or for a token', () => {
+  it('decodes an access review and a token request', () => {
     expect(decodeSent('auth can-i list jobs').spec).toEqual({
       resourceAttributes: { namespace: 'default', verb: 'list', group: 'batch', resource: 'jobs' },
     });
@@ -61,20 +61,20 @@ describe('what kubectl 1.32 sends as protobuf', () => {
   });
 
   it.each(Object.keys(kubectlBodies) as (keyof typeof kubectlBodies)[])(
-    'can be read: %s',
+    'decodes the body of kubectl %s',
     (line) => {
       expect(decodeSent(line)).toMatchObject({ kind: expect.any(String), metadata: {} });
     },
   );
 });
 
-describe('a broken protobuf body', () => {
+describe('malformed protobuf bodies', () => {
   it.each([
     ['', 'empty data'],
     ['{}', 'does not appear to be a protobuf message, expected prefix [107 56 115 0]'],
     ['k8s\0', 'empty body'],
     ['k8s\0\x0a\x7f', 'unexpected EOF'],
-  ])('is refused: %j', (body, why) => {
-    expect(() => decode(body)).toThrow(why);
+  ])('rejects %j', (body, message) => {
+    expect(() => decode(body)).toThrow(message);
   });
 });

@@ -1,7 +1,7 @@
 import { utf8 } from 'course/kit';
 import { readWire } from './read-wire.ts';
 
-/** What comes around an object in protobuf. */
+/** The wrapper around a protobuf-encoded object. */
 export interface Envelope {
   readonly apiVersion: string;
   readonly kind: string;
@@ -11,8 +11,9 @@ export interface Envelope {
 const prefix = 'k8s\0';
 
 /**
- * Opens a body of the type `application/vnd.kubernetes.protobuf`, one character a byte. Throws Error with the real server's
- * text. Upstream: apimachinery pkg/runtime/serializer/protobuf/protobuf.go and runtime.Unknown.
+ * Unwraps an `application/vnd.kubernetes.protobuf` body, passed as a binary string. Throws
+ * upstream's error messages.
+ * Upstream: apimachinery pkg/runtime/serializer/protobuf/protobuf.go and runtime.Unknown.
  */
 export function readEnvelope(body: string): Envelope {
   if (body === '') throw new Error('empty data');
@@ -21,21 +22,21 @@ export function readEnvelope(body: string): Envelope {
       'provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]',
     );
   if (body === prefix) throw new Error('empty body');
-  const unknown = readParts(toBytes(body.slice(prefix.length)));
-  const typeMeta = readParts(unknown(1));
+  const unknown = createFieldLookup(toBytes(body.slice(prefix.length)));
+  const typeMeta = createFieldLookup(unknown(1));
   return { apiVersion: utf8(typeMeta(1)), kind: utf8(typeMeta(2)), message: unknown(2) };
 }
 
-/** Finds the bytes of a message's fields by their numbers. */
-function readParts(bytes: Uint8Array): (number: number) => Uint8Array {
+/** Parses a message and returns a function that looks up a field's bytes by number. */
+function createFieldLookup(bytes: Uint8Array): (number: number) => Uint8Array {
   const fields = readWire(bytes);
-  return (wanted) => {
-    const value = fields.find(({ number }) => number === wanted)?.value;
+  return (fieldNumber) => {
+    const value = fields.find(({ number }) => number === fieldNumber)?.value;
     return value instanceof Uint8Array ? value : new Uint8Array();
   };
 }
 
-/** Bytes from a text with one character a byte. */
+/** Converts a binary string, with one character per byte, to bytes. */
 export function toBytes(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);

@@ -4,15 +4,15 @@ import { findFieldByNumber, findFieldType, findWireType } from '#apimachinery';
 import { readScalarMessage } from './read-scalar-message.ts';
 import { readWire, type WireField } from './read-wire.ts';
 
-/** A protobuf message as the same object in JSON. */
+/** Decodes a protobuf message to the equivalent JSON object. */
 export function readMessage(bytes: Uint8Array, type: ApiType): JsonObject {
   if (type.onlyJson) throw new Error(`${type.name} can only be decoded from JSON`);
   const entries = new Map<string, unknown>();
-  for (const wire of readWire(bytes)) {
-    const field = findFieldByNumber(type, wire.number);
+  for (const wireField of readWire(bytes)) {
+    const field = findFieldByNumber(type, wireField.number);
     if (!field) continue;
-    checkWireType(wire, field);
-    const value = wire.value;
+    checkWireType(wireField, field);
+    const value = wireField.value;
     if (field.name === '')
       for (const [name, inner] of Object.entries(
         readMessage(value as Uint8Array, findFieldType(field)!),
@@ -34,16 +34,17 @@ export function readMessage(bytes: Uint8Array, type: ApiType): JsonObject {
 }
 
 function checkWireType({ value }: WireField, field: ApiField): void {
-  const found = typeof value === 'bigint' ? 0 : 2;
-  if (found !== findWireType(field))
-    throw new Error(`proto: wrong wireType = ${found} for field ${field.name}`);
+  const wireType = typeof value === 'bigint' ? 0 : 2;
+  if (wireType !== findWireType(field))
+    throw new Error(`proto: wrong wireType = ${wireType} for field ${field.name}`);
 }
 
-/** An entry of a map is a message of its own: the key, and the value. */
+/** A map entry is encoded as a message with the key in field 1 and the value in field 2. */
 function readMapEntry(bytes: Uint8Array, field: ApiField): JsonObject {
-  const wires = readWire(bytes);
+  const wireFields = readWire(bytes);
   const [key, value] = [1, 2].map(
-    (wanted) => wires.find(({ number }) => number === wanted)?.value ?? new Uint8Array(),
+    (fieldNumber) =>
+      wireFields.find(({ number }) => number === fieldNumber)?.value ?? new Uint8Array(),
   );
   return Object.fromEntries([
     [readScalarMessage(key!, 'string') as string, readValue(value!, field)],

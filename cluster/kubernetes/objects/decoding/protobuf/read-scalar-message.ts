@@ -1,27 +1,30 @@
 import { base64, formatMicroTime, formatTime, utf8 } from 'course/kit';
 import { readWire } from './read-wire.ts';
 
-/** What is a scalar in JSON, from its form in protobuf. Upstream: generated.proto of apimachinery's packages. */
+/**
+ * Decodes a protobuf value that is a scalar in JSON, such as a Quantity or a Time.
+ * Upstream: generated.proto in apimachinery's packages.
+ */
 export function readScalarMessage(value: bigint | Uint8Array, type: string): unknown {
   if (typeof value === 'bigint')
     return type === 'bool' ? value !== 0n : Number(BigInt.asIntN(64, value));
   if (type === 'string') return utf8(value);
   if (type === 'bytes') return base64(value);
-  return readSmallMessage(value, type);
+  return readWrapperMessage(value, type);
 }
 
-function readSmallMessage(bytes: Uint8Array, type: string): unknown {
+function readWrapperMessage(bytes: Uint8Array, type: string): unknown {
   const fields = readWire(bytes);
-  const find = (wanted: number) => fields.find(({ number }) => number === wanted)?.value;
+  const find = (fieldNumber: number) => fields.find(({ number }) => number === fieldNumber)?.value;
   const readNumber = (number: number) =>
     Number(BigInt.asIntN(64, BigInt((find(number) as bigint) ?? 0n)));
-  const readText = (number: number) => utf8((find(number) as Uint8Array) ?? new Uint8Array());
+  const readString = (number: number) => utf8((find(number) as Uint8Array) ?? new Uint8Array());
   switch (type) {
     case 'Quantity':
-      return readText(1);
+      return readString(1);
     case 'IntOrString':
-      return readNumber(1) === 0 ? readNumber(2) : readText(3);
-    // A time without seconds is no time at all.
+      return readNumber(1) === 0 ? readNumber(2) : readString(3);
+    // A time without the seconds field is null.
     case 'Time':
       return find(1) === undefined ? null : formatTime(readNumber(1) * 1000);
     case 'MicroTime':
@@ -32,8 +35,8 @@ function readSmallMessage(bytes: Uint8Array, type: string): unknown {
       return `${readNumber(1) / 1e9}s`;
     case 'ExtraValue':
       return fields.map(({ value }) => utf8(value as Uint8Array));
-    // Free objects travel as JSON.
+    // Free-form objects are embedded as JSON.
     default:
-      return JSON.parse(readText(1) || 'null');
+      return JSON.parse(readString(1) || 'null');
   }
 }

@@ -1,4 +1,4 @@
-/** What kubectl 1.32 sent to a small server, in base64, by its command line. */
+/** Request bodies captured from kubectl 1.32, in base64, keyed by command line. */
 export const kubectlBodies = {
   'create namespace team':
     'azhzAAoPCgJ2MRIJTmFtZXNwYWNlEhwKFAoEdGVhbRIAGgAiACoAMgA4AEIAEgAaAgoAGgAiAA==',

@@ -2,7 +2,10 @@ const roleRef =
   'The role to grant. This field is immutable: to change it, delete the binding and create a new one.';
 const subjects = 'Who is granted the role.';
 
-/** Texts for `kubectl explain` about who may do what, and about leases. `../explain.ts` says how to read this. */
+/**
+ * `kubectl explain` descriptions for RBAC, certificates, Leases, RuntimeClasses and
+ * PriorityClasses. See `../explain.ts` for the format.
+ */
 export const accessExplanations = {
   'rbac.authorization.k8s.io/v1.Role': {
     '': 'A set of permissions within a namespace. It has no effect until a RoleBinding grants it to someone.',

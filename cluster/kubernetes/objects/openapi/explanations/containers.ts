@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about containers. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for containers. See `../explain.ts` for the format. */
 export const containerExplanations = {
   'v1.Container': {
     '': 'A program that runs from an image, isolated from the other programs on the node.',
