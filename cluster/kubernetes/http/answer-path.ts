@@ -1,7 +1,7 @@
 import type { RequestInfo } from 'course/kit';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
-import { openApiV2Document } from '../objects/openapi/old-document.ts';
 import { openApiDocument, openApiIndex } from '../objects/openapi/openapi.ts';
+import { openApiV2Document } from '../objects/openapi/openapi-v2.ts';
 import { answerObject } from './answers.ts';
 import type { ApiBackend } from './api-backend.ts';
 import { answerDiscovery } from './discovery/answer-discovery.ts';

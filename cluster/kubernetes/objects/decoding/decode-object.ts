@@ -2,9 +2,9 @@ import { ApiError, badRequest } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { findKindType } from '#apimachinery';
 import { checkObject, type DecodedObject, type FieldValidation } from './check-object.ts';
-import { type ParsedBody, parseBody } from './open-body.ts';
+import { type ParsedBody, parseBody } from './parse-body.ts';
 import { summarizeBody } from './summarize-body.ts';
-import { apiVersionOf, formatGoType, formatInternalType, kindOf, versionOf } from './type-words.ts';
+import { apiVersionOf, formatGoType, formatInternalType, kindOf, versionOf } from './type-names.ts';
 
 /** A request body that contains an object. */
 export interface ObjectRequest {

@@ -7,9 +7,9 @@ import {
 } from 'course/kit';
 import type { ApiField, ApiType } from '#apimachinery';
 import { findField, findFieldType } from '#apimachinery';
-import { type FieldLocation, formatFieldPath, formatGoField } from './place.ts';
+import { type FieldLocation, formatFieldPath, formatGoField } from './field-location.ts';
 import { describeValue, readScalar, TypeMismatch } from './read-scalar.ts';
-import { formatGoFieldType, formatGoType } from './type-words.ts';
+import { formatGoFieldType, formatGoType } from './type-names.ts';
 import { isUnset } from './zero-values.ts';
 
 /** State that is shared while an object is decoded. */

@@ -8,8 +8,8 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { crdResource } from '../../apiserver/catalog/built-in.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import { explanations } from './explain.ts';
-import { openApiV2Document } from './old-document.ts';
 import { openApiDocument } from './openapi.ts';
+import { openApiV2Document } from './openapi-v2.ts';
 import { runKubectl } from './testing/run-kubectl.ts';
 import { serveObjects } from './testing/serve-objects.ts';
 

@@ -2,7 +2,7 @@ import type { ApiResource } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { findFieldType, findKindType } from '#apimachinery';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
-import { buildCustomSchema, getCustomSchemaName, partialMetadataType } from './defined-schema.ts';
+import { buildCustomSchema, getCustomSchemaName, partialMetadataType } from './custom-schema.ts';
 import { namedScalars } from './scalar-schemas.ts';
 import { getSchemaName } from './schema-names.ts';
 import { buildTypeSchema } from './type-schema.ts';

@@ -1,5 +1,5 @@
 import type { ApiType } from '#apimachinery';
-import { kindOf } from './type-words.ts';
+import { kindOf } from './type-names.ts';
 
 /** The location of a value in an object. It's only formatted as a string when there is an error. */
 export interface FieldLocation {

@@ -1,7 +1,7 @@
 import { isObject } from 'course/kit';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import type { Schema } from '../../apiserver/crd/schema.ts';
-import { getCustomSchemaName } from './defined-schema.ts';
+import { getCustomSchemaName } from './custom-schema.ts';
 import { openApiDocument } from './openapi.ts';
 
 interface Group {
