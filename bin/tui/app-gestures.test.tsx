@@ -77,7 +77,7 @@ it('neither the click that gives the focus nor half of a double click takes a hi
   expect(await click('h hint', { focusesWindow: true })).not.toContain('Hints for');
   await click('h hint');
   await click('h next hint', { isDoubleClick: true });
-  expect(front()).toMatchObject({ sheet: { kind: 'hints', rungs: 1 } });
+  expect(front()).toMatchObject({ overlay: { kind: 'hints', revealed: 1 } });
 });
 
 it('a tab comes to the front, and a remark folds', async () => {

@@ -14,7 +14,7 @@ import {
 import type { StepKeyContext } from './input/key-context.ts';
 import type { ExerciseState } from './screens/exercise/exercise-state.ts';
 import { firstFailure } from './screens/exercise/verdict/fold-page.ts';
-import { headline } from './screens/exercise/wording.ts';
+import { verdictHeadline } from './screens/exercise/wording.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { getScreen } from './screens.ts';
 import { findDestination } from './session/addresses.ts';
@@ -54,7 +54,7 @@ export function describeVerdict(state: AppState): string {
   if (!isExercise(screen) || !screen.record) return '';
   const { record } = screen;
   const failure = record.problem ?? firstFailure(record);
-  const points = `${headline(record)}: ${scoreText(scoreRecord(state.world.outline, record))}.`;
+  const points = `${verdictHeadline(record)}: ${scoreText(scoreRecord(state.world.outline, record))}.`;
   if (!failure) return points;
   const line = failure.at ? ` on line ${failure.at.line}` : '';
   const test = 'name' in failure ? `“${failure.name}”. ` : '';
@@ -75,7 +75,7 @@ export function getScreenReaderLines(state: AppState): string[] {
     ({ lines }) => lines,
   );
   const bodies =
-    isExercise(screen) && !screen.sheet
+    isExercise(screen) && !screen.overlay
       ? (['brief', 'verdict'] as const).map((pane) =>
           getScreen(screen).view.body({ ...screen, pane }, context),
         )

@@ -1,7 +1,7 @@
 import { importHighlighter } from '../../../content/index.ts';
 import { builtWords } from '../../built/wording.ts';
 import type { Lesson } from '../ports.ts';
-import { words } from '../screens/exercise/wording.ts';
+import { messages } from '../screens/exercise/wording.ts';
 import { words as goalWords } from '../screens/goal/wording.ts';
 import { edit } from './edit.ts';
 import type { Effect } from './effect.ts';
@@ -67,17 +67,17 @@ const answers: Answers = {
   reset: ({ exercise }, { ports, tell }) => {
     ports.workspace.reset(exercise);
     tell({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    tell({ type: 'said', message: words.wasReset });
+    tell({ type: 'said', message: messages.wasReset });
   },
   undo: ({ exercise }, { ports, tell }) => {
     const undone = ports.workspace.undo(exercise);
     tell({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    tell({ type: 'said', message: undone ? words.wasUndone : words.nothingUndone });
+    tell({ type: 'said', message: undone ? messages.wasUndone : messages.nothingToUndo });
   },
   'keep-brief': ({ exercise, position }, { keeping }) =>
     keeping.keepSoon((progress) => progress.keepBrief(exercise, position)),
-  'keep-hint': ({ exercise, group, rungs }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepHint(exercise, group, rungs)),
+  'keep-hint': ({ exercise, group, revealed }, { keeping }) =>
+    keeping.keepNow((progress) => progress.keepHint(exercise, group, revealed)),
   'keep-answer': ({ lesson, question, choice }, { keeping }) =>
     keeping.keepNow((progress) => progress.keepAnswer(lesson, question, choice)),
   'keep-read': ({ lesson }, { keeping }) =>
@@ -154,7 +154,7 @@ async function replayTest(
   try {
     const trace = await ports.grader.trace(exercise, test);
     if (trace) tell({ type: 'trace-made', exercise, trace });
-    else tell({ type: 'said', message: words.failsNoMore });
+    else tell({ type: 'said', message: messages.noLongerFails });
   } catch (error) {
     tell({ type: 'said', message: troubleText(error as Error, ports.log) });
   }

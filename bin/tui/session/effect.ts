@@ -1,5 +1,5 @@
 import type { Goal, MachineAction, Place, Position, SimulationInput } from '../ports.ts';
-import type { PlaceToEdit } from '../screens/exercise/place-to-edit.ts';
+import type { EditTarget } from '../screens/exercise/place-to-edit.ts';
 
 /** What the pure state wants done outside: on disk, in a process, by the terminal. */
 export type Effect =
@@ -9,7 +9,7 @@ export type Effect =
   | { readonly effect: 'turn-language' }
   | { readonly effect: 'watch'; readonly exercise: string | null }
   | { readonly effect: 'grade'; readonly exercise: string }
-  | { readonly effect: 'edit'; readonly exercise: string; readonly place: PlaceToEdit }
+  | { readonly effect: 'edit'; readonly exercise: string; readonly place: EditTarget }
   | { readonly effect: 'diff'; readonly exercise: string; readonly against: 'stub' | 'reference' }
   | { readonly effect: 'solution'; readonly exercise: string }
   | { readonly effect: 'trace'; readonly exercise: string; readonly test: string }
@@ -21,7 +21,7 @@ export type Effect =
       readonly effect: 'keep-hint';
       readonly exercise: string;
       readonly group: string;
-      readonly rungs: number;
+      readonly revealed: number;
     }
   | {
       readonly effect: 'keep-answer';

@@ -8,7 +8,7 @@ const record = { exercise: 'etcd/watch', status: 'failed' } as ResultRecord;
 
 /** Gradings of an exercise whose file is untouched, or not, when it is opened. */
 function startGradings(untouched: boolean, keepVerdict = () => {}) {
-  const told: Action[] = [];
+  const actions: Action[] = [];
   const file = { untouched };
   let events: WatchListener | undefined;
   const ports = {
@@ -23,42 +23,49 @@ function startGradings(untouched: boolean, keepVerdict = () => {}) {
     clock: { after: () => () => {} },
     log: { write: () => {} },
   } as unknown as Ports;
-  new Gradings(ports, (action) => told.push(action)).watch('etcd/watch');
+  new Gradings(ports, (action) => actions.push(action)).watch('etcd/watch');
   const verdict = () => {
     events!.started();
     events!.graded(record);
-    return told.filter(({ type }) => type === 'graded' || type === 'not-begun').at(-1);
+    return actions.filter(({ type }) => type === 'graded' || type === 'not-begun').at(-1);
   };
-  return { file, verdict, told, events: events! };
+  return { file, verdict, told: actions, events: events! };
 }
 
 it('a test that runs out of time is shown at once, and only the whole verdict is kept', () => {
   let kept = 0;
-  const { verdict, told, events } = startGradings(false, () => {
+  const {
+    verdict,
+    told: actions,
+    events,
+  } = startGradings(false, () => {
     kept += 1;
   });
   verdict();
   const early = { ...record, status: 'timed-out' } as const;
   events.started();
   events.earlyFailure(early);
-  expect(told.findLast(({ type }) => type === 'graded')).toMatchObject({
+  expect(actions.findLast(({ type }) => type === 'graded')).toMatchObject({
     record: early,
-    turn: true,
+    focusVerdict: true,
   });
-  expect([told.at(-1)?.type, kept]).toEqual(['grading-took-long', 1]);
+  expect([actions.at(-1)?.type, kept]).toEqual(['grading-took-long', 1]);
   events.graded(record);
-  expect([told.at(-1), kept]).toMatchObject([{ type: 'graded', record, turn: false }, 2]);
+  expect([actions.at(-1), kept]).toMatchObject([
+    { type: 'graded', record, focusVerdict: false },
+    2,
+  ]);
 });
 
 it('a verdict that cannot be kept is told, and then why it was not kept', () => {
-  const { verdict, told } = startGradings(false, () => {
+  const { verdict, told: actions } = startGradings(false, () => {
     throw new UsageError(
       '/home/ada/my cluster/.course/progress.json: cannot be written to (EACCES).',
       'Do this.',
     );
   });
   expect(verdict()).toMatchObject({ type: 'graded' });
-  expect(told.at(-1)).toEqual({
+  expect(actions.at(-1)).toEqual({
     type: 'said',
     message: 'progress.json: cannot be written to (EACCES). Run npx course doctor.',
   });
@@ -67,14 +74,14 @@ it('a verdict that cannot be kept is told, and then why it was not kept', () => 
 describe('the verdict comes to the front', () => {
   it('after a save, not when the exercise is opened', () => {
     const { verdict } = startGradings(false);
-    expect(verdict()).toMatchObject({ type: 'graded', turn: false });
-    expect(verdict()).toMatchObject({ type: 'graded', turn: true });
+    expect(verdict()).toMatchObject({ type: 'graded', focusVerdict: false });
+    expect(verdict()).toMatchObject({ type: 'graded', focusVerdict: true });
   });
 
   it('also when the save came before the first grading had read the file', () => {
     const { file, verdict } = startGradings(true);
     file.untouched = false;
-    expect(verdict()).toMatchObject({ type: 'graded', turn: true });
+    expect(verdict()).toMatchObject({ type: 'graded', focusVerdict: true });
   });
 
   it('not while there is only the stub', () => {

@@ -39,7 +39,7 @@ export class Gradings {
       },
       earlyFailure: (early) => this.tellEarly(early, turns()),
       graded: (record, isQuiet) =>
-        this.tellVerdict(record, { turn: turns() && !isQuiet, asked: false }),
+        this.tellVerdict(record, { focusVerdict: turns() && !isQuiet, asked: false }),
       failed: (error) => this.tellFailure(exercise, error),
     });
   }
@@ -52,7 +52,8 @@ export class Gradings {
     this.tellStarted(exercise);
     const onEarly = (early: ResultRecord) => this.tellEarly(early, true);
     this.ports.grader.gradeNow(exercise, own.signal, onEarly).then(
-      (record) => own.signal.aborted || this.tellVerdict(record, { turn: true, asked: true }),
+      (record) =>
+        own.signal.aborted || this.tellVerdict(record, { focusVerdict: true, asked: true }),
       (error: Error) => own.signal.aborted || this.tellFailure(exercise, error),
     );
   }
@@ -87,7 +88,7 @@ export class Gradings {
   /** A verdict may come a second time, completed by type errors: that is no other grading. */
   private tellVerdict(
     record: ResultRecord,
-    { turn, asked }: { readonly turn: boolean; readonly asked: boolean },
+    { focusVerdict, asked }: { readonly focusVerdict: boolean; readonly asked: boolean },
   ): void {
     this.cancelSlow();
     // What could not be kept is told last, because a verdict takes the last line for itself.
@@ -97,7 +98,7 @@ export class Gradings {
         () => this.keepVerdict(record, asked),
         (refusal) => refusals.push(refusal),
       );
-    this.tell(this.actionOf(record, turn));
+    this.tell(this.actionOf(record, focusVerdict));
     for (const refusal of refusals) this.tell(refusal);
     this.pending = false;
   }
@@ -108,7 +109,7 @@ export class Gradings {
   }
 
   /** Nobody needs to hear that the stub does not pass. */
-  private actionOf(record: ResultRecord, turn: boolean): Action {
+  private actionOf(record: ResultRecord, focusVerdict: boolean): Action {
     const { exercise, status } = record;
     if (status === 'failed' && this.ports.workspace.isUntouched(exercise))
       return { type: 'not-begun', exercise };
@@ -116,7 +117,7 @@ export class Gradings {
       type: 'graded',
       exercise,
       record,
-      focusVerdict: turn && this.pending && !this.isShown,
+      focusVerdict: focusVerdict && this.pending && !this.isShown,
     };
   }
 

@@ -1,5 +1,5 @@
 import type { Ports, SimulationMoment } from '../ports.ts';
-import { startsWithPicture } from '../screens/exercise/starts-with-picture.ts';
+import { startsWithPreview } from '../screens/exercise/starts-with-picture.ts';
 import type { Action } from './action.ts';
 import { troubleText } from './trouble.ts';
 
@@ -14,7 +14,7 @@ export class Pictures {
 
   /** Draws the exercise's picture. One that is overtaken by a later one is not shown. */
   async draw(exercise: string): Promise<void> {
-    if (!startsWithPicture(exercise)) return;
+    if (!startsWithPreview(exercise)) return;
     this.latest += 1;
     const own = this.latest;
     const moment = await this.play(exercise);

@@ -197,7 +197,7 @@ it('a workspace that cannot be made says why, and can be tried again', () => {
     throw new Error('/home/ada is read-only');
   };
   press('enter');
-  expect(frontScreen(session.current())).toMatchObject({ trouble: '/home/ada is read-only' });
+  expect(frontScreen(session.current())).toMatchObject({ error: '/home/ada is read-only' });
   ports.workspace.create = create;
   press('enter');
   expect(front()).toBe('home');
@@ -208,7 +208,7 @@ it('a grading that fails on our side is said, and the verdict before stays', () 
   ports.verdict({ ...failedRecord, exercise: 'etcd/watch' });
   ports.fail(new Error('the box could not be started'));
   expect(frontScreen(session.current())).toMatchObject({
-    trouble: 'the box could not be started',
+    error: 'the box could not be started',
     record: { status: 'failed' },
   });
 });

@@ -5,8 +5,8 @@ import type { ScreenContext } from '../../session/world.ts';
 import { positionAt } from '../../text/page.ts';
 import { type SearchAction, seekWords } from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';
-import { type ExerciseAction, type ExerciseState, updateExercise } from './exercise-state.ts';
-import { stepAtHand } from './step-at-hand.ts';
+import { type ExerciseAction, type ExerciseState, exerciseReducer } from './exercise-state.ts';
+import { getFocusedStep } from './step-at-hand.ts';
 
 export function searchBrief(
   state: ExerciseState,
@@ -22,7 +22,7 @@ export function applyBriefAction(
   context: ScreenContext,
   action: ExerciseAction,
 ): Outcome<ExerciseState> {
-  const state = updateExercise(before, action, exercisePages(before, context));
+  const state = exerciseReducer(before, action, exercisePages(before, context));
   const { position } = state.reading;
   if (position === before.reading.position) return { state };
   return { state, effects: [{ effect: 'keep-brief', exercise: state.id, position }] };
@@ -37,7 +37,7 @@ export function scrollToCurrentStep(
   previousStep: EvaluatedStep | undefined,
   context: ScreenContext,
 ): ExerciseState {
-  const step = stepAtHand(state);
+  const step = getFocusedStep(state);
   if (!state.text || !step || step.number === (previousStep?.number ?? 1)) return state;
   const { brief } = exercisePages(state, context);
   const line = brief.lines.findIndex((row) => plainText(row).startsWith(`${step.title} (step `));
@@ -50,7 +50,11 @@ export function scrollToCurrentStep(
  * loaded.
  */
 export function applyPendingSearch(state: ExerciseState, context: ScreenContext): ExerciseState {
-  if (!state.text || state.seek === null) return state;
-  const reading = seekWords(state.reading, state.seek, exercisePages(state, context).brief);
-  return { ...state, reading, pane: 'brief', seek: null };
+  if (!state.text || state.pendingSearch === null) return state;
+  const reading = seekWords(
+    state.reading,
+    state.pendingSearch,
+    exercisePages(state, context).brief,
+  );
+  return { ...state, reading, pane: 'brief', pendingSearch: null };
 }

@@ -11,10 +11,10 @@ import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { showingOf, type WatchFacts } from '../scene/watch-key.ts';
 import { exercisePages } from './exercise-pages.ts';
-import type { ExercisePages, ExerciseState, Sheet } from './exercise-state.ts';
-import { findHintlessGroup } from './hint-ladder.ts';
-import { rungsOf } from './sheet-blocks.ts';
-import type { Folds } from './verdict/fold-page.ts';
+import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import { findGroupWithoutHints } from './hint-ladder.ts';
+import { getGroupHints } from './sheet-blocks.ts';
+import type { FoldState } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
 
 /** The values that the exercise screen's key bindings depend on. */
@@ -42,7 +42,7 @@ export interface ExerciseKeyContext
   /** Whether the guide is open with its answer revealed. */
   readonly isAnswerShown: boolean;
   /** The overlay that covers the brief and the verdict, if any. */
-  readonly overlay: Sheet['kind'] | null;
+  readonly overlay: Overlay['kind'] | null;
   /** Whether `d` would compare with the solution instead of the stub. */
   readonly comparesWithSolution: boolean;
 }
@@ -51,7 +51,7 @@ export function getExerciseKeyContext(
   state: ExerciseState,
   context: ScreenContext,
 ): ExerciseKeyContext {
-  const { id, text, record, reading, folds, pane, sheet } = state;
+  const { id, text, record, reading, folds, pane, overlay } = state;
   const exercise = lookUpExercise(context.outline, id);
   const pages = exercisePages(state, context);
   const lesson = exercise && findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
@@ -71,30 +71,31 @@ export function getExerciseKeyContext(
     hasLesson: lesson !== undefined,
     pane,
     canExpand: pane === 'verdict' && folds.selected !== null,
-    isExpanded: folds.unfolded.some((fold) => fold === folds.selected),
+    isExpanded: folds.expanded.some((fold) => fold === folds.selected),
     hasHints: (text?.hints.length ?? 0) > 0,
-    groupWithoutHints: sheet?.kind === 'hints' ? null : findHintlessGroup(state),
-    hasMoreHints: sheet?.kind === 'hints' && sheet.rungs < rungsOf(text, sheet.group).length,
+    groupWithoutHints: overlay?.kind === 'hints' ? null : findGroupWithoutHints(state),
+    hasMoreHints:
+      overlay?.kind === 'hints' && overlay.revealed < getGroupHints(text, overlay.group).length,
     hasGuide: text?.guide !== undefined,
-    isAnswerShown: sheet?.kind === 'guide' && sheet.isAnswered,
-    overlay: sheet?.kind ?? null,
+    isAnswerShown: overlay?.kind === 'guide' && overlay.isAnswerShown,
+    overlay: overlay?.kind ?? null,
     comparesWithSolution: nextDiffTarget(state, context) === 'reference',
   };
 }
 
 /** Returns whether the visible text, or the selection in the verdict, is at its top or its end. */
 function getScrollEdges(
-  { sheet, sheetTop, pane, reading, folds }: ExerciseState,
+  { overlay, overlayTop, pane, reading, folds }: ExerciseState,
   pages: ExercisePages,
 ): MoveKeyContext {
-  if (sheet) return edges(pages.sheet, sheetTop);
+  if (overlay) return edges(pages.overlay, overlayTop);
   if (pane === 'brief') return edges(pages.brief, topOf(reading.position, pages.brief));
   const canMove = (to: 'up' | 'down') =>
     !areSameFolds(folds, moveSelection(folds, to, pages.verdict));
   return { atTop: !canMove('up'), atEnd: !canMove('down') };
 }
 
-function areSameFolds(a: Folds, b: Folds): boolean {
+function areSameFolds(a: FoldState, b: FoldState): boolean {
   return a.selected === b.selected && a.top === b.top;
 }
 
@@ -103,10 +104,10 @@ function areSameFolds(a: Folds, b: Folds): boolean {
  * alternately the solution and the stub.
  */
 export function nextDiffTarget(
-  { id, sheet }: ExerciseState,
+  { id, overlay }: ExerciseState,
   { progress }: ScreenContext,
 ): 'stub' | 'reference' {
-  const isComparingWithSolution = sheet?.kind === 'diff' && sheet.against === 'reference';
+  const isComparingWithSolution = overlay?.kind === 'diff' && overlay.against === 'reference';
   return hasPassed(progress, id) && !isComparingWithSolution ? 'reference' : 'stub';
 }
 

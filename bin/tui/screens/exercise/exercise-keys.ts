@@ -19,11 +19,11 @@ import { openedTypes } from '../types/types-state.ts';
 import { applyBriefAction, searchBrief } from './brief-reading.ts';
 import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
-import { type ExerciseState, showGrading, updateExercise } from './exercise-state.ts';
+import { type ExerciseState, exerciseReducer, showGradingIndicator } from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';
-import { takeHint } from './hint-ladder.ts';
-import { placeToEdit } from './place-to-edit.ts';
-import { words } from './wording.ts';
+import { showNextHint } from './hint-ladder.ts';
+import { getEditTarget } from './place-to-edit.ts';
+import { messages } from './wording.ts';
 
 type ExerciseKey = KeyBinding<ExerciseState, ExerciseKeyContext>;
 
@@ -33,7 +33,7 @@ const hintKey: ExerciseKey = {
   footer: ({ done, overlay }) =>
     done ? null : { rank: 3, label: overlay === 'hints' ? 'next hint' : 'hint' },
   disabledReason: ifNoMoreHints,
-  press: takeHint,
+  press: showNextHint,
 };
 
 const solutionKey: ExerciseKey = {
@@ -114,7 +114,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       !hasEditor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.',
     press: (state, context) => ({
       state,
-      effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state, context) }],
+      effects: [{ effect: 'edit', exercise: state.id, place: getEditTarget(state, context) }],
     }),
   },
   hintKey,
@@ -167,7 +167,10 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     keys: ['R'],
     description: 'Reset to the stub (your file is backed up first)',
-    press: (state) => ({ state: { ...state, confirming: true }, message: words.confirmReset }),
+    press: (state) => ({
+      state: { ...state, isConfirmingReset: true },
+      message: messages.confirmReset,
+    }),
   },
   {
     keys: ['u'],
@@ -206,7 +209,10 @@ export const overlayKeys: readonly ExerciseKey[] = [
   answerKey,
   solutionKey,
   diffKey,
-  { ...backKey, press: (state) => ({ state: { ...state, sheet: null, unseen: false } }) },
+  {
+    ...backKey,
+    press: (state) => ({ state: { ...state, overlay: null, hasUnseenVerdict: false } }),
+  },
   ...commonKeys,
 ];
 
@@ -217,7 +223,7 @@ export const confirmResetKeys: readonly ExerciseKey[] = [
     description: 'Yes',
     footer: { rank: 1, label: 'yes' },
     press: (state) => ({
-      state: { ...state, confirming: false },
+      state: { ...state, isConfirmingReset: false },
       effects: [{ effect: 'reset', exercise: state.id }],
     }),
   },
@@ -226,7 +232,7 @@ export const confirmResetKeys: readonly ExerciseKey[] = [
     description: 'No',
     footer: { rank: 1, label: 'no' },
     press: (state) => ({
-      state: { ...state, confirming: false },
+      state: { ...state, isConfirmingReset: false },
       message: 'Nothing was changed.',
     }),
   },
@@ -249,9 +255,9 @@ function move(state: ExerciseState, context: ScreenContext, to: Movement): Outco
 }
 
 function toggleFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
-  const toggled = updateExercise(state, { type: 'unfold-or-fold' }, exercisePages(state, context));
+  const toggled = exerciseReducer(state, { type: 'unfold-or-fold' }, exercisePages(state, context));
   const pages = exercisePages(toggled, context);
-  return { state: updateExercise(toggled, { type: 'show-selected' }, pages) };
+  return { state: exerciseReducer(toggled, { type: 'show-selected' }, pages) };
 }
 
 /**
@@ -259,7 +265,7 @@ function toggleFold(state: ExerciseState, context: ScreenContext): Outcome<Exerc
  * footer doesn't flicker on every save.
  */
 function gradeNow(state: ExerciseState): Outcome<ExerciseState> {
-  if (state.grading !== 'no') return { state: showGrading(state) };
+  if (state.grading !== 'no') return { state: showGradingIndicator(state) };
   return { state, effects: [{ effect: 'grade', exercise: state.id }] };
 }
 

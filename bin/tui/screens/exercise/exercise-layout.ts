@@ -4,7 +4,7 @@ import type { ScreenContext } from '../../session/world.ts';
 
 export interface ExerciseLayout {
   /** Whether the brief and the verdict are shown side by side. */
-  readonly both: boolean;
+  readonly sideBySide: boolean;
   /** The outer widths of the panels. */
   readonly brief: number;
   readonly verdict: number;
@@ -20,9 +20,9 @@ export function exerciseLayout({
   const { columns } = size;
   const height = bodyRows(size);
   if (!isWide(size) || spoken)
-    return { both: false, brief: columns, verdict: columns, overlay: columns, height };
+    return { sideBySide: false, brief: columns, verdict: columns, overlay: columns, height };
   const brief = Math.floor((columns - 1) / 2);
-  return { both: true, brief, verdict: columns - 1 - brief, overlay: columns, height };
+  return { sideBySide: true, brief, verdict: columns - 1 - brief, overlay: columns, height };
 }
 
 /** Returns the usable width inside a panel. */

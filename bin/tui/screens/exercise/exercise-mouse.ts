@@ -7,10 +7,12 @@ import type { ExerciseState } from './exercise-state.ts';
 
 /** Mouse handlers for the exercise screen. Clicking a tab or a verdict entry closes any overlay. */
 export const exerciseMouse: MouseHandlers<ExerciseState> = {
-  focus: (state, pane) => (state.sheet ? state : showPane(state, pane)),
+  focus: (state, pane) => (state.overlay ? state : showPane(state, pane)),
   onClick: {
     tab: (state, _, pane) => ({ state: showPane(state, pane) }),
-    term: (state, _, term) => ({ state: { ...state, sheet: { kind: 'term', term }, sheetTop: 0 } }),
+    term: (state, _, term) => ({
+      state: { ...state, overlay: { kind: 'term', term }, overlayTop: 0 },
+    }),
     remark: (state, _, selected) => ({
       state: { ...showPane(state, 'verdict'), folds: { ...state.folds, selected } },
     }),
@@ -19,7 +21,12 @@ export const exerciseMouse: MouseHandlers<ExerciseState> = {
 };
 
 function showPane(state: ExerciseState, pane: string): ExerciseState {
-  return { ...state, pane: pane === 'brief' ? 'brief' : 'verdict', sheet: null, unseen: false };
+  return {
+    ...state,
+    pane: pane === 'brief' ? 'brief' : 'verdict',
+    overlay: null,
+    hasUnseenVerdict: false,
+  };
 }
 
 /** Scrolls by lines, even in the verdict, where the keys jump from entry to entry. */
@@ -28,9 +35,10 @@ function scroll(
   context: ScreenContext,
   lines: number,
 ): Outcome<ExerciseState> {
-  const { brief, verdict, sheet } = exercisePages(state, context);
-  const { folds, reading, sheetTop } = state;
-  if (state.sheet) return { state: { ...state, sheetTop: clampTop(sheetTop + lines, sheet) } };
+  const { brief, verdict, overlay } = exercisePages(state, context);
+  const { folds, reading, overlayTop } = state;
+  if (state.overlay)
+    return { state: { ...state, overlayTop: clampTop(overlayTop + lines, overlay) } };
   if (state.pane === 'verdict') {
     const top = clampTop(clampTop(folds.top, verdict) + lines, verdict);
     return { state: { ...state, folds: { ...folds, top } } };

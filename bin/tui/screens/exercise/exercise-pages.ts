@@ -9,10 +9,10 @@ import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { type Showing, showingOf } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
-import type { ExercisePages, ExerciseState, Sheet } from './exercise-state.ts';
-import { sheetBlocks } from './sheet-blocks.ts';
-import type { Folds } from './verdict/fold-page.ts';
-import { type FoldPage, foldPageOf } from './verdict/fold-page.ts';
+import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import { overlayBlocks } from './sheet-blocks.ts';
+import type { FoldState } from './verdict/fold-page.ts';
+import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
 import { typeNote } from './verdict/type-note.ts';
 import { verdictParts } from './verdict/verdict-parts.ts';
 
@@ -25,7 +25,7 @@ export function exercisePages(state: ExerciseState, context: ScreenContext): Exe
     get verdict() {
       return verdictPage(state, context);
     },
-    get sheet() {
+    get overlay() {
       return overlayPage(state, context);
     },
   };
@@ -66,10 +66,10 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
 }
 
 function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
-  const { id, text, record, steps, folds, picture } = state;
+  const { id, text, record, steps, folds, preview } = state;
   const { size, spoken, outline, pathOf, noShell, isTyping } = context;
   return layOutVerdict(
-    ...([id, text, record, steps, folds, picture] as const),
+    ...([id, text, record, steps, folds, preview] as const),
     ...([size, spoken, outline, pathOf, showingOf(id, context), noShell, isTyping] as const),
     announceMilestone(outline, context.progress, id),
   );
@@ -88,8 +88,8 @@ const layOutVerdict = rememberLast(
     text: ExerciseText | null,
     record: ResultRecord | null,
     steps: ExerciseState['steps'],
-    folds: Folds,
-    picture: ExerciseState['picture'],
+    folds: FoldState,
+    preview: ExerciseState['preview'],
     size: ScreenContext['size'],
     spoken: boolean,
     outline: ScreenContext['outline'],
@@ -101,7 +101,7 @@ const layOutVerdict = rememberLast(
   ): FoldPage => {
     const layout = exerciseLayout({ size, spoken });
     const exercise = lookUpExercise(outline, id);
-    if (!record) return foldPageOf([], layout.height - 2);
+    if (!record) return createFoldPage([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
     const width = panelInnerWidth(layout.verdict) - cursorWidth;
     const parts = verdictParts(record, folds, {
@@ -115,27 +115,29 @@ const layOutVerdict = rememberLast(
       milestone,
       hinted: new Set(text?.hints.map(({ group }) => group)),
       steps,
-      picture,
+      preview,
       showing,
       noShell,
       isTyping,
       spoken,
       pathOf,
     });
-    return foldPageOf(parts, layout.height - 2, typeNote(record, folds, width));
+    return createFoldPage(parts, layout.height - 2, typeNote(record, folds, width));
   },
 );
 
-function overlayPage({ sheet, text }: ExerciseState, context: ScreenContext): Page {
-  return layOutOverlay(sheet, text, context);
+function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): Page {
+  return layOutOverlay(overlay, text, context);
 }
 
 const layOutOverlay = rememberLast(
-  (sheet: Sheet | null, text: ExerciseText | null, context: ScreenContext) => {
+  (overlay: Overlay | null, text: ExerciseText | null, context: ScreenContext) => {
     const layout = exerciseLayout(context);
-    const blocks = sheet ? sheetBlocks(sheet, text, panelInnerWidth(layout.overlay), context) : [];
+    const blocks = overlay
+      ? overlayBlocks(overlay, text, panelInnerWidth(layout.overlay), context)
+      : [];
     const page = pageOf(blocks, layout.height - 2);
-    if ((sheet?.kind !== 'hints' && sheet?.kind !== 'term') || context.spoken) return page;
+    if ((overlay?.kind !== 'hints' && overlay?.kind !== 'term') || context.spoken) return page;
     // Limit the height, so that the text that the hint or term refers to stays visible above it.
     const maxHeight = Math.floor(layout.height * 0.6) - 2;
     return { ...page, height: Math.min(page.lines.length, maxHeight) };

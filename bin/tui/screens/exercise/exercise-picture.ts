@@ -37,22 +37,25 @@ import { completedLine } from '../part/completed.ts';
 import type { ScreenView } from '../screen.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
-import type { ExercisePages, ExerciseState, Sheet } from './exercise-state.ts';
-import { fileAddress } from './file-address.ts';
-import { rungsOf } from './sheet-blocks.ts';
-import { type FoldPage, failuresBelow } from './verdict/fold-page.ts';
+import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import { toFileUrl } from './file-address.ts';
+import { getGroupHints } from './sheet-blocks.ts';
+import { countFailuresBelow, type FoldPage } from './verdict/fold-page.ts';
 import { signOfRecord } from './verdict/record-sign.ts';
 import { warmUpLines } from './warm-up-lines.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-/** How an exercise looks: brief and verdict, side by side where there is room; a sheet lies over both. */
-export const exercisePicture: ScreenView<ExerciseState> = {
+/**
+ * Renders the exercise screen: the brief and the verdict, side by side if they fit, and any overlay
+ * on top.
+ */
+export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,
   status: (state, context) => completedLine(context) ?? drawStatus(state, context),
   body: drawBody,
 };
 
-/** Which exercise, and where its file is. */
+/** Renders the exercise's title and a link to its file. */
 function drawHeader(state: ExerciseState, context: ScreenContext): readonly [Line, Line] {
   const component = componentOf(context.outline, { kind: 'exercise', id: state.id });
   const exercise = lookUpExercise(context.outline, state.id);
@@ -65,14 +68,17 @@ function drawHeader(state: ExerciseState, context: ScreenContext): readonly [Lin
 }
 
 function fileSpan(file: string, context: ScreenContext): Span {
-  return { text: file, as: ['link'], href: fileAddress(context.pathOf(file)) };
+  return { text: file, as: ['link'], href: toFileUrl(context.pathOf(file)) };
 }
 
-/** Trouble of ours, and what comes after a pass. */
+/**
+ * Renders the most urgent status: a prompt, an internal error, an unseen verdict, the search, or
+ * what to do next.
+ */
 function drawStatus(state: ExerciseState, context: ScreenContext): Line {
-  if (state.confirming) return [span(words.confirmReset, 'warning')];
-  if (state.trouble) return [span(state.trouble, 'warning')];
-  if (state.unseen && state.record) return unseenLine(state.record, context);
+  if (state.isConfirmingReset) return [span(messages.confirmReset, 'warning')];
+  if (state.error) return [span(state.error, 'warning')];
+  if (state.hasUnseenVerdict && state.record) return unseenVerdictLine(state.record, context);
   const { search } = state.reading;
   if (search && (search.typing || state.record?.status !== 'passed'))
     return searchLine(
@@ -84,44 +90,47 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
     const isAssigned = assignedWay(context.outline).some(({ id }) => id === state.id);
     if (isAssigned && isReadyToHandIn(context.outline, context.progress))
       return [span(assignmentWords.handIn, 'pass')];
-    return next ? clickable([span(words.next(titleOf(next)), 'muted')], { key: ']' }) : [];
+    return next ? clickable([span(messages.next(titleOf(next)), 'muted')], { key: ']' }) : [];
   }
-  return state.sheet ? [] : howToEdit(state, context);
+  return state.overlay ? [] : editInstructions(state, context);
 }
 
-/** Where the file is and that saving it is enough, as fully as has room. */
-function howToEdit({ id }: ExerciseState, context: ScreenContext): Line {
+/**
+ * Explains how to edit the file and that saving runs the tests, using the longest wording that
+ * fits.
+ */
+function editInstructions({ id }: ExerciseState, context: ScreenContext): Line {
   const exercise = lookUpExercise(context.outline, id);
   if (!exercise) return [];
   const texts = context.isEditorEmbedded
-    ? words.howToEditBeside
-    : words.howToEdit(exercise.file, context.editor());
+    ? messages.howToEditEmbedded
+    : messages.howToEdit(exercise.file, context.editor());
   const fitting = texts.find((text) => text.length <= context.size.columns - 2);
   return [span(fitting ?? texts.at(-1)!, 'muted')];
 }
 
-/** A verdict that came while a sheet lies over it. */
-function unseenLine(record: ResultRecord, { outline }: ScreenContext): Line {
-  const [sign, look] = signOfRecord(record);
+/** Announces a verdict that arrived while an overlay was open. */
+function unseenVerdictLine(record: ResultRecord, { outline }: ScreenContext): Line {
+  const [symbol, style] = signOfRecord(record);
   return [
-    span(`${sign} `, look),
-    span(words.gradedMeanwhile(scoreText(scoreRecord(outline, record)))),
+    span(`${symbol} `, style),
+    span(messages.gradedInBackground(scoreText(scoreRecord(outline, record)))),
   ];
 }
 
 function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   const layout = exerciseLayout(context);
   const pages = exercisePages(state, context);
-  const sheet = state.sheet ? sheetPanel(state, state.sheet, pages, context) : [];
-  if (sheet.length >= layout.height || (state.sheet && context.spoken)) return sheet;
+  const overlay = state.overlay ? overlayPanel(state, state.overlay, pages, context) : [];
+  if (overlay.length >= layout.height || (state.overlay && context.spoken)) return overlay;
   const brief = () => inPane(briefPanel(state, pages, context), 'brief');
   const verdict = () => inPane(verdictPanel(state, pages, context), 'verdict');
-  const under = layout.both
+  const panels = layout.sideBySide
     ? joinHorizontally(brief(), fillBlock([], 1, layout.height), verdict())
     : state.pane === 'brief'
       ? brief()
       : verdict();
-  return [...under.slice(0, layout.height - sheet.length), ...sheet];
+  return [...panels.slice(0, layout.height - overlay.length), ...overlay];
 }
 
 function briefPanel(
@@ -152,23 +161,26 @@ function verdictPanel(
   return panel({
     spoken: context.spoken,
     title: tabs(state, 'Verdict', context),
-    ...verdictEdges(state, verdict, context),
+    ...verdictBorderLabels(state, verdict, context),
     lines: state.record
       ? [
           ...foldLines(state, verdict, panelInnerWidth(layout.verdict), context),
-          ...footLines(verdict, context),
+          ...footerLines(verdict, context),
         ]
-      : notGraded(state, context, panelInnerWidth(layout.verdict)),
+      : ungradedLines(state, context, panelInnerWidth(layout.verdict)),
     width: layout.verdict,
     height: layout.height,
     focused: state.pane === 'verdict',
   });
 }
 
-/** Where only one panel has room, its title names both. */
+/** Renders a panel's title. If only one panel fits, the title has a tab for each. */
 function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', context: ScreenContext): Line {
-  if (exerciseLayout(context).both)
-    return [span(title, 'strong'), ...(title === 'Verdict' ? badge(state, title, context) : [])];
+  if (exerciseLayout(context).sideBySide)
+    return [
+      span(title, 'strong'),
+      ...(title === 'Verdict' ? scoreBadge(state, title, context) : []),
+    ];
   const tab = (name: 'Brief' | 'Verdict') =>
     pickable(
       [name === title ? span(`[${name}]`, 'strong') : span(` ${name} `, 'muted')],
@@ -180,47 +192,53 @@ function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', context: ScreenC
     ...tab('Brief'),
     span(' '),
     ...tab('Verdict'),
-    ...(grading ? [span(` ${words.grading}`, 'accent')] : badge(state, title, context)),
+    ...(grading ? [span(` ${messages.grading}`, 'accent')] : scoreBadge(state, title, context)),
   ];
 }
 
-/** The score, which stands only here. Above the brief, it also tells what the verdict says of the steps. */
-function badge(
+/**
+ * Renders the score, which appears nowhere else. Above the brief, it also shows how many steps
+ * pass.
+ */
+function scoreBadge(
   { record, steps }: ExerciseState,
   above: 'Brief' | 'Verdict',
   { outline }: ScreenContext,
 ): Line {
   if (!record) return [];
-  const [sign, look] = signOfRecord(record, steps);
-  if (record.tests.length === 0) return [span(` ${sign} ${words.noTestRan}`, look)];
+  const [symbol, style] = signOfRecord(record, steps);
+  if (record.tests.length === 0) return [span(` ${symbol} ${messages.noTestRan}`, style)];
   const { earned, worth } = scoreRecord(outline, record);
-  const points = span(` ${sign} ${earned} of ${worth}`, look);
-  if (above === 'Verdict') return [points, span(' points', look)];
-  const work = steps.filter(({ state }) => state === 'works').length;
-  if (work === 0 || work === steps.length) return [points];
-  return [points, span(`, ${words.stepsWork(work, steps.length)}`, 'pass')];
+  const points = span(` ${symbol} ${earned} of ${worth}`, style);
+  if (above === 'Verdict') return [points, span(' points', style)];
+  const passingSteps = steps.filter(({ state }) => state === 'works').length;
+  if (passingSteps === 0 || passingSteps === steps.length) return [points];
+  return [points, span(`, ${messages.stepsPass(passingSteps, steps.length)}`, 'pass')];
 }
 
-function notGraded(state: ExerciseState, context: ScreenContext, width: number): Line[] {
+function ungradedLines(state: ExerciseState, context: ScreenContext, width: number): Line[] {
   const exercise = lookUpExercise(context.outline, state.id);
-  const start = words.howToStart(exercise?.file ?? 'your file', context.editor());
-  const how = words.withKey(start, context.isTyping);
+  const start = messages.howToStart(exercise?.file ?? 'your file', context.editor());
+  const instructions = messages.keyPrompt(start, context.isTyping);
   const assignment = findAssignmentOf(context.outline, state.id);
-  const picture = state.picture ? warmUpLines(state.picture, width) : [];
+  const preview = state.preview ? warmUpLines(state.preview, width) : [];
   return [
-    ...picture,
-    ...(picture.length > 0 ? [] : [[span(words.notBegun, 'strong')], []]),
-    ...wrapLine([span(how)], width),
+    ...preview,
+    ...(preview.length > 0 ? [] : [[span(messages.notStarted, 'strong')], []]),
+    ...wrapLine([span(instructions)], width),
     [],
-    ...(exercise ? goalLines(exercise.points, !assignment) : []),
+    ...(exercise ? groupOverviewLines(exercise.points, !assignment) : []),
     ...(assignment
       ? [[], ...wrapLine([span(assignmentWords.counts[assignment.count], 'muted')], width)]
       : []),
   ];
 }
 
-/** What the tests will look at, group by group. */
-function goalLines(points: Readonly<Record<string, number>>, showsPoints: boolean): Line[] {
+/** Lists the test groups, and optionally their points. */
+function groupOverviewLines(
+  points: Readonly<Record<string, number>>,
+  showsPoints: boolean,
+): Line[] {
   const titles = Object.keys(points);
   const column = Math.max(...titles.map((title) => title.length));
   return titles.map((title) => [
@@ -230,7 +248,10 @@ function goalLines(points: Readonly<Record<string, number>>, showsPoints: boolea
   ]);
 }
 
-/** The visible remarks, a bar beside the selected one; its first line is marked as well. */
+/**
+ * Renders the visible entries. The selected one gets a bar in the gutter and a highlighted first
+ * line.
+ */
 function foldLines(
   { folds, pane }: ExerciseState,
   page: FoldPage,
@@ -240,64 +261,73 @@ function foldLines(
   const top = clampTop(folds.top, page);
   const selected = pane === 'verdict' ? page.folds.find(({ id }) => id === folds.selected) : null;
   return page.lines.slice(top, top + page.height).map((row, index) => {
-    const at = top + index;
-    const first = at === selected?.start;
-    const inside = selected && at >= selected.start && at < selected.end && row.length > 0;
-    if (spoken) return spokenRow(row, first);
-    const filled = fillLine([span(inside ? '┃ ' : '  ', 'focus'), ...row], width);
-    const line = first ? meaning(filled, 'selected') : filled;
-    const fold = page.folds.find(({ start, end }) => start <= at && at < end);
-    return fold ? pickable(line, 'remark', fold.id, at === fold.start ? 'enter' : undefined) : line;
+    const lineIndex = top + index;
+    const isFirstLine = lineIndex === selected?.start;
+    const isInSelection =
+      selected && lineIndex >= selected.start && lineIndex < selected.end && row.length > 0;
+    if (spoken) return screenReaderRow(row, isFirstLine);
+    const filled = fillLine([span(isInSelection ? '┃ ' : '  ', 'focus'), ...row], width);
+    const line = isFirstLine ? meaning(filled, 'selected') : filled;
+    const fold = page.folds.find(({ start, end }) => start <= lineIndex && lineIndex < end);
+    return fold
+      ? pickable(line, 'remark', fold.id, lineIndex === fold.start ? 'enter' : undefined)
+      : line;
   });
 }
 
-/** The foot stays at the lower edge, also below a short verdict. */
-function footLines({ lines, height, foot }: FoldPage, { spoken }: ScreenContext): Line[] {
-  if (spoken) return [...foot];
+/** Pins the footer to the bottom of the panel, even if the verdict is short. */
+function footerLines({ lines, height, footer }: FoldPage, { spoken }: ScreenContext): Line[] {
+  if (spoken) return [...footer];
   const gap = Array.from({ length: Math.max(0, height - lines.length) }, (): Line => []);
-  return [...gap, ...indentLines(foot, [span('─ ', 'border')])];
+  return [...gap, ...indentLines(footer, [span('─ ', 'border')])];
 }
 
-/** Who listens hears what is folded in a word: `▸` is read as what is selected. */
-function spokenRow(row: Line, selected: boolean): Line {
-  const words = row.map(foldSpoken);
-  if (!selected) return words;
-  return [span('▸ '), ...words.slice(words.findIndex(({ text }) => text.trim() !== ''))];
+/**
+ * Renders a row for screen readers. Collapsed entries are labeled in words, because `▸` marks the
+ * selection there.
+ */
+function screenReaderRow(row: Line, selected: boolean): Line {
+  const spans = row.map(spellOutFoldMarker);
+  if (!selected) return spans;
+  return [span('▸ '), ...spans.slice(spans.findIndex(({ text }) => text.trim() !== ''))];
 }
 
-function foldSpoken(part: Span): Span {
-  const said = { '▸ ': 'collapsed: ', '▾ ': '' }[part.text];
-  return said === undefined ? part : { ...part, text: said };
+function spellOutFoldMarker(part: Span): Span {
+  const replacement = { '▸ ': 'collapsed: ', '▾ ': '' }[part.text];
+  return replacement === undefined ? part : { ...part, text: replacement };
 }
 
-/** How much of the verdict is not seen, and how many failures begin down there. The attempt tells that this save was graded, too. */
-function verdictEdges(
+/**
+ * Returns the verdict panel's border labels: the hidden lines, the failures further down, and the
+ * attempt number, which confirms that a save was graded.
+ */
+function verdictBorderLabels(
   { id, grading, folds, record }: ExerciseState,
   page: FoldPage,
   context: ScreenContext,
 ) {
   const { note: above, below } = scrollIndicators(page, folds.top, context.spoken);
   const { attempts } = exerciseProgress(context.progress, id);
-  const isCounted = record !== null && attempts > 0 && above.length === 0;
-  const note = isCounted ? [span(words.attempt(attempts), 'muted')] : above;
-  const failures = record ? failuresBelow(record, folds, page) : 0;
+  const showsAttempt = record !== null && attempts > 0 && above.length === 0;
+  const note = showsAttempt ? [span(messages.attempt(attempts), 'muted')] : above;
+  const failures = record ? countFailuresBelow(record, folds, page) : 0;
   return {
-    note: grading === 'slow' ? [span(words.grading, 'accent')] : note,
-    below: failures > 0 ? [...below, span(words.failuresBelow(failures), 'muted')] : below,
+    note: grading === 'slow' ? [span(messages.grading, 'accent')] : note,
+    below: failures > 0 ? [...below, span(messages.failuresBelow(failures), 'muted')] : below,
   };
 }
 
-function sheetPanel(
+function overlayPanel(
   state: ExerciseState,
-  sheet: Sheet,
-  { sheet: page }: ExercisePages,
+  overlay: Overlay,
+  { overlay: page }: ExercisePages,
   context: ScreenContext,
 ): Line[] {
   const layout = exerciseLayout(context);
-  const top = clampTop(state.sheetTop, page);
+  const top = clampTop(state.overlayTop, page);
   return panel({
     spoken: context.spoken,
-    title: [span(sheetTitle(sheet, state), 'strong')],
+    title: [span(overlayTitle(overlay, state), 'strong')],
     ...scrollIndicators(page, top, context.spoken),
     lines: visibleLines(page, top),
     width: layout.overlay,
@@ -306,19 +336,19 @@ function sheetPanel(
   });
 }
 
-function sheetTitle(sheet: Sheet, { text }: ExerciseState): string {
-  switch (sheet.kind) {
+function overlayTitle(overlay: Overlay, { text }: ExerciseState): string {
+  switch (overlay.kind) {
     case 'hints':
-      return `Hints for “${sheet.group}”, ${sheet.rungs} of ${rungsOf(text, sheet.group).length}`;
+      return `Hints for “${overlay.group}”, ${overlay.revealed} of ${getGroupHints(text, overlay.group).length}`;
     case 'term':
-      return sheet.term;
+      return overlay.term;
     case 'diff':
-      return sheet.against === 'stub' ? 'Your changes' : 'Your file compared with the solution';
+      return overlay.against === 'stub' ? 'Your changes' : 'Your file compared with the solution';
     case 'solution':
       return 'Reference solution';
     case 'guide':
       return 'A guide to the real code';
     case 'trace':
-      return words.replayOf(sheet.test.name);
+      return messages.replayOf(overlay.test.name);
   }
 }

@@ -6,24 +6,35 @@ import { exercisePages } from './exercise-pages.ts';
 import {
   createExerciseState,
   type ExerciseState,
-  foldsOf,
-  type Pictured,
-  type Sheet,
-  showGrading,
+  initialFolds,
+  type Overlay,
+  type SimulationPreview,
+  showGradingIndicator,
 } from './exercise-state.ts';
-import { readBySteps } from './record-by-steps.ts';
-import { startsWithPicture } from './starts-with-picture.ts';
-import { stepAtHand } from './step-at-hand.ts';
-import type { Folds } from './verdict/fold-page.ts';
-import { failsIn, showFailure } from './verdict/fold-page.ts';
+import { evaluateBySteps } from './record-by-steps.ts';
+import { startsWithPreview } from './starts-with-picture.ts';
+import { getFocusedStep } from './step-at-hand.ts';
+import type { FoldState } from './verdict/fold-page.ts';
+import { foldHasFailure, scrollToFailure } from './verdict/fold-page.ts';
 
 /** Updates the exercise screen in response to actions from the disk and the grader. */
 export const exerciseReducers: Reducers<ExerciseState> = {
-  'exercise-read': ({ id, reading, seek, pane, picture }, { text, record, canUndo }, context) => {
-    const byStep = readBySteps(record, context);
-    const opened = { ...createExerciseState(id, byStep.record), steps: byStep.steps, picture };
-    const initialPane = startsWithPicture(id) ? 'verdict' : opened.pane;
-    const loaded = { ...opened, text, canUndo, reading, seek, pane: record ? pane : initialPane };
+  'exercise-read': (
+    { id, reading, pendingSearch, pane, preview },
+    { text, record, canUndo },
+    context,
+  ) => {
+    const byStep = evaluateBySteps(record, context);
+    const opened = { ...createExerciseState(id, byStep.record), steps: byStep.steps, preview };
+    const initialPane = startsWithPreview(id) ? 'verdict' : opened.pane;
+    const loaded = {
+      ...opened,
+      text,
+      canUndo,
+      reading,
+      pendingSearch,
+      pane: record ? pane : initialPane,
+    };
     const isAtTop = reading.position.block === 0 && reading.position.line === 0;
     return applyPendingSearch(
       isAtTop ? scrollToCurrentStep(loaded, undefined, context) : loaded,
@@ -31,29 +42,29 @@ export const exerciseReducers: Reducers<ExerciseState> = {
     );
   },
   'text-read': (state, { text }) => ({ ...state, text }),
-  pictured: (state, { moment }) => ({ ...state, picture: moment }),
+  pictured: (state, { moment }) => ({ ...state, preview: moment }),
   'undo-changed': (state, { canUndo }) => ({ ...state, canUndo }),
   'grading-started': (state) => ({ ...state, grading: 'started' }),
-  'grading-took-long': showGrading,
+  'grading-took-long': showGradingIndicator,
   graded: (state, { record, focusVerdict }, context) =>
     showVerdict(state, record, focusVerdict, context),
   'not-begun': (state) => ({
     ...state,
     record: null,
     steps: [],
-    picture: previewAfterGrading(state, true),
+    preview: previewAfterGrading(state, true),
     grading: 'no',
-    trouble: null,
-    folds: foldsOf(null),
+    error: null,
+    folds: initialFolds(null),
   }),
-  'grading-failed': (state, { error }) => ({ ...state, grading: 'no', trouble: error }),
+  'grading-failed': (state, { error }) => ({ ...state, grading: 'no', error }),
   'diff-made': (state, { against, lines }) => openOverlay(state, { kind: 'diff', against, lines }),
   'solution-read': (state, { text }) => openOverlay(state, { kind: 'solution', text }),
   'trace-made': (state, { trace }) => openOverlay(state, { kind: 'trace', ...trace }),
 };
 
-function openOverlay(state: ExerciseState, sheet: Sheet): ExerciseState {
-  return { ...state, sheet, sheetTop: 0 };
+function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {
+  return { ...state, overlay, overlayTop: 0 };
 }
 
 /** Stores a new verdict, and focuses the verdict pane if `focusVerdict` is set. */
@@ -63,26 +74,26 @@ function showVerdict(
   focusVerdict: boolean,
   context: ScreenContext,
 ): ExerciseState {
-  const { record, steps } = readBySteps(graded, context);
+  const { record, steps } = evaluateBySteps(graded, context);
   if (addsTypeErrors(state, graded)) return { ...state, record, steps };
   const updated: ExerciseState = {
     ...state,
     record,
     steps,
-    picture: previewAfterGrading(state, graded.tests.length > 0),
+    preview: previewAfterGrading(state, graded.tests.length > 0),
     grading: 'no',
-    trouble: null,
+    error: null,
     folds: foldsAfterGrading(state.folds, record!),
     pane: focusVerdict ? 'verdict' : state.pane,
-    unseen: state.unseen || (focusVerdict && state.sheet !== null),
+    hasUnseenVerdict: state.hasUnseenVerdict || (focusVerdict && state.overlay !== null),
   };
-  const scrolled = scrollToCurrentStep(updated, stepAtHand(state), context);
+  const scrolled = scrollToCurrentStep(updated, getFocusedStep(state), context);
   // Don't scroll to the failure if there is a preview, because the preview changes first and should
   // stay visible.
-  if (startsWithPicture(state.id)) return scrolled;
+  if (startsWithPreview(state.id)) return scrolled;
   return {
     ...scrolled,
-    folds: showFailure(scrolled.folds, exercisePages(scrolled, context).verdict),
+    folds: scrollToFailure(scrolled.folds, exercisePages(scrolled, context).verdict),
   };
 }
 
@@ -100,19 +111,19 @@ function addsTypeErrors({ record, grading }: ExerciseState, graded: ResultRecord
  * previous version of the file.
  */
 function previewAfterGrading(
-  { picture, grading }: ExerciseState,
+  { preview, grading }: ExerciseState,
   canRun: boolean,
-): Pictured | null {
-  if (!picture || !canRun) return null;
-  return grading === 'no' ? picture : { ...picture, isOld: true };
+): SimulationPreview | null {
+  if (!preview || !canRun) return null;
+  return grading === 'no' ? preview : { ...preview, isStale: true };
 }
 
 /**
  * Expands the first failure after every save. Other expanded entries stay open while they still
  * fail.
  */
-function foldsAfterGrading(folds: Folds, record: ResultRecord): Folds {
-  const initial = foldsOf(record);
-  const stillFailing = folds.unfolded.filter((id) => failsIn(record, id));
-  return { ...initial, unfolded: [...new Set([...initial.unfolded, ...stillFailing])] };
+function foldsAfterGrading(folds: FoldState, record: ResultRecord): FoldState {
+  const initial = initialFolds(record);
+  const stillFailing = folds.expanded.filter((id) => foldHasFailure(record, id));
+  return { ...initial, expanded: [...new Set([...initial.expanded, ...stillFailing])] };
 }

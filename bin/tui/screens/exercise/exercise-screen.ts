@@ -5,13 +5,15 @@ import { applyPendingSearch, searchBrief } from './brief-reading.ts';
 import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-key-context.ts';
 import { confirmResetKeys, exerciseKeys, overlayKeys } from './exercise-keys.ts';
 import { exerciseMouse } from './exercise-mouse.ts';
-import { exercisePicture } from './exercise-picture.ts';
+import { exerciseView } from './exercise-picture.ts';
 import { exerciseReducers } from './exercise-reducers.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
 type ExerciseMode = 'exercise' | 'sheet' | 'confirm' | 'search';
 
-/** An exercise: its brief, its verdict, and sheets over them. */
+/**
+ * Shows an exercise's brief and verdict, with overlays for hints, diffs, the solution and so on.
+ */
 export const exerciseScreen: Screen<ExerciseState, ExerciseKeyContext, ExerciseMode> = {
   kind: 'exercise',
   modes: {
@@ -20,10 +22,10 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseKeyContext, ExerciseM
     confirm: { title: 'Confirmation', keys: confirmResetKeys, ignoresUnboundKeys: true },
     search: searchKeymap(searchBrief, ({ reading }) => reading.search?.query),
   },
-  mode: ({ confirming, reading, sheet }) => {
-    if (confirming) return 'confirm';
+  mode: ({ isConfirmingReset, reading, overlay }) => {
+    if (isConfirmingReset) return 'confirm';
     if (reading.search?.typing) return 'search';
-    return sheet ? 'sheet' : 'exercise';
+    return overlay ? 'sheet' : 'exercise';
   },
   keyContext: getExerciseKeyContext,
   open: (id, { progress }, place) => {
@@ -31,14 +33,15 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseKeyContext, ExerciseM
     return { ...state, pane: place?.pane ?? state.pane };
   },
   initialEffects: ({ id }) => [{ effect: 'read-exercise', id }],
-  scrollToText: (state, seek, context) => applyPendingSearch({ ...state, seek }, context),
-  acceptsAction: ({ id }, event) => 'exercise' in event && event.exercise === id,
+  scrollToText: (state, pendingSearch, context) =>
+    applyPendingSearch({ ...state, pendingSearch }, context),
+  acceptsAction: ({ id }, action) => 'exercise' in action && action.exercise === id,
   reducers: exerciseReducers,
   foreground: ({ kind, id, pane }) => ({
     item: { kind, id },
     place: { screen: kind, id, pane },
     watchedExercise: id,
   }),
-  view: exercisePicture,
+  view: exerciseView,
   mouse: exerciseMouse,
 };

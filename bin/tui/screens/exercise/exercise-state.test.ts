@@ -6,10 +6,10 @@ import type { Action } from '../../session/action.ts';
 import { tellScreen } from '../../session/apply-action.ts';
 import { worldOf } from '../../session/world-of.ts';
 import { pageOf } from '../../text/page.ts';
-import { createExerciseState, type ExerciseState, updateExercise } from './exercise-state.ts';
-import { foldPageOf } from './verdict/fold-page.ts';
+import { createExerciseState, type ExerciseState, exerciseReducer } from './exercise-state.ts';
+import { createFoldPage } from './verdict/fold-page.ts';
 
-const pages = { brief: pageOf([], 10), verdict: foldPageOf([], 10), sheet: pageOf([], 10) };
+const pages = { brief: pageOf([], 10), verdict: createFoldPage([], 10), overlay: pageOf([], 10) };
 const exercise = 'etcd/mvcc-store';
 const context = worldOf(fixturePorts(), {
   size: { columns: 120, rows: 40 },
@@ -21,18 +21,18 @@ const opened = createExerciseState(exercise, null);
 
 type Change = (state: ExerciseState) => ExerciseState;
 
-function after(...changes: Change[]): ExerciseState {
+function stateAfter(...changes: Change[]): ExerciseState {
   return changes.reduce((state, change) => change(state), opened);
 }
-const hear =
+const dispatch =
   (action: Action): Change =>
   (state) =>
     tellScreen(state, action, context);
 const verdict = (record = failedRecord, focusVerdict = false) =>
-  hear({ type: 'graded', exercise, record, focusVerdict });
+  dispatch({ type: 'graded', exercise, record, focusVerdict });
 
-it('the first failure is unfolded and selected', () => {
-  const { folds } = after(verdict());
+it('expands and selects the first failure', () => {
+  const { folds } = stateAfter(verdict());
   expect(folds).toEqual({
     selected: 'Ranges > the end of a range is not part of it',
     unfolded: ['group Ranges', 'Ranges > the end of a range is not part of it'],
@@ -40,47 +40,50 @@ it('the first failure is unfolded and selected', () => {
   });
 });
 
-it('a pass and a broken file have nothing to unfold', () => {
-  expect(after(verdict(passedRecord)).folds.selected).toBeNull();
-  expect(after(verdict(brokenRecord)).folds.selected).toBeNull();
-  const passed = after(verdict(passedRecord));
-  expect(updateExercise(passed, { type: 'unfold-or-fold' }, pages).folds.unfolded).toEqual([]);
+it("has nothing to expand after a pass or a file that doesn't load", () => {
+  expect(stateAfter(verdict(passedRecord)).folds.selected).toBeNull();
+  expect(stateAfter(verdict(brokenRecord)).folds.selected).toBeNull();
+  const passed = stateAfter(verdict(passedRecord));
+  expect(exerciseReducer(passed, { type: 'unfold-or-fold' }, pages).folds.expanded).toEqual([]);
 });
 
-it('a save turns to the verdict, the grading at the beginning does not', () => {
-  expect(after(verdict(failedRecord, false)).pane).toBe('brief');
-  expect(after(verdict(failedRecord, true)).pane).toBe('verdict');
+it('focuses the verdict after a save, but not after the initial grading', () => {
+  expect(stateAfter(verdict(failedRecord, false)).pane).toBe('brief');
+  expect(stateAfter(verdict(failedRecord, true)).pane).toBe('verdict');
 });
 
-it('only a grading that is still under way takes long', () => {
-  const started = hear({ type: 'grading-started', exercise });
-  const tookLong = hear({ type: 'grading-took-long', exercise });
-  expect(after(tookLong).grading).toBe('no');
-  expect(after(started, tookLong).grading).toBe('slow');
-  expect(after(started, verdict()).grading).toBe('no');
+it("only marks a grading as slow while it's still running", () => {
+  const started = dispatch({ type: 'grading-started', exercise });
+  const tookLong = dispatch({ type: 'grading-took-long', exercise });
+  expect(stateAfter(tookLong).grading).toBe('no');
+  expect(stateAfter(started, tookLong).grading).toBe('slow');
+  expect(stateAfter(started, verdict()).grading).toBe('no');
 });
 
-it('our trouble leaves the verdict before it, and the next verdict ends it', () => {
-  const trouble = hear({ type: 'grading-failed', exercise, error: 'no box' });
-  expect(after(verdict(), trouble)).toMatchObject({ trouble: 'no box', record: failedRecord });
-  expect(after(verdict(), trouble, verdict()).trouble).toBeNull();
+it('keeps the previous verdict after an internal error, and clears the error on the next verdict', () => {
+  const internalError = dispatch({ type: 'grading-failed', exercise, error: 'no box' });
+  expect(stateAfter(verdict(), internalError)).toMatchObject({
+    trouble: 'no box',
+    record: failedRecord,
+  });
+  expect(stateAfter(verdict(), internalError, verdict()).error).toBeNull();
 });
 
-it('after each save the first failure is open, and others that were unfolded stay so while they fail', () => {
+it('expands the first failure after each save, and keeps other entries expanded while they fail', () => {
   const id = 'Deleting > deleting a missing key makes no revision';
-  const failed = after(verdict());
-  const state = { ...failed, folds: { ...failed.folds, selected: id, unfolded: [id] } };
+  const failed = stateAfter(verdict());
+  const state = { ...failed, folds: { ...failed.folds, selected: id, expanded: [id] } };
   const first = 'Ranges > the end of a range is not part of it';
   expect(verdict()(state).folds).toMatchObject({
     selected: first,
     unfolded: ['group Ranges', first, id],
   });
-  expect(verdict(passedRecord)(state).folds.unfolded).toEqual([]);
+  expect(verdict(passedRecord)(state).folds.expanded).toEqual([]);
 });
 
-it('tests of later steps wait, and what broke comes first', () => {
+it('hides failures in later steps, so that only the current step fails', () => {
   const steps = { Revisions: ['Revisions'], Ranges: ['Ranges'], Rest: ['Deleting', 'Compaction'] };
-  const stepped = {
+  const contextWithSteps = {
     ...context,
     outline: {
       components: context.outline.components.map((component) => ({
@@ -91,12 +94,12 @@ it('tests of later steps wait, and what broke comes first', () => {
       })),
     },
   };
-  const { record, steps: judged } = tellScreen(
+  const { record, steps: evaluated } = tellScreen(
     opened,
     { type: 'graded', exercise, record: failedRecord, focusVerdict: true },
-    stepped,
+    contextWithSteps,
   );
-  expect(judged.map(({ state }) => state)).toEqual(['works', 'now', 'later']);
+  expect(evaluated.map(({ state }) => state)).toEqual(['works', 'now', 'later']);
   const failing = record!.tests.filter(isFailure).map(({ group }) => group);
   expect(new Set(failing)).toEqual(new Set(['Ranges']));
 });

@@ -14,55 +14,64 @@ import {
   startReading,
   updateSearch,
 } from '../../text/page-search.ts';
-import type { Folds } from './verdict/fold-page.ts';
+import type { FoldState } from './verdict/fold-page.ts';
 import {
   type FoldPage,
   firstFailure,
-  firstWaiting,
-  groupFold,
+  firstWaitingGroup,
+  groupFoldId,
   moveSelection,
   scrollToSelected,
 } from './verdict/fold-page.ts';
 
-/** An exercise that is open: its brief on one side, its verdict on the other, sometimes a sheet over both. */
+/**
+ * The state of the exercise screen, which has a brief pane, a verdict pane and an optional overlay.
+ */
 export interface ExerciseState {
   readonly kind: 'exercise';
   readonly id: string;
-  /** Null until its text is read. */
+  /** Null until the text has loaded. */
   readonly text: ExerciseText | null;
   readonly pane: 'brief' | 'verdict';
-  /** How far the brief is read, and what is searched in it. */
+  /** The brief's scroll position and search. */
   readonly reading: Reading;
-  /** Words to open the brief at, until it is read. */
-  readonly seek: string | null;
-  /** The last verdict, in which tests of later steps wait. */
+  /** Text to scroll to once the brief has loaded. */
+  readonly pendingSearch: string | null;
+  /** The last verdict, with failures in later steps shown as waiting. */
   readonly record: ResultRecord | null;
   readonly steps: readonly EvaluatedStep[];
-  /** What the learner's file does in a small cluster, where the exercise shows that; drawn anew after each grading. */
-  readonly picture: Pictured | null;
-  /** `slow` after a moment: until then the verdict before stays as it is, so that nothing flickers. */
+  /**
+   * A preview of the learner's code running in the small cluster, for exercises that have one.
+   * Recomputed after each grading.
+   */
+  readonly preview: SimulationPreview | null;
+  /**
+   * Becomes `slow` after a short delay. Until then, the previous verdict is shown unchanged to
+   * avoid flicker.
+   */
   readonly grading: 'no' | 'started' | 'slow';
-  /** Why there is no verdict, when that is not the learner's doing. */
-  readonly trouble: string | null;
-  readonly folds: Folds;
-  readonly sheet: Sheet | null;
-  readonly sheetTop: number;
-  /** Did a verdict come while a sheet lay over it? */
-  readonly unseen: boolean;
-  /** Is the learner asked whether the stub shall be put back? */
-  readonly confirming: boolean;
-  /** Was it reset, so that the learner's file can come back? */
+  /** An internal error that prevented grading and isn't the learner's fault. */
+  readonly error: string | null;
+  readonly folds: FoldState;
+  readonly overlay: Overlay | null;
+  readonly overlayTop: number;
+  /** Whether a verdict arrived while an overlay was open. */
+  readonly hasUnseenVerdict: boolean;
+  /** Whether the prompt to reset the file to the stub is showing. */
+  readonly isConfirmingReset: boolean;
+  /** Whether there is a reset to undo. */
   readonly canUndo: boolean;
 }
 
-/** A moment of the exercise's simulation, played with the learner's file. */
-export interface Pictured extends Pick<SimulationMoment, 'picture' | 'sentences'> {
-  /** Was the file graded again since? Then the next picture is on its way. */
-  readonly isOld?: boolean;
+/** A frame of the exercise's simulation, run with the learner's file. */
+export interface SimulationPreview extends Pick<SimulationMoment, 'picture' | 'sentences'> {
+  /** Whether the file has been graded again since, in which case a new preview is coming. */
+  readonly isStale?: boolean;
 }
 
-export type Sheet =
-  | { readonly kind: 'hints'; readonly group: string; readonly rungs: number }
+/** A panel that covers the brief and the verdict. */
+export type Overlay =
+  | { readonly kind: 'hints'; readonly group: string; readonly revealed: number }
   | {
       readonly kind: 'diff';
       readonly against: 'stub' | 'reference';
@@ -70,7 +79,7 @@ export type Sheet =
     }
   | { readonly kind: 'term'; readonly term: string }
   | { readonly kind: 'solution'; readonly text: string }
-  | { readonly kind: 'guide'; readonly id: string; readonly isAnswered: boolean }
+  | { readonly kind: 'guide'; readonly id: string; readonly isAnswerShown: boolean }
   | ({ readonly kind: 'trace' } & TestTrace);
 
 export type ExerciseAction =
@@ -79,14 +88,14 @@ export type ExerciseAction =
   | { readonly type: 'unfold-or-fold' }
   | { readonly type: 'show-selected' };
 
-/** The pages that the terminal's size gives to brief, verdict and sheet. */
+/** The brief, the verdict and the overlay, laid out for the terminal's size. */
 export interface ExercisePages {
   readonly brief: Page;
   readonly verdict: FoldPage;
-  readonly sheet: Page;
+  readonly overlay: Page;
 }
 
-/** An exercise as it is when it opens; `record` is its last verdict. */
+/** Creates the initial state. `record` is the exercise's last verdict. */
 export function createExerciseState(
   id: string,
   record: ResultRecord | null,
@@ -98,23 +107,23 @@ export function createExerciseState(
     text: null,
     pane: 'brief',
     reading: startReading(position),
-    seek: null,
+    pendingSearch: null,
     record,
     steps: [],
-    picture: null,
+    preview: null,
     grading: 'no',
-    trouble: null,
-    folds: foldsOf(record),
-    sheet: null,
-    sheetTop: 0,
-    unseen: false,
-    confirming: false,
+    error: null,
+    folds: initialFolds(record),
+    overlay: null,
+    overlayTop: 0,
+    hasUnseenVerdict: false,
+    isConfirmingReset: false,
     canUndo: false,
   };
 }
 
-/** The exercise after an action. `pages` lays out what it is asked for; only moving needs it. */
-export function updateExercise(
+/** Applies an action. `pages` is laid out lazily, so only actions that scroll pay for it. */
+export function exerciseReducer(
   state: ExerciseState,
   action: ExerciseAction,
   pages: ExercisePages,
@@ -131,14 +140,14 @@ export function updateExercise(
   }
 }
 
-/** A grading that is under way is seen; until then the verdict before stays as it is. */
-export function showGrading(state: ExerciseState): ExerciseState {
+/** Shows the grading indicator, if grading is still running. */
+export function showGradingIndicator(state: ExerciseState): ExerciseState {
   return state.grading === 'started' ? { ...state, grading: 'slow' } : state;
 }
 
-/** Movement keys go to what is in front: the sheet, else the pane that has the keys. */
+/** Applies a movement to the overlay if one is open, or else to the focused pane. */
 function moveInExercise(state: ExerciseState, to: Movement, pages: ExercisePages): ExerciseState {
-  if (state.sheet) return { ...state, sheetTop: moveTop(to, state.sheetTop, pages.sheet) };
+  if (state.overlay) return { ...state, overlayTop: moveTop(to, state.overlayTop, pages.overlay) };
   if (state.pane === 'verdict')
     return { ...state, folds: moveSelection(state.folds, to, pages.verdict) };
   const { brief } = pages;
@@ -146,18 +155,21 @@ function moveInExercise(state: ExerciseState, to: Movement, pages: ExercisePages
   return { ...state, reading: { ...state.reading, position: positionAt(top, brief) } };
 }
 
-/** The first failure is unfolded, and of the groups the one that it belongs to; where nothing fails, what is next is selected. */
-export function foldsOf(record: ResultRecord | null): Folds {
+/**
+ * Selects and expands the first failure and its group. If nothing fails, selects the next group to
+ * implement.
+ */
+export function initialFolds(record: ResultRecord | null): FoldState {
   const first = record ? firstFailure(record) : undefined;
-  const next = record ? firstWaiting(record) : undefined;
-  if (!first) return { selected: next ? groupFold(next) : null, unfolded: [], top: 0 };
-  return { selected: first.id, unfolded: [groupFold(first.group), first.id], top: 0 };
+  const next = record ? firstWaitingGroup(record) : undefined;
+  if (!first) return { selected: next ? groupFoldId(next) : null, expanded: [], top: 0 };
+  return { selected: first.id, expanded: [groupFoldId(first.group), first.id], top: 0 };
 }
 
-function toggleFold(folds: Folds): Folds {
-  const { selected, unfolded } = folds;
+function toggleFold(folds: FoldState): FoldState {
+  const { selected, expanded } = folds;
   if (selected === null) return folds;
-  return unfolded.includes(selected)
-    ? { ...folds, unfolded: unfolded.filter((id) => id !== selected) }
-    : { ...folds, unfolded: [...unfolded, selected] };
+  return expanded.includes(selected)
+    ? { ...folds, expanded: expanded.filter((id) => id !== selected) }
+    : { ...folds, expanded: [...expanded, selected] };
 }

@@ -22,7 +22,7 @@ const progress = {
 } as const;
 const inExercise: FixtureFacts = { progress };
 
-function verdict(record = failedRecord) {
+function saveAndGrade(record = failedRecord) {
   app.ports.save();
   app.ports.verdict(record);
 }
@@ -33,8 +33,8 @@ const sizes = [
   ['120x40', large],
 ] as const;
 
-it.each(sizes)('every sheet has its place, at %s', async (name, size) => {
-  const sheets = [
+it.each(sizes)('renders every overlay at %s', async (name, size) => {
+  const overlays = [
     ['hints', failedRecord, 'h', 'h', 'h'],
     ['trace', failedRecord, 't'],
     ['diff', failedRecord, 'd'],
@@ -42,24 +42,24 @@ it.each(sizes)('every sheet has its place, at %s', async (name, size) => {
     ['guide', passedRecord, 'o'],
     ['reset', failedRecord, 'R'],
   ] as const;
-  for (const [sheet, record, ...keys] of sheets) {
+  for (const [overlay, record, ...keys] of overlays) {
     app = renderApp(inExercise, size);
-    verdict();
-    verdict(record);
+    saveAndGrade();
+    saveAndGrade(record);
     app.press(...keys);
     await app.lastFrame();
-    expectGolden(folder, `${sheet}-${name}`, await app.lastFrame());
+    expectGolden(folder, `${overlay}-${name}`, await app.lastFrame());
     app.press('esc');
     expect(await app.lastFrame()).toContain(record === passedRecord ? 'Passed' : 'Not passing yet');
   }
 });
 
-it('the guide opens after a pass, and its answer after one more key', async () => {
+it('unlocks the guide after a pass, and reveals its answer on request', async () => {
   app = renderApp(inExercise, small);
-  verdict();
+  saveAndGrade();
   app.press('o');
   expect(await app.lastFrame()).toContain('The guide unlocks once your code passes.');
-  verdict(passedRecord);
+  saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('Press o to see the real code');
   app.press('o', 'G');
   expect(await app.lastFrame()).toContain('Press a to see the answer.');
@@ -68,18 +68,18 @@ it('the guide opens after a pass, and its answer after one more key', async () =
   expect(await app.lastFrame()).toContain('It keeps a tombstone.');
 });
 
-it('a pass without a guide invites to none', async () => {
+it("doesn't offer a guide when the exercise has none", async () => {
   const place = { screen: 'exercise', id: 'etcd/watch' } as const;
   app = renderApp({ progress: { ...progress, place } }, small);
-  verdict({ ...failedRecord, exercise: place.id });
-  verdict({ ...passedRecord, exercise: place.id });
+  saveAndGrade({ ...failedRecord, exercise: place.id });
+  saveAndGrade({ ...passedRecord, exercise: place.id });
   app.press('o');
   expect(await app.lastFrame()).toContain('Passed');
   expect(await app.lastFrame()).toContain('This exercise has no guide.');
   expect(await app.lastFrame()).not.toContain('Press o to see the real code');
 });
 
-it('before the first verdict it says how to begin', async () => {
+it('explains how to start before the first verdict', async () => {
   app = renderApp(inExercise, large);
   expectGolden(folder, 'new-120x40', await app.lastFrame());
 });
@@ -89,10 +89,10 @@ it.each([
   ['80x24', small],
   ['120x40', large],
 ])(
-  'what is not written yet is no failure, and what is next is selected, at %s',
+  "doesn't count unimplemented steps as failures, and selects the next one, at %s",
   async (name, size) => {
     app = renderApp({ ...inExercise, untouched: true }, size);
-    verdict(begunRecord);
+    saveAndGrade(begunRecord);
     expectGolden(folder, `begun-${name}`, await app.lastFrame());
     app.press('enter');
     expect(await app.lastFrame()).toContain('3 tests waiting for step 2: range');
@@ -103,15 +103,15 @@ it.each([
   },
 );
 
-it('a long failure tells its last calls, and what differs between expected and received', async () => {
+it('shows the last calls of a long failure and the difference between expected and received', async () => {
   app = renderApp({ ...inExercise, untouched: true }, small);
-  verdict(longRecord);
+  saveAndGrade(longRecord);
   expectGolden(folder, 'long-80x24', await app.lastFrame());
 });
 
-it('of what fails only that is red which is written', async () => {
+it('only marks tests of implemented steps as failed', async () => {
   app = renderApp({ ...inExercise, untouched: true }, small);
-  verdict(halfRecord);
+  saveAndGrade(halfRecord);
   expectGolden(folder, 'half-80x24', await app.lastFrame());
   app.press('j');
   expect(await app.lastFrame()).toContain('┃ ▸ ○ Deleting');
@@ -120,7 +120,7 @@ it('of what fails only that is red which is written', async () => {
   expect(app.ports.done.at(-1)).toContain('the end of a range is not part of it');
 });
 
-it('the untouched stub gets no verdict, only the goals', async () => {
+it('lists the test groups instead of a verdict while the stub is unchanged', async () => {
   app = renderApp({ ...inExercise, untouched: true, lastVerdict: failedRecord }, large);
   app.ports.start();
   app.ports.verdict(failedRecord);
@@ -130,79 +130,79 @@ it('the untouched stub gets no verdict, only the goals', async () => {
   expect(await app.lastFrame()).toContain('Not passing yet');
 });
 
-it('brief and verdict stand side by side, the first failure unfolded, the others folded', async () => {
+it('shows the brief and the verdict side by side, with only the first failure expanded', async () => {
   app = renderApp(inExercise, large);
-  verdict();
+  saveAndGrade();
   expectGolden(folder, 'failed-120x40', await app.lastFrame());
 });
 
-it('in a small terminal a save brings the verdict to the front', async () => {
+it('switches to the verdict after a save in a small terminal', async () => {
   app = renderApp(inExercise, small);
-  verdict(brokenRecord);
-  verdict();
+  saveAndGrade(brokenRecord);
+  saveAndGrade();
   expectGolden(folder, 'failed-80x24', await app.lastFrame());
 });
 
-it('the verdict at the beginning leaves the brief in front', async () => {
+it('stays on the brief after the initial grading', async () => {
   app = renderApp(inExercise, small);
-  verdict();
+  saveAndGrade();
   expectGolden(folder, 'brief-80x24', await app.lastFrame());
 });
 
-it('Enter unfolds the selected failure and folds it again', async () => {
+it('Enter expands and collapses the selected failure', async () => {
   app = renderApp(inExercise, large);
-  verdict();
+  saveAndGrade();
   app.press('tab', 'j', 'enter', 'j', 'enter');
   expectGolden(folder, 'second-unfolded-120x40', await app.lastFrame());
   app.press('enter', 'k', 'k', 'enter');
   expect(await app.lastFrame()).not.toContain('calls  ');
 });
 
-it('what is unfolded at the lower edge comes into view', async () => {
+it("scrolls an entry into view when it's expanded at the bottom edge", async () => {
   app = renderApp(inExercise, small);
-  verdict();
+  saveAndGrade();
   app.press('tab', 'j', 'enter', 'j', 'enter');
   expectGolden(folder, 'unfolded-80x24', await app.lastFrame());
 });
 
-it('type errors and printed text unfold as well', async () => {
+it('expands type errors and printed output', async () => {
   app = renderApp(inExercise, large);
-  verdict();
+  saveAndGrade();
   app.press('tab', 'G', 'enter', 'k', 'enter');
   expectGolden(folder, 'types-and-output-120x40', await app.lastFrame());
 });
 
-it('a pass stays on the screen until the learner moves on', async () => {
+it('keeps showing a pass until the learner moves on', async () => {
   app = renderApp(inExercise, large);
-  verdict(passedRecord);
+  saveAndGrade(passedRecord);
   app.ports.pass();
   expectGolden(folder, 'passed-120x40', await app.lastFrame());
 });
 
-it('a file that is not TypeScript says where', async () => {
+it('shows the location of a syntax error', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict(brokenRecord);
+  saveAndGrade();
+  saveAndGrade(brokenRecord);
   expectGolden(folder, 'broken-80x24', await app.lastFrame());
 });
 
-it('a failing test is replayed step by step', async () => {
+it('replays a failing test step by step', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   app.press('t');
   await app.lastFrame();
   expect(await app.lastFrame()).toContain('1. Tick 1: node 1 asks nodes 2 and 3');
 });
 
-it('without a failing test there is nothing to replay', async () => {
+it('has nothing to replay when no test fails', async () => {
   app = renderApp(inExercise, small);
-  verdict(passedRecord);
+  saveAndGrade(passedRecord);
   app.press('t');
   expect(await app.lastFrame()).toContain("No tests are failing, so there's nothing to replay.");
 });
 
-it('/ searches the brief, n goes on, Esc forgets the search and then leaves', async () => {
+it('/ searches the brief, n goes to the next match, and Esc clears the search before it leaves', async () => {
   app = renderApp(inExercise, small);
   app.press('/', ...'revision', 'enter', 'n');
   expectGolden(folder, 'search-80x24', await app.lastFrame());
@@ -216,17 +216,17 @@ it('/ searches the brief, n goes on, Esc forgets the search and then leaves', as
   expect(await app.lastFrame()).toContain('my-cluster');
 });
 
-it('the brief opens where it was left', async () => {
+it('reopens the brief at the saved position', async () => {
   app = renderApp(inExercise, small);
   app.press('G');
-  const left = await app.lastFrame();
+  const frameBeforeLeaving = await app.lastFrame();
   app.press('esc', 'enter');
   app.ports.pass();
-  expect(await app.lastFrame()).toBe(left);
-  expect(app.ports.done.some((words) => words.startsWith('keep brief'))).toBe(true);
+  expect(await app.lastFrame()).toBe(frameBeforeLeaving);
+  expect(app.ports.done.some((entry) => entry.startsWith('keep brief'))).toBe(true);
 });
 
-it('an exercise that was left in its verdict opens there again', async () => {
+it('reopens on the verdict pane if it had focus last time', async () => {
   app = renderApp({ ...inExercise, lastVerdict: failedRecord }, small);
   app.press('tab');
   app.session.close();
@@ -236,11 +236,11 @@ it('an exercise that was left in its verdict opens there again', async () => {
   expect(await app.lastFrame()).toContain('[Verdict] ✗ 30 of 100');
 });
 
-it('a verdict that comes while a sheet is open is told, and Esc leads to it', async () => {
+it('announces a verdict that arrives while an overlay is open, and Esc shows it', async () => {
   app = renderApp(inExercise, small);
-  verdict();
+  saveAndGrade();
   app.press('h');
-  verdict();
+  saveAndGrade();
   expect(await app.lastFrame()).toContain(
     '✗ Graded: 30 of 100 points. Press Esc to see the verdict.',
   );
@@ -251,108 +251,109 @@ it('a verdict that comes while a sheet is open is told, and Esc leads to it', as
   expect(await app.lastFrame()).not.toContain('Graded');
 });
 
-it('found words are shown in the brief', async () => {
+it('highlights the query in a brief that was opened from the global search', async () => {
   app = renderApp(inExercise, small);
   app.press('esc', 'f', ...'deleting', 'down', 'enter');
   expect(await app.lastFrame()).toContain('/deleting  match 1 of');
 });
 
-it('hints come one rung at a time, for the group that fails', async () => {
+it("reveals the failing group's hints one at a time", async () => {
   app = renderApp(inExercise, small);
-  verdict();
+  saveAndGrade();
   app.press('h');
   expect(await app.lastFrame()).toContain('Hints for “Ranges”, 1 of 3');
   app.press('h', 'h', 'h');
   expect(await app.lastFrame()).toContain('That was the last hint for this group.');
-  expect(app.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
+  expect(app.ports.done.filter((entry) => entry.startsWith('keep hint'))).toEqual([
     'keep hint Ranges 1',
     'keep hint Ranges 2',
     'keep hint Ranges 3',
   ]);
 });
 
-it('h helps with the failure that is selected, or says that there is no hint on it', async () => {
+it('h shows hints for the selected failure, or says that there are none', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   app.press('j', 'enter', 'j', 'h');
   expect(await app.lastFrame()).toContain('Hints for “Deleting”, 1 of 1');
   app.press('esc', 'j', 'h');
   expect(await app.lastFrame()).toContain('There are no hints for “Compaction”.');
   app.press('enter', 'j', 'enter');
   expect(await app.lastFrame()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
-  expect(app.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
+  expect(app.ports.done.filter((entry) => entry.startsWith('keep hint'))).toEqual([
     'keep hint Deleting 1',
   ]);
 });
 
-it('in a small pane what differs stands before the calls, and the edge tells what is below', async () => {
+it("in a small pane, shows the values before the calls and counts what's hidden below", async () => {
   app = renderApp(inExercise, narrow);
-  verdict();
-  verdict();
-  const picture = await app.lastFrame();
-  expect(picture.indexOf('received')).toBeLessThan(picture.indexOf('calls  '));
-  expect(picture).toMatch(/▼ \d+ lines below, 2 more failures/);
-  expect(picture).toContain('h hint');
+  saveAndGrade();
+  saveAndGrade();
+  const frame = await app.lastFrame();
+  expect(frame.indexOf('received')).toBeLessThan(frame.indexOf('calls  '));
+  expect(frame).toMatch(/▼ \d+ lines below, 2 more failures/);
+  expect(frame).toContain('h hint');
 });
 
-it.each(sizes)('j and Enter come to the same remark, at %s', async (_, size) => {
+it.each(sizes)('j and Enter reach the same entry at %s', async (_, size) => {
   app = renderApp(inExercise, size);
-  verdict();
+  saveAndGrade();
   if (size === large) app.press('tab');
-  verdict();
+  saveAndGrade();
   app.press('j', 'enter', 'j', 'enter');
   expect(await app.lastFrame()).toContain('┃   ▾ ✗ deleting a missing key makes no revision');
 });
 
 it.each(sizes)(
-  'until it passes the status line says how the file is graded, at %s',
+  'explains in the status line how to run the tests until they pass, at %s',
   async (_, size) => {
     app = renderApp({ ...inExercise, untouched: true }, size);
-    const how = /Press e to open etcd\/mvcc-store\.ts in vim.*Save to (run the tests|test)\./;
-    expect(await app.lastFrame()).toMatch(how);
-    verdict();
-    expect(await app.lastFrame()).toMatch(how);
-    verdict(passedRecord);
-    expect(await app.lastFrame()).not.toMatch(how);
+    const instructions =
+      /Press e to open etcd\/mvcc-store\.ts in vim.*Save to (run the tests|test)\./;
+    expect(await app.lastFrame()).toMatch(instructions);
+    saveAndGrade();
+    expect(await app.lastFrame()).toMatch(instructions);
+    saveAndGrade(passedRecord);
+    expect(await app.lastFrame()).not.toMatch(instructions);
   },
 );
 
-it('each grading is another attempt, also when nothing else is new', async () => {
+it('counts every grading as an attempt, even if the verdict is the same', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   expect(await app.lastFrame()).toContain('attempt 2');
-  verdict();
+  saveAndGrade();
   expect(await app.lastFrame()).toContain('attempt 3');
 });
 
-it('a hint leaves what it is about in sight', async () => {
+it('keeps the failure visible while its hint is open', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   app.press('h');
-  const picture = await app.lastFrame();
-  expect(picture).toContain('the end of a range is not part of it');
-  expect(picture).toContain('Hints for “Ranges”, 1 of 3');
-  expect(picture).toContain('h next hint');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('the end of a range is not part of it');
+  expect(frame).toContain('Hints for “Ranges”, 1 of 3');
+  expect(frame).toContain('h next hint');
 });
 
-it('a small terminal names the key that leads to the cluster, before and after a pass', async () => {
+it("shows the cluster key in a small terminal's footer, before and after a pass", async () => {
   app = renderApp(inExercise, small);
   expect(await app.lastFrame()).toContain('K cluster');
   for (const record of [failedRecord, failedRecord, passedRecord]) {
-    verdict(record);
+    saveAndGrade(record);
     expect(await app.lastFrame()).toContain('K cluster');
   }
 });
 
-it('the footer calls d by what it does: my changes before a pass, compare after it', async () => {
+it('labels d "my changes" before a pass and "compare" after it', async () => {
   app = renderApp({ ...inExercise, untouched: true }, large);
   expect(await app.lastFrame()).not.toMatch(/d (my changes|compare)/);
-  verdict();
+  saveAndGrade();
   expect(await app.lastFrame()).toContain('d my changes');
-  verdict(passedRecord);
+  saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('d compare');
   expect(await app.lastFrame()).not.toContain('h hint');
   app.press('d');
@@ -364,7 +365,7 @@ it('the footer calls d by what it does: my changes before a pass, compare after 
   expect(await app.lastFrame()).toContain('Your changes');
 });
 
-it('d shows the changes', async () => {
+it('pressing d twice before a pass explains when the solution diff unlocks', async () => {
   app = renderApp(inExercise, large);
   app.press('d', 'd');
   expect(await app.lastFrame()).toContain(
@@ -372,16 +373,16 @@ it('d shows the changes', async () => {
   );
 });
 
-it('the solution opens only after a pass', async () => {
+it('only shows the solution after a pass', async () => {
   app = renderApp(inExercise, small);
   app.press('s');
   expect(await app.lastFrame()).toContain('The solution unlocks once your code passes.');
-  verdict(passedRecord);
+  saveAndGrade(passedRecord);
   app.press('s');
   expect(await app.lastFrame()).toContain('Reference solution');
 });
 
-it('a pasted word does not put the stub back', async () => {
+it("doesn't reset the file when pasted text contains the reset keys", async () => {
   app = renderApp(inExercise, small);
   await app.lastFrame();
   app.type('Registry');
@@ -389,7 +390,7 @@ it('a pasted word does not put the stub back', async () => {
   expect(app.ports.done).not.toContain('reset');
 });
 
-it('a reset is asked for first, and Esc takes it back', async () => {
+it('asks for confirmation before a reset, and Esc cancels it', async () => {
   app = renderApp(inExercise, small);
   app.press('R', 'Z');
   expect(await app.lastFrame()).toContain(
@@ -402,13 +403,13 @@ it('a reset is asked for first, and Esc takes it back', async () => {
   expect(await app.lastFrame()).toContain('Reset to the stub. Your file was backed up');
 });
 
-it('without a reset there is nothing to undo', async () => {
+it('has nothing to undo without a reset', async () => {
   app = renderApp(inExercise, small);
   app.press('u');
   expect(await app.lastFrame()).toContain("Nothing to undo: this exercise hasn't been reset.");
 });
 
-it('a reset can be undone, once', async () => {
+it('undoes a reset only once', async () => {
   app = renderApp(inExercise, small);
   app.press('R', 'y', 'u');
   expect(await app.lastFrame()).toContain('Your file has been restored.');
@@ -416,7 +417,7 @@ it('a reset can be undone, once', async () => {
   expect(await app.lastFrame()).toContain('Nothing to undo');
 });
 
-it('type errors that come after the verdict complete it and turn no page', async () => {
+it('adds late type errors to the verdict without switching panes', async () => {
   app = renderApp(inExercise, small);
   app.ports.save();
   app.ports.verdict({ ...failedRecord, typeErrors: null });
@@ -424,41 +425,41 @@ it('type errors that come after the verdict complete it and turn no page', async
   expect(await app.lastFrame()).toContain('[Brief]');
   app.press('tab', 'G');
   expect(await app.lastFrame()).toContain('1 type error');
-  expect(app.ports.done.filter((words) => words === 'keep verdict failed')).toHaveLength(1);
+  expect(app.ports.done.filter((entry) => entry === 'keep verdict failed')).toHaveLength(1);
 });
 
-it('the likely type error comes at the lower edge, and nothing else moves', async () => {
+it('shows the most relevant type error at the bottom without moving anything else', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict({ ...failedRecord, typeErrors: null });
+  saveAndGrade();
+  saveAndGrade({ ...failedRecord, typeErrors: null });
   app.press('j');
   const rows = async () => (await app.lastFrame()).split('\n');
   const before = await rows();
   app.ports.verdict(failedRecord);
   const after = await rows();
-  const at = after.findIndex((row) => row.includes('Type error on line 48'));
-  expect(after[at + 1]).toContain('╰');
-  expect(after.slice(0, at)).toEqual(before.slice(0, at));
+  const errorRow = after.findIndex((row) => row.includes('Type error on line 48'));
+  expect(after[errorRow + 1]).toContain('╰');
+  expect(after.slice(0, errorRow)).toEqual(before.slice(0, errorRow));
 });
 
-it.each(sizes)('the score stands once, at %s', async (_, size) => {
+it.each(sizes)('shows the score exactly once at %s', async (_, size) => {
   app = renderApp(inExercise, size);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   expect((await app.lastFrame()).match(/\d+ of \d+/g)).toEqual(['30 of 100']);
 });
 
-it('advice stands right below a pass', async () => {
+it('shows advice directly below a pass', async () => {
   app = renderApp(inExercise, small);
   const tests = passedRecord.tests.with(0, { ...passedRecord.tests[0]!, advice: 'Keep less.' });
-  verdict({ ...passedRecord, tests });
+  saveAndGrade({ ...passedRecord, tests });
   app.press('tab');
   expect(await app.lastFrame()).toContain('Tip (no points lost): Keep less.');
 });
 
-it('a slow grading is seen, and leaves the verdict before it readable', async () => {
+it('indicates a slow grading while keeping the previous verdict readable', async () => {
   app = renderApp(inExercise, large);
-  verdict();
+  saveAndGrade();
   const [footer] = (await app.lastFrame()).split('\n').slice(-1);
   app.ports.save();
   expect(await app.lastFrame()).not.toContain('grading …');
@@ -468,38 +469,38 @@ it('a slow grading is seen, and leaves the verdict before it readable', async ()
   expect(await app.lastFrame()).toContain('the end of a range is not part of it');
 });
 
-it('the editor opens at the failing line', async () => {
+it('opens the editor at the failing line', async () => {
   app = renderApp(inExercise, large);
-  verdict();
+  saveAndGrade();
   app.press('tab', 'j', 'enter', 'j', 'e');
   expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:41:7');
 });
 
-it('where only a value is wrong, the editor opens at what the test called last', async () => {
+it('opens the editor at the last function that the test called if only a value is wrong', async () => {
   app = renderApp(inExercise, small);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   app.press('e');
   expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:17');
 });
 
-it('a file that cannot be read is opened at its mistake', async () => {
+it('opens the editor at a syntax error', async () => {
   app = renderApp(inExercise, small);
-  verdict(brokenRecord);
+  saveAndGrade(brokenRecord);
   app.press('e');
   expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:12:3');
 });
 
-it('without an editor e says what to set', async () => {
+it('e explains which variable to set when no editor is found', async () => {
   app = renderApp({ ...inExercise, editor: null }, small);
   app.press('e');
   expect(await app.lastFrame()).toContain('No editor found. Set VISUAL or EDITOR');
 });
 
-it('who listens gets the verdict without borders', async () => {
+it('renders the verdict without borders for screen readers', async () => {
   app = renderApp(inExercise, small, true);
-  verdict();
-  verdict();
+  saveAndGrade();
+  saveAndGrade();
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());
   app.press('enter');
   expect(await app.lastFrame()).toContain('▸ collapsed: ✗ the end of a range');

@@ -1,6 +1,6 @@
 import { isWindows, toAddressPath } from '../../../../platform/index.ts';
 
-/** Where a link to a file leads. */
-export function fileAddress(path: string): string {
+/** Converts an absolute path to a `file://` URL. */
+export function toFileUrl(path: string): string {
   return `file://${encodeURI(isWindows ? toAddressPath(path) : path)}`;
 }

@@ -4,7 +4,7 @@ import type { ExerciseKeyContext } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 
-/** Opens the guide, without the answer to its question. */
+/** Opens the guide, with the answer to its question hidden. */
 export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   keys: ['o'],
   description: 'Show the guide to the real code (once you pass)',
@@ -15,11 +15,15 @@ export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
     return !passed && 'The guide unlocks once your code passes.';
   },
   press: (state) => ({
-    state: { ...state, sheet: { kind: 'guide', id: state.id, isAnswered: false }, sheetTop: 0 },
+    state: {
+      ...state,
+      overlay: { kind: 'guide', id: state.id, isAnswerShown: false },
+      overlayTop: 0,
+    },
   }),
 };
 
-/** Adds the answer to the open guide, and scrolls to it. */
+/** Reveals the answer in the open guide and scrolls to it. */
 export const answerKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   keys: ['a'],
   description: "Show the answer to the guide's question",
@@ -29,11 +33,13 @@ export const answerKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
     return isAnswerShown && 'The answer is at the end of the guide.';
   },
   press: (state, context) => {
-    const offerAt = exercisePages(state, context).sheet.lines.length - 1;
+    const promptLine = exercisePages(state, context).overlay.lines.length - 1;
     const next: ExerciseState = {
       ...state,
-      sheet: { kind: 'guide', id: state.id, isAnswered: true },
+      overlay: { kind: 'guide', id: state.id, isAnswerShown: true },
     };
-    return { state: { ...next, sheetTop: clampTop(offerAt, exercisePages(next, context).sheet) } };
+    return {
+      state: { ...next, overlayTop: clampTop(promptLine, exercisePages(next, context).overlay) },
+    };
   },
 };

@@ -3,40 +3,53 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { exerciseProgress } from '../../session/world.ts';
 import type { ExerciseState } from './exercise-state.ts';
-import { rungsOf } from './sheet-blocks.ts';
-import { groupFold, isSelected } from './verdict/fold-page.ts';
+import { getGroupHints } from './sheet-blocks.ts';
+import { groupFoldId, isSelected } from './verdict/fold-page.ts';
 
-/** h opens the ladder of the group in need where the learner left it; h again shows one rung more. */
-export function takeHint(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
-  const group = state.sheet?.kind === 'hints' ? state.sheet.group : findGroupInNeed(state);
+/**
+ * Handles `h`. The first press shows the hints already revealed for the relevant group, and each
+ * further press reveals one more.
+ */
+export function showNextHint(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
+  const group = state.overlay?.kind === 'hints' ? state.overlay.group : findHintGroup(state);
   if (group === undefined) return { state };
-  const taken = exerciseProgress(context.progress, state.id).hints[group] ?? 0;
-  const wanted = state.sheet?.kind === 'hints' ? state.sheet.rungs + 1 : Math.max(1, taken);
-  const rungs = Math.min(wanted, rungsOf(state.text, group).length);
-  const sheet = { kind: 'hints', group, rungs } as const;
+  const alreadyRevealed = exerciseProgress(context.progress, state.id).hints[group] ?? 0;
+  const requested =
+    state.overlay?.kind === 'hints' ? state.overlay.revealed + 1 : Math.max(1, alreadyRevealed);
+  const revealed = Math.min(requested, getGroupHints(state.text, group).length);
+  const overlay = { kind: 'hints', group, revealed } as const;
   const effects =
-    rungs > taken ? [{ effect: 'keep-hint', exercise: state.id, group, rungs } as const] : [];
-  return { state: { ...state, sheet, sheetTop: state.sheet ? state.sheetTop : 0 }, effects };
+    revealed > alreadyRevealed
+      ? [{ effect: 'keep-hint', exercise: state.id, group, revealed } as const]
+      : [];
+  return {
+    state: { ...state, overlay, overlayTop: state.overlay ? state.overlayTop : 0 },
+    effects,
+  };
 }
 
-/** The group of what is selected; nothing else stands in for it. Where no test is, of the first failure, else the one to be written next, else the first, as far as they have hints. */
-export function findGroupInNeed(state: ExerciseState): string | undefined {
+/**
+ * Returns the group that `h` should help with. The selected group always wins, even if it has no
+ * hints. Otherwise, among groups with hints, picks the first failing one, then the next to
+ * implement, then the first.
+ */
+export function findHintGroup(state: ExerciseState): string | undefined {
   const { text, record } = state;
   const selected = selectedGroup(state);
   if (selected !== undefined) return selected;
-  const tests = (record?.tests ?? []).filter(({ group }) => rungsOf(text, group).length > 0);
-  const wanted = tests.find(isFailure) ?? tests.find(getAwaitedStep);
-  return wanted?.group ?? text?.hints[0]?.group;
+  const tests = (record?.tests ?? []).filter(({ group }) => getGroupHints(text, group).length > 0);
+  const candidate = tests.find(isFailure) ?? tests.find(getAwaitedStep);
+  return candidate?.group ?? text?.hints[0]?.group;
 }
 
 function selectedGroup({ record, folds }: ExerciseState): string | undefined {
   return record?.tests.find(
-    (test) => isSelected(test, folds) || groupFold(test.group) === folds.selected,
+    (test) => isSelected(test, folds) || groupFoldId(test.group) === folds.selected,
   )?.group;
 }
 
-/** The group that h would help with, if there is no hint on it. */
-export function findHintlessGroup(state: ExerciseState): string | null {
-  const group = findGroupInNeed(state);
-  return group === undefined || rungsOf(state.text, group).length > 0 ? null : group;
+/** Returns the group that `h` would help with if it has no hints, or else null. */
+export function findGroupWithoutHints(state: ExerciseState): string | null {
+  const group = findHintGroup(state);
+  return group === undefined || getGroupHints(state.text, group).length > 0 ? null : group;
 }

@@ -7,7 +7,7 @@ import { renderApp, small, type TestApp } from '../../testing/play.tsx';
 let app: TestApp;
 afterEach(() => app.unmount());
 
-/** Opens an exercise and brings its verdict to the front. */
+/** Opens an exercise and saves twice, which focuses the verdict. */
 function open(id: string, record: ResultRecord = failedRecord): void {
   app = renderApp(
     { progress: { ...begunProgress, exercises: {}, place: { screen: 'exercise', id } } },
@@ -23,33 +23,33 @@ function save(exercise: string, record: ResultRecord = failedRecord): void {
 }
 
 const warmUp = 'start/warm-up';
-const picture = 'made with your own';
+const previewText = 'made with your own';
 
-it('the picture of the warm-up belongs to the last grading', async () => {
+it("keeps the warm-up's preview in sync with the last grading", async () => {
   open(warmUp);
   await app.lastFrame();
-  expect(await app.lastFrame()).toContain(picture);
+  expect(await app.lastFrame()).toContain(previewText);
   save(warmUp);
   expect(app.session.current().screens.at(-1)).toMatchObject({ picture: { isOld: true } });
   await app.lastFrame();
-  expect(await app.lastFrame()).toContain(picture);
+  expect(await app.lastFrame()).toContain(previewText);
   save(warmUp, brokenRecord);
   expect(app.session.current().screens.at(-1)).toMatchObject({ picture: null });
 });
 
-it('a file that cannot be played has no picture', async () => {
+it("shows no preview when the file can't be simulated", async () => {
   open(warmUp);
   await app.lastFrame();
   app.ports.simulator.open = () => Promise.reject(new Error('start/warm-up.ts cannot be played'));
   save(warmUp);
   await app.lastFrame();
-  const shown = await app.lastFrame();
-  expect(shown).toContain('Not passing yet');
-  expect(shown).not.toContain(picture);
-  expect(shown).not.toContain('Running your code in a small cluster');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('Not passing yet');
+  expect(frame).not.toContain(previewText);
+  expect(frame).not.toContain('Running your code in a small cluster');
 });
 
-it('why a key could not work is gone with the next verdict', async () => {
+it('clears a disabled-key message when the next verdict arrives', async () => {
   open('etcd/mvcc-store');
   app.press('G', 'G', 'G', 'j');
   expect(await app.lastFrame()).toContain("You're already at the end.");
@@ -59,7 +59,7 @@ it('why a key could not work is gone with the next verdict', async () => {
   expect(await app.lastFrame()).toContain('z does nothing here');
 });
 
-it('why a key could not work is gone as soon as it can', async () => {
+it('clears a disabled-key message as soon as the key is enabled', async () => {
   open('etcd/mvcc-store');
   app.press('tab', 'G', 'G');
   expect(await app.lastFrame()).toMatch(/already at the end\.|nothing to scroll\./);

@@ -12,31 +12,34 @@ import {
 } from '../../../../text/index.ts';
 import type { DiffLine, ExerciseText } from '../../ports.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import type { Sheet } from './exercise-state.ts';
-import { words } from './wording.ts';
+import type { Overlay } from './exercise-state.ts';
+import { messages } from './wording.ts';
 
-/** What a sheet shows: the hints taken so far, a term, the changes, the solution, the guide, or a failing test replayed. */
-export function sheetBlocks(
-  sheet: Sheet,
+/**
+ * Renders an overlay's content: the revealed hints, a glossary term, a diff, the solution, the
+ * guide or a test replay.
+ */
+export function overlayBlocks(
+  overlay: Overlay,
   text: ExerciseText | null,
   width: number,
   context: ScreenContext,
 ): Line[][] {
-  switch (sheet.kind) {
+  switch (overlay.kind) {
     case 'hints':
-      return hintBlocks(sheet, text, width, context);
+      return hintBlocks(overlay, text, width, context);
     case 'term':
-      return [wrapLine([span(explainTerm(sheet.term, context))], width)];
+      return [wrapLine([span(explainTerm(overlay.term, context))], width)];
     case 'diff':
-      return [diffLines(sheet)];
+      return [diffLines(overlay)];
     case 'solution':
-      return [solutionLines(sheet.text, context)];
+      return [solutionLines(overlay.text, context)];
     case 'guide':
       return text?.guide
-        ? guideBlocks(sheet, text.guide, text.wordings?.guide, width, context)
+        ? guideBlocks(overlay, text.guide, text.wordings?.guide, width, context)
         : [];
     case 'trace':
-      return traceBlocks(sheet, width);
+      return traceBlocks(overlay, width);
   }
 }
 
@@ -44,32 +47,33 @@ function explainTerm(term: string, { definition }: ScreenContext): string {
   return definition(term) ?? "This term isn't in the glossary.";
 }
 
-/** The rungs of a group's ladder; none when the group has none. */
-export function rungsOf(text: ExerciseText | null, group: string): readonly string[] {
+/** Returns a group's hints, from the first level to the last. */
+export function getGroupHints(text: ExerciseText | null, group: string): readonly string[] {
   return text?.hints.find((hints) => hints.group === group)?.rungs ?? [];
 }
 
 function hintBlocks(
-  sheet: Extract<Sheet, { kind: 'hints' }>,
+  overlay: Extract<Overlay, { kind: 'hints' }>,
   text: ExerciseText | null,
   width: number,
   context: ScreenContext,
 ): Line[][] {
-  const rungs = rungsOf(text, sheet.group);
+  const hints = getGroupHints(text, overlay.group);
   const setting = { ...context, width: Math.min(width, 84) - 4, wording: text?.wordings?.hints };
-  const shown = rungs
-    .slice(0, sheet.rungs)
-    .map((rung, index) =>
-      indentLines(typesetAll(parseMarkdown(rung), setting), line(`${index + 1}. `, 'accent')),
+  const shown = hints
+    .slice(0, overlay.revealed)
+    .map((hint, index) =>
+      indentLines(typesetAll(parseMarkdown(hint), setting), line(`${index + 1}. `, 'accent')),
     );
-  const more = rungs.length - sheet.rungs;
-  const rest = more > 0 ? `${more} more. Press h for the next hint.` : 'That was the last hint.';
+  const remaining = hints.length - overlay.revealed;
+  const footer =
+    remaining > 0 ? `${remaining} more. Press h for the next hint.` : 'That was the last hint.';
   const [first = [], ...others] = shown;
-  return [withNotice(first, setting), ...others, [line(rest, 'muted')]];
+  return [withNotice(first, setting), ...others, [line(footer, 'muted')]];
 }
 
 function guideBlocks(
-  { id, isAnswered }: Extract<Sheet, { kind: 'guide' }>,
+  { id, isAnswerShown }: Extract<Overlay, { kind: 'guide' }>,
   { text, answer }: NonNullable<ExerciseText['guide']>,
   wording: Wording | undefined,
   width: number,
@@ -79,39 +83,46 @@ function guideBlocks(
   const typeset = (markdown: string) => typesetAll(parseMarkdown(markdown), setting);
   return [
     withNotice(typeset(text), setting),
-    ...(context.noShell ? [] : [wrapLine(line(words.toAddresses(id), 'muted'), setting.width)]),
-    isAnswered
+    ...(context.noShell ? [] : [wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width)]),
+    isAnswerShown
       ? typeset(answer)
-      : [clickable(line(words.withKey(words.toAnswer, context.isTyping), 'accent'), { key: 'a' })],
+      : [
+          clickable(line(messages.keyPrompt(messages.answerPrompt, context.isTyping), 'accent'), {
+            key: 'a',
+          }),
+        ],
   ];
 }
 
-const signs: Readonly<Record<DiffLine['kind'], readonly [string, ...Meaning[]]>> = {
+const diffPrefixes: Readonly<Record<DiffLine['kind'], readonly [string, ...Meaning[]]>> = {
   same: ['  '],
   added: ['+ ', 'added'],
   removed: ['- ', 'removed'],
   place: ['', 'muted'],
 };
 
-function diffLines({ lines, against }: Extract<Sheet, { kind: 'diff' }>): Line[] {
+function diffLines({ lines, against }: Extract<Overlay, { kind: 'diff' }>): Line[] {
   if (lines.every(({ kind }) => kind === 'same'))
-    return [line(against === 'stub' ? words.noChanges : words.sameAsReference, 'muted')];
+    return [line(against === 'stub' ? messages.noChanges : messages.sameAsReference, 'muted')];
   return lines.map(({ kind, text }) => {
-    const [sign, ...as] = signs[kind];
-    return [span(`${sign}${text.replaceAll('\t', '  ')}`, ...as)];
+    const [prefix, ...as] = diffPrefixes[kind];
+    return [span(`${prefix}${text.replaceAll('\t', '  ')}`, ...as)];
   });
 }
 
-/** Numbered steps, then what came of them. */
-function traceBlocks({ steps, test }: Extract<Sheet, { kind: 'trace' }>, width: number): Line[][] {
-  const told = [
+/** Renders a test replay as numbered steps, followed by the result. */
+function traceBlocks(
+  { steps, test }: Extract<Overlay, { kind: 'trace' }>,
+  width: number,
+): Line[][] {
+  const values = [
     ['expected', test.expected],
     ['received', test.received],
   ].flatMap(([label, value]) => (value ? [`${label}  ${value}`] : []));
-  const outcome = [...told, test.message]
+  const outcome = [...values, test.message]
     .filter(Boolean)
     .flatMap((text) => wrapLine([span(text)], width));
-  return [numberLines(steps, width), [line(words.cameOfIt, 'heading'), ...outcome]];
+  return [numberLines(steps, width), [line(messages.resultHeading, 'heading'), ...outcome]];
 }
 
 function solutionLines(text: string, context: ScreenContext): Line[] {

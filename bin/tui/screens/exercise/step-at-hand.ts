@@ -2,8 +2,11 @@ import { type EvaluatedStep, getCurrentStep } from '../../../../grader/index.ts'
 import type { ExerciseState } from './exercise-state.ts';
 import { firstFailure } from './verdict/fold-page.ts';
 
-/** The step that headline and brief are about: that of the failure which is shown first, else the next one. */
-export function stepAtHand({
+/**
+ * Returns the step that the headline and the brief focus on: the one with the first failure, or
+ * else the next one to implement.
+ */
+export function getFocusedStep({
   record,
   steps,
 }: Pick<ExerciseState, 'record' | 'steps'>): EvaluatedStep | undefined {

@@ -1,20 +1,23 @@
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
 import { pictureLines } from '../../../pictures/picture-lines.ts';
-import type { Pictured } from './exercise-state.ts';
-import { words } from './wording.ts';
+import type { SimulationPreview } from './exercise-state.ts';
+import { messages } from './wording.ts';
 
-/** What the learner's file does in a small cluster: the picture, then what came of it. An old one only keeps its place for the next. */
-export function warmUpLines(moment: Pictured, width: number, isTight = false): Line[] {
-  const lines = momentLines(moment, width, isTight ? [] : [[]]);
-  if (!moment.isOld) return lines;
-  return lines.map((_, row) => (row === 0 ? [span(` ${words.running}`, 'muted')] : []));
+/**
+ * Renders the preview of the learner's code in the small cluster: a picture, then the outcome. A
+ * stale preview becomes a placeholder of the same height.
+ */
+export function warmUpLines(preview: SimulationPreview, width: number, isCompact = false): Line[] {
+  const lines = previewLines(preview, width, isCompact ? [] : [[]]);
+  if (!preview.isStale) return lines;
+  return lines.map((_, row) => (row === 0 ? [span(` ${messages.running}`, 'muted')] : []));
 }
 
-function momentLines(moment: Pictured, width: number, air: readonly Line[]): Line[] {
+function previewLines(preview: SimulationPreview, width: number, spacing: readonly Line[]): Line[] {
   return [
-    ...pictureLines(moment),
-    ...air,
-    ...moment.sentences.flatMap((sentence) => wrapLine([span(` ${sentence}`, 'strong')], width)),
-    ...air,
+    ...pictureLines(preview),
+    ...spacing,
+    ...preview.sentences.flatMap((sentence) => wrapLine([span(` ${sentence}`, 'strong')], width)),
+    ...spacing,
   ];
 }

@@ -2,31 +2,34 @@ import { getTestsState, type Step } from '../../../../grader/index.ts';
 import { countNoun } from '../../../../text/words.ts';
 import type { ResultRecord } from '../../ports.ts';
 
-/** All that the exercise screen says to a learner. */
-export const words = {
-  /** A text that offers a key. While the editor beside has the keyboard, that key alone would land in the file. */
-  withKey: (text: string, isTyping = false) =>
+/** User-facing text for the exercise screen. */
+export const messages = {
+  /**
+   * Adds "Esc, then" to a key prompt while the embedded editor has focus, since the key would
+   * otherwise be typed into the file.
+   */
+  keyPrompt: (text: string, isTyping = false) =>
     isTyping ? text.replace(/\b[a-z](?= to )/, 'Esc, then $&,') : text,
-  notBegun: 'Not started',
+  notStarted: 'Not started',
   howToStart: (file: string, editor: string | null) =>
     editor
       ? `Press e to open ${file} in ${editor}. Every save runs the tests, and the verdict appears here.`
       : `Open ${file} in your editor. Every save runs the tests, and the verdict appears here.`,
   passedSteps: (last: number) =>
     last === 1 ? 'Step 1 passes' : `Steps 1 ${last === 2 ? 'and' : 'to'} ${last} pass`,
-  passedParts: (count: number) => (count === 1 ? '1 group passes' : `${count} groups pass`),
-  groupOfStep: (group: string, { number }: Step, all: number) =>
-    `Step ${number} of ${all}: ${group}`,
-  workedBefore: '(passed before)',
+  passedGroups: (count: number) => (count === 1 ? '1 group passes' : `${count} groups pass`),
+  groupOfStep: (group: string, { number }: Step, total: number) =>
+    `Step ${number} of ${total}: ${group}`,
+  passedBefore: '(passed before)',
   attempt: (count: number) => `attempt ${count}`,
   rulesOfBrief: (rules: string) => `${rules} in the brief (Tab)`,
-  whatHelps: (hasLesson: boolean, hasHint: boolean) =>
+  helpSources: (hasLesson: boolean, hasHint: boolean) =>
     ['the brief (Tab)', hasLesson && 'the lesson (L)', hasHint && 'a hint (h)']
       .filter(Boolean)
       .join(', '),
   grading: 'grading …',
   running: 'Running your code in a small cluster …',
-  /** From the most to the least that can be said. */
+  /** Alternatives, from longest to shortest. */
   howToEdit: (file: string, editor: string | null) =>
     editor
       ? [
@@ -36,7 +39,7 @@ export const words = {
           `Press e to edit in ${editor}. Save to run the tests.`,
         ]
       : [`Open ${file} in your editor. Save to run the tests.`, 'Save your file to run the tests.'],
-  howToEditBeside: [
+  howToEditEmbedded: [
     'Press e to edit and Esc to come back. Save to run the tests.',
     'Press e to edit and Esc to come back.',
   ],
@@ -50,49 +53,50 @@ export const words = {
     hasShell ? `${seed}; reproduce with npx course grade --seed ${seed}` : `${seed}`,
   mustBeMissing: 'nothing (should be absent)',
   isMissing: 'nothing (missing)',
-  morePlaces: (count: number) => `, and ${countNoun(count, 'more place')}`,
+  moreDifferences: (count: number) => `, and ${countNoun(count, 'more place')}`,
   bothValues: 'both values in full',
-  callsLeft: (count: number) => `… ${countNoun(count, 'more call')}; press t to see all`,
+  moreCalls: (count: number) => `… ${countNoun(count, 'more call')}; press t to see all`,
   earlierItems: (count: number) => `… ${countNoun(count, 'earlier item')},`,
-  toldError: 'the error noted above',
+  errorNotedAbove: 'the error noted above',
   earlierCalls: (count: number) => `… ${countNoun(count, 'earlier call')}; press t to see all`,
-  gradedMeanwhile: (points: string) => `Graded: ${points}. Press Esc to see the verdict.`,
-  failsNoMore: 'That test no longer fails.',
+  gradedInBackground: (points: string) => `Graded: ${points}. Press Esc to see the verdict.`,
+  noLongerFails: 'That test no longer fails.',
   replayOf: (test: string) => `Replay of “${test}”`,
-  cameOfIt: 'Result',
+  resultHeading: 'Result',
   waiting: (count: number, step: string) => `${countNoun(count, 'test')} waiting for ${step}`,
   nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. Press e to edit.`,
-  nextPart: (step: string) => `Next, implement ${step}. Press e to edit.`,
-  stepWorks: ({ number, title }: Step, all: number) => `Step ${number} of ${all} passes: ${title}`,
-  stepsWork: (count: number, all: number) => `${count} of ${all} steps pass`,
+  implementNext: (step: string) => `Next, implement ${step}. Press e to edit.`,
+  stepPasses: ({ number, title }: Step, total: number) =>
+    `Step ${number} of ${total} passes: ${title}`,
+  stepsPass: (count: number, total: number) => `${count} of ${total} steps pass`,
   noTestRan: 'no tests ran',
-  brokeToo: (broken: Step, first: Step) =>
+  stepRegressed: (broken: Step, first: Step) =>
     `Step ${broken.number} used to pass but now fails too. Fix step ${first.number} first.`,
   notRun: (count: number) => `${countNoun(count, 'test')} not run`,
   confirmReset: 'Reset to the stub? Your file is backed up; u restores it.',
   wasReset: 'Reset to the stub. Your file was backed up; press u to restore it.',
   wasUndone: 'Your file has been restored.',
-  nothingUndone: 'There was nothing to restore.',
+  nothingToUndo: 'There was nothing to restore.',
   noChanges: "You haven't changed the stub yet.",
   sameAsReference: 'Your file is identical to the solution.',
   advice: (text: string) => `Tip (no points lost): ${text}`,
-  toGuide: 'Press o to see the real code for what you just wrote.',
-  toAnswer: 'Press a to see the answer.',
-  toAddresses: (id: string) =>
+  guidePrompt: 'Press o to see the real code for what you just wrote.',
+  answerPrompt: 'Press a to see the answer.',
+  guideUrlHint: (id: string) =>
     `If a link doesn't open, run npx course guide ${id} to print its URL.`,
   afterPass: 'Press s to see the solution, or d to compare it with yours.',
   next: (title: string) => `Next: ${title} (press ])`,
 } as const;
 
-/** The verdict in a few words. */
-export function headline(record: ResultRecord): string {
+/** Summarizes a verdict in a few words. */
+export function verdictHeadline(record: ResultRecord): string {
   switch (record.status) {
     case 'passed':
       return 'Passed';
     case 'failed':
       if (record.tests.length === 0) return "Your code can't run yet";
       if (getTestsState(record.tests) !== 'waiting') return 'Not passing yet';
-      return passedOf(record) > 0 ? 'Passing so far' : 'Just getting started';
+      return countPassed(record) > 0 ? 'Passing so far' : 'Just getting started';
     case 'timed-out':
       return 'Timed out';
     case 'error':
@@ -102,11 +106,11 @@ export function headline(record: ResultRecord): string {
   }
 }
 
-function passedOf({ tests }: ResultRecord): number {
+function countPassed({ tests }: ResultRecord): number {
   return tests.filter((test) => test.status === 'passed').length;
 }
 
-/** What stopped the whole grading, and what to do about it. */
+/** Explains a problem that stopped the whole grading, and what to do about it. */
 export function problemAdvice(kind: string): string {
   switch (kind) {
     case 'syntax':

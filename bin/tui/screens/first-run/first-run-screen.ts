@@ -33,7 +33,7 @@ export const firstRunScreen: Screen<FirstRunState> = {
   },
   mode: () => 'first-run',
   keyContext: () => ({}),
-  reducers: { 'not-created': (state, { error }) => ({ ...state, trouble: error }) },
+  reducers: { 'not-created': (state, { error }) => ({ ...state, error }) },
   view: { header: () => [[span('course', 'title')], []], body: drawBody },
 };
 
@@ -63,7 +63,7 @@ function textLines(state: FirstRunState, context: ScreenContext, width: number):
     ),
     [],
     ...folderLines(context.workspace, width),
-    ...(state.trouble ? [[], ...wrapLine([span(state.trouble, 'fail')], width)] : []),
+    ...(state.error ? [[], ...wrapLine([span(state.error, 'fail')], width)] : []),
   ];
 }
 

@@ -2,8 +2,8 @@
 export interface FirstRunState {
   readonly kind: 'first-run';
   /** Why it could not be made. */
-  readonly trouble: string | null;
+  readonly error: string | null;
 }
 
 /** The screen as it is when it opens. */
-export const openedFirstRun: FirstRunState = { kind: 'first-run', trouble: null };
+export const openedFirstRun: FirstRunState = { kind: 'first-run', error: null };

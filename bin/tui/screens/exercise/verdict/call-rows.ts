@@ -1,111 +1,125 @@
 import { type CallEntry, chooseCalls, countCalls } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
 import type { TestResult } from '../../../ports.ts';
-import { words } from '../wording.ts';
+import { messages } from '../wording.ts';
 import { wrapValueText } from './label-lines.ts';
 
-type Told = Pick<TestResult, 'did' | 'received' | 'differences'> & { readonly message?: string };
+type CallReport = Pick<TestResult, 'did' | 'received' | 'differences'> & {
+  readonly message?: string;
+};
 
-/** So many rows of a long call tell which one it is. */
-const telling = 3;
+/** This many rows are enough to identify a long call. */
+const minFailedCallRows = 3;
 
-/** Rows of the call that failed: all of them, and those that must be seen. */
+/** Returns how many rows the failing call takes in total, and how many of them must be visible. */
 export function countFailedRows(
   did: readonly string[],
   width: number,
 ): { all: number; needed: number } {
-  const all = rowsOfCalls(splitCalls(did).failed, width).length;
-  return { all, needed: Math.min(telling, all) };
+  const all = renderCalls(splitCalls(did).failed, width).length;
+  return { all, needed: Math.min(minFailedCallRows, all) };
 }
 
 /**
- * What a test did. Earlier calls give way until the one that failed is seen within `room` rows. But its long answer gives way to
- * them, where the failure has told what was received.
+ * Renders a test's calls, dropping earlier ones until the failing call fits in `maxRows`. If the
+ * failure already shows the received value, a long return value is shortened first.
  */
 export function callRows(
-  { did, received, message = '', differences }: Told,
+  { did, received, message = '', differences }: CallReport,
   width: number,
-  room: number,
+  maxRows: number,
 ): Line[] {
   const {
     before,
-    failed: whole,
+    failed: fullFailed,
     after,
-  } = splitCalls(did.map((call) => withoutToldError(call, message)));
-  const isTight = received !== null && rowsOfCalls([...before, ...whole], width).length > room;
+  } = splitCalls(did.map((call) => elideRepeatedError(call, message)));
+  const isTight =
+    received !== null && renderCalls([...before, ...fullFailed], width).length > maxRows;
   const failed = isTight
-    ? whole.map((call) => fromWrongItem(withoutLongAnswer(call, width), differences?.[0]?.at))
-    : whole;
-  const rowsOf = (calls: readonly CallEntry[]) => rowsOfCalls(calls, width);
-  // One row that counts calls is enough.
+    ? fullFailed.map((call) =>
+        skipToDifferingItem(elideLongResult(call, width), differences?.[0]?.at),
+      )
+    : fullFailed;
+  const render = (calls: readonly CallEntry[]) => renderCalls(calls, width);
+  // One row that counts omitted calls is enough.
   const rest = typeof after.at(-1) === 'number' ? after.slice(0, -1) : after;
   for (let first = 0; first <= before.length; first++) {
-    if (first > 0 && first < before.length && !isCallOfTest(before[first]!)) continue;
-    const kept = rowsOf([...before.slice(first), ...failed]);
-    const earlier = earlierRows(before.slice(0, first));
+    if (first > 0 && first < before.length && !isTestCall(before[first]!)) continue;
+    const kept = render([...before.slice(first), ...failed]);
+    const earlier = omittedCallsRows(before.slice(0, first));
     const rows = [...earlier, ...kept];
-    if (rows.length <= room) return [...rows, ...rowsOf(earlier.length > 0 ? rest : after)];
+    if (rows.length <= maxRows) return [...rows, ...render(earlier.length > 0 ? rest : after)];
   }
-  const earlier = earlierRows(before);
-  return [...rowsOf([...failed, ...(earlier.length > 0 ? rest : after)]), ...earlier];
+  const earlier = omittedCallsRows(before);
+  return [...render([...failed, ...(earlier.length > 0 ? rest : after)]), ...earlier];
 }
 
-/** A failure is about the test's last call, and about what threw in the course of it. */
+/**
+ * Splits the calls around the failing part, which is the test's last call plus anything that threw
+ * during it.
+ */
 function splitCalls(did: readonly string[]) {
-  const at = Math.max(0, did.findLastIndex(isCallOfTest));
-  // What a suite says behind that call must not be chosen in its place.
-  const said = did.findIndex((call, i) => i > at && /^[^\s.]/.test(call));
-  const calls = chooseCalls(said < 0 ? did : did.slice(0, said));
-  const last = Math.max(0, calls.findLastIndex(isCallOfTest));
+  const lastCallIndex = Math.max(0, did.findLastIndex(isTestCall));
+  // Sentences that a suite adds after that call must not be selected instead of it.
+  const proseIndex = did.findIndex((call, i) => i > lastCallIndex && /^[^\s.]/.test(call));
+  const calls = chooseCalls(proseIndex < 0 ? did : did.slice(0, proseIndex));
+  const last = Math.max(0, calls.findLastIndex(isTestCall));
   const end = Math.max(last, calls.findLastIndex(hasThrown)) + 1;
   return {
     before: calls.slice(0, last),
     failed: calls.slice(last, end),
-    after: [...calls.slice(end), ...(said < 0 ? [] : chooseCalls(did.slice(said)))],
+    after: [...calls.slice(end), ...(proseIndex < 0 ? [] : chooseCalls(did.slice(proseIndex)))],
   };
 }
 
-function withoutLongAnswer(call: CallEntry, width: number): CallEntry {
+function elideLongResult(call: CallEntry, width: number): CallEntry {
   if (typeof call === 'number' || hasThrown(call)) return call;
-  const [, asked, answer = ''] = /^(.*\)) -> (.*)$/.exec(call) ?? [];
-  return answer.length > width ? `${asked} -> ...` : call;
+  const [, callText, result = ''] = /^(.*\)) -> (.*)$/.exec(call) ?? [];
+  return result.length > width ? `${callText} -> ...` : call;
 }
 
-function withoutToldError(call: string, message: string): string {
+function elideRepeatedError(call: string, message: string): string {
   return call.replace(/(?<=-> threw )\w+: .+/, (error) =>
-    message.includes(`threw ${error}`) ? words.toldError : error,
+    message.includes(`threw ${error}`) ? messages.errorNotedAbove : error,
   );
 }
 
-/** An answer that is a list of objects, one below the other, begins with the one that differs `at` this place. */
-function fromWrongItem(call: CallEntry, at = ''): CallEntry {
+/**
+ * If a call returned a multi-line array of objects, skips the items before the one that differs at
+ * path `at`.
+ */
+function skipToDifferingItem(call: CallEntry, at = ''): CallEntry {
   const index = Number(/^\[(\d+)\]/.exec(at)?.[1] ?? 0);
-  const [, asked, indent, list] = /^(.*?-> \[\n)( +)(\{.*)$/s.exec(String(call)) ?? [];
+  const [, callText, indent, list] = /^(.*?-> \[\n)( +)(\{.*)$/s.exec(String(call)) ?? [];
   const items = list?.split(new RegExp(`\\n${indent}(?=\\S)`)) ?? [];
   if (index === 0 || !items[index]?.startsWith('{')) return call;
   return (
-    asked +
-    [words.earlierItems(index), ...items.slice(index)].map((item) => indent + item).join('\n')
+    callText +
+    [messages.earlierItems(index), ...items.slice(index)].map((item) => indent + item).join('\n')
   );
 }
 
-function rowsOfCalls(calls: readonly CallEntry[], width: number): Line[] {
+function renderCalls(calls: readonly CallEntry[], width: number): Line[] {
   return calls.flatMap((call) =>
     typeof call === 'string'
       ? wrapValueText(call, width)
-      : [[span(words.callsLeft(call), 'muted')]],
+      : [[span(messages.moreCalls(call), 'muted')]],
   );
 }
 
-/** A constructor alone is not worth a row that says it is left out. */
-function earlierRows(calls: readonly CallEntry[]): Line[] {
+/** Returns a row that counts the omitted calls, unless they're all constructors. */
+function omittedCallsRows(calls: readonly CallEntry[]): Line[] {
   if (calls.every((call) => String(call).startsWith('new '))) return [];
   const count = calls.reduce<number>((sum, call) => sum + countCalls(call), 0);
-  return [[span(words.earlierCalls(count), 'muted')]];
+  return [[span(messages.earlierCalls(count), 'muted')]];
 }
 
-/** It begins as code does. Calls by the learner's code are indented, and a suite can add sentences. */
-function isCallOfTest(call: CallEntry): boolean {
+/**
+ * Returns whether an entry is a call made by the test. Calls by the learner's code are indented,
+ * and suites can also add prose.
+ */
+function isTestCall(call: CallEntry): boolean {
   return typeof call === 'string' && /^(new )?[A-Za-z_$][\w$.]*(\(| ->| →| =)/.test(call);
 }
 

@@ -7,7 +7,7 @@ const markDifferences = (line: Line) =>
 const spans = (expected: string, received: string) =>
   compareSpans(expected, received).map(markDifferences);
 
-it('of two short values what differs is marked in both', () => {
+it('highlights the differences in both short values', () => {
   expect(spans('{ revision: 2, deleted: 0 }', '{ revision: 13, deleted: 0 }')).toEqual([
     '{ revision: <2>, deleted: 0 }',
     '{ revision: <13>, deleted: 0 }',
@@ -15,11 +15,11 @@ it('of two short values what differs is marked in both', () => {
   expect(spans('["a"]', '["a", "b"]')).toEqual(['["a"]', '["a"<, "b">]']);
 });
 
-it('values that have nothing in common are not marked', () => {
+it("doesn't highlight values that have nothing in common", () => {
   expect(spans('1', 'undefined')).toEqual(['1', 'undefined']);
 });
 
-it('long values are laid over each other, and what is equal is left out but for its edges', () => {
+it('diffs long values and collapses identical lines, keeping some context', () => {
   const list = (revision: number) =>
     ['[', ...'abcdefg', `  revision: ${revision},`, ...'hijklmn', ']'].join('\n');
   expect(compareLines(list(3), list(2))).toEqual([

@@ -2,42 +2,49 @@ import { diffArrays } from 'diff';
 import type { Line, Span } from '../../../../../text/index.ts';
 import { span } from '../../../../../text/index.ts';
 
-/** A line of two values laid over each other: in both, in one of them, or how many that are in both were left out. */
+/** A line in the diff of two values. `left-out` stands for a run of omitted identical lines. */
 export interface ComparedLine {
   readonly side: 'both' | 'expected' | 'received' | 'left-out';
   readonly text: string;
 }
 
-/** Lines that are in both values and stay around each difference. */
-const context = 2;
+/** The number of unchanged lines to keep around each difference. */
+const contextLines = 2;
 
-/** Two values of several lines each, laid over each other. */
+/** Diffs two multi-line values. */
 export function compareLines(expected: string, received: string): ComparedLine[] {
   const changes = diffArrays(expected.split('\n'), received.split('\n'));
   return changes.flatMap(({ added, removed, value }, index) => {
     if (added) return value.map((text): ComparedLine => ({ side: 'received', text }));
     if (removed) return value.map((text): ComparedLine => ({ side: 'expected', text }));
-    const before = index > 0 ? context : 0;
-    const after = index < changes.length - 1 ? context : 0;
-    return shortenLines(value, before, after);
+    const before = index > 0 ? contextLines : 0;
+    const after = index < changes.length - 1 ? contextLines : 0;
+    return collapseUnchanged(value, before, after);
   });
 }
 
-/** What both have, but for its middle. */
-function shortenLines(lines: readonly string[], before: number, after: number): ComparedLine[] {
+/** Collapses the middle of a run of unchanged lines. */
+function collapseUnchanged(
+  lines: readonly string[],
+  before: number,
+  after: number,
+): ComparedLine[] {
   const both = (text: string): ComparedLine => ({ side: 'both', text });
-  const missing = lines.length - before - after;
-  if (missing < 2) return lines.map(both);
+  const omitted = lines.length - before - after;
+  if (omitted < 2) return lines.map(both);
   return [
     ...lines.slice(0, before).map(both),
-    { side: 'left-out', text: `… ${missing} identical lines …` },
+    { side: 'left-out', text: `… ${omitted} identical lines …` },
     ...lines.slice(lines.length - after).map(both),
   ];
 }
 
-/** Two values of one line each, what differs marked in both; one that has nothing in common is not marked. */
+/**
+ * Highlights the differences between two single-line values. Values with nothing in common aren't
+ * highlighted.
+ */
 export function compareSpans(expected: string, received: string): [Line, Line] {
-  const changes = diffArrays(tokensOf(expected), tokensOf(received));
+  const changes = diffArrays(tokenize(expected), tokenize(received));
   if (!changes.some(({ added, removed }) => !added && !removed))
     return [[span(expected)], [span(received)]];
   const side = (other: 'added' | 'removed') =>
@@ -49,7 +56,7 @@ export function compareSpans(expected: string, received: string): [Line, Line] {
   return [side('added'), side('removed')];
 }
 
-/** Words and numbers whole, everything else letter by letter. */
-function tokensOf(text: string): string[] {
+/** Splits text into whole words and numbers, and single characters otherwise. */
+function tokenize(text: string): string[] {
   return text.match(/[\p{L}\p{N}_]+|[^\p{L}\p{N}_]/gu) ?? [];
 }

@@ -8,8 +8,8 @@ import {
   wrapLine,
 } from '../../../../../text/index.ts';
 import type { FilePlace, TestResult } from '../../../ports.ts';
-import { fileAddress } from '../file-address.ts';
-import { words } from '../wording.ts';
+import { toFileUrl } from '../file-address.ts';
+import { messages } from '../wording.ts';
 import { callRows, countFailedRows } from './call-rows.ts';
 import { cutRows, labelLines, labelWidth, wrapRecordText, wrapValueText } from './label-lines.ts';
 import { ruleRows } from './rule-rows.ts';
@@ -18,69 +18,67 @@ import type { VerdictSetting } from './verdict-setting.ts';
 
 const margin = '    ';
 
-/** Rows that the parts of a failure take at most. */
-interface Shares {
+/** The maximum number of rows for each section of a failure. */
+interface RowBudget {
   readonly rules: number;
-  /** A longer remark stands below the values. */
-  readonly remark: number;
+  /** A note that exceeds this is moved below the values. */
+  readonly note: number;
   readonly values: number;
   readonly code: number;
 }
 
-/** From the most to the least that can be said. */
-const allShares: readonly Shares[] = [
-  { rules: 12, remark: 6, values: 16, code: 6 },
-  { rules: 9, remark: 4, values: 9, code: 3 },
-  { rules: 9, remark: 3, values: 5, code: 2 },
-  { rules: 6, remark: 3, values: 5, code: 2 },
-  { rules: 5, remark: 3, values: 4, code: 2 },
-  { rules: 4, remark: 3, values: 4, code: 2 },
-  { rules: 3, remark: 2, values: 4, code: 1 },
-  { rules: 2, remark: 2, values: 4, code: 1 },
-  { rules: 2, remark: 0, values: 4, code: 1 },
-  { rules: 0, remark: 0, values: leastValueRows, code: 1 },
+/** From the most detailed to the most compact. */
+const rowBudgets: readonly RowBudget[] = [
+  { rules: 12, note: 6, values: 16, code: 6 },
+  { rules: 9, note: 4, values: 9, code: 3 },
+  { rules: 9, note: 3, values: 5, code: 2 },
+  { rules: 6, note: 3, values: 5, code: 2 },
+  { rules: 5, note: 3, values: 4, code: 2 },
+  { rules: 4, note: 3, values: 4, code: 2 },
+  { rules: 3, note: 2, values: 4, code: 1 },
+  { rules: 2, note: 2, values: 4, code: 1 },
+  { rules: 2, note: 0, values: 4, code: 1 },
+  { rules: 0, note: 0, values: leastValueRows, code: 1 },
 ];
 
 /**
- * A failure unfolded: its cause or its rule, the remark, what differs or where it threw, then what the test did. `room` rows of
- * it are seen, and the parts get shorter until the call that failed is among them.
+ * Renders an expanded failure: its cause or rule, the note, the differing values or where it threw,
+ * and the test's calls. Sections shrink until the failing call is within the first `visibleRows`
+ * rows.
  */
 export function failureLines(
   test: TestResult,
   parts: FailureParts,
   setting: VerdictSetting,
-  room: number,
+  visibleRows: number,
 ): Line[] {
   const width = setting.width - margin.length - labelWidth;
   const { all, needed } = countFailedRows(test.did, width);
   const values = fitValues(test, width);
-  const fits = (...rows: Line[][]) => rows.flat().length + needed <= room;
-  const choose = (mostPlaces: number) => {
-    const layouts = allShares.map((shares) =>
-      layOutGist(test, parts, values(shares.values, mostPlaces), setting, shares),
+  const fits = (...rows: Line[][]) => rows.flat().length + needed <= visibleRows;
+  const chooseLayout = (maxDifferences: number) => {
+    const layouts = rowBudgets.map((budget) =>
+      layOutSummary(test, parts, values(budget.values, maxDifferences), setting, budget),
     );
     return (
-      layouts.slice(0, -1).find(({ gist, remark }) => fits(gist, remark)) ??
-      layouts.find(({ gist }) => fits(gist)) ??
+      layouts.slice(0, -1).find(({ summary, note }) => fits(summary, note)) ??
+      layouts.find(({ summary }) => fits(summary)) ??
       layouts.at(-1)!
     );
   };
-  const roomy = choose(Infinity);
-  // The input of the call says more than a second difference does.
-  const hidesInput = all > needed && roomy.gist.length + all > room;
-  const { gist, remark } = hidesInput ? choose(1) : roomy;
-  const inputs = [
-    remark,
-    labelLines('input', parts.input ? wrapValueText(parts.input, width) : []),
-  ];
-  const seen = inputs.filter((_, i) => fits(gist, ...inputs.slice(0, i + 1))).length;
-  const above = [...gist, ...inputs.slice(0, seen).flat()];
-  const help = words.whatHelps(setting.hasLesson, setting.hinted.has(test.group));
-  const seed = test.seed === null ? '' : words.seed(test.seed, !setting.noShell);
+  const fullLayout = chooseLayout(Infinity);
+  // The failing call's input is more useful than a second difference.
+  const hidesInput = all > needed && fullLayout.summary.length + all > visibleRows;
+  const { summary, note } = hidesInput ? chooseLayout(1) : fullLayout;
+  const inputs = [note, labelLines('input', parts.input ? wrapValueText(parts.input, width) : [])];
+  const visibleInputs = inputs.filter((_, i) => fits(summary, ...inputs.slice(0, i + 1))).length;
+  const above = [...summary, ...inputs.slice(0, visibleInputs).flat()];
+  const help = messages.helpSources(setting.hasLesson, setting.hinted.has(test.group));
+  const seed = test.seed === null ? '' : messages.seed(test.seed, !setting.noShell);
   const lines = [
     ...above,
-    ...labelLines('calls', callRows(test, width, room - above.length)),
-    ...inputs.slice(seen).flat(),
+    ...labelLines('calls', callRows(test, width, visibleRows - above.length)),
+    ...inputs.slice(visibleInputs).flat(),
     ...labelLines('your log', wrapRecordText(test.output, width)),
     ...labelLines('seed', wrapRecordText(seed, width)),
     ...labelLines('help', wrapRecordText(help, width), 'muted'),
@@ -88,55 +86,61 @@ export function failureLines(
   return indentLines(lines, margin);
 }
 
-/** What stands before the calls in any case, and the remark if it is too long for that. */
-function layOutGist(
+/**
+ * Lays out the summary that always precedes the calls. The note is returned separately if it's too
+ * long to be part of it.
+ */
+function layOutSummary(
   test: TestResult,
   parts: FailureParts,
   values: readonly Line[],
   setting: VerdictSetting,
-  shares: Shares,
-): { gist: Line[]; remark: Line[] } {
+  budget: RowBudget,
+): { summary: Line[]; note: Line[] } {
   const width = setting.width - margin.length - labelWidth;
-  const remark = labelLines('note', wrapRecordText(parts.note, width));
-  // Without values, the remark is all that says what went wrong.
-  const isAbove = values.length === 0 || remark.length <= shares.remark;
-  const gist = [
+  const note = labelLines('note', wrapRecordText(parts.note, width));
+  // Without values, the note is the only explanation of the failure.
+  const isNoteInSummary = values.length === 0 || note.length <= budget.note;
+  const summary = [
     ...(parts.cause ? wrapLine(meaning(markCode(parts.cause), 'strong'), width + labelWidth) : []),
-    ...ruleRows(parts, width, shares.rules),
-    ...(isAbove ? remark : []),
+    ...ruleRows(parts, width, budget.rules),
+    ...(isNoteInSummary ? note : []),
     ...values,
-    ...labelLines('at', placeRows(test, setting, width, shares.code)),
+    ...labelLines('at', locationRows(test, setting, width, budget.code)),
   ];
-  return { gist, remark: isAbove ? [] : remark };
+  return { summary, note: isNoteInSummary ? [] : note };
 }
 
-/** Both values of a failure as a whole; no rows where the failure has told them. */
-export function wholeValueLines(test: TestResult, setting: VerdictSetting): Line[] {
+/**
+ * Renders the expected and received values in full. Returns no rows if the failure already shows
+ * them.
+ */
+export function fullValueLines(test: TestResult, setting: VerdictSetting): Line[] {
   const width = setting.width - margin.length - labelWidth;
   return indentLines(moreValueRows(test, width), margin);
 }
 
-/** The place, and the learner's own line there. */
-function placeRows(
+/** Renders the failure's location and quotes the learner's code there. */
+function locationRows(
   { at, code, calledFrom }: TestResult,
   setting: VerdictSetting,
   width: number,
-  most: number,
+  maxRows: number,
 ): Line[] {
   if (!at) return [];
   const quoted = wrapRecordText(code ? addLineNumbers(code, at.line) : '', width);
-  const place = [placeSpan(at, setting), { text: formatCallers(calledFrom) }];
+  const location = [locationLink(at, setting), { text: formatCallers(calledFrom) }];
   return [
-    ...(calledFrom ? wrapLine(place, width) : [place.slice(0, 1)]),
-    ...cutRows(quoted, most, width),
+    ...(calledFrom ? wrapLine(location, width) : [location.slice(0, 1)]),
+    ...cutRows(quoted, maxRows, width),
   ];
 }
 
-/** A place in the learner's file, as a link that terminals open. */
-export function placeSpan(at: FilePlace, setting: Pick<VerdictSetting, 'pathOf'>): Span {
+/** Renders a location in the learner's file as a terminal hyperlink. */
+export function locationLink(at: FilePlace, setting: Pick<VerdictSetting, 'pathOf'>): Span {
   return {
     text: `${at.file}:${at.line}:${at.column}`,
     as: ['link'],
-    href: fileAddress(setting.pathOf(at.file)),
+    href: toFileUrl(setting.pathOf(at.file)),
   };
 }

@@ -11,7 +11,7 @@ import { widthOf } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { playsEarly } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
-import { words } from '../wording.ts';
+import { messages } from '../wording.ts';
 import type { VerdictSetting } from './verdict-setting.ts';
 
 /** A group in one line. */
@@ -34,8 +34,8 @@ interface KeyContext {
 }
 
 /** Whether `w` is worth a word before the pass. An exercise that has a picture shows its code at work already. */
-export function offersScene({ showing, picture }: VerdictSetting): boolean {
-  return playsEarly(showing) && !picture;
+export function offersScene({ showing, preview }: VerdictSetting): boolean {
+  return playsEarly(showing) && !preview;
 }
 
 /** Beside a failure, groups take little room and have no numbers. Those that have passed before it share one note. */
@@ -43,17 +43,17 @@ export function notesBesideFailure(record: ResultRecord, setting: VerdictSetting
   const notes = listGroupPoints(record, setting.points).map(({ group }) => {
     const standing = getTestsState(record.tests.filter((test) => test.group === group));
     const step = setting.steps.find(({ groups }) => groups.includes(group));
-    const title = step ? words.groupOfStep(group, step, setting.steps.length) : group;
+    const title = step ? messages.groupOfStep(group, step, setting.steps.length) : group;
     const broke = standing === 'wrong' && step?.state === 'broken';
-    return { group, standing, title, text: broke ? ` ${words.workedBefore}` : '' };
+    return { group, standing, title, text: broke ? ` ${messages.passedBefore}` : '' };
   });
   const passed = notes.findIndex(({ standing }) => standing !== 'passed');
   if (passed < 1) return notes;
   const steps = setting.steps.findIndex(({ state }) => state !== 'works');
-  const title = steps > 0 ? words.passedSteps(steps) : words.passedParts(passed);
+  const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passed);
   const text =
     steps > 0 && offersScene(setting)
-      ? ` ${words.withKey(sceneWords.soFar, setting.isTyping)}`
+      ? ` ${messages.keyPrompt(sceneWords.soFar, setting.isTyping)}`
       : '';
   return [{ ...notes[0]!, title, text }, ...notes.slice(passed)];
 }

@@ -1,16 +1,16 @@
 import { getAwaitedStep, isFailure, splitFailure } from '../../../../../grader/index.ts';
 import { indentLines, type Line, span, wrapLine } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
-import { words } from '../wording.ts';
-import { failureLines, wholeValueLines } from './failure-lines.ts';
-import type { Folds } from './fold-page.ts';
+import { messages } from '../wording.ts';
+import { failureLines, fullValueLines } from './failure-lines.ts';
+import type { FoldState } from './fold-page.ts';
 import {
   countRows,
   type Fold,
   firstFailure,
-  foldSign,
-  groupFold,
-  valuesFold,
+  foldMarker,
+  groupFoldId,
+  valuesFoldId,
 } from './fold-page.ts';
 import { type GroupNote, groupNotes, notesBesideFailure } from './group-notes.ts';
 import type { VerdictSetting } from './verdict-setting.ts';
@@ -18,7 +18,7 @@ import type { VerdictSetting } from './verdict-setting.ts';
 /** A line for each group; below it, once it is unfolded, its tests that did not pass. `room` says how many rows of this are seen. */
 export function groupParts(
   record: ResultRecord,
-  folds: Folds,
+  folds: FoldState,
   setting: VerdictSetting,
   room: number,
 ): Fold[] {
@@ -29,7 +29,7 @@ export function groupParts(
   const roomFor = (test: TestResult) => (test === first ? room - countRows(parts) : setting.height);
   for (const note of first ? notesBesideFailure(record, setting) : groupNotes(record, setting)) {
     const tests = record.tests.filter((test) => test.group === note.group);
-    const open = note.standing !== 'passed' && folds.unfolded.includes(groupFold(note.group));
+    const open = note.standing !== 'passed' && folds.expanded.includes(groupFoldId(note.group));
     parts.push(groupHead(note, open));
     if (!open) continue;
     for (const test of tests.filter(isFailure))
@@ -41,7 +41,7 @@ export function groupParts(
 
 function groupHead(note: GroupNote, open: boolean): Fold {
   if (note.standing === 'passed') return { id: null, lines: [[span('  '), ...groupLine(note)]] };
-  return { id: groupFold(note.group), lines: [[foldSign(open), ...groupLine(note)]] };
+  return { id: groupFoldId(note.group), lines: [[foldMarker(open), ...groupLine(note)]] };
 }
 
 const signs = {
@@ -58,14 +58,14 @@ function groupLine({ standing, title, text }: GroupNote): Line {
 /** Who waits for which step, and how many were not run. */
 function idleTexts(tests: readonly TestResult[]): string[] {
   const idle = tests.filter((test) => test.status === 'not-run').length;
-  return [...waitingTexts(tests), ...(idle > 0 ? [words.notRun(idle)] : [])];
+  return [...waitingTexts(tests), ...(idle > 0 ? [messages.notRun(idle)] : [])];
 }
 
 /** `2 tests wait for step 4: deleteRange`, one line a step. */
 function waitingTexts(tests: readonly TestResult[]): string[] {
   const steps = tests.flatMap((test) => getAwaitedStep(test) ?? []);
   return [...new Set(steps)].map((step) =>
-    words.waiting(steps.filter((other) => other === step).length, step),
+    messages.waiting(steps.filter((other) => other === step).length, step),
   );
 }
 
@@ -77,21 +77,26 @@ function quietParts(texts: readonly string[], { width }: VerdictSetting): Fold[]
 }
 
 /** A failure, and below it both values as a whole where they say more. */
-function foldsOf(test: TestResult, folds: Folds, setting: VerdictSetting, room: number): Fold[] {
-  const open = folds.unfolded.includes(test.id);
+function foldsOf(
+  test: TestResult,
+  folds: FoldState,
+  setting: VerdictSetting,
+  room: number,
+): Fold[] {
+  const open = folds.expanded.includes(test.id);
   const parts = splitFailure(test, setting.rules);
   const sign = span(test.status === 'timed-out' ? '◷ ' : '✗ ', 'fail');
   const name = wrapLine([span(parts.name)], setting.width - 6);
-  const head = indentLines(name, [span('  '), foldSign(open), sign]);
+  const head = indentLines(name, [span('  '), foldMarker(open), sign]);
   if (!open) return [{ id: test.id, lines: head }];
   const lines = [...head, ...failureLines(test, parts, setting, room - head.length)];
-  const values = wholeValueLines(test, setting);
+  const values = fullValueLines(test, setting);
   if (values.length === 0) return [{ id: test.id, lines: [...lines, []] }];
-  return [{ id: test.id, lines }, valuesPart(valuesFold(test.id), values, folds)];
+  return [{ id: test.id, lines }, valuesPart(valuesFoldId(test.id), values, folds)];
 }
 
-function valuesPart(id: string, values: readonly Line[], { unfolded }: Folds): Fold {
-  const open = unfolded.includes(id);
-  const head = [span('    '), foldSign(open), span(words.bothValues, 'muted')];
+function valuesPart(id: string, values: readonly Line[], { expanded }: FoldState): Fold {
+  const open = expanded.includes(id);
+  const head = [span('    '), foldMarker(open), span(messages.bothValues, 'muted')];
   return { id, lines: [head, ...(open ? values : []), []] };
 }

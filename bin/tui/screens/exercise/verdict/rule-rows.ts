@@ -1,6 +1,6 @@
 import { type FailureParts, formatRuleNumbers, type Rule } from '../../../../../grader/index.ts';
 import { type Line, line, markCode, wrapLine } from '../../../../../text/index.ts';
-import { words } from '../wording.ts';
+import { messages } from '../wording.ts';
 import { cutRows, labelLines } from './label-lines.ts';
 
 /** The rules of a failure in `most` rows: the nearest ones whole, the others by their numbers. Only the first one is ever cut. */
@@ -14,7 +14,10 @@ export function ruleRows(
   const nameOthers = (quoted: readonly Rule[]) => {
     const others = rules.filter((rule) => !quoted.includes(rule));
     if (others.length === 0) return [];
-    return labelLines('see', wrapLine(line(words.rulesOfBrief(formatRuleNumbers(others))), width));
+    return labelLines(
+      'see',
+      wrapLine(line(messages.rulesOfBrief(formatRuleNumbers(others))), width),
+    );
   };
   for (let count = mostRelevant.length; count > 0; count--) {
     const quoted = rules.filter((rule) => mostRelevant.slice(0, count).includes(rule));

@@ -5,7 +5,7 @@ import {
 } from '../../../../../grader/index.ts';
 import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
-import { words } from '../wording.ts';
+import { messages } from '../wording.ts';
 import { compareLines, compareSpans } from './difference.ts';
 import {
   cutRows,
@@ -43,11 +43,14 @@ export function fitValues(test: TestResult, width: number): Fit {
 
 /** One place, and how many `more` there are that are not told. */
 function fitPlace({ at, expected, received }: Difference, width: number) {
-  const rows = wrapBoth(expected ?? words.mustBeMissing, received ?? words.isMissing, width, {
+  const rows = wrapBoth(expected ?? messages.mustBeMissing, received ?? messages.isMissing, width, {
     marks: expected !== null && received !== null,
   });
   return (most: number, more: number): Line[] => {
-    const place = [span(at, 'strong'), span(more > 0 ? words.morePlaces(more) : '', 'muted')];
+    const place = [
+      span(at, 'strong'),
+      span(more > 0 ? messages.moreDifferences(more) : '', 'muted'),
+    ];
     return [
       ...labelLines('differs', at || more > 0 ? wrapLine(place, width) : []),
       ...pairRows(rows, width, most),

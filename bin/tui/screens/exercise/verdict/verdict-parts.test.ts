@@ -3,7 +3,7 @@ import { evaluateSteps, getExerciseSteps, parseRules } from '../../../../../grad
 import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
-import { foldsOf } from '../exercise-state.ts';
+import { initialFolds } from '../exercise-state.ts';
 import { typeNoteRows } from './type-note.ts';
 import { verdictParts } from './verdict-parts.ts';
 
@@ -46,7 +46,7 @@ const rules = parseRules('**Delete**\n\n1. `delete` counts the keys.\n2. It keep
 
 function screen(height: number, changes: Partial<TestResult> = {}, worked: string[] = []) {
   const changed = { ...record, tests: tests.with(2, { ...tests[2]!, ...changes }) };
-  const parts = verdictParts(changed, foldsOf(changed), {
+  const parts = verdictParts(changed, initialFolds(changed), {
     width: 74,
     height,
     showing: 'scene',
@@ -56,7 +56,7 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
     hasLesson: false,
     hinted: new Set(),
     steps: evaluateSteps(getExerciseSteps({ points }), tests, worked),
-    picture: null,
+    preview: null,
     pathOf: (file) => file,
   });
   return parts.flatMap(({ lines }) => lines.map(plainText)).slice(0, height - typeNoteRows);

@@ -17,16 +17,16 @@ import {
 import type { ResultRecord } from '../../../ports.ts';
 import { invitationLines } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
-import { stepAtHand } from '../step-at-hand.ts';
+import { getFocusedStep } from '../step-at-hand.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
-import { headline, problemAdvice, words } from '../wording.ts';
-import { placeSpan } from './failure-lines.ts';
-import type { Folds } from './fold-page.ts';
+import { messages, problemAdvice, verdictHeadline } from '../wording.ts';
+import { locationLink } from './failure-lines.ts';
+import type { FoldState } from './fold-page.ts';
 import {
   countRows,
   type Fold,
   firstFailure,
-  foldSign,
+  foldMarker,
   outputId,
   typeErrorsId,
 } from './fold-page.ts';
@@ -38,11 +38,15 @@ import { typeNoteRows } from './type-note.ts';
 import type { VerdictSetting } from './verdict-setting.ts';
 
 /** The whole verdict, part by part, top down. Type errors come late, so they are last. */
-export function verdictParts(record: ResultRecord, folds: Folds, setting: VerdictSetting): Fold[] {
-  const { picture, width, height } = setting;
+export function verdictParts(
+  record: ResultRecord,
+  folds: FoldState,
+  setting: VerdictSetting,
+): Fold[] {
+  const { preview, width, height } = setting;
   const fails = firstFailure(record) !== undefined;
   const above = [
-    ...(picture ? [{ id: null, lines: warmUpLines(picture, width, fails) }] : []),
+    ...(preview ? [{ id: null, lines: warmUpLines(preview, width, fails) }] : []),
     { id: null, lines: headLines(record, setting) },
     ...(fails ? [] : [air]),
     ...problemPart(record, setting),
@@ -66,10 +70,10 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   const texts = [
     ...(passed ? [span(sceneWords.passes[showing].works)] : []),
     ...(passed && setting.milestone ? [span(setting.milestone, 'pass', 'strong')] : []),
-    ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
-    ...(next ? [span(words.withKey(next, isTyping))] : []),
+    ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
+    ...(next ? [span(messages.keyPrompt(next, isTyping))] : []),
     ...(next && invitesEarly(record, setting)
-      ? [span(words.withKey(sceneWords.early, isTyping), 'accent')]
+      ? [span(messages.keyPrompt(sceneWords.early, isTyping), 'accent')]
       : []),
   ];
   return [
@@ -81,21 +85,21 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
 
 /** A step has just begun to work. */
 function invitesEarly(record: ResultRecord, setting: VerdictSetting): boolean {
-  const front = stepAtHand({ record, steps: setting.steps });
+  const front = getFocusedStep({ record, steps: setting.steps });
   return offersScene(setting) && (front?.number ?? 0) > 1;
 }
 
 function afterPassLines(setting: VerdictSetting): Line[] {
-  const { width, showing, spoken, picture, noShell, isTyping } = setting;
-  const title = words.withKey(sceneWords.invitation, isTyping);
+  const { width, showing, spoken, preview, noShell, isTyping } = setting;
+  const title = messages.keyPrompt(sceneWords.invitation, isTyping);
   const invitation = invitationLines(title, showing, width, spoken, noShell);
-  const keys = line(words.withKey(words.afterPass, isTyping), 'muted');
+  const keys = line(messages.keyPrompt(messages.afterPass, isTyping), 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
-  const offer = clickable(line(words.withKey(words.toGuide, isTyping)), { key: 'o' });
+  const offer = clickable(line(messages.keyPrompt(messages.guidePrompt, isTyping)), { key: 'o' });
   const guide = setting.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
   // Below a picture, there is no room for air.
   return [
-    ...(picture || invitation.length === 0 ? [] : [[]]),
+    ...(preview || invitation.length === 0 ? [] : [[]]),
     ...invitation,
     ...guide,
     ...solution,
@@ -104,32 +108,32 @@ function afterPassLines(setting: VerdictSetting): Line[] {
 
 function nextText({ tests }: ResultRecord, steps: readonly EvaluatedStep[]): string | null {
   const front = getCurrentStep(steps);
-  if (front) return words.nextStep(front);
+  if (front) return messages.nextStep(front);
   const next = findNextStep(tests);
-  return next && words.nextPart(next);
+  return next && messages.implementNext(next);
 }
 
 /** What has just begun to work, or what broke further on. A failure in the step at hand needs no title: the row of its step is one. */
 function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line[] {
   const whole = (): Line => {
     const [sign, look] = signOfRecord(record);
-    return [span(`${sign} `, look), span(headline(record), look, 'strong')];
+    return [span(`${sign} `, look), span(verdictHeadline(record), look, 'strong')];
   };
-  const front = stepAtHand({ record, steps });
+  const front = getFocusedStep({ record, steps });
   if (!front || record.status !== 'failed') return [whole()];
   if (front.state === 'broken') return [];
   const later = steps.find(({ state }) => state === 'broken');
-  if (later) return [line(`✗ ${words.brokeToo(later, front)}`, 'fail')];
+  if (later) return [line(`✗ ${messages.stepRegressed(later, front)}`, 'fail')];
   if (getTestsState(record.tests) !== 'waiting') return [];
   const last = steps[front.number - 2];
-  return [last ? line(`✓ ${words.stepWorks(last, steps.length)}`, 'pass', 'strong') : whole()];
+  return [last ? line(`✓ ${messages.stepPasses(last, steps.length)}`, 'pass', 'strong') : whole()];
 }
 
 function problemPart({ problem }: ResultRecord, setting: VerdictSetting): Fold[] {
   if (!problem) return [];
   const { code } = problem;
   const quoted = code && problem.at ? addLineNumbers(code, problem.at.line).split('\n') : [];
-  const at = problem.at ? [[span('at  ', 'muted'), placeSpan(problem.at, setting)]] : [];
+  const at = problem.at ? [[span('at  ', 'muted'), locationLink(problem.at, setting)]] : [];
   const lines = [
     ...wrapLine([span(problemAdvice(problem.kind), 'strong')], setting.width - 2),
     ...wrapLine([span(problem.message)], setting.width - 2),
@@ -144,7 +148,7 @@ function problemPart({ problem }: ResultRecord, setting: VerdictSetting): Fold[]
 function printedLines(output: string, width: number): Line[] {
   const rows = output.trimEnd().split('\n').slice(-10);
   return [
-    [span(words.printedBefore, 'muted')],
+    [span(messages.printedBefore, 'muted')],
     ...indentLines(
       rows.flatMap((row) => wrapLine([span(row)], width)),
       '  ',
@@ -154,24 +158,24 @@ function printedLines(output: string, width: number): Line[] {
 
 function typeErrorPart(
   { typeErrors }: ResultRecord,
-  folds: Folds,
+  folds: FoldState,
   setting: VerdictSetting,
 ): Fold[] {
   if (!typeErrors?.length) return [];
-  const open = folds.unfolded.includes(typeErrorsId);
-  const head = [foldSign(open), span(words.typeErrors(typeErrors.length))];
+  const open = folds.expanded.includes(typeErrorsId);
+  const head = [foldMarker(open), span(messages.typeErrors(typeErrors.length))];
   const lines = typeErrors.flatMap(({ at, message }) => [
-    [span('    '), placeSpan(at, setting)],
+    [span('    '), locationLink(at, setting)],
     ...indentLines(wrapLine([span(message)], setting.width - 6), '      '),
   ]);
   return [{ id: typeErrorsId, lines: open ? [head, ...lines] : [head] }];
 }
 
-function outputPart({ tests }: ResultRecord, folds: Folds, setting: VerdictSetting): Fold[] {
+function outputPart({ tests }: ResultRecord, folds: FoldState, setting: VerdictSetting): Fold[] {
   const printing = tests.filter((test) => test.output);
   if (printing.length === 0) return [];
-  const open = folds.unfolded.includes(outputId);
-  const head = [foldSign(open), span(words.printed(printing.length))];
+  const open = folds.expanded.includes(outputId);
+  const head = [foldMarker(open), span(messages.printed(printing.length))];
   const lines = printing.flatMap((test) => [
     ...indentLines(wrapLine([span(test.name, 'muted')], setting.width - 4), '    '),
     ...indentLines(wrapRecordText(test.output, setting.width - 6), '      '),

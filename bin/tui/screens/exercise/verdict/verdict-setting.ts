@@ -1,6 +1,6 @@
 import type { EvaluatedStep, Rule } from '../../../../../grader/index.ts';
 import type { Showing } from '../../scene/watch-key.ts';
-import type { Pictured } from '../exercise-state.ts';
+import type { SimulationPreview } from '../exercise-state.ts';
 
 /** What the drawing of a verdict depends on beside the record. */
 export interface VerdictSetting {
@@ -30,7 +30,7 @@ export interface VerdictSetting {
   /** How each step stands; empty where no test ran. */
   readonly steps: readonly EvaluatedStep[];
   /** What the learner's file does, where the exercise shows that. */
-  readonly picture: Pictured | null;
+  readonly preview: SimulationPreview | null;
   /** Absolute path of a file of the workspace. */
   readonly pathOf: (file: string) => string;
 }
