@@ -1,5 +1,5 @@
 import type { Goal, MachineAction, Place, Position, SimulationInput } from '../ports.ts';
-import type { EditTarget } from '../screens/exercise/place-to-edit.ts';
+import type { EditTarget } from '../screens/exercise/edit-target.ts';
 
 /** What the pure state wants done outside: on disk, in a process, by the terminal. */
 export type Effect =

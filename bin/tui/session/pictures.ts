@@ -1,5 +1,5 @@
 import type { Ports, SimulationMoment } from '../ports.ts';
-import { startsWithPreview } from '../screens/exercise/starts-with-picture.ts';
+import { startsWithPreview } from '../screens/exercise/starts-with-preview.ts';
 import type { Action } from './action.ts';
 import { troubleText } from './trouble.ts';
 

@@ -6,7 +6,7 @@ import { positionAt } from '../../text/page.ts';
 import { type SearchAction, seekWords } from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseAction, type ExerciseState, exerciseReducer } from './exercise-state.ts';
-import { getFocusedStep } from './step-at-hand.ts';
+import { getFocusedStep } from './focused-step.ts';
 
 export function searchBrief(
   state: ExerciseState,

@@ -12,8 +12,8 @@ import { matchesIn } from '../../text/search.ts';
 import { showingOf, type WatchFacts } from '../scene/watch-key.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
-import { findGroupWithoutHints } from './hint-ladder.ts';
-import { getGroupHints } from './sheet-blocks.ts';
+import { getGroupHints } from './overlay-blocks.ts';
+import { findGroupWithoutHints } from './show-next-hint.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
 

@@ -17,12 +17,12 @@ import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { openedTypes } from '../types/types-state.ts';
 import { applyBriefAction, searchBrief } from './brief-reading.ts';
+import { getEditTarget } from './edit-target.ts';
 import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseState, exerciseReducer, showGradingIndicator } from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';
-import { showNextHint } from './hint-ladder.ts';
-import { getEditTarget } from './place-to-edit.ts';
+import { showNextHint } from './show-next-hint.ts';
 import { messages } from './wording.ts';
 
 type ExerciseKey = KeyBinding<ExerciseState, ExerciseKeyContext>;

@@ -10,7 +10,7 @@ import { rememberLast } from '../../text/remember-last.ts';
 import { type Showing, showingOf } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
-import { overlayBlocks } from './sheet-blocks.ts';
+import { overlayBlocks } from './overlay-blocks.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
 import { typeNote } from './verdict/type-note.ts';

@@ -2,6 +2,7 @@ import type { ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { Reducers } from '../screen.ts';
 import { applyPendingSearch, scrollToCurrentStep } from './brief-reading.ts';
+import { evaluateBySteps } from './evaluate-by-steps.ts';
 import { exercisePages } from './exercise-pages.ts';
 import {
   createExerciseState,
@@ -11,9 +12,8 @@ import {
   type SimulationPreview,
   showGradingIndicator,
 } from './exercise-state.ts';
-import { evaluateBySteps } from './record-by-steps.ts';
-import { startsWithPreview } from './starts-with-picture.ts';
-import { getFocusedStep } from './step-at-hand.ts';
+import { getFocusedStep } from './focused-step.ts';
+import { startsWithPreview } from './starts-with-preview.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { foldHasFailure, scrollToFailure } from './verdict/fold-page.ts';
 

@@ -5,9 +5,9 @@ import { applyPendingSearch, searchBrief } from './brief-reading.ts';
 import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-key-context.ts';
 import { confirmResetKeys, exerciseKeys, overlayKeys } from './exercise-keys.ts';
 import { exerciseMouse } from './exercise-mouse.ts';
-import { exerciseView } from './exercise-picture.ts';
 import { exerciseReducers } from './exercise-reducers.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
+import { exerciseView } from './exercise-view.ts';
 
 type ExerciseMode = 'exercise' | 'sheet' | 'confirm' | 'search';
 

@@ -8,7 +8,7 @@ import {
   wrapLine,
 } from '../../../../../text/index.ts';
 import type { FilePlace, TestResult } from '../../../ports.ts';
-import { toFileUrl } from '../file-address.ts';
+import { toFileUrl } from '../file-url.ts';
 import { messages } from '../wording.ts';
 import { callRows, countFailedRows } from './call-rows.ts';
 import { cutRows, labelLines, labelWidth, wrapRecordText, wrapValueText } from './label-lines.ts';

@@ -17,7 +17,7 @@ import {
 import type { ResultRecord } from '../../../ports.ts';
 import { invitationLines } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
-import { getFocusedStep } from '../step-at-hand.ts';
+import { getFocusedStep } from '../focused-step.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
 import { messages, problemAdvice, verdictHeadline } from '../wording.ts';
 import { locationLink } from './failure-lines.ts';

@@ -3,7 +3,7 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { exerciseProgress } from '../../session/world.ts';
 import type { ExerciseState } from './exercise-state.ts';
-import { getGroupHints } from './sheet-blocks.ts';
+import { getGroupHints } from './overlay-blocks.ts';
 import { groupFoldId, isSelected } from './verdict/fold-page.ts';
 
 /**
