@@ -80,7 +80,7 @@ function readNames(attributes: DerValue | undefined): SubjectName[] {
   const names = extensions.find(([type]) => hasOid(type, oids.alternativeNames))?.at(-1);
   return children(names && readDer(names.content)[0]).map(({ tag, raw }) => ({
     type: nameTypes[tag] ?? 'other',
-    whole: raw,
+    raw,
   }));
 }
 

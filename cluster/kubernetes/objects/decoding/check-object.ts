@@ -22,18 +22,18 @@ export function checkObject(
   object: JsonObject,
   type: ApiType | undefined,
   validation: FieldValidation,
-  repeated: DecodeContext['repeated'] = new Map(),
+  duplicateKeys: DecodeContext['duplicateKeys'] = new Map(),
 ): DecodedObject {
-  const complaints = new Set<string>();
-  const reading = { repeated, complaints };
-  const decoded = type ? readObject(object, type, reading) : readCustomObject(object, reading);
-  if (validation === 'Strict' && complaints.size > 0)
-    throw new Error(`strict decoding error: ${[...complaints].join(', ')}`);
-  return { object: decoded, warnings: validation === 'Warn' ? [...complaints] : [] };
+  const strictErrors = new Set<string>();
+  const context = { duplicateKeys, strictErrors };
+  const decoded = type ? readObject(object, type, context) : readCustomObject(object, context);
+  if (validation === 'Strict' && strictErrors.size > 0)
+    throw new Error(`strict decoding error: ${[...strictErrors].join(', ')}`);
+  return { object: decoded, warnings: validation === 'Warn' ? [...strictErrors] : [] };
 }
 
 const metadataOnlyType = findKindType('v1', 'PartialObjectMetadata')!;
 
-function readCustomObject({ metadata, ...fields }: JsonObject, reading: DecodeContext): JsonObject {
-  return { ...fields, ...readObject({ metadata }, metadataOnlyType, reading) };
+function readCustomObject({ metadata, ...fields }: JsonObject, context: DecodeContext): JsonObject {
+  return { ...fields, ...readObject({ metadata }, metadataOnlyType, context) };
 }

@@ -37,7 +37,7 @@ export function decodeObject(request: ObjectRequest, type: ApiType | undefined):
     () => {
       const sentType = findSentType(typeMeta, type);
       const fields = { ...parsed.read(sentType), ...typeMeta };
-      return checkObject(fields, sentType, validation, parsed.repeated);
+      return checkObject(fields, sentType, validation, parsed.duplicateKeys);
     },
     (reason) => {
       const version = JSON.stringify(versionOf(typeMeta.apiVersion));

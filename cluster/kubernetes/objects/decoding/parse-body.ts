@@ -10,7 +10,7 @@ export interface ParsedBody {
   /** Empty if the client didn't set it. */
   readonly apiVersion: string;
   readonly kind: string;
-  readonly repeated: ReadonlyMap<object, readonly string[]>;
+  readonly duplicateKeys: ReadonlyMap<object, readonly string[]>;
   /** Decodes the rest of the body. Protobuf requires a type. */
   readonly read: (type: ApiType | undefined) => JsonObject;
 }
@@ -36,14 +36,14 @@ export function parseBody(contentType: string, body: string): ParsedBody {
 /** Upstream: apimachinery pkg/runtime/serializer/json/meta.go. */
 function parseJsonBody(body: string): ParsedBody {
   try {
-    const { value, repeated } = parseJson(new TextDecoder().decode(toBytes(body)));
+    const { value, duplicateKeys } = parseJson(new TextDecoder().decode(toBytes(body)));
     if (!isObject(value)) throw unmarshalError(value, 'value', 'runtime.TypeMeta');
     const [apiVersion, kind] = ['apiVersion', 'kind'].map((name) => {
       const text = value[name] ?? '';
       if (typeof text === 'string') return text;
       throw unmarshalError(text, `struct field .${name}`, 'string');
     });
-    return { apiVersion: apiVersion!, kind: kind!, repeated, read: () => value };
+    return { apiVersion: apiVersion!, kind: kind!, duplicateKeys, read: () => value };
   } catch (error) {
     const { message } = error as Error;
     throw new Error(`couldn't get version/kind; json parse error: ${message}`);
@@ -60,7 +60,7 @@ function parseProtobufBody(body: string): ParsedBody {
   return {
     apiVersion,
     kind,
-    repeated: new Map(),
+    duplicateKeys: new Map(),
     read(type) {
       if (type) return { apiVersion, kind, ...readMessage(message, type) };
       throw new Error(`no kind "${kind}" is registered for version "${apiVersion}"`);

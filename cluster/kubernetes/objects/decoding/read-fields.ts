@@ -15,9 +15,9 @@ import { isUnset } from './zero-values.ts';
 /** State that is shared while an object is decoded. */
 export interface DecodeContext {
   /** The keys that appeared more than once, by object. */
-  readonly repeated: ReadonlyMap<object, readonly string[]>;
+  readonly duplicateKeys: ReadonlyMap<object, readonly string[]>;
   /** Errors that strict decoding would report, such as `unknown field "spec.replicaz"`. */
-  readonly complaints: Set<string>;
+  readonly strictErrors: Set<string>;
 }
 
 /**
@@ -39,13 +39,13 @@ function readFields(
   for (const name of Object.keys(object)) {
     const field = findField(type, name);
     const value = object[name];
-    const location = { above: parent, owner: type, name };
+    const location = { parent, owner: type, name };
     if (!field) addStrictError('unknown', location, context);
     if (!field || value === null || value === undefined) continue;
     const decoded = readField(value, field, location, context);
     if (!isUnset(field, decoded)) fields[name] = decoded;
   }
-  for (const name of context.repeated.get(object) ?? [])
+  for (const name of context.duplicateKeys.get(object) ?? [])
     if (findField(type, name)) addStrictError('duplicate', { parent, owner: type, name }, context);
   return fields as JsonObject;
 }
@@ -66,7 +66,7 @@ function readField(
   }
   if (!isObject(value))
     throw unmarshalError(describeValue(value), formatGoFieldType(field), location);
-  for (const entry of context.repeated.get(value) ?? [])
+  for (const entry of context.duplicateKeys.get(value) ?? [])
     addStrictError('duplicate', { entry, ...location }, context);
   return Object.fromEntries(
     Object.entries(value).map(([key, each]) => [key, readEntry(each, key)]),
@@ -125,7 +125,7 @@ function zeroOf(type: string): unknown {
 function addStrictError(
   problem: 'unknown' | 'duplicate',
   location: FieldLocation,
-  { complaints: strictErrors }: DecodeContext,
+  { strictErrors }: DecodeContext,
 ): void {
   strictErrors.add(`${problem} field ${JSON.stringify(formatFieldPath(location))}`);
 }

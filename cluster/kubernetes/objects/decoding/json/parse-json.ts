@@ -4,7 +4,7 @@ import { requireDepth } from '#apimachinery';
 export interface ParsedJson {
   readonly value: unknown;
   /** The keys that appeared more than once, by object. */
-  readonly repeated: ReadonlyMap<object, readonly string[]>;
+  readonly duplicateKeys: ReadonlyMap<object, readonly string[]>;
 }
 
 /**
@@ -31,7 +31,7 @@ class JsonReader {
   readAll(): ParsedJson {
     const value = this.#readValue();
     if (this.#peek() !== undefined) throw this.#syntaxError('after top-level value');
-    return { value, repeated: this.#duplicateKeys };
+    return { value, duplicateKeys: this.#duplicateKeys };
   }
 
   #readValue(): unknown {
