@@ -34,9 +34,9 @@ import { gradeJobs } from './grading/grade-jobs.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { packTree } from './intake/pack-tree.ts';
 import { OpenedClass } from './opened-class.ts';
-import type { SetUp } from './setup/set-up.ts';
-import { takeFingerprints } from './similarity/copies.ts';
-import type { Compare } from './similarity/likeness.ts';
+import type { ClassSetup } from './setup/set-up.ts';
+import { updateFingerprints } from './similarity/copies.ts';
+import type { CompareFiles } from './similarity/likeness.ts';
 import type { Similarities } from './similarity/similar.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
@@ -54,7 +54,7 @@ export interface GradeClassOptions {
 /** What a run of `class grade` adds to enrolling. */
 export interface EnrollOptions {
   /** The class remembers it. */
-  readonly setUp?: SetUp;
+  readonly setUp?: ClassSetup;
   /** Sees what was read, and throws to refuse it. */
   readonly check?: (found: Found) => Promise<void>;
 }
@@ -139,7 +139,7 @@ export class CourseClass extends OpenedClass {
       timeZone: assignment.clockZone,
     });
     await this.shareSubmissions();
-    await takeFingerprints(this);
+    await updateFingerprints(this);
     return enrolled;
   }
 
@@ -236,12 +236,12 @@ export class CourseClass extends OpenedClass {
   }
 
   /** Compares submissions, writes a page with the passages. Throws ClassInputError where the package for it is missing. */
-  async similar(least: number, compare?: Compare): Promise<Similarities & { page: string }> {
-    const { similarities } = await import('./similarity/similar.ts');
-    const { dolosCompare } = await import('./similarity/dolos.ts');
-    const { similarPage } = await import('./pages/similar-page.ts');
-    const found = await similarities(this, compare ?? (await dolosCompare()), least);
-    const page = this.write('similar.html', similarPage(this.rules().title, found, least));
+  async similar(least: number, compare?: CompareFiles): Promise<Similarities & { page: string }> {
+    const { findSimilarities } = await import('./similarity/similar.ts');
+    const { createDolosComparer } = await import('./similarity/dolos.ts');
+    const { renderSimilarityPage } = await import('./pages/similar-page.ts');
+    const found = await findSimilarities(this, compare ?? (await createDolosComparer()), least);
+    const page = this.write('similar.html', renderSimilarityPage(this.rules().title, found, least));
     return { ...found, page };
   }
 

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { LearnerSubmissions } from './discovery/class-submissions.ts';
-import type { ByHand } from './store/by-hand.ts';
+import type { AdjustmentLog } from './store/by-hand.ts';
 
 const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
 
@@ -10,7 +10,7 @@ const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
  */
 export async function followNames(
   arrivals: readonly LearnerSubmissions[],
-  byHand: ByHand,
+  byHand: AdjustmentLog,
 ): Promise<void> {
   const made = [
     ...(await byHand.overrides()),

@@ -6,7 +6,7 @@ import type { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { RosterFile } from './assignment/roster-sheet.ts';
-import type { Run, RunRequest } from './setup/run.ts';
+import type { ClassRun, RunRequest } from './setup/run.ts';
 
 /** Shows a class in a browser of this computer, to be marked. Port 0 is any. */
 export const openMarking = lazy(
@@ -23,8 +23,11 @@ export const beginClass = lazy(async () => (await import('./class.ts')).CourseCl
 export const openClass = lazy(async () => (await import('./class.ts')).CourseClass.open);
 
 /** What a run of `class grade` works with: what it was told, and else what the class remembers. Throws ClassInputError. */
-export async function prepareRun(request: RunRequest, catalog: readonly Exercise[]): Promise<Run> {
-  return (await import('./setup/run.ts')).Run.prepare(request, catalog, readRoster);
+export async function prepareRun(
+  request: RunRequest,
+  catalog: readonly Exercise[],
+): Promise<ClassRun> {
+  return (await import('./setup/run.ts')).ClassRun.prepare(request, catalog, readRoster);
 }
 
 /** One gradebook of several classes' output folders. Throws ClassInputError. */

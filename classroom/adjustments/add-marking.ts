@@ -1,6 +1,6 @@
 import type { Cell } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
-import type { ByHand } from '../store/by-hand.ts';
+import type { AdjustmentLog } from '../store/by-hand.ts';
 
 /** Names the work that counts. The name stays when the work is graded again, and changes with a new upload or another attempt. */
 export function nameUpload({ learner }: GradebookRow, { attempt }: Cell): string {
@@ -13,7 +13,7 @@ export function needsMarking({ excused }: GradebookRow, { status }: Cell): boole
 }
 
 /** The gradebook with the comments on whole works, and with what is marked. No grade depends on either. */
-export async function addMarking(grades: Gradebook, byHand: ByHand): Promise<Gradebook> {
+export async function addMarking(grades: Gradebook, byHand: AdjustmentLog): Promise<Gradebook> {
   const comments = new Map((await byHand.overallComments()).map((one) => [one.learner, one.text]));
   const marks = new Map(
     (await byHand.marks()).map((one) => [

@@ -2,7 +2,7 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Decision, ExtensionByHand, Override } from '../store/by-hand.ts';
+import type { Decision, ManualExtension, Override } from '../store/by-hand.ts';
 
 /** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {
@@ -21,7 +21,7 @@ export interface HistoryEntry {
  */
 const typingWindowMs = 60_000;
 
-type Change = Override | Decision | ExtensionByHand;
+type Change = Override | Decision | ManualExtension;
 
 /**
  * Lists manual grade changes with their author and time, oldest first. Pass a student's id as
@@ -89,7 +89,7 @@ function describeOverride(
   return `set ${target} ${from === null || from === points ? '' : `from ${from} `}to ${points}${penaltyNote}`;
 }
 
-function describeDecision(change: Decision | ExtensionByHand): string {
+function describeDecision(change: Decision | ManualExtension): string {
   if ('extension' in change) {
     if (change.extension === null) return 'removed the extension';
     return `granted an extension ${'untilMs' in change.extension ? 'until' : 'of'} ${change.text}`;

@@ -1,7 +1,7 @@
-import { readGivenBytes } from '../setup/files.ts';
+import { readInputBytes } from '../setup/files.ts';
 import { decodeFile } from '../tables/encoding.ts';
 
 /** Reads an assignment file in any encoding. Throws ClassInputError if it can't be read. */
 export function readAssignmentFile(path: string): { text: string; path: string } {
-  return { text: decodeFile(readGivenBytes(path, 'assignment'), path), path };
+  return { text: decodeFile(readInputBytes(path, 'assignment'), path), path };
 }

@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { tellUnsureTimes } from '../pages/tell-times.ts';
+import { describeUncertainTimes } from '../pages/tell-times.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
@@ -69,5 +69,5 @@ function describeTimeWarnings(discovered: ClassSubmissions, assignment: Assignme
   const names = new Map(
     discovered.learners.map((learner) => [learner.person.id, formatLearner(learner)]),
   );
-  return tellUnsureTimes(listUncertainTimes(discovered, assignment), (id) => names.get(id));
+  return describeUncertainTimes(listUncertainTimes(discovered, assignment), (id) => names.get(id));
 }

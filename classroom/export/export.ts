@@ -5,7 +5,7 @@ import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isOpen } from '../gradebook/questions.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
-import { tellUnsureGrades } from '../pages/tell-times.ts';
+import { describeUncertainGrades } from '../pages/tell-times.ts';
 import { words } from '../pages/wording.ts';
 import { gatherFeedback } from '../report.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
@@ -49,7 +49,7 @@ export async function exportClass(
   const remarks = [
     ...exported.remarks,
     ...questions.map(({ text, remedy }) => `${text} ${remedy}`),
-    ...tellUnsureGrades({ ...grades, rows }),
+    ...describeUncertainGrades({ ...grades, rows }),
   ];
   return { ...exported, remarks, complete: exported.complete && questions.length === 0 };
 }

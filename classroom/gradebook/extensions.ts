@@ -1,12 +1,12 @@
 import type { Extension } from '../assignment/late-policy.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
-import type { ExtensionByHand } from '../store/by-hand.ts';
+import type { ManualExtension } from '../store/by-hand.ts';
 
 /** The extensions by hand that count, by learner. They stand above those of the roster. */
-export type Extensions = ReadonlyMap<string, ExtensionByHand>;
+export type Extensions = ReadonlyMap<string, ManualExtension>;
 
 /** Of all that were ever given, oldest first, the last one of each learner counts. */
-export function listExtensions(given: readonly ExtensionByHand[]): Extensions {
+export function listExtensions(given: readonly ManualExtension[]): Extensions {
   const last = new Map(given.map((one) => [one.learner, one]));
   return new Map([...last].filter(([, { extension }]) => extension !== null));
 }

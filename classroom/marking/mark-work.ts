@@ -6,7 +6,7 @@ import { excuseLearner } from '../adjustments/excuse-learner.ts';
 import { extendLearner } from '../adjustments/extend-learner.ts';
 import { setPoints } from '../adjustments/set-points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { DecidedMeanwhile } from '../store/by-hand.ts';
+import { ConcurrentChangeError } from '../store/by-hand.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
 
 const text = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));
@@ -89,7 +89,7 @@ export async function markWork(
       await carryOut(course, { ...mark, learner: before.learner }, before.version);
       return { kept: true, work: await getWorkView(course, mark.learner, mark.exercise) };
     } catch (error) {
-      if (!(error instanceof DecidedMeanwhile) || attempt === tries) throw error;
+      if (!(error instanceof ConcurrentChangeError) || attempt === tries) throw error;
     }
   }
 }

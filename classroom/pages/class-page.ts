@@ -12,8 +12,8 @@ import { type AttentionData, renderNeedsAttention } from './needs-attention.ts';
 import { renderPage, renderStats } from './page.ts';
 import { renderPenaltyTables } from './penalty-tables.ts';
 import { sortScript } from './sort-script.ts';
-import { table } from './table.ts';
-import { tellCell, words } from './wording.ts';
+import { renderTable } from './table.ts';
+import { describeCellStatus, words } from './wording.ts';
 
 /** One of the slowest grading jobs. */
 export interface SlowGrading {
@@ -100,7 +100,7 @@ function renderCopies({ copies = [], gradebook, links }: ClassPageData): Markup 
   });
   return markup`<h2 id="copies">Identical files</h2>
 <p>These files have the same code, apart from comments and formatting. This doesn't affect any grade or show who wrote the code. Ask the students to explain it.</p>
-${table(['Exercise', 'Identical to', 'Students'], body)}`;
+${renderTable(['Exercise', 'Identical to', 'Students'], body)}`;
 }
 
 function renderHistogram(gradebook: Gradebook): Markup {
@@ -137,7 +137,7 @@ function renderExerciseTable({ rows }: Gradebook, exercises: readonly ExerciseSu
 <td class="number" data-sort="${medianMs ?? -1}">${medianMs === null ? '–' : `${Math.round(medianMs)} ms`}</td>
 <td class="text">${hardest[0] && countFailed(hardest[0]) > 0 ? `${hardest[0].group}: ${hardest[0].name}` : '–'}</td></tr>`,
   );
-  return table(
+  return renderTable(
     ['Exercise', '#Submitted', '#Passed', '#Mean points', '#Median time', 'Most often failed'],
     body,
   );
@@ -155,7 +155,7 @@ function renderTestTable({ column, hardest, submitted }: ExerciseSummary): Marku
     );
   const hiddenCount = hardest.length - maxTestRows;
   return markup`<details><summary>${column.title}: ${countNoun(hardest.length, 'test')} failed or not yet implemented (${countNoun(submitted, 'submission')})</summary>
-${table(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${hiddenCount > 0 && markup`<p class="quiet">and ${hiddenCount} more</p>`}</details>`;
+${renderTable(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${hiddenCount > 0 && markup`<p class="quiet">and ${hiddenCount} more</p>`}</details>`;
 }
 
 function renderSlowestTable(slowest: readonly SlowGrading[]): Markup {
@@ -164,7 +164,7 @@ function renderSlowestTable(slowest: readonly SlowGrading[]): Markup {
     ({ exercise, learners, durationMs }) =>
       markup`<tr><td>${exercise}</td><td class="text">${learners.join(', ')}</td><td class="number" data-sort="${durationMs}">${Math.round(durationMs)} ms</td></tr>`,
   );
-  return table(['Exercise', 'Student', '#Time'], body);
+  return renderTable(['Exercise', 'Student', '#Time'], body);
 }
 
 function renderLearnerTable({
@@ -185,7 +185,7 @@ function renderLearnerTable({
     ) => markup`<tr><td class="name">${renderLearnerLink(row, links)}</td><td class="group">${row.learner.group}</td>${renderTotal(row, of)}
 <td class="number" data-sort="${row.lateMs}">${hasLatePenalty(row) && `${row.lateMs > 0 ? formatLateness(row.lateMs) : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => renderCell(row, cell, inProgressJobs.has(cell.job ?? '')))}</tr>`,
   );
-  return table(headers, body);
+  return renderTable(headers, body);
 }
 
 /** Shows no number if there's no grade, because a 0 would look like one. */
@@ -200,7 +200,7 @@ function renderTotal({ excused, undecided, total }: GradebookRow, of: number): M
 function renderCell({ excused }: GradebookRow, cell: Cell, isInProgress: boolean): Markup {
   if (cell.held)
     return markup`<td class="number" data-sort="-1" title="waiting for your answer">?</td>`;
-  const { sign, text } = tellCell(cell.status, isInProgress);
+  const { sign, text } = describeCellStatus(cell.status, isInProgress);
   const tooltip = `${text}${cell.override ? `; ${words.override(cell.override.points, cell.override.reason)}` : ''}`;
   const tone =
     cell.status === 'passed' ? 'good' : cell.status === 'failed' && !isInProgress ? 'bad' : 'quiet';

@@ -22,7 +22,7 @@ import {
   listGeneralNotes,
 } from './feedback.ts';
 import { renderPage } from './page.ts';
-import { tellCell, words } from './wording.ts';
+import { describeCellStatus, words } from './wording.ts';
 
 /** Renders a student's feedback as a standalone HTML page. */
 export function renderFeedbackPage(feedback: Feedback): string {
@@ -43,7 +43,7 @@ ${listFeedbackExercises(feedback).map((part) => renderExercise(row, part))}`;
 function renderExercise(row: GradebookRow, part: ExerciseFeedback): Markup {
   const { exercise, cell, comments = [] } = part;
   const record = getVisibleRecord(part);
-  const { sign, text } = tellCell(cell.status, record !== null && isInProgress(record));
+  const { sign, text } = describeCellStatus(cell.status, record !== null && isInProgress(record));
   const score = formatExerciseScore(row, part);
   return markup`<h2>${sign} ${exercise.title}</h2>
 <p class="quiet">${exercise.id}: ${text}${score && `, score ${score}`}</p>

@@ -13,7 +13,7 @@ import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countRecord, listHeldSteps } from '../gradebook/counted.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { ownPoints, roundPoints } from '../gradebook/points.ts';
-import { tellPenalty, words } from './wording.ts';
+import { describeManualPenalty, words } from './wording.ts';
 
 /**
  * Feedback on one exercise: the gradebook cell, and as much of the result record as the student may
@@ -114,7 +114,7 @@ export function listExerciseNotes(
     );
   if (cell.override)
     notes.push(endSentence(words.override(cell.override.points, cell.override.reason)));
-  return [...notes, ...tellPenalty(cell)];
+  return [...notes, ...describeManualPenalty(cell)];
 }
 
 /** Adds a final period. Teachers often leave it out of a reason, and another sentence follows. */

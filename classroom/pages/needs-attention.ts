@@ -6,9 +6,9 @@ import { scalePoints } from '../gradebook/points.ts';
 import type { StoppedWork } from '../gradebook/stopped.ts';
 import { formatRowName, renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
-import { table } from './table.ts';
-import { tellUnsureGrades, tellUnsureTimes } from './tell-times.ts';
-import { tellPenalty, words } from './wording.ts';
+import { renderTable } from './table.ts';
+import { describeUncertainGrades, describeUncertainTimes } from './tell-times.ts';
+import { describeManualPenalty, words } from './wording.ts';
 
 /** The input for the top sections of the class report page. */
 export interface AttentionData {
@@ -33,7 +33,7 @@ export function renderNeedsAttention(data: AttentionData): Markup {
     ...gradebook.questions,
     ...notMatched.map((text) => ({ text: `${text}.`, remedy: words.matchEntry })),
   ];
-  const times = tellUnsureGrades(gradebook);
+  const times = describeUncertainGrades(gradebook);
   const issueRows = renderIssueRows(data);
   const notes = listNotes(data);
   const isAllClear = questions.length + times.length + issueRows.length === 0;
@@ -46,7 +46,7 @@ export function renderNeedsAttention(data: AttentionData): Markup {
 ${(isAllClear || times.length + issueRows.length > 0) && markup`<h2 id="look">Needs attention</h2>`}
 ${isAllClear && markup`<p>${notes.length > 0 ? 'Only the notes below.' : 'Nothing. Every submission was read and graded.'}</p>`}
 ${times.map((text) => markup`<p class="warn">${text}</p>`)}
-${issueRows.length > 0 && table(['Student', 'Exercise', 'Issue'], issueRows)}
+${issueRows.length > 0 && renderTable(['Student', 'Exercise', 'Issue'], issueRows)}
 ${notes.length > 0 && markup`<h2 id="notes">Notes</h2>${notes.map((text) => markup`<p>${renderInlineCode(text)}</p>`)}`}`;
 }
 
@@ -56,7 +56,7 @@ ${notes.length > 0 && markup`<h2 id="notes">Notes</h2>${notes.map((text) => mark
  */
 function listNotes({ notes = [], gradebook: { rows, unsureTimes } }: AttentionData): string[] {
   const names = new Map(rows.map((row) => [row.learner.id, formatRowName(row)]));
-  const times = unsureTimes ? tellUnsureTimes(unsureTimes, (id) => names.get(id)) : [];
+  const times = unsureTimes ? describeUncertainTimes(unsureTimes, (id) => names.get(id)) : [];
   return notes.filter((note) => !times.includes(note));
 }
 
@@ -99,9 +99,10 @@ function listIssues(row: GradebookRow): (readonly [string, string])[] {
       (cell) =>
         [
           cell.exercise,
-          [...tellPenalty(cell), words.override(cell.override!.points, cell.override!.reason)].join(
-            ' ',
-          ),
+          [
+            ...describeManualPenalty(cell),
+            words.override(cell.override!.points, cell.override!.reason),
+          ].join(' '),
         ] as const,
     );
   const groups = cells.flatMap((cell) =>

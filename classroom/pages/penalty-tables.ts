@@ -2,7 +2,7 @@ import { type Markup, markup } from '../../text/index.ts';
 import type { Penalties, Penalty } from '../gradebook/penalties.ts';
 import { renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode } from './question-item.ts';
-import { table } from './table.ts';
+import { renderTable } from './table.ts';
 
 /** Renders tables of every student who lost points for lateness, scored zero or has no grade. */
 export function renderPenaltyTables(
@@ -23,7 +23,7 @@ export function renderPenaltyTables(
           markup`<tr>${nameCell(penalty)}<td class="text">${penalty.reason}</td><td class="text">${renderInlineCode(penalty.detail)}</td></tr>`,
       );
   const section = (title: string, headers: readonly string[], rows: readonly Markup[]) =>
-    rows.length > 0 && markup`<h3>${title}</h3>\n${table(['Student', ...headers], rows)}`;
+    rows.length > 0 && markup`<h3>${title}</h3>\n${renderTable(['Student', ...headers], rows)}`;
   const isEmpty = late.length + zero.length + ungraded.length === 0;
   return markup`<h2 id="penalties">Penalties</h2>
 ${isEmpty && markup`<p>There are no late penalties or zeros, and everyone has a grade.</p>`}

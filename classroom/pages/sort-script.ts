@@ -1,4 +1,7 @@
-/** Sorts a table by the column whose head is pressed; a second press turns the order. Works on what is in the page alone. */
+/**
+ * Inline browser script that sorts a table when a column header is clicked (a second click reverses
+ * the order), and expands all `<details>` for printing.
+ */
 export const sortScript = `
 for (const button of document.querySelectorAll('th button')) button.addEventListener('click', () => {
   const head = button.closest('th'), row = head.parentNode, body = head.closest('table').tBodies[0];

@@ -1,11 +1,11 @@
 import { type Markup, markup } from '../../text/index.ts';
 
-/** A table that can be sorted by its heads; a head that begins with # is a number's. */
-export function table(heads: readonly string[], body: readonly Markup[]): Markup {
-  const head = heads.map((text) =>
+/** Renders a sortable table. A header that starts with `#` marks a numeric column. */
+export function renderTable(headers: readonly string[], body: readonly Markup[]): Markup {
+  const headerCells = headers.map((text) =>
     text.startsWith('#')
       ? markup`<th class="number" scope="col"><button type="button">${text.slice(1)}</button></th>`
       : markup`<th scope="col"><button type="button">${text}</button></th>`,
   );
-  return markup`<div class="scroll"><table><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table></div>`;
+  return markup`<div class="scroll"><table><thead><tr>${headerCells}</tr></thead><tbody>${body}</tbody></table></div>`;
 }

@@ -3,7 +3,7 @@ import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '..
 import type { HeldStep } from '../gradebook/counted.ts';
 import { scalePoints } from '../gradebook/points.ts';
 
-/** Every sentence of a class's pages and feedback files. */
+/** The user-facing text of the class report and the feedback files. */
 export const words = {
   status: {
     passed: 'passed',
@@ -24,9 +24,9 @@ export const words = {
     waiting: '…',
   } satisfies Record<CellStatus, string>,
   late: (hours: number, percentOff: number) =>
-    `Submitted ${tellTime(hours)}late: a ${percentOff}% penalty applies.`,
+    `Submitted ${formatDelay(hours)}late: a ${percentOff}% penalty applies.`,
   lateExercise: (hours: number, percentOff: number) =>
-    `This exercise was submitted ${tellTime(hours)}late: a ${percentOff}% penalty applies to it.`,
+    `This exercise was submitted ${formatDelay(hours)}late: a ${percentOff}% penalty applies to it.`,
   total: (points: number, of: number) => `${points} of ${of} points`,
   totalSoFar: (points: number, of: number, undecided: number) =>
     `${points} of ${of} points so far. Another ${undecided} points are still pending.`,
@@ -65,22 +65,34 @@ export const words = {
   leftOut: 'These files in your submission were left out:',
 } as const;
 
-/** What lateness does to a cell's points by hand; nothing where it is in time, or has none. */
-export function tellPenalty(cell: Cell): string[] {
+/**
+ * Describes how lateness affects a cell's manual points. Returns an empty array if the work was on
+ * time or has no manual points.
+ */
+export function describeManualPenalty(cell: Cell): string[] {
   if (cell.override === null || cell.percentOff === 0) return [];
   return [
     takesPenalty(cell) ? words.penaltyTaken(cell.percentOff, cell.points) : words.penaltyWaived,
   ];
 }
 
-/** `3.5 hours `; nothing where only the school's system knows how late. */
-function tellTime(hours: number): string {
+/**
+ * Formats a delay with a trailing space, such as `3.5 hours `. Returns an empty string if the
+ * platform didn't say how late the work was.
+ */
+function formatDelay(hours: number): string {
   if (hours === 0) return '';
   return hours < 48 ? `${hours.toFixed(1)} hours ` : `${(hours / 24).toFixed(1)} days `;
 }
 
-/** How a cell is told: a sign and a few words. `onlyWaits`: nothing that is written is wrong, but not all is written. */
-export function tellCell(status: CellStatus, onlyWaits: boolean): { sign: string; text: string } {
-  if (onlyWaits) return { sign: reportWords.symbols.waiting, text: reportWords.inProgress };
+/**
+ * Returns the symbol and label for a cell's status. `isInProgress` means that the only failures
+ * come from unimplemented code.
+ */
+export function describeCellStatus(
+  status: CellStatus,
+  isInProgress: boolean,
+): { sign: string; text: string } {
+  if (isInProgress) return { sign: reportWords.symbols.waiting, text: reportWords.inProgress };
   return { sign: words.sign[status], text: words.status[status] };
 }

@@ -1,3 +1,4 @@
+// Checks that the CI and container templates fail clearly when the course's npm tarball is missing.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +15,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-/** What installs something only prints its arguments. */
+/**
+ * Runs a script with the installers mocked: `npm` only prints its arguments, and `apt-get` and
+ * `curl` do nothing.
+ */
 function run(script: string, env: object = {}) {
   const mocks = 'npm() { echo npm "$@"; }; apt-get() { :; }; curl() { :; }';
   const { status, stdout, stderr } = spawnSync('bash', ['-ec', `${mocks}\n${script}`], {
@@ -24,7 +28,7 @@ function run(script: string, env: object = {}) {
   return [status, stdout + stderr];
 }
 
-it('the workflow says which variable it needs', () => {
+it('the GitHub workflow names the missing variable', () => {
   const steps: { name?: string; run: string }[] = parse(read('github-workflow.yml')).jobs.grade
     .steps;
   const { run: script } = steps.find(({ name }) => name === 'course')!;
@@ -46,9 +50,9 @@ describe.each([
     [0, 1, /needs exactly one my-cluster-course/],
     [1, 0, /^npm install .*course-0.tgz/],
     [2, 1, /needs exactly one my-cluster-course/],
-  ])('with %i tarballs ends with %i', (tarballs, status, said) => {
+  ])('with %i tarballs, exits with status %i', (tarballs, status, output) => {
     for (let n = 0; n < tarballs; n++)
       writeFileSync(join(root, `source/my-cluster-course-${n}.tgz`), '');
-    expect(run(findScript(read(file)))).toEqual([status, expect.stringMatching(said)]);
+    expect(run(findScript(read(file)))).toEqual([status, expect.stringMatching(output)]);
   });
 });

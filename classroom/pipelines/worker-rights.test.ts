@@ -4,15 +4,16 @@ import { builtFile } from '../../grader/bundle/built-file.ts';
 import { getSandboxReport } from '../../grader/sandbox/strength.ts';
 
 /**
- * Starts a command as a container does: with a /proc of its own, as user 1000 without any capability, and without a way to new
- * ones. Where `hides` is true, a part of /proc is hidden, as container runtimes do it unless told otherwise.
+ * Runs a command as a container would: with its own /proc, as user 1000, with no capabilities and
+ * no way to gain any. With `maskProc`, part of /proc is masked, as container runtimes do by
+ * default.
  */
-function runAsInContainer(hides: boolean, command: readonly string[]) {
+function runAsInContainer(maskProc: boolean, command: readonly string[]) {
   const script = [
     'mount --make-rprivate /',
     'umount --recursive /proc',
     'mount -t proc proc /proc',
-    ...(hides ? ['mount --bind /dev/null /proc/interrupts'] : []),
+    ...(maskProc ? ['mount --bind /dev/null /proc/interrupts'] : []),
     'exec setpriv --reuid 1000 --regid 1000 --clear-groups --bounding-set=-all --inh-caps=-all --no-new-privs "$@"',
   ].join('\n');
   const namespaces = ['--mount', '--pid', '--fork', '--kill-child', '--net', '--ipc', '--uts'];
@@ -26,16 +27,17 @@ function runAsInContainer(hides: boolean, command: readonly string[]) {
 
 const course = [process.execPath, builtFile('course.js')];
 const { status, stderr } = runAsInContainer(false, [...course, '--version']);
-const canTry = status === 0 && getSandboxReport().strength === 'bubblewrap';
-if (!canTry)
+const canRun = status === 0 && getSandboxReport().strength === 'bubblewrap';
+if (!canRun)
   console.error(
-    `\n*** SKIPPED: the rights of a worker need root and bubblewrap here: ${stderr} ***\n`,
+    `\n*** SKIPPED: the worker permission tests need root and bubblewrap: ${stderr} ***\n`,
   );
 
-// `procMount: Unmasked` in kubernetes.yaml, `systempaths=unconfined` in compose.yaml.
-it.runIf(canTry).each([
-  { proc: 'whole', hides: false, box: 'in the "bubblewrap" sandbox' },
-  { proc: 'partly hidden', hides: true, box: "Can't mount proc" },
-])('where /proc is $proc, doctor says: $box', ({ hides, box }) => {
+// Shows why kubernetes.yaml sets `procMount: Unmasked` and compose.yaml sets
+// `systempaths=unconfined`.
+it.runIf(canRun).each([
+  { proc: 'unmasked', hides: false, box: 'in the "bubblewrap" sandbox' },
+  { proc: 'partly masked', hides: true, box: "Can't mount proc" },
+])('when /proc is $proc, doctor reports: $expected', ({ hides, box }) => {
   expect(runAsInContainer(hides, [...course, 'doctor']).stdout).toContain(box);
 });

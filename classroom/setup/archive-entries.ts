@@ -12,27 +12,33 @@ import {
 import { kindOfFile } from '../intake/entry.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
 
-/** Something in a download that is one archive. */
+/** A file, folder or link in a downloaded archive. */
 export interface ArchiveEntry {
-  /** As it is stored, because only the roster can tell the code page. Folders are separated by `/`. */
+  /**
+   * The raw bytes, because the code page can only be inferred from the roster. Path segments are
+   * separated by `/`.
+   */
   readonly name: Buffer;
   readonly kind: 'file' | 'folder' | 'link';
   readonly size: number;
-  readonly changed: Date;
+  readonly modifiedAt: Date;
   read(): Promise<AsyncIterable<Uint8Array>>;
 }
 
-/** Whether `readEntries` can read a file of this name. */
+/** Checks by file name whether `readArchiveEntries` supports a file. */
 export function isArchive(path: string): boolean {
   return ['zip', 'tar', 'tar.gz'].includes(kindOfFile(path));
 }
 
-/** The entries of a zip or tar archive. An entry can be read until the next one is taken. Throws the libraries' errors. */
-export function readEntries(path: string): AsyncGenerator<ArchiveEntry> {
+/**
+ * Yields the entries of a zip or tar archive. An entry is only readable until the next one is
+ * requested. Library errors propagate unchanged.
+ */
+export function readArchiveEntries(path: string): AsyncGenerator<ArchiveEntry> {
   return kindOfFile(path) === 'zip' ? readZipEntries(path) : readTarEntries(path);
 }
 
-/** The number of entries that a zip archive declares. Returns 0 for a tar archive. */
+/** Returns the number of entries that a zip archive declares, or 0 for a tar archive. */
 export async function countZipEntries(path: string): Promise<number> {
   if (kindOfFile(path) !== 'zip') return 0;
   const zip = await openZip(path);
@@ -83,13 +89,13 @@ async function* readZipEntries(path: string): AsyncGenerator<ArchiveEntry> {
   const zip = await openZip(path);
   try {
     for await (const entry of zip.eachEntry()) {
-      const name = nameOf(entry);
+      const name = getEntryName(entry);
       const isLink = ((entry.externalFileAttributes >>> 16) & 0o170000) === 0o120000;
       yield {
         name,
         kind: name.toString('latin1').endsWith('/') ? 'folder' : isLink ? 'link' : 'file',
         size: entry.uncompressedSize,
-        changed: entry.getLastModDate(),
+        modifiedAt: entry.getLastModDate(),
         read: () => zip.openReadStreamPromise(entry),
       };
     }
@@ -100,11 +106,12 @@ async function* readZipEntries(path: string): AsyncGenerator<ArchiveEntry> {
 
 const unicodePathField = 0x7075;
 
-function nameOf({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entry): Buffer {
+function getEntryName({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entry): Buffer {
   const name = extraFields.some(({ id }) => id === unicodePathField)
     ? Buffer.from(getFileNameLowLevel(generalPurposeBitFlag, fileNameRaw, extraFields, false))
     : fileNameRaw;
-  // Windows separates folders by backslashes, but in Shift JIS that byte is also half of a letter.
+  // Windows separates folders with backslashes, but in Shift JIS that byte can also be half of a
+  // character.
   if (!name.includes('\\') || !decodeName(name)[0]!.name.includes('\\')) return name;
   return Buffer.from(name.toString('latin1').replaceAll('\\', '/'), 'latin1');
 }
@@ -112,7 +119,7 @@ function nameOf({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entry): Buf
 async function* readTarEntries(path: string): AsyncGenerator<ArchiveEntry> {
   const archive = extract({ filenameEncoding: 'latin1' } as object);
   const unzip = kindOfFile(path) === 'tar.gz' ? [createGunzip()] : [];
-  // An error reaches the loop below through the last stream.
+  // Errors reach the loop below through the last stream.
   pipeline([createReadStream(encodePath(path)), ...unzip, archive], () => {});
   for await (const entry of archive) {
     const { name, type, size = 0, mtime = new Date(0) } = entry.header;
@@ -122,7 +129,7 @@ async function* readTarEntries(path: string): AsyncGenerator<ArchiveEntry> {
       name: Buffer.from(name, pax?.path ? 'utf8' : 'latin1'),
       kind: isFile ? 'file' : type === 'directory' ? 'folder' : 'link',
       size,
-      changed: mtime,
+      modifiedAt: mtime,
       read: async () => entry as AsyncIterable<Uint8Array>,
     };
     entry.resume();

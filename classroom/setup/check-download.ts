@@ -8,7 +8,7 @@ import {
 } from '../intake/download-limits.ts';
 import { kindOfFile, systemFiles } from '../intake/entry.ts';
 import { encodePath } from '../intake/file-name.ts';
-import { countZipEntries, readEntries } from './archive-entries.ts';
+import { countZipEntries, readArchiveEntries } from './archive-entries.ts';
 
 /**
  * Checks an archive against the download limits without writing anything, and returns its number of entries. A tar archive has no
@@ -19,7 +19,7 @@ export async function checkDownload(archive: string): Promise<number> {
   const packedBytes = statSync(encodePath(archive)).size;
   const paths: string[] = [];
   let bytes = 0;
-  for await (const { name, size } of readEntries(archive)) {
+  for await (const { name, size } of readArchiveEntries(archive)) {
     bytes += size;
     checkSize(archive, bytes, packedBytes);
     checkEntryCount(archive, paths.push(name.toString('latin1').replace(/^\.?\//, '')));
@@ -31,20 +31,21 @@ export async function checkDownload(archive: string): Promise<number> {
 function checkEntryCount(archive: string, count: number): void {
   const { entries } = downloadLimits;
   if (count <= entries) return;
-  const found = `has at least ${formatCount(count)} files and folders`;
-  throw limitError(archive, found, formatCount(entries));
+  const description = `has at least ${formatCount(count)} files and folders`;
+  throw limitError(archive, description, formatCount(entries));
 }
 
 function checkSize(archive: string, bytes: number, packedBytes: number): void {
   const { unpackedBytes, ratio, ratioFromBytes } = downloadLimits;
-  const found = () => `unpacks to at least ${formatCount(Math.ceil(bytes / 2 ** 20))} MiB`;
-  if (bytes > unpackedBytes) throw limitError(archive, found(), `${unpackedBytes / 2 ** 30} GiB`);
+  const description = () => `unpacks to at least ${formatCount(Math.ceil(bytes / 2 ** 20))} MiB`;
+  if (bytes > unpackedBytes)
+    throw limitError(archive, description(), `${unpackedBytes / 2 ** 30} GiB`);
   if (bytes <= Math.max(ratioFromBytes, packedBytes * ratio)) return;
   const times = formatCount(Math.ceil(bytes / packedBytes));
-  throw limitError(archive, `${found()}, ${times} times its size`, `${ratio} times`);
+  throw limitError(archive, `${description()}, ${times} times its size`, `${ratio} times`);
 }
 
-/** The names at the top of an archive, below any folders that wrap all of it. */
+/** Returns an archive's top-level names, skipping any folders that wrap the whole content. */
 function listTopLevel(paths: readonly string[]): string[] {
   const byName = groupBy(paths, (path) => path.split('/', 1)[0]!);
   const names = [...byName.keys()].filter((name) => name !== '' && !systemFiles.test(name));

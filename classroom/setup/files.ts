@@ -1,56 +1,59 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { KeptFile } from './set-up.ts';
+import type { SavedFile } from './set-up.ts';
 
-/** A roster or an assignment as a run uses it. */
-export interface UsedFile {
-  /** As messages name it. */
+/** A roster or assignment file, loaded for a run. */
+export interface InputFile {
+  /** The path to show in messages. */
   readonly path: string;
   readonly bytes: Uint8Array;
-  /** What has happened to a remembered file since the last run. */
-  readonly since?: 'changed' | 'gone' | undefined;
+  /** What happened to a remembered file since the last run. */
+  readonly change?: 'changed' | 'gone' | undefined;
 }
 
-/** A file that the teacher named, as it is stored. Throws ClassInputError when it cannot be read. */
-export function readGivenBytes(path: string, what: string): Uint8Array {
+/**
+ * Reads the raw bytes of a file that the teacher specified. Throws ClassInputError if it can't be
+ * read.
+ */
+export function readInputBytes(path: string, label: string): Uint8Array {
   try {
     return readFileSync(path);
   } catch (error) {
     throw new ClassInputError(
-      `Can't read the ${what} ${path} (${(error as NodeJS.ErrnoException).code}).`,
+      `Can't read the ${label} ${path} (${(error as NodeJS.ErrnoException).code}).`,
       'Check the path.',
     );
   }
 }
 
-/** The `assignment.json` of the first of these folders that has one. */
-export function readBeside(folders: readonly string[]): UsedFile | undefined {
+/** Reads the first `assignment.json` found in these folders. */
+export function findAssignmentFile(folders: readonly string[]): InputFile | undefined {
   const path = folders.map((folder) => join(folder, 'assignment.json')).find(existsSync);
-  return path ? { path: shorten(path), bytes: readGivenBytes(path, 'assignment') } : undefined;
+  return path ? { path: shortenPath(path), bytes: readInputBytes(path, 'assignment') } : undefined;
 }
 
-/** A remembered file as it is now, or else its copy. */
-export function readKept({ path, base64 }: KeptFile, what: string): UsedFile {
+/** Reads a remembered file from disk, or falls back to the saved copy. */
+export function readSavedFile({ path, base64 }: SavedFile, label: string): InputFile {
   const copy = Buffer.from(base64, 'base64');
-  // A script can have given it through a pipe.
+  // A script may have passed it through a pipe.
   if (!existsSync(path) || !statSync(path).isFile())
-    return { path: shorten(path), bytes: copy, since: 'gone' };
-  const bytes = readGivenBytes(path, what);
-  return { path: shorten(path), bytes, since: copy.equals(bytes) ? undefined : 'changed' };
+    return { path: shortenPath(path), bytes: copy, change: 'gone' };
+  const bytes = readInputBytes(path, label);
+  return { path: shortenPath(path), bytes, change: copy.equals(bytes) ? undefined : 'changed' };
 }
 
-export function keepFile({ path, bytes }: UsedFile): KeptFile {
+export function toSavedFile({ path, bytes }: InputFile): SavedFile {
   return { path: resolve(path), base64: Buffer.from(bytes).toString('base64') };
 }
 
-/** A path as the teacher would type it here. */
-export function shorten(path: string): string {
-  const near = relative('.', path) || '.';
-  return near.startsWith('..') || isAbsolute(near) ? resolve(path) : near;
+/** Returns a relative path if it's inside the working directory, and otherwise an absolute one. */
+export function shortenPath(path: string): string {
+  const relativePath = relative('.', path) || '.';
+  return relativePath.startsWith('..') || isAbsolute(relativePath) ? resolve(path) : relativePath;
 }
 
-export function tellFile({ path, since }: Omit<UsedFile, 'bytes'>): string {
-  if (since === 'gone') return `${path} (missing, so the class's saved copy is used)`;
-  return since === 'changed' ? `${path} (changed since the last run)` : path;
+export function describeInputFile({ path, change }: Omit<InputFile, 'bytes'>): string {
+  if (change === 'gone') return `${path} (missing, so the class's saved copy is used)`;
+  return change === 'changed' ? `${path} (changed since the last run)` : path;
 }

@@ -8,14 +8,14 @@ import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
 import { writeFiles } from '../testing/made-archives.ts';
-import { Run, type RunRequest } from './run.ts';
+import { ClassRun, type RunRequest } from './run.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = { exercises: ['etcd/watch'], due: '2020-11-20T12:00Z', late: { percentPerDay: 10 } };
 
 let root: string;
-const at = (path: string) => join(root, path);
-const first = () => ({ submissions: at('in'), roster: at('roster.csv') });
+const inRoot = (path: string) => join(root, path);
+const firstRequest = () => ({ submissions: inRoot('in'), roster: inRoot('roster.csv') });
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'run '));
   writeFiles(root, {
@@ -26,24 +26,27 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-/** Enrolls with a roster that asks for its column "Status". Gives the answer that it got, and the notes. */
+/**
+ * Enrolls with a roster reader that asks about the "Status" column. Returns the answer it received
+ * and the notes.
+ */
 async function enroll(request: Partial<RunRequest>) {
   let status: string | undefined;
-  const run = await Run.prepare(
-    { out: at('out'), ...request },
+  const run = await ClassRun.prepare(
+    { out: inRoot('out'), ...request },
     catalog,
     async (file, _, answers) => {
       status = answers.getChoice('Status', { ignore: '', excused: '' });
       return parseRoster(file.bytes, file.path);
     },
   );
-  const course = await CourseClass.begin(at('out'), catalog, request);
+  const course = await CourseClass.begin(inRoot('out'), catalog, request);
   const { notes } = await run.enroll(course).finally(() => course.close());
   return { status, notes: notes.join('\n') };
 }
 
-it('an answer counts until a later one comes, or it is taken back', async () => {
-  await enroll({ ...first(), answer: { Status: 'ignore' } });
+it('remembers an answer until it is replaced or forgotten', async () => {
+  await enroll({ ...firstRequest(), answer: { Status: 'ignore' } });
   expect((await enroll({})).status).toBe('ignore');
   await enroll({ answer: { status: 'excused' } });
   await expect(enroll({ answer: { Status: 'maybe' } })).rejects.toThrow("isn't a valid answer");
@@ -55,28 +58,30 @@ it('an answer counts until a later one comes, or it is taken back', async () => 
   expect((await enroll({})).status).toBeUndefined();
 });
 
-it('a first run that is refused leaves no class', async () => {
-  await expect(enroll({ ...first(), answer: { Room: 'ignore' } })).rejects.toThrow('no effect');
-  await expect(CourseClass.open(at('out'), catalog)).rejects.toThrow(
+it('leaves no class behind when the first run is rejected', async () => {
+  await expect(enroll({ ...firstRequest(), answer: { Room: 'ignore' } })).rejects.toThrow(
+    'no effect',
+  );
+  await expect(CourseClass.open(inRoot('out'), catalog)).rejects.toThrow(
     "doesn't contain a graded class yet",
   );
 });
 
-it('the notes on times follow an extension by hand', async () => {
-  expect((await enroll(first())).notes).toContain('so the minimum penalty applies');
-  const course = await CourseClass.open(at('out'), catalog);
+it('updates the notes on submission times after a manual extension', async () => {
+  expect((await enroll(firstRequest())).notes).toContain('so the minimum penalty applies');
+  const course = await CourseClass.open(inRoot('out'), catalog);
   await course.extend({ learner: 'ada', text: '2d', reason: '' });
   expect((await course.gradebook()).unsureTimes).toMatchObject({ marked: [], unknown: ['ada'] });
   await course.close();
   expect((await enroll({})).notes).toMatch(/^Submission time unknown.* counts as on time: Ada/);
 });
 
-it.skipIf(!findPostgres())('the set-up moves into a database with its class', async () => {
+it.skipIf(!findPostgres())('keeps the setup when the class moves to a database', async () => {
   const server = await TestPostgres.start();
   try {
-    await enroll({ ...first(), answer: { Status: 'ignore' } });
+    await enroll({ ...firstRequest(), answer: { Status: 'ignore' } });
     await enroll({ database: server.address });
-    rmSync(at('roster.csv'));
+    rmSync(inRoot('roster.csv'));
     expect((await enroll({})).status).toBe('ignore');
   } finally {
     await server.end();

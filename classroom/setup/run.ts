@@ -21,36 +21,36 @@ import type { Enrolled, Found } from '../enroll.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import {
-  keepFile,
-  readBeside,
-  readGivenBytes,
-  readKept,
-  shorten,
-  tellFile,
-  type UsedFile,
+  describeInputFile,
+  findAssignmentFile,
+  type InputFile,
+  readInputBytes,
+  readSavedFile,
+  shortenPath,
+  toSavedFile,
 } from './files.ts';
 import { findDownload } from './find-download.ts';
-import { checkGroups, refuseLostWork, requireOldFiles } from './refusals.ts';
-import { type Recalled, recall, type SetUp } from './set-up.ts';
+import { assertNoLostWork, checkGroups, requireLegacyInputs } from './refusals.ts';
+import { type ClassSetup, loadPreviousRun, type PreviousRun } from './set-up.ts';
 import {
   downloadFolder,
-  findKept,
+  findSavedDownload,
   isFolder,
   openDownload,
-  type Submissions,
+  type SubmissionsLocation,
 } from './submissions.ts';
 
-/** What `class grade` was told. What is absent, the class can remember. */
+/** The options of `class grade`. Omitted ones fall back to the class's saved setup. */
 export interface RunRequest extends StoreOptions {
   readonly out: string;
   readonly submissions?: string | undefined;
-  /** False: none, whatever the class remembers. */
+  /** `false` means no roster, even if the class has a saved one. */
   readonly roster?: string | false;
   readonly sheet?: string;
   readonly assignment?: string;
   readonly groups?: GroupMeaning;
   readonly answer?: StoredAnswers;
-  /** Subjects of answers. */
+  /** The subjects of saved answers to discard. */
   readonly forget?: readonly string[];
   readonly replace?: boolean;
   readonly dryRun?: boolean;
@@ -63,25 +63,28 @@ type ReadRoster = (
   answers: Answers,
 ) => Promise<RosterLearner[]>;
 
-/** One run of `class grade`: what it works with. The class remembers that only when it has accepted the input. */
-export class Run {
+/**
+ * The resolved inputs for one run of `class grade`. They're only saved as the class's setup once
+ * they've been accepted.
+ */
+export class ClassRun {
   assignment!: Assignment;
-  #submissions!: Submissions;
-  #assignmentFile: (UsedFile & { readonly isNamed: boolean }) | undefined;
+  #submissions!: SubmissionsLocation;
+  #assignmentFile: (InputFile & { readonly isNamed: boolean }) | undefined;
   #roster: RosterLearner[] | null = null;
-  #trialFolder: string | undefined;
-  readonly #rosterFile: (UsedFile & { readonly sheet?: string | undefined }) | undefined;
+  #tempFolder: string | undefined;
+  readonly #rosterFile: (InputFile & { readonly sheet?: string | undefined }) | undefined;
   readonly #answers: Answers;
-  readonly #before: SetUp | undefined;
+  readonly #savedSetup: ClassSetup | undefined;
 
-  /** Throws ClassInputError. */
+  /** Combines the request with the saved setup and reads the inputs. Throws ClassInputError. */
   static async prepare(
     request: RunRequest,
     catalog: readonly Exercise[],
     readRoster: ReadRoster,
-  ): Promise<Run> {
-    const recalled = await recall(request.out, request);
-    const run = new Run(request, catalog, recalled);
+  ): Promise<ClassRun> {
+    const previous = await loadPreviousRun(request.out, request);
+    const run = new ClassRun(request, catalog, previous);
     try {
       await run.#read(readRoster);
       return run;
@@ -94,184 +97,202 @@ export class Run {
   private constructor(
     private readonly request: RunRequest,
     private readonly catalog: readonly Exercise[],
-    private readonly recalled: Recalled | null,
+    private readonly previous: PreviousRun | null,
   ) {
-    this.#before = recalled?.setUp ?? undefined;
-    this.#rosterFile = chooseRoster(request, this.#before);
+    this.#savedSetup = previous?.setup ?? undefined;
+    this.#rosterFile = chooseRoster(request, this.#savedSetup);
     const { answer = {}, forget = [] } = request;
-    this.#answers = new Answers(this.#before?.answers).withChanges(answer, forget);
+    this.#answers = new Answers(this.#savedSetup?.answers).withChanges(answer, forget);
   }
 
-  /** What it works with, in a line. */
-  tell(): string {
+  /** Summarizes the inputs in one line. */
+  describe(): string {
     const { path, dir, download } = this.#submissions;
     const [roster, assignment] = [this.#rosterFile, this.#assignmentFile];
-    const since = existsSync(path) ? undefined : 'gone';
-    const groups = this.request.groups ?? this.recalled?.groups;
+    const change = existsSync(path) ? undefined : 'gone';
+    const groups = this.request.groups ?? this.previous?.groups;
     const parts = [
-      tellFile({ path: shorten(download?.path ?? path), since }),
-      download && !this.#trialFolder && `unpacked in ${shorten(dir)}`,
-      roster ? `roster ${tellFile(roster)}` : 'no roster',
+      describeInputFile({ path: shortenPath(download?.path ?? path), change }),
+      download && !this.#tempFolder && `unpacked in ${shortenPath(dir)}`,
+      roster ? `roster ${describeInputFile(roster)}` : 'no roster',
       roster?.sheet !== undefined && `sheet "${roster.sheet}"`,
-      assignment ? `assignment ${tellFile(assignment)}` : 'all course exercises',
+      assignment ? `assignment ${describeInputFile(assignment)}` : 'all course exercises',
       groups && `groups as ${groups}`,
       ...this.#answers.list().map((pair) => `answer "${pair.join('=')}"`),
     ];
     return `Using ${parts.filter(Boolean).join(', ')}.`;
   }
 
-  /** Who would be graded with what; nothing is kept. Throws ClassInputError. */
+  /**
+   * Shows which files would be graded for each student, without saving anything. Throws
+   * ClassInputError.
+   */
   async preview(): Promise<Preview> {
-    const { assignment, catalog, recalled } = this;
+    const { assignment, catalog, previous } = this;
     const input = {
       dir: this.#submissions.dir,
-      excludedPaths: this.#known,
+      excludedPaths: this.#excludedPaths,
       roster: this.#roster,
       answers: this.#answers,
-      groups: this.request.groups ?? recalled?.groups,
+      groups: this.request.groups ?? previous?.groups,
       timeZone: assignment.clockZone,
       catalog,
     };
-    return this.#checkOptions(await previewClass(input, assignment, recalled?.extensions));
+    return this.#checkOptions(await previewClass(input, assignment, previous?.extensions));
   }
 
-  /** Takes the submissions into the class, which remembers this set-up. Throws ClassInputError, and then changes nothing. */
+  /**
+   * Imports the submissions into the class and saves this setup. Changes nothing if it throws
+   * ClassInputError.
+   */
   async enroll(course: CourseClass): Promise<Enrolled> {
     const check = async ({ findings, works }: Found) => {
       this.#checkOptions(findings);
       if (this.#canLoseWork())
-        refuseLostWork(await course.store.book.works(), works, this.#tellHowToKeep());
+        assertNoLostWork(await course.store.book.works(), works, this.#describeHowToKeepWork());
     };
     const enrolled = await course.enroll(
       this.#submissions.dir,
       this.assignment,
       this.#roster,
-      this.#known,
+      this.#excludedPaths,
       this.request.groups,
       this.#answers,
-      { setUp: this.#describe(), check },
+      { setUp: this.#toSetup(), check },
     );
     return this.#checkOptions(enrolled);
   }
 
-  /** Removes what was unpacked only for a dry run or a preview. */
+  /** Deletes anything that was only unpacked for a dry run or preview. */
   close(): void {
-    if (this.#trialFolder) rmSync(this.#trialFolder, { recursive: true, force: true });
+    if (this.#tempFolder) rmSync(this.#tempFolder, { recursive: true, force: true });
   }
 
   async #read(readRoster: ReadRoster): Promise<void> {
-    const readRest = async () => {
+    const readAssignmentAndRoster = async () => {
       this.#assignmentFile = this.#chooseAssignment();
       this.assignment = this.#parse(this.#assignmentFile);
       const file = this.#rosterFile;
       this.#roster = file ? await readRoster(file, this.assignment, this.#answers) : null;
     };
     await this.#findSubmissions();
-    await readRest();
-    // Where no platform has named the entries, only the roster tells a download from a learner's archive.
+    await readAssignmentAndRoster();
+    // If the entries don't follow a platform's naming scheme, it takes the roster to tell a class
+    // download from one student's archive.
     if (this.#roster && !this.#submissions.download) {
       await this.#findSubmissions();
-      if (this.#submissions.download) await readRest();
+      if (this.#submissions.download) await readAssignmentAndRoster();
     }
-    if (this.recalled && !this.#before)
-      requireOldFiles(this.recalled, this.catalog, this.request.out, {
+    if (this.previous && !this.#savedSetup)
+      requireLegacyInputs(this.previous, this.catalog, this.request.out, {
         roster: this.request.roster !== undefined,
         assignment: this.#assignmentFile !== undefined || this.request.replace === true,
       });
   }
 
   async #findSubmissions(): Promise<void> {
-    const { submissions: named, out, tell } = this.request;
-    const path = named === undefined ? this.#before?.submissions : resolve(named);
+    const { submissions: requestedPath, out, tell } = this.request;
+    const path =
+      requestedPath === undefined ? this.#savedSetup?.submissions : resolve(requestedPath);
     if (path === undefined)
       throw new ClassInputError(
-        `${shorten(out)} has no saved location for the submissions yet.`,
-        `Pass their folder or the download: npx course class grade submissions --out ${shorten(out)}`,
+        `${shortenPath(out)} has no saved location for the submissions yet.`,
+        `Pass their folder or the download: npx course class grade submissions --out ${shortenPath(out)}`,
       );
-    const kept = named === undefined && findKept(this.#before!);
+    const saved = requestedPath === undefined && findSavedDownload(this.#savedSetup!);
     const archive =
-      !kept && (isFolder(path) ? await findDownload(path, this.#known, this.#roster) : path);
-    const opened = archive && (await openDownload(archive, out, () => this.#makeRoom(), tell));
-    this.#submissions = kept || { path, dir: path, ...opened };
+      !saved &&
+      (isFolder(path) ? await findDownload(path, this.#excludedPaths, this.#roster) : path);
+    const opened = archive && (await openDownload(archive, out, () => this.#getUnpackRoot(), tell));
+    this.#submissions = saved || { path, dir: path, ...opened };
   }
 
-  #makeRoom(): string {
+  #getUnpackRoot(): string {
     if (!this.request.dryRun && !this.request.preview) return this.request.out;
-    this.#trialFolder ??= mkdtempSync(join(tmpdir(), 'course-download-'));
-    return this.#trialFolder;
+    this.#tempFolder ??= mkdtempSync(join(tmpdir(), 'course-download-'));
+    return this.#tempFolder;
   }
 
-  /** An `assignment.json` beside the submissions can be the learners' copy, so it replaces a named one only as another week's. */
-  #chooseAssignment(): (UsedFile & { isNamed: boolean }) | undefined {
+  /**
+   * An `assignment.json` next to the submissions may be the students' copy, so it only replaces an
+   * explicitly passed file if it's for another week.
+   */
+  #chooseAssignment(): (InputFile & { isNamed: boolean }) | undefined {
     const { assignment: path } = this.request;
-    if (path) return { path, bytes: readGivenBytes(path, 'assignment'), isNamed: true };
-    const kept = this.#before?.assignment;
-    const beside = readBeside([this.#submissions.dir, this.#submissions.path]);
+    if (path) return { path, bytes: readInputBytes(path, 'assignment'), isNamed: true };
+    const saved = this.#savedSetup?.assignment;
+    const adjacent = findAssignmentFile([this.#submissions.dir, this.#submissions.path]);
     const isNewWeek = () =>
-      this.#isElsewhere() && isDifferentAssignment(this.recalled!.rules, this.#parse(beside));
-    if (beside && (!kept?.isNamed || isNewWeek())) return { ...beside, isNamed: false };
-    return kept ? { ...readKept(kept, 'assignment'), isNamed: kept.isNamed } : undefined;
+      this.#hasNewLocation() && isDifferentAssignment(this.previous!.rules, this.#parse(adjacent));
+    if (adjacent && (!saved?.isNamed || isNewWeek())) return { ...adjacent, isNamed: false };
+    return saved ? { ...readSavedFile(saved, 'assignment'), isNamed: saved.isNamed } : undefined;
   }
 
-  #parse(file: UsedFile | undefined): Assignment {
+  #parse(file: InputFile | undefined): Assignment {
     if (!file) return createDefaultAssignment(this.catalog);
     return parseAssignment(decodeFile(file.bytes, file.path), file.path, this.catalog);
   }
 
-  /** Paths among the submissions that are no learner's. */
-  get #known(): string[] {
-    const { out, assignment = this.#before?.assignment?.path } = this.request;
+  /** Paths in the submissions folder that aren't submissions. */
+  get #excludedPaths(): string[] {
+    const { out, assignment = this.#savedSetup?.assignment?.path } = this.request;
     return [out, this.#rosterFile?.path ?? out, assignment ?? out].map((path) => resolve(path));
   }
 
   #checkOptions<T extends Findings>(findings: T): T {
-    this.#answers.rejectUnused(new Answers(this.#before?.answers));
+    this.#answers.rejectUnused(new Answers(this.#savedSetup?.answers));
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
     return { ...findings, notes: [...findings.notes, ...notes] };
   }
 
-  #isElsewhere(): boolean {
-    return this.#before !== undefined && this.#before.submissions !== this.#submissions.path;
+  #hasNewLocation(): boolean {
+    return (
+      this.#savedSetup !== undefined && this.#savedSetup.submissions !== this.#submissions.path
+    );
   }
 
-  /** A teacher who changes a folder sees what goes. A newer download can lack work unseen, and another folder can be another week's. */
+  /**
+   * Checks whether work could disappear unnoticed. A teacher who edits a folder sees what they
+   * remove, but a newer download may silently lack work, and a different folder may be another
+   * week's.
+   */
   #canLoseWork(): boolean {
-    const { request, recalled } = this;
-    if (!recalled || request.replace || request.preview) return false;
-    if (isDifferentAssignment(recalled.rules, this.assignment)) return false;
+    const { request, previous } = this;
+    if (!previous || request.replace || request.preview) return false;
+    if (isDifferentAssignment(previous.rules, this.assignment)) return false;
     const isRemembered = !request.assignment && this.#assignmentFile?.isNamed === true;
-    const isNewDownload = this.#submissions.download?.hash !== this.#before?.download?.hash;
-    return isNewDownload || (this.#isElsewhere() && isRemembered);
+    const isNewDownload = this.#submissions.download?.hash !== this.#savedSetup?.download?.hash;
+    return isNewDownload || (this.#hasNewLocation() && isRemembered);
   }
 
-  #tellHowToKeep(): string {
-    const { out, submissions, download } = this.#before ?? {};
+  #describeHowToKeepWork(): string {
+    const { out, submissions, download } = this.#savedSetup ?? {};
     const old = download ? downloadFolder(out!, download.hash) : submissions;
-    return `To keep it, copy it from ${old ? shorten(old) : 'the older download'} into ${shorten(this.#submissions.dir)}, and run the same command again.`;
+    return `To keep it, copy it from ${old ? shortenPath(old) : 'the older download'} into ${shortenPath(this.#submissions.dir)}, and run the same command again.`;
   }
 
-  #describe(): SetUp {
+  #toSetup(): ClassSetup {
     const [roster, assignment] = [this.#rosterFile, this.#assignmentFile];
     return {
       out: this.request.out,
       submissions: this.#submissions.path,
       download: this.#submissions.download,
-      roster: roster ? { ...keepFile(roster), sheet: roster.sheet } : null,
-      assignment: assignment ? { ...keepFile(assignment), isNamed: assignment.isNamed } : null,
+      roster: roster ? { ...toSavedFile(roster), sheet: roster.sheet } : null,
+      assignment: assignment ? { ...toSavedFile(assignment), isNamed: assignment.isNamed } : null,
       answers: this.#answers.bySubject,
     };
   }
 }
 
-/** A remembered sheet holds only for the remembered file. */
-function chooseRoster({ roster: path, sheet }: RunRequest, before: SetUp | undefined) {
-  const kept = path === false ? undefined : before?.roster;
+/** Picks the roster file. A saved sheet name only applies to the saved file. */
+function chooseRoster({ roster: path, sheet }: RunRequest, savedSetup: ClassSetup | undefined) {
+  const saved = path === false ? undefined : savedSetup?.roster;
   if (path) {
-    const keptSheet = kept?.path === resolve(path) ? kept.sheet : undefined;
-    return { path, bytes: readGivenBytes(path, 'roster'), sheet: sheet ?? keptSheet };
+    const savedSheet = saved?.path === resolve(path) ? saved.sheet : undefined;
+    return { path, bytes: readInputBytes(path, 'roster'), sheet: sheet ?? savedSheet };
   }
-  if (kept) return { ...readKept(kept, 'roster'), sheet: sheet ?? kept.sheet };
+  if (saved) return { ...readSavedFile(saved, 'roster'), sheet: sheet ?? saved.sheet };
   if (sheet === undefined) return undefined;
   throw new ClassInputError(
     '--sheet has no effect without a roster.',

@@ -6,38 +6,49 @@ import { type Extensions, listExtensions } from '../gradebook/extensions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
 
-/** A file that a class was graded with, and a copy for the day when it is gone. */
-export interface KeptFile {
+/** A file that a class was graded with, plus a copy in case the original disappears. */
+export interface SavedFile {
   readonly path: string;
   readonly base64: string;
 }
 
-/** What a class was last graded with. Paths are absolute. */
-export interface SetUp {
-  /** Where the output folder was then. */
+/**
+ * The inputs of a class's last run, stored as JSON so that the next run can reuse them. Paths are
+ * absolute.
+ */
+export interface ClassSetup {
+  /** The output folder's location at the time. */
   readonly out: string;
-  /** The folder or archive that the teacher named. */
+  /** The folder or archive that the teacher passed. */
   readonly submissions: string;
-  /** The archive that was unpacked, and its folder in `downloads`. */
+  /** The archive that was unpacked. `hash` names its folder under `downloads`. */
   readonly download?: { readonly path: string; readonly hash: string } | undefined;
-  readonly roster: (KeptFile & { readonly sheet?: string | undefined }) | null;
-  /** Null: the whole course. `isNamed`: by the teacher; otherwise it lay beside the submissions. */
-  readonly assignment: (KeptFile & { readonly isNamed: boolean }) | null;
+  readonly roster: (SavedFile & { readonly sheet?: string | undefined }) | null;
+  /**
+   * Null means the whole course. `isNamed` is true if the teacher passed the file, and false if it
+   * was found next to the submissions.
+   */
+  readonly assignment: (SavedFile & { readonly isNamed: boolean }) | null;
   readonly answers: StoredAnswers;
 }
 
-/** What a graded class knows for its next run. */
-export interface Recalled {
-  /** Null in classes of older versions. */
-  readonly setUp: SetUp | null;
+/** The state that a graded class carries over to its next run. */
+export interface PreviousRun {
+  /** Null for classes graded by older versions. */
+  readonly setup: ClassSetup | null;
   readonly rules: GradingRules;
   readonly hasRoster: boolean;
   readonly groups: GroupMeaning | undefined;
   readonly extensions: Extensions;
 }
 
-/** What the class in a folder knows for its next run; null where none was graded. */
-export async function recall(out: string, options: StoreOptions): Promise<Recalled | null> {
+/**
+ * Loads the previous run's state from an output folder. Returns null if no class was graded there.
+ */
+export async function loadPreviousRun(
+  out: string,
+  options: StoreOptions,
+): Promise<PreviousRun | null> {
   if (!hasClass(out)) return null;
   const store = await openStoreInPlace(out, options);
   try {
@@ -45,7 +56,7 @@ export async function recall(out: string, options: StoreOptions): Promise<Recall
     const [rules, setUp] = [await book.fact('rules'), await book.fact('set-up')];
     if (rules === null) return null;
     return {
-      setUp: setUp === null ? null : followMove(JSON.parse(setUp), out),
+      setup: setUp === null ? null : relocateSetup(JSON.parse(setUp), out),
       rules: JSON.parse(rules),
       hasRoster: (await book.learners()).some(({ inRoster }) => inRoster),
       groups: ((await book.fact('groups')) as GroupMeaning | null) ?? undefined,
@@ -56,19 +67,22 @@ export async function recall(out: string, options: StoreOptions): Promise<Recall
   }
 }
 
-/** The set-up of a class that is in `out` now. Files that were moved or copied together with it are found in their new place. */
-function followMove(setUp: SetUp, out: string): SetUp {
-  const follow = (path: string) => {
-    const moved = resolve(out, relative(setUp.out, path));
+/**
+ * Adjusts a setup's paths for a class that's now in `out`, so that files moved or copied along with
+ * it are still found.
+ */
+function relocateSetup(setup: ClassSetup, out: string): ClassSetup {
+  const relocate = (path: string) => {
+    const moved = resolve(out, relative(setup.out, path));
     return existsSync(moved) ? moved : path;
   };
-  const { submissions, download, roster, assignment } = setUp;
+  const { submissions, download, roster, assignment } = setup;
   return {
-    ...setUp,
+    ...setup,
     out,
-    submissions: follow(submissions),
-    download: download && { ...download, path: follow(download.path) },
-    roster: roster && { ...roster, path: follow(roster.path) },
-    assignment: assignment && { ...assignment, path: follow(assignment.path) },
+    submissions: relocate(submissions),
+    download: download && { ...download, path: relocate(download.path) },
+    roster: roster && { ...roster, path: relocate(roster.path) },
+    assignment: assignment && { ...assignment, path: relocate(assignment.path) },
   };
 }

@@ -2,47 +2,57 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isArchive } from './archive-entries.ts';
-import { findTop } from './find-download.ts';
-import type { SetUp } from './set-up.ts';
+import { findSubmissionsRoot } from './find-download.ts';
+import type { ClassSetup } from './set-up.ts';
 import { hashArchive, unpack } from './unpack.ts';
 
-/** Where a run finds the learners' entries. */
-export interface Submissions {
-  /** The folder or archive that the teacher named. */
+/** Where a run finds the submissions. */
+export interface SubmissionsLocation {
+  /** The folder or archive that the teacher passed. */
   readonly path: string;
   readonly dir: string;
-  readonly download?: SetUp['download'];
+  readonly download?: ClassSetup['download'];
 }
 
-/** Where a class keeps a download. Its place follows from its content, so a second run finds all as it was. */
+/**
+ * Returns the folder that a download is unpacked into. It's named by content hash, so a second run
+ * finds it unchanged.
+ */
 export function downloadFolder(out: string, hash: string): string {
   return join(out, 'downloads', hash);
 }
 
-/** Unpacks an archive below `room`, unless the class in `out` has it already. Throws ClassInputError. */
+/**
+ * Unpacks an archive under `getUnpackRoot()`, unless the class in `out` already has it. Throws
+ * ClassInputError.
+ */
 export async function openDownload(
   archive: string,
   out: string,
-  room: () => string,
+  getUnpackRoot: () => string,
   print?: (line: string) => void,
-): Promise<Omit<Submissions, 'path'>> {
+): Promise<Omit<SubmissionsLocation, 'path'>> {
   const hash = await hashArchive(archive).catch(({ code }) => {
     throw new ClassInputError(`Can't read ${archive} (${code}).`, 'Check the path.');
   });
-  const isKept = existsSync(downloadFolder(out, hash));
-  const folder = downloadFolder(isKept ? out : room(), hash);
-  if (!isKept) await unpack(archive, folder, print);
-  return { dir: findTop(folder, archive), download: { path: archive, hash } };
+  const isUnpacked = existsSync(downloadFolder(out, hash));
+  const folder = downloadFolder(isUnpacked ? out : getUnpackRoot(), hash);
+  if (!isUnpacked) await unpack(archive, folder, print);
+  return { dir: findSubmissionsRoot(folder, archive), download: { path: archive, hash } };
 }
 
-/** The download that a class has unpacked, where the teacher's own is gone. */
-export function findKept({ out, submissions, download }: SetUp): Submissions | undefined {
+/** Returns the class's unpacked copy of the download if the original is gone. */
+export function findSavedDownload({
+  out,
+  submissions,
+  download,
+}: ClassSetup): SubmissionsLocation | undefined {
   const folder = download && downloadFolder(out, download.hash);
   if (!folder || existsSync(submissions) || !existsSync(folder)) return undefined;
-  return { path: submissions, dir: findTop(folder, download.path), download };
+  return { path: submissions, dir: findSubmissionsRoot(folder, download.path), download };
 }
 
-/** False for an archive. Throws ClassInputError for anything else. */
+/** Returns true for a folder and false for an archive. Throws ClassInputError for anything else. */
 export function isFolder(path: string): boolean {
   if (!existsSync(path))
     throw new ClassInputError(

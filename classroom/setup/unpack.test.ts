@@ -15,30 +15,36 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-it.each(['a.zip', 'a.tar.gz'])('keeps the names, hidden files and times of %s', async (name) => {
-  const files = { 'Jürgen/a.ts': 'a', 'Jürgen/.git/HEAD': 'ref' };
-  const time = new Date('2020-11-20T09:00:00Z');
-  if (name === 'a.zip') await writeZip(at(name), files, {}, time);
-  else await writeTarGz(at(name), files, [], time);
-  await unpack(at(name), at('to'));
-  expect(readFileSync(at('to/Jürgen/.git/HEAD'), 'utf8')).toBe('ref');
-  for (const path of ['to/Jürgen', 'to/Jürgen/a.ts'])
-    expect(statSync(at(path)).mtime).toEqual(time);
-});
+it.each(['a.zip', 'a.tar.gz'])(
+  'preserves the names, hidden files and modification times in %s',
+  async (name) => {
+    const files = { 'Jürgen/a.ts': 'a', 'Jürgen/.git/HEAD': 'ref' };
+    const time = new Date('2020-11-20T09:00:00Z');
+    if (name === 'a.zip') await writeZip(at(name), files, {}, time);
+    else await writeTarGz(at(name), files, [], time);
+    await unpack(at(name), at('to'));
+    expect(readFileSync(at('to/Jürgen/.git/HEAD'), 'utf8')).toBe('ref');
+    for (const path of ['to/Jürgen', 'to/Jürgen/a.ts'])
+      expect(statSync(at(path)).mtime).toEqual(time);
+  },
+);
 
-it.runIf(process.platform === 'linux')('keeps the bytes of a name that is not UTF-8', async () => {
-  await writeZip(at('a.zip'), { 'JXrgen-Y-a.ts': 'a' });
-  const packed = readFileSync(at('a.zip'), 'latin1').replaceAll('JXrgen-Y-', 'J\x81rgen-Y\\');
-  writeFileSync(at('a.zip'), packed, 'latin1');
-  await unpack(at('a.zip'), at('to'));
-  expect(readdirSync(at('to'), 'latin1')).toEqual(['J\x81rgen-Y']);
-});
+it.runIf(process.platform === 'linux')(
+  "preserves the bytes of a name that isn't UTF-8",
+  async () => {
+    await writeZip(at('a.zip'), { 'JXrgen-Y-a.ts': 'a' });
+    const packed = readFileSync(at('a.zip'), 'latin1').replaceAll('JXrgen-Y-', 'J\x81rgen-Y\\');
+    writeFileSync(at('a.zip'), packed, 'latin1');
+    await unpack(at('a.zip'), at('to'));
+    expect(readdirSync(at('to'), 'latin1')).toEqual(['J\x81rgen-Y']);
+  },
+);
 
-it('makes no link', async () => {
+it('replaces a symlink with a placeholder file', async () => {
   await writeTarGz(at('a.tgz'), {}, [{ name: 'ada', type: 'symlink', linkname: root }]);
   await unpack(at('a.tgz'), at('to'));
-  const made = readdirSync(at('to'), { withFileTypes: true });
-  expect(made.map((one) => [one.name, one.isFile()])).toEqual([['ada.lnk', true]]);
+  const unpacked = readdirSync(at('to'), { withFileTypes: true });
+  expect(unpacked.map((one) => [one.name, one.isFile()])).toEqual([['ada.lnk', true]]);
 });
 
 it.each([
@@ -46,13 +52,13 @@ it.each([
   ['contains "./a.ts" twice', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', './a.ts': 'b' })],
   ["it's truncated, damaged", async () => writeFileSync(at('a.tgz'), 'Rar!')],
   ["it's empty", () => writeTarGz(at('a.tgz'), {})],
-])('leaves nothing of an archive that %s', async (cause, write) => {
+])('leaves nothing behind when it fails with: %s', async (cause, write) => {
   await write();
   await expect(unpack(at('a.tgz'), at('to'))).rejects.toThrow(cause);
   expect(readdirSync(root)).toEqual(['a.tgz']);
 });
 
-it('refuses a small archive that says it holds gigabytes', async () => {
+it('rejects a small archive that claims to contain gigabytes', async () => {
   await writeZip(at('a.zip'), { 'a.ts': 'a' });
   const packed = readFileSync(at('a.zip'));
   packed.writeUInt32LE(2 ** 31, packed.indexOf('PK\x01\x02') + 24);
@@ -80,9 +86,9 @@ it.each([
 });
 
 it.each<[string, (at: number) => string]>([
-  ['2,000 learners on Canvas', (at) => `learner_${1000 + (at % 2000)}_${50_000 + at}_a.ts`],
-  ["one learner's oversized folder", (at) => `ada/${at}.txt`],
-])('does not reject a class for the files of %s', async (_, name) => {
+  ['2,000 students on Canvas', (at) => `learner_${1000 + (at % 2000)}_${50_000 + at}_a.ts`],
+  ["one student's oversized folder", (at) => `ada/${at}.txt`],
+])("doesn't count files as submissions for %s", async (_, name) => {
   await writeTarGz(at('a.tgz'), { ...manyFiles(name), 'ben.ts': '' });
   expect(await checkDownload(at('a.tgz'))).toBe(tooMany.length + 1);
 });

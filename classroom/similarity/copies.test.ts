@@ -9,7 +9,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { writeFiles } from '../testing/made-archives.ts';
 import { findCopies } from './copies.ts';
-import { fingerprinter } from './fingerprint.ts';
+import { createFingerprinter } from './fingerprint.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'copies '));
 const catalog = readCatalog(courseRoot);
@@ -19,31 +19,34 @@ const firstIn = (folder: string) =>
   read(exercise.answerKey, folder, readdirSync(join(exercise.answerKey, folder)).sort()[0]!);
 const reference = read(exercise.answerKey, 'reference.ts');
 const stub = read(exercise.dir, 'stub.ts');
-const own = (name: string) => `${reference}\nconst ${name} = 1;`;
-const restyle = (text: string) =>
+const uniqueSolution = (name: string) => `${reference}\nconst ${name} = 1;`;
+const reformat = (text: string) =>
   `/* My own\n   work. */\n${text
     .replace(/^ *\/\/.*/gm, '')
     .replace(/;$/gm, '')
     .replaceAll("'", '"')
     .replaceAll('if (', 'if(')
     .replaceAll('\n', '\r\n')}`;
-const begun = stub.replace(/throw new NotImplemented\(.*/, 'return this.store(key, value);');
+const barelyStarted = stub.replace(
+  /throw new NotImplemented\(.*/,
+  'return this.store(key, value);',
+);
 const otherStub = `${stub}\n${read(catalog.at(-1)!.answerKey, 'reference.ts')}`;
 const files = {
-  reference: restyle(reference),
+  reference: reformat(reference),
   accepted: firstIn('accepted'),
   released: firstIn('released'),
-  ada: own('a'),
-  bob: restyle(own('a')),
-  alone: own('b'),
-  team1: own('c'),
-  team2: own('c'),
+  ada: uniqueSolution('a'),
+  bob: reformat(uniqueSolution('a')),
+  alone: uniqueSolution('b'),
+  team1: uniqueSolution('c'),
+  team2: uniqueSolution('c'),
   idle1: stub,
-  idle2: restyle(stub),
+  idle2: reformat(stub),
   old1: otherStub,
   old2: otherStub,
-  begun1: begun,
-  begun2: begun,
+  begun1: barelyStarted,
+  begun2: barelyStarted,
 };
 let course: CourseClass;
 
@@ -61,26 +64,28 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-it('names copies of solutions and of other learners, but no team, stub or file that is hardly begun', async () => {
+it('reports copies of solutions and of other students, but not teams, stubs or barely started files', async () => {
   const copies = await findCopies(course, await course.gradebook());
-  const named = (isSolution: boolean) =>
+  const idsOf = (isSolution: boolean) =>
     copies
       .filter((set) => set.isSolution === isSolution)
       .map(({ learners }) => learners.map(({ id }) => id).sort());
-  expect(named(true).flat().sort()).toEqual(['accepted', 'reference', 'released']);
-  expect(named(false)).toEqual([['ada', 'bob']]);
+  expect(idsOf(true).flat().sort()).toEqual(['accepted', 'reference', 'released']);
+  expect(idsOf(false)).toEqual([['ada', 'bob']]);
 });
 
-it("shows them on the class's page, with names as text, and reads no file twice", async () => {
+it('lists copies on the class page with escaped names, without rereading files', async () => {
   const before = await course.gradebook();
-  const reading = vi.spyOn(course, 'readHandedIn');
+  const readSpy = vi.spyOn(course, 'readHandedIn');
   expect(await findCopies(course, before)).not.toEqual([]);
-  expect(reading).not.toHaveBeenCalled();
+  expect(readSpy).not.toHaveBeenCalled();
   expect(read(await course.report(0))).toMatch(/each other<\/td><td class="text"><a [^>]+>&\S+ada/);
   expect(await course.gradebook()).toEqual(before);
 });
 
-it('knows each reference but that of the warm-up, which everybody writes alike', () => {
-  const short = catalog.filter((one) => !fingerprinter(one)(read(one.answerKey, 'reference.ts')));
+it('fingerprints every reference solution except the warm-up, which everyone writes the same way', () => {
+  const short = catalog.filter(
+    (one) => !createFingerprinter(one)(read(one.answerKey, 'reference.ts')),
+  );
   expect(short.map(({ id }) => id)).toEqual(['start/warm-up']);
 });

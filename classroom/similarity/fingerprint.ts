@@ -4,33 +4,40 @@ import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.t
 import { hashText, readBuilt, writeBuilt } from '../../grader/hosting.ts';
 import { listBareTokens } from '../../text/index.ts';
 
-/** Equal for files with equal tokens. Null for a file that has too little beyond its stub to say anything. */
+/**
+ * A hash of a file's tokens. Null if the file adds too little to the stub for a match to mean
+ * anything.
+ */
 export type Fingerprint = string | null;
 
-/** About ten lines. Below that, learners who work alone write the same. */
-const leastNewTriples = 80;
+/** About ten lines of code. Below that, students who work independently write the same thing. */
+const minNewTrigrams = 80;
 const builtPath = join('dist', 'answer-keys', 'fingerprints.json.gz');
 
-/** Takes the fingerprints of files that were written for one exercise. */
-export function fingerprinter({ dir }: Pick<Exercise, 'dir'>): (text: string) => Fingerprint {
+/** Creates a function that fingerprints submissions for one exercise. */
+export function createFingerprinter({ dir }: Pick<Exercise, 'dir'>): (text: string) => Fingerprint {
   const stub = listBareTokens(readFileSync(join(dir, publicFiles.stub), 'utf8'));
-  const given = new Set(stub.map((_, at) => tripleAt(stub, at)));
-  const gaps = countGaps(stub);
+  const stubTrigrams = new Set(stub.map((_, index) => trigramAt(stub, index)));
+  const placeholderCount = countPlaceholders(stub);
   return (text) => {
     const tokens = listBareTokens(text);
-    // The stub of another version of the course can differ much from ours, but its gaps are all open.
-    if (gaps > 0 && countGaps(tokens) >= gaps) return null;
-    return hasEnoughBeyond(given, tokens) ? hashText(tokens.join(' ')) : null;
+    // A stub from another version of the course may differ a lot from ours, but it still has all
+    // its `NotImplemented` placeholders.
+    if (placeholderCount > 0 && countPlaceholders(tokens) >= placeholderCount) return null;
+    return hasEnoughNewCode(stubTrigrams, tokens) ? hashText(tokens.join(' ')) : null;
   };
 }
 
-/** The fingerprints of an exercise's reference, accepted solutions and released ones. */
-export function solutionFingerprints(exercise: Exercise): ReadonlySet<Fingerprint> {
+/** Returns the fingerprints of an exercise's reference, accepted and released solutions. */
+export function getSolutionFingerprints(exercise: Exercise): ReadonlySet<Fingerprint> {
   const built = readBuilt<Record<string, Fingerprint[]>>(builtPath)?.[exercise.id];
   return new Set(built ?? fingerprintSolutions(exercise));
 }
 
-/** Puts the fingerprints of all solutions into dist/, because the package ships only the references. */
+/**
+ * Writes the fingerprints of all solutions to dist/, because the package only ships the reference
+ * solutions.
+ */
 export function buildFingerprints(exercises: readonly Exercise[]): void {
   const all = exercises.map((exercise) => [exercise.id, fingerprintSolutions(exercise)]);
   writeBuilt(builtPath, Object.fromEntries(all));
@@ -44,21 +51,21 @@ function fingerprintSolutions(exercise: Exercise): Fingerprint[] {
   return [join(exercise.answerKey, secretFiles.reference), ...others]
     .filter((path) => path.endsWith('.ts') && existsSync(path))
     .map((path) => readFileSync(path, 'utf8'))
-    .map(fingerprinter(exercise));
+    .map(createFingerprinter(exercise));
 }
 
-function hasEnoughBeyond(given: ReadonlySet<string>, tokens: readonly string[]): boolean {
-  const own = new Set<string>();
-  for (let at = 0; at < tokens.length && own.size < leastNewTriples; at += 1)
-    if (!given.has(tripleAt(tokens, at))) own.add(tripleAt(tokens, at));
-  return own.size >= leastNewTriples;
+function hasEnoughNewCode(stubTrigrams: ReadonlySet<string>, tokens: readonly string[]): boolean {
+  const newTrigrams = new Set<string>();
+  for (let index = 0; index < tokens.length && newTrigrams.size < minNewTrigrams; index += 1)
+    if (!stubTrigrams.has(trigramAt(tokens, index))) newTrigrams.add(trigramAt(tokens, index));
+  return newTrigrams.size >= minNewTrigrams;
 }
 
-function tripleAt(tokens: readonly string[], at: number): string {
-  return tokens.slice(at, at + 3).join(' ');
+function trigramAt(tokens: readonly string[], index: number): string {
+  return tokens.slice(index, index + 3).join(' ');
 }
 
-function countGaps(tokens: readonly string[]): number {
-  return tokens.filter((token, at) => token === 'NotImplemented' && tokens[at - 1] === 'new')
+function countPlaceholders(tokens: readonly string[]): number {
+  return tokens.filter((token, index) => token === 'NotImplemented' && tokens[index - 1] === 'new')
     .length;
 }

@@ -1,24 +1,26 @@
-/** One file to be compared. */
 export interface ComparedFile {
   readonly name: string;
   readonly text: string;
 }
 
-/** Lines of a file, both counted from 1 and included. */
-export interface Lines {
+/** A range of lines, one-based and inclusive. */
+export interface LineRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** Two files that are alike. */
-export interface Likeness {
+/** The result of comparing two files. */
+export interface Comparison {
   readonly left: string;
   readonly right: string;
-  /** Share of what both hold that the other holds too, 0 to 1. */
+  /** The fraction of their content that the files share, from 0 to 1. */
   readonly similarity: number;
-  /** Passages that match, longest first. */
-  readonly passages: readonly { readonly left: Lines; readonly right: Lines }[];
+  /** The matching passages, longest first. */
+  readonly passages: readonly { readonly left: LineRange; readonly right: LineRange }[];
 }
 
-/** Compares files with each other; what `template` holds counts for nothing. */
-export type Compare = (files: readonly ComparedFile[], template: string) => Promise<Likeness[]>;
+/** Compares files pairwise, ignoring code that appears in `template`. */
+export type CompareFiles = (
+  files: readonly ComparedFile[],
+  template: string,
+) => Promise<Comparison[]>;

@@ -1,11 +1,14 @@
 import { userInfo } from 'node:os';
 
-/** The name under which decisions are recorded: COURSE_MARKER, or else the user of this computer. Null where there is neither. */
-export function nameAuthor(): string | null {
+/**
+ * Returns the name to record with manual adjustments: COURSE_MARKER, or else the OS user. Returns
+ * null if there's neither.
+ */
+export function getAuthorName(): string | null {
   try {
     return process.env.COURSE_MARKER?.trim() || userInfo().username;
   } catch {
-    // A container can run as a user that has no name.
+    // A container may run as a user without a name.
     return null;
   }
 }

@@ -1,10 +1,10 @@
 import { resolveGroup } from '../../exercises/index.ts';
 import type { Extension } from '../assignment/late-policy.ts';
-import { nameAuthor } from './author.ts';
+import { getAuthorName } from './author.ts';
 import type { Database, Row } from './database.ts';
 
-/** The tables of what teachers decide. Each has the columns `learner`, `at_ms` and `author`. */
-export const byHandTables = [
+/** The tables of manual adjustments. Each has the columns `learner`, `at_ms` and `author`. */
+export const adjustmentTables = [
   'overrides',
   'decisions',
   'comments',
@@ -13,62 +13,82 @@ export const byHandTables = [
   'extensions',
 ];
 
-/** When something was decided, and by whom. Older versions recorded no name. */
-interface Signed {
+/** When an adjustment was made, and by whom. Older versions didn't record the author. */
+interface Attribution {
   readonly atMs: number;
   readonly author?: string | null;
 }
 
-/** Points that a teacher gave by hand. `points` null takes an earlier override back. */
-export interface Override extends Signed {
+/** Points that a teacher awarded manually. Null `points` removes an earlier override. */
+export interface Override extends Attribution {
   readonly learner: string;
   readonly exercise: string;
-  /** A group of the exercise's tests, whose points are the exercise's own; null: the whole exercise, in the class's points. */
+  /**
+   * The test group to override, with points on the exercise's own scale. Null means the whole
+   * exercise, with points on the assignment's scale.
+   */
   readonly group?: string | null;
   readonly points: number | null;
-  /** For the whole exercise: the late penalty is taken off these points. Absent: they are final. */
+  /**
+   * For the whole exercise only: whether the late penalty applies to these points. If absent,
+   * they're final.
+   */
   readonly beforeLateness?: boolean;
   readonly reason: string;
 }
 
-/** In the column `part`: the whole exercise, before lateness. With null there, the points are final. */
+/**
+ * The `part` column's value for a whole-exercise override that the late penalty applies to. Null
+ * there means the points are final.
+ */
 const wholeBeforeLateness = '';
 
-/** What a teacher decided for a learner as a whole; the last one about the same counts. */
-export interface Decision extends Signed {
+/** A teacher's decision about a student as a whole. The latest one for each `about` wins. */
+export interface Decision extends Attribution {
   readonly learner: string;
-  /** `excused`: 1 or 0. `attempt`: the number of the one that counts. Null leaves it to roster and assignment again. */
+  /**
+   * `value` is 1 or 0 for `excused`, and the attempt that counts for `attempt`. Null reverts to the
+   * roster and the assignment.
+   */
   readonly about: 'excused' | 'attempt';
   readonly value: number | null;
   readonly reason: string;
 }
 
-/** More time that a teacher gave a learner; the last one counts. Null leaves it to the roster again. */
-export interface ExtensionByHand extends Signed {
+/**
+ * A deadline extension that a teacher granted. The latest one wins, and null reverts to the roster.
+ */
+export interface ManualExtension extends Attribution {
   readonly learner: string;
   readonly extension: Extension | null;
-  /** As the teacher wrote it. */
+  /** The extension as the teacher typed it. */
   readonly text: string | null;
   readonly reason: string;
 }
 
-/** A teacher's comment on a line of a learner's file. `text` null takes it back. */
-export interface LineComment extends Signed {
+/** A teacher's comment on a line of a student's file. Null `text` deletes it. */
+export interface LineComment extends Attribution {
   readonly learner: string;
   readonly exercise: string;
-  /** Whose file it was written beside, and the line there, from 1: in a later file the line is found again by that one. */
+  /**
+   * The job whose file was commented on. Together with the one-based `line`, it's used to find the
+   * line again in a later version.
+   */
   readonly job: string;
   readonly line: number;
   readonly text: string | null;
 }
 
-/** A teacher's comment on all that a learner handed in; the last one counts. `text` null takes it back. */
+/**
+ * A teacher's comment on a student's whole submission. The latest one wins, and null `text` deletes
+ * it.
+ */
 export interface OverallComment {
   readonly learner: string;
   readonly text: string | null;
 }
 
-/** Whether a person has finished marking an exercise of one upload; the last word counts. */
+/** Whether a marker has finished one exercise of an upload. The latest entry wins. */
 export interface MarkedState {
   readonly learner: string;
   readonly exercise: string;
@@ -76,33 +96,37 @@ export interface MarkedState {
   readonly marked: boolean;
 }
 
-/** Somebody else has decided something since: what is to be written may be out of date. Nothing was written. */
-export class DecidedMeanwhile extends Error {
+/**
+ * Thrown when someone else made an adjustment first, so the write may be based on stale data.
+ * Nothing was written.
+ */
+export class ConcurrentChangeError extends Error {
   override readonly name = 'DecidedMeanwhile';
 }
 
 /**
- * What a teacher decided by hand. Gradings and new submissions leave it; nothing is ever deleted. Who gives `since`, the `count`
- * that they have seen, writes only if nobody has decided anything after it; otherwise it rejects with DecidedMeanwhile.
+ * An append-only log of teachers' manual adjustments, which survives regrading and new submissions.
+ * For optimistic concurrency, pass the `count()` you last saw as `since`. The write then rejects
+ * with ConcurrentChangeError if there's been another adjustment.
  */
-export class ByHand {
+export class AdjustmentLog {
   constructor(
     private readonly database: Database,
     private readonly now: () => number,
   ) {}
 
-  /** How many decisions there are. */
+  /** Returns the total number of adjustments. */
   count(): Promise<number> {
-    return countDecisions(this.database);
+    return countAdjustments(this.database);
   }
 
-  async override(given: Omit<Override, keyof Signed>, since?: number): Promise<void> {
-    const { learner, exercise, group = null, points, reason } = given;
-    const part = group ?? (given.beforeLateness ? wholeBeforeLateness : null);
+  async override(input: Omit<Override, keyof Attribution>, since?: number): Promise<void> {
+    const { learner, exercise, group = null, points, reason } = input;
+    const part = group ?? (input.beforeLateness ? wholeBeforeLateness : null);
     await this.#write('overrides', { learner, exercise, part, points, reason }, since);
   }
 
-  /** All overrides ever made, oldest first. */
+  /** Returns every override ever made, oldest first. */
   async overrides(): Promise<Override[]> {
     const rows = await this.database.all(
       'select learner, exercise, part as "group", points, reason, at_ms as "atMs", author from overrides order by rowid',
@@ -114,20 +138,20 @@ export class ByHand {
     );
   }
 
-  /** A learner is called otherwise from now on. What was decided under the old name stays theirs. */
-  async rename(before: string, after: string): Promise<void> {
-    for (const table of byHandTables)
-      await this.database.run(`update ${table} set learner = ? where learner = ?`, after, before);
+  /** Moves a student's adjustments to their new id. */
+  async rename(oldId: string, newId: string): Promise<void> {
+    for (const table of adjustmentTables)
+      await this.database.run(`update ${table} set learner = ? where learner = ?`, newId, oldId);
   }
 
   async decide(
-    { learner, about, value, reason }: Omit<Decision, keyof Signed>,
+    { learner, about, value, reason }: Omit<Decision, keyof Attribution>,
     since?: number,
   ): Promise<void> {
     await this.#write('decisions', { learner, about, value, reason }, since);
   }
 
-  /** All decisions ever made, oldest first. */
+  /** Returns every decision ever made, oldest first. */
   async decisions(): Promise<Decision[]> {
     const rows = await this.database.all(
       'select learner, about, value, reason, at_ms as "atMs", author from decisions order by rowid',
@@ -136,31 +160,31 @@ export class ByHand {
   }
 
   async extend(
-    { learner, extension, text, reason }: Omit<ExtensionByHand, keyof Signed>,
+    { learner, extension, text, reason }: Omit<ManualExtension, keyof Attribution>,
     since?: number,
   ): Promise<void> {
     const row = { learner, extension: extension && JSON.stringify(extension), text, reason };
     await this.#write('extensions', row, since);
   }
 
-  /** All extensions ever given, oldest first. */
-  async extensions(): Promise<ExtensionByHand[]> {
+  /** Returns every extension ever granted, oldest first. */
+  async extensions(): Promise<ManualExtension[]> {
     const rows = await this.database.all(
       'select learner, extension, text, reason, at_ms as "atMs", author from extensions order by rowid',
     );
     return rows.map(
-      (row) => ({ ...row, extension: JSON.parse(String(row.extension)) }) as ExtensionByHand,
+      (row) => ({ ...row, extension: JSON.parse(String(row.extension)) }) as ManualExtension,
     );
   }
 
   async comment(
-    { learner, exercise, job, line, text }: Omit<LineComment, keyof Signed>,
+    { learner, exercise, job, line, text }: Omit<LineComment, keyof Attribution>,
     since?: number,
   ): Promise<void> {
     await this.#write('comments', { learner, exercise, job, line, text }, since);
   }
 
-  /** All comments ever made, oldest first. */
+  /** Returns every line comment ever made, oldest first. */
   async comments(): Promise<LineComment[]> {
     const rows = await this.database.all(
       'select learner, exercise, job, line, text, at_ms as "atMs", author from comments order by rowid',
@@ -172,7 +196,10 @@ export class ByHand {
     await this.#write('overall_comments', { learner, text }, since);
   }
 
-  /** The last comment on each learner's whole work. The page keeps one at each pause, so the others are many. */
+  /**
+   * Returns only each student's latest overall comment, because the marking page autosaves many
+   * versions.
+   */
   async overallComments(): Promise<OverallComment[]> {
     const rows = await this.database.all(
       'select learner, text from overall_comments where rowid in (select max(rowid) from overall_comments group by learner)',
@@ -184,7 +211,7 @@ export class ByHand {
     await this.#write('marks', { learner, exercise, upload, marked: Number(marked) }, since);
   }
 
-  /** All that was ever called marked or not marked, oldest first. */
+  /** Returns every change to the marked state, oldest first. */
   async marks(): Promise<MarkedState[]> {
     const rows = await this.database.all(
       'select learner, exercise, upload, marked from marks order by rowid',
@@ -192,20 +219,20 @@ export class ByHand {
     return rows.map((row) => ({ ...row, marked: Boolean(row.marked) }) as MarkedState);
   }
 
-  #write(table: string, given: Row, since: number | undefined): Promise<unknown> {
-    const row = { ...given, at_ms: this.now(), author: nameAuthor() };
+  #write(table: string, values0: Row, since: number | undefined): Promise<unknown> {
+    const row = { ...values0, at_ms: this.now(), author: getAuthorName() };
     const values = Object.values(row);
     const sql = `insert into ${table} (${Object.keys(row).join(', ')}) values (${values.map(() => '?').join(', ')})`;
     if (since === undefined) return this.database.run(sql, ...values);
     return this.database.alone(async (database) => {
-      if ((await countDecisions(database)) !== since) throw new DecidedMeanwhile();
+      if ((await countAdjustments(database)) !== since) throw new ConcurrentChangeError();
       await database.run(sql, ...values);
     });
   }
 }
 
-async function countDecisions(database: Database): Promise<number> {
-  const counts = byHandTables.map((table) => `(select count(*) from ${table})`);
+async function countAdjustments(database: Database): Promise<number> {
+  const counts = adjustmentTables.map((table) => `(select count(*) from ${table})`);
   const row = await database.one(`select ${counts.join(' + ')} as "all"`);
   return Number(row!.all);
 }

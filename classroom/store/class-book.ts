@@ -1,7 +1,7 @@
 import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import type { JobFacts } from '../gradebook/job-change.ts';
-import { ByHand } from './by-hand.ts';
+import { AdjustmentLog } from './by-hand.ts';
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress } from './job-queue.ts';
 import { countProgress, hasOpenJobs, listOpenTrees } from './jobs.ts';
@@ -48,14 +48,14 @@ const formerColumns = ['learner', 'exercise', 'job', 'missing', 'since_ms', 'unt
 /** What a class's store knows of learners, their works and the verdicts. Points are computed from it, and never stored. */
 export class ClassBook {
   /** What the teacher decided by hand. */
-  readonly byHand: ByHand;
+  readonly byHand: AdjustmentLog;
   readonly #database: Database;
   readonly #now: () => number;
 
   constructor(database: Database, now: () => number = Date.now) {
     this.#database = database;
     this.#now = now;
-    this.byHand = new ByHand(database, now);
+    this.byHand = new AdjustmentLog(database, now);
   }
 
   /** A fact of the class as a whole, such as its assignment as JSON. */

@@ -1,8 +1,15 @@
-import { byHandTables } from './by-hand.ts';
+import { adjustmentTables } from './by-hand.ts';
 import { type Database, insertRows, type Row } from './database.ts';
 
 /** What every store knows of a class, wherever it is. */
-export const commonTables = ['facts', 'learners', 'works', 'former_works', 'jobs', ...byHandTables];
+export const commonTables = [
+  'facts',
+  'learners',
+  'works',
+  'former_works',
+  'jobs',
+  ...adjustmentTables,
+];
 /** Records are large. */
 const rowsAtOnce = 500;
 

@@ -1,6 +1,6 @@
 import { countNoun } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { tellUnsureGrades } from '../pages/tell-times.ts';
+import { describeUncertainGrades } from '../pages/tell-times.ts';
 import { hasRoster } from './follow-learners.ts';
 import { isWaitedFor, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
@@ -68,7 +68,7 @@ export function listNotes({ rules, rows, weeks, strangers }: Term): string[] {
       ? [`Not in any roster, so not graded: ${formatNameList(unknown)}.`]
       : []),
     ...weeks.flatMap(({ folder, grades }) =>
-      grades && tellUnsureGrades(grades).length > 0
+      grades && describeUncertainGrades(grades).length > 0
         ? [`${folder}: some submission times are uncertain. That week's report lists them.`]
         : [],
     ),

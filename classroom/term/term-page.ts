@@ -3,7 +3,7 @@ import { roundPoints } from '../gradebook/points.ts';
 import { renderPage, renderStats } from '../pages/page.ts';
 import { renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
-import { table } from '../pages/table.ts';
+import { renderTable } from '../pages/table.ts';
 import type { Behind } from './behind.ts';
 import { listNotes, listOpen } from './remarks.ts';
 import type { Term, TermCell, TermRow, WeekStatus } from './term.ts';
@@ -34,15 +34,15 @@ ${factList(facts)}
 ${open.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${open.map((text) => markup`<li>${text}</li>`)}</ul>`}
 ${term.weeks.map((week) => questionList(facts, week))}
 <h2 id="behind">Falling behind</h2>
-${behind.length > 0 ? table(['Student', '#So far', 'Reason'], behind.map(behindMarkup)) : markup`<p>No one.</p>`}
+${behind.length > 0 ? renderTable(['Student', '#So far', 'Reason'], behind.map(behindMarkup)) : markup`<p>No one.</p>`}
 <h2 id="weeks">Weeks</h2>
-${table(
+${renderTable(
   ['Week', '#Weight', '#Mean', '#Not submitted', '#Excused', '#No grade yet'],
   term.weeks.map((week) => weekMarkup(facts, week)),
 )}
 <h2 id="learners">Students</h2>
 ${listNotes(term).map((text) => markup`<p class="quiet">${text}</p>`)}
-${table(
+${renderTable(
   ['Student', '#Term (%)', ...term.weeks.map(({ title }) => `#${title}`)],
   term.rows.map((row) => learnerMarkup(facts, row)),
 )}`;

@@ -3,10 +3,10 @@ import { resolve } from 'node:path';
 import {
   type Assignment,
   beginClass,
+  type ClassRun,
   type CourseClass,
   type Gradebook,
   prepareRun,
-  type Run,
   type RunRequest,
   tryClass,
 } from '../../../classroom/index.ts';
@@ -51,7 +51,7 @@ export async function classGrade(
   if (!options.dryRun) requireRoomForFolder(out);
   const run = await prepareRun({ ...options, out, submissions, tell: tellLine }, catalog);
   try {
-    printText(`${makeVisible(run.tell())}\n`);
+    printText(`${makeVisible(run.describe())}\n`);
     if (options.dryRun) return tellPreview(await run.preview());
     // Else each learner's grading would fail for the same reason.
     await verifyCompiler();
@@ -69,7 +69,7 @@ export async function classGrade(
 
 async function gradeClass(
   course: CourseClass,
-  run: Run,
+  run: ClassRun,
   options: ClassGradeOptions,
 ): Promise<ExitCode> {
   const { assignment } = run;

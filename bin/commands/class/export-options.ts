@@ -6,7 +6,7 @@ import {
   type ExportFormat,
   exportFormats,
   isXlsx,
-  readGivenBytes,
+  readInputBytes,
 } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 
@@ -71,7 +71,7 @@ export function formatOf<Format>({ format, into }: { format?: Format; into?: str
 
 /** The file of `--into`. Throws an error with a remedy if the output could not be used where it is to go. */
 export function prepareOutput({ format, into: path, to }: OutputOptions) {
-  const into = path === undefined ? undefined : { bytes: readGivenBytes(path, 'table'), path };
+  const into = path === undefined ? undefined : { bytes: readInputBytes(path, 'table'), path };
   const isWorkbook = into !== undefined && isXlsx(into.bytes);
   if (into?.bytes.length === 0)
     throw new UsageError(
