@@ -34,10 +34,10 @@ import { gradeJobs } from './grading/grade-jobs.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { packTree } from './intake/pack-tree.ts';
 import { OpenedClass } from './opened-class.ts';
-import type { ClassSetup } from './setup/set-up.ts';
+import type { ClassSetup } from './setup/class-setup.ts';
+import type { CompareFiles } from './similarity/comparison.ts';
 import { updateFingerprints } from './similarity/copies.ts';
-import type { CompareFiles } from './similarity/likeness.ts';
-import type { Similarities } from './similarity/similar.ts';
+import type { Similarities } from './similarity/find-similarities.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
 import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
@@ -237,9 +237,9 @@ export class CourseClass extends OpenedClass {
 
   /** Compares submissions, writes a page with the passages. Throws ClassInputError where the package for it is missing. */
   async similar(least: number, compare?: CompareFiles): Promise<Similarities & { page: string }> {
-    const { findSimilarities } = await import('./similarity/similar.ts');
+    const { findSimilarities } = await import('./similarity/find-similarities.ts');
     const { createDolosComparer } = await import('./similarity/dolos.ts');
-    const { renderSimilarityPage } = await import('./pages/similar-page.ts');
+    const { renderSimilarityPage } = await import('./pages/similarity-page.ts');
     const found = await findSimilarities(this, compare ?? (await createDolosComparer()), least);
     const page = this.write('similar.html', renderSimilarityPage(this.rules().title, found, least));
     return { ...found, page };

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { LearnerSubmissions } from './discovery/class-submissions.ts';
-import type { AdjustmentLog } from './store/by-hand.ts';
+import type { AdjustmentLog } from './store/adjustment-log.ts';
 
 const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
 

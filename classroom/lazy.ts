@@ -6,7 +6,7 @@ import type { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { RosterFile } from './assignment/roster-sheet.ts';
-import type { ClassRun, RunRequest } from './setup/run.ts';
+import type { ClassRun, RunRequest } from './setup/class-run.ts';
 
 /** Shows a class in a browser of this computer, to be marked. Port 0 is any. */
 export const openMarking = lazy(
@@ -27,7 +27,7 @@ export async function prepareRun(
   request: RunRequest,
   catalog: readonly Exercise[],
 ): Promise<ClassRun> {
-  return (await import('./setup/run.ts')).ClassRun.prepare(request, catalog, readRoster);
+  return (await import('./setup/class-run.ts')).ClassRun.prepare(request, catalog, readRoster);
 }
 
 /** One gradebook of several classes' output folders. Throws ClassInputError. */

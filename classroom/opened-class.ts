@@ -13,7 +13,7 @@ import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
 import { listStopped, type StoppedWork } from './gradebook/stopped.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
-import type { Override } from './store/by-hand.ts';
+import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { StoredWork } from './store/read-rows.ts';
 

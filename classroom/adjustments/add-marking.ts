@@ -1,6 +1,6 @@
 import type { Cell } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
-import type { AdjustmentLog } from '../store/by-hand.ts';
+import type { AdjustmentLog } from '../store/adjustment-log.ts';
 
 /** Names the work that counts. The name stays when the work is graded again, and changes with a new upload or another attempt. */
 export function nameUpload({ learner }: GradebookRow, { attempt }: Cell): string {

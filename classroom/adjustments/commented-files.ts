@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { LineComment } from '../store/by-hand.ts';
+import type { LineComment } from '../store/adjustment-log.ts';
 import { type PlacedComment, type PlacedComments, placeComments } from './place-comments.ts';
 
 /** A comment whose line is gone: the teacher should know, the learner reads nothing of it. */

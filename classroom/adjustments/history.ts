@@ -2,7 +2,7 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Decision, ManualExtension, Override } from '../store/by-hand.ts';
+import type { Decision, ManualExtension, Override } from '../store/adjustment-log.ts';
 
 /** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {

@@ -1,4 +1,4 @@
-import type { LineComment } from '../store/by-hand.ts';
+import type { LineComment } from '../store/adjustment-log.ts';
 import { findLine, linesOf } from './find-line.ts';
 
 /** A line comment, positioned in the current version of the file. */

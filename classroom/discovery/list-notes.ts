@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { describeUncertainTimes } from '../pages/tell-times.ts';
+import { describeUncertainTimes } from '../pages/uncertain-times.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';

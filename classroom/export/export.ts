@@ -5,7 +5,7 @@ import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isOpen } from '../gradebook/questions.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
-import { describeUncertainGrades } from '../pages/tell-times.ts';
+import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { words } from '../pages/wording.ts';
 import { gatherFeedback } from '../report.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';

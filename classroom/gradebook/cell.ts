@@ -1,6 +1,6 @@
 import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
 import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late-policy.ts';
-import type { Override } from '../store/by-hand.ts';
+import type { Override } from '../store/adjustment-log.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Attempt, chooseAttempt, numberOf } from './attempts.ts';
 import { type Evidence, findSubmissionTime, type SubmissionTime } from './evidence.ts';

@@ -1,6 +1,6 @@
 import type { Extension } from '../assignment/late-policy.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
-import type { ManualExtension } from '../store/by-hand.ts';
+import type { ManualExtension } from '../store/adjustment-log.ts';
 
 /** The extensions by hand that count, by learner. They stand above those of the roster. */
 export type Extensions = ReadonlyMap<string, ManualExtension>;

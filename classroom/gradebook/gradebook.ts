@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import type { Decision, Override } from '../store/by-hand.ts';
+import type { Decision, Override } from '../store/adjustment-log.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Cell, isDecided, latenessOf, makeCell, type ShareOf, shareByTests } from './cell.ts';
 import type { Evidence } from './evidence.ts';

@@ -1,4 +1,4 @@
-import type { Decision } from '../store/by-hand.ts';
+import type { Decision } from '../store/adjustment-log.ts';
 import { type Cell, takesPenalty } from './cell.ts';
 
 /** What only the teacher can decide. Without the answer, a grade would rest on a guess. */

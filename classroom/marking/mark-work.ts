@@ -6,7 +6,7 @@ import { excuseLearner } from '../adjustments/excuse-learner.ts';
 import { extendLearner } from '../adjustments/extend-learner.ts';
 import { setPoints } from '../adjustments/set-points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { ConcurrentChangeError } from '../store/by-hand.ts';
+import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
 
 const text = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));

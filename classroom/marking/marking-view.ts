@@ -15,7 +15,7 @@ import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
-import type { LineComment } from '../store/by-hand.ts';
+import type { LineComment } from '../store/adjustment-log.ts';
 import { describeCauses } from './describe-causes.ts';
 import { findStudentLines } from './student-lines.ts';
 

@@ -7,7 +7,7 @@ import type { StoppedWork } from '../gradebook/stopped.ts';
 import { formatRowName, renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';
-import { describeUncertainGrades, describeUncertainTimes } from './tell-times.ts';
+import { describeUncertainGrades, describeUncertainTimes } from './uncertain-times.ts';
 import { describeManualPenalty, words } from './wording.ts';
 
 /** The input for the top sections of the class report page. */

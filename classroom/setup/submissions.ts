@@ -2,8 +2,8 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isArchive } from './archive-entries.ts';
+import type { ClassSetup } from './class-setup.ts';
 import { findSubmissionsRoot } from './find-download.ts';
-import type { ClassSetup } from './set-up.ts';
 import { hashArchive, unpack } from './unpack.ts';
 
 /** Where a run finds the submissions. */

@@ -1,7 +1,7 @@
 import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import type { JobFacts } from '../gradebook/job-change.ts';
-import { AdjustmentLog } from './by-hand.ts';
+import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress } from './job-queue.ts';
 import { countProgress, hasOpenJobs, listOpenTrees } from './jobs.ts';

@@ -1,4 +1,4 @@
-import { adjustmentTables } from './by-hand.ts';
+import { adjustmentTables } from './adjustment-log.ts';
 import { type Database, insertRows, type Row } from './database.ts';
 
 /** What every store knows of a class, wherever it is. */

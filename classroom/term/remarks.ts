@@ -1,6 +1,6 @@
 import { countNoun } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { describeUncertainGrades } from '../pages/tell-times.ts';
+import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { hasRoster } from './follow-learners.ts';
 import { isWaitedFor, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';

@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
-import type { LineRange } from '../similarity/likeness.ts';
-import type { Similarities, SimilarPair } from '../similarity/similar.ts';
+import type { LineRange } from '../similarity/comparison.ts';
+import type { Similarities, SimilarPair } from '../similarity/find-similarities.ts';
 import { renderPage } from './page.ts';
 
 const maxPassageLines = 60;

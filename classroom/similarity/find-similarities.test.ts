@@ -9,8 +9,8 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { writeFiles } from '../testing/made-archives.ts';
+import type { CompareFiles } from './comparison.ts';
 import { createDolosComparer } from './dolos.ts';
-import type { CompareFiles } from './likeness.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'similar '));
 let course: CourseClass;

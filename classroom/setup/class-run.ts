@@ -20,6 +20,8 @@ import { teamFolderSubject } from '../discovery/team-folders.ts';
 import type { Enrolled, Found } from '../enroll.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { decodeFile } from '../tables/encoding.ts';
+import { type ClassSetup, loadPreviousRun, type PreviousRun } from './class-setup.ts';
+import { findDownload } from './find-download.ts';
 import {
   describeInputFile,
   findAssignmentFile,
@@ -28,10 +30,8 @@ import {
   readSavedFile,
   shortenPath,
   toSavedFile,
-} from './files.ts';
-import { findDownload } from './find-download.ts';
-import { assertNoLostWork, checkGroups, requireLegacyInputs } from './refusals.ts';
-import { type ClassSetup, loadPreviousRun, type PreviousRun } from './set-up.ts';
+} from './input-files.ts';
+import { assertNoLostWork, checkGroups, requireLegacyInputs } from './run-checks.ts';
 import {
   downloadFolder,
   findSavedDownload,

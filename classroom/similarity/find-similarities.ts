@@ -5,8 +5,8 @@ import { addTo } from '../../platform/index.ts';
 import { listBareTokens } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import type { CompareFiles, Comparison } from './comparison.ts';
 import { countTeams } from './copies.ts';
-import type { CompareFiles, Comparison } from './likeness.ts';
 
 /** Two distinct submitted files with substantial overlap. */
 export interface SimilarPair {

@@ -7,8 +7,8 @@ import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import type { StoredWork } from '../store/read-rows.ts';
-import { shortenPath } from './files.ts';
-import type { PreviousRun } from './set-up.ts';
+import type { PreviousRun } from './class-setup.ts';
+import { shortenPath } from './input-files.ts';
 
 /**
  * Throws ClassInputError if a student had a file for an exercise in the last run and now has none.

@@ -8,7 +8,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
 import { writeFiles } from '../testing/made-archives.ts';
-import { ClassRun, type RunRequest } from './run.ts';
+import { ClassRun, type RunRequest } from './class-run.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = { exercises: ['etcd/watch'], due: '2020-11-20T12:00Z', late: { percentPerDay: 10 } };

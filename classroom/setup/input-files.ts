@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { SavedFile } from './set-up.ts';
+import type { SavedFile } from './class-setup.ts';
 
 /** A roster or assignment file, loaded for a run. */
 export interface InputFile {
