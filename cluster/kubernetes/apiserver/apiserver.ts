@@ -43,7 +43,7 @@ import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootst
 import { crdResource } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
 import { resolveResourceName } from './catalog/resource-names.ts';
-import { DefinedResources } from './crd/defined-resources.ts';
+import { CrdCache } from './crd/defined-resources.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
 import { FlowConfigEnsurer } from './flow-control/flow-config-ensurer.ts';
@@ -163,7 +163,7 @@ export class ApiServer implements Component, ApiBackend {
     const shared = { ...given, catalog, admission, book, warn, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(crdResource);
-    const defined = new DefinedResources(registry);
+    const defined = new CrdCache(registry);
     migrateCustomResourceKeys(etcd, defined.definitions());
     this.#definitions = new CrdController({
       defined,

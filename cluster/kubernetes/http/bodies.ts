@@ -1,7 +1,7 @@
 import { ApiError, badRequest, type Unstructured, utf8 } from 'course/kit';
 import type { ApiType } from '#apimachinery';
 import { checkDepth, findKindType } from '#apimachinery';
-import { completeSchema, pruneFields } from '../apiserver/crd/prune-fields.ts';
+import { pruneFields, withStandardFields } from '../apiserver/crd/prune-fields.ts';
 import type { FieldValidation } from '../objects/decoding/check-object.ts';
 import { decodeObject } from '../objects/decoding/decode-object.ts';
 import { toBytes } from '../objects/decoding/protobuf/read-envelope.ts';
@@ -49,7 +49,7 @@ export function pruneCustom(
   if (!schema || info.subresource === 'scale') return sent;
   const unknown: string[] = [];
   const note = (path: string) => unknown.push(`unknown field ${JSON.stringify(path)}`);
-  const object = pruneFields(sent.object, completeSchema(schema), note) as Unstructured;
+  const object = pruneFields(sent.object, withStandardFields(schema), note) as Unstructured;
   if (validation === 'Strict' && unknown.length > 0)
     throw badRequest(
       `${resource.kind} in version ${JSON.stringify(resource.version)} cannot be handled as a ${resource.kind}: strict decoding error: ${unknown.join(', ')}`,

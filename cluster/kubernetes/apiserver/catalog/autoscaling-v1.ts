@@ -22,7 +22,7 @@ interface Metric {
  * Upstream: kubernetes pkg/apis/autoscaling/v1/conversion.go.
  */
 export const autoscalingV1Converter: VersionConverter = {
-  of: apiResources.horizontalpodautoscalers,
+  storageResource: apiResources.horizontalpodautoscalers,
   read(object) {
     const { spec: { metrics = [], ...spec } = {}, ...rest } = object as Autoscaler;
     const cpu = metrics.find(({ resource }) => resource?.name === 'cpu');

@@ -1,5 +1,5 @@
 import { ApiError, type ApiResource, type RequestInfo } from 'course/kit';
-import type { StoredDefinition } from '../crd/definition.ts';
+import type { StoredCrd } from '../crd/definition.ts';
 import { builtInResources } from './built-in.ts';
 import type { ServedResource } from './served-resource.ts';
 
@@ -9,9 +9,9 @@ export interface CustomResources {
   served(): readonly ServedResource[];
   /** Returns each custom resource once, in its storage version. */
   stored(): readonly ApiResource[];
-  definitions(): readonly StoredDefinition[];
+  definitions(): readonly StoredCrd[];
   /** Returns the CRD for a resource, in any version. */
-  find(type: ApiResource): StoredDefinition | undefined;
+  find(type: ApiResource): StoredCrd | undefined;
 }
 
 const noCustomResources: CustomResources = {
@@ -46,7 +46,8 @@ export class Catalog {
 
   /** Returns every version that serves the same objects as this one, including itself. */
   findEquivalents(type: ApiResource | ServedResource): ServedResource[] {
-    const storedAs = (each: ApiResource) => (each as ServedResource).otherVersion?.of ?? each;
+    const storedAs = (each: ApiResource) =>
+      (each as ServedResource).otherVersion?.storageResource ?? each;
     const { group, resource } = storedAs(type);
     return this.#all.filter((each) => each.resource === resource && storedAs(each).group === group);
   }

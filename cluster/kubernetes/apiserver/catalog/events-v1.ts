@@ -30,7 +30,7 @@ const objectReferenceFields = [
  * Upstream: kubernetes pkg/apis/events/v1/conversion.go.
  */
 export const eventsV1Converter: VersionConverter = {
-  of: apiResources.events,
+  storageResource: apiResources.events,
   read: (object) => ({ ...renameFields(object, toNew), apiVersion: 'events.k8s.io/v1' }),
   write: (object) => ({ ...renameFields(object, toOld), apiVersion: 'v1' }),
   check(object, old) {

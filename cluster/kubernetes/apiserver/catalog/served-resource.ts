@@ -1,5 +1,5 @@
 import type { ApiResource, Unstructured } from 'course/kit';
-import type { DefinedVersion } from '../crd/definition.ts';
+import type { CrdVersion } from '../crd/definition.ts';
 
 /** A subresource, such as `status` or `log`. */
 export interface Subresource {
@@ -22,7 +22,7 @@ export interface ServedResource extends ApiResource {
   /** Set if this isn't the storage version. */
   readonly otherVersion?: VersionConverter;
   /** For a custom resource, this version's entry in its CRD. */
-  readonly definition?: DefinedVersion;
+  readonly definition?: CrdVersion;
 }
 
 /**
@@ -31,7 +31,7 @@ export interface ServedResource extends ApiResource {
  */
 export interface VersionConverter {
   /** The resource in its storage version. */
-  readonly of: ApiResource;
+  readonly storageResource: ApiResource;
   read(object: Unstructured): Unstructured;
   write(object: Unstructured): Unstructured;
   /**

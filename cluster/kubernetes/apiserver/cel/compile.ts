@@ -3,12 +3,20 @@ import { withEvaluation } from './budget.ts';
 import type { AccessCheck, CelEngine, Expression, VariableTypes } from './cel.ts';
 import { estimateCost } from './estimate-cost.ts';
 import { evaluate } from './evaluate.ts';
-import { makeAuthorizer } from './functions/access.ts';
+import { createAuthorizer } from './functions/access.ts';
 import { inferType, type Scope } from './infer-type.ts';
 import { parseExpression, UnsupportedSyntaxError } from './parser.ts';
 import { toSchemaValue, typeOfSchema } from './schema-values.ts';
 import { CompileError } from './tokens.ts';
-import { dyn, fits, objectOf, optionalOf, type Type, tellType, typeOfApi } from './types.ts';
+import {
+  dyn,
+  formatType,
+  isAssignable,
+  objectOf,
+  optionalOf,
+  type Type,
+  typeOfApi,
+} from './types.ts';
 import { LazyMap, optional, toValue, type Value } from './values.ts';
 
 /** Converts a variable from JSON to a CEL value. */
@@ -39,7 +47,7 @@ export const expressions: CelEngine = {
 
 /** Converters for the variables that aren't plain JSON. */
 const specialVariables = new Map<string, (json: unknown) => Value>([
-  ['authorizer', (json) => makeAuthorizer(json as Partial<AccessCheck>)],
+  ['authorizer', (json) => createAuthorizer(json as Partial<AccessCheck>)],
   ['variables', (json) => new LazyMap(json as Record<string, () => Value>)],
 ]);
 
@@ -60,9 +68,9 @@ function compile(source: string, scope: Scope, convert: Convert, self?: Schema):
     const { type, errors, used } = inferType(root, scope);
     return {
       errors: errors.map((each) => each.format(source)),
-      type: tellType(type),
+      type: formatType(type),
       ...(self && errors.length === 0 && { cost: estimateCost(root, self) }),
-      canReturn: (name) => fits(type, { name }),
+      canReturn: (name) => isAssignable(type, { name }),
       uses: (name) => used.has(name),
       evaluate: (values) =>
         withEvaluation(values, () => {

@@ -69,7 +69,7 @@ function estimate(expr: Expr, names: SchemasByName): Estimate {
     case 'name':
       return withSchema(1, names.get(expr.name));
     case 'select': {
-      const { cost, schema } = estimate(expr.of, names);
+      const { cost, schema } = estimate(expr.operand, names);
       if (expr.mode !== 'value') return { cost };
       return withSchema(cost + (schema ? 1 : 0), schema && findPropertySchema(schema, expr.field));
     }

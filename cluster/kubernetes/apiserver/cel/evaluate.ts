@@ -2,15 +2,15 @@ import { spend, traversalCost } from './budget.ts';
 import { findOverloads } from './functions/all.ts';
 import { type Iteration, macros } from './macros.ts';
 import type { Entry, Expr } from './parser.ts';
-import { isParameter, type Type } from './types.ts';
+import { isTypeParameter, type Type } from './types.ts';
 import {
-  decide,
+  createMap,
   fail,
   isOptional,
-  makeMap,
   optional,
   requireBool,
-  Typed,
+  shortCircuit,
+  TypedValue,
   typeNameOf,
   typeNames,
   type Value,
@@ -22,8 +22,8 @@ type Lookup = (name: string) => Value | undefined;
 /** Functions that short-circuit, and so don't always evaluate all their arguments. */
 const lazyFunctions = new Map<string, (args: readonly Expr[], get: (expr: Expr) => Value) => Value>(
   [
-    ['_&&_', (args, get) => decide(false, args, get)],
-    ['_||_', (args, get) => decide(true, args, get)],
+    ['_&&_', (args, get) => shortCircuit(false, args, get)],
+    ['_||_', (args, get) => shortCircuit(true, args, get)],
     [
       '_?_:_',
       ([condition, ifTrue, ifFalse], get) => get(requireBool(get(condition!)) ? ifTrue! : ifFalse!),
@@ -50,7 +50,7 @@ export function evaluate(expr: Expr, lookup: Lookup): Value {
     case 'name':
       return orElse(lookup(expr.name), () => resolveTypeName(expr.name));
     case 'select':
-      return select(get(expr.of), expr);
+      return select(get(expr.operand), expr);
     case 'call': {
       const lazyFunction = lazyFunctions.get(expr.name);
       return lazyFunction ? lazyFunction(expr.args, get) : call(expr, expr.args.map(get));
@@ -58,7 +58,7 @@ export function evaluate(expr: Expr, lookup: Lookup): Value {
     case 'list':
       return expr.entries.flatMap((entry) => evaluateEntry(entry, get));
     case 'map':
-      return makeMap(
+      return createMap(
         expr.entries.flatMap((entry) =>
           evaluateEntry(entry, get).map((value) => [get(entry.key!), value] as const),
         ),
@@ -78,7 +78,7 @@ function unwrap(value: Value): Value | undefined {
 }
 
 function resolveTypeName(name: string): Value {
-  return typeNames.has(name) ? new Typed('type', name) : fail(`no such attribute(s): ${name}`);
+  return typeNames.has(name) ? new TypedValue('type', name) : fail(`no such attribute(s): ${name}`);
 }
 
 function select(operand: Value, { field, mode }: Expr<'select'>): Value {
@@ -109,9 +109,9 @@ function call({ name, isMethod }: Expr<'call'>, args: readonly Value[]): Value {
 
 /** For a list, only the first element is checked. */
 function isOfType(value: Value, expected: Type): boolean {
-  if (expected.name === 'dyn' || isParameter(expected)) return true;
+  if (expected.name === 'dyn' || isTypeParameter(expected)) return true;
   if (typeNameOf(value) !== expected.name) return false;
-  return !Array.isArray(value) || value.length === 0 || isOfType(value[0], expected.of![0]!);
+  return !Array.isArray(value) || value.length === 0 || isOfType(value[0], expected.typeArgs![0]!);
 }
 
 function* iterate(

@@ -1,21 +1,21 @@
 import { findPatternMistake } from '../crd/validation/pattern.ts';
 import { findOverloads } from './functions/all.ts';
-import { readDuration, readTimestamp } from './functions/times.ts';
+import { parseDuration, parseTimestamp } from './functions/times.ts';
 import { macros } from './macros.ts';
 import type { Expr } from './parser.ts';
 import { CompileError } from './tokens.ts';
 import {
   bool,
-  countParts,
   dyn,
-  fits,
-  join,
+  formatType,
+  isAssignable,
+  joinTypes,
   listOf,
   mapOf,
   optionalOf,
   substitute,
   type Type,
-  tellType,
+  typeSize,
 } from './types.ts';
 import { fail, typeNameOf, typeNames } from './values.ts';
 
@@ -38,8 +38,8 @@ const maxTypeSize = 50;
  * is invalid.
  */
 const literalValidators = new Map<string, (text: string) => unknown>([
-  ['duration', readDuration],
-  ['timestamp', readTimestamp],
+  ['duration', parseDuration],
+  ['timestamp', parseTimestamp],
   ['matches', (text) => findPatternMistake(text) && fail(text)],
 ]);
 
@@ -69,7 +69,7 @@ class Checker {
   /** `locals` are the variables of the enclosing loops. */
   infer(expr: Expr, locals: Scope): Type {
     const type = this.#inferKind(expr, locals);
-    return countParts(type, maxTypeSize) > maxTypeSize ? dyn : type;
+    return typeSize(type, maxTypeSize) > maxTypeSize ? dyn : type;
   }
 
   #inferKind(expr: Expr, locals: Scope): Type {
@@ -79,7 +79,7 @@ class Checker {
       case 'name':
         return locals.get(expr.name) ?? this.#variable(expr);
       case 'select':
-        return this.#select(expr, this.infer(expr.of, locals));
+        return this.#select(expr, this.infer(expr.operand, locals));
       case 'call':
         return this.#call(expr, locals);
       case 'macro':
@@ -97,7 +97,7 @@ class Checker {
 
   #select(expr: Expr<'select'>, operand: Type): Type {
     const isOptional = operand.name === 'optional_type';
-    const type = this.#field(expr, isOptional ? operand.of![0]! : operand);
+    const type = this.#field(expr, isOptional ? operand.typeArgs![0]! : operand);
     if (expr.mode === 'has') return bool;
     return isOptional || expr.mode === 'optional' ? optionalOf(type) : type;
   }
@@ -105,9 +105,9 @@ class Checker {
   #field(expr: Expr<'select'>, operand: Type): Type {
     if (operand.field)
       return operand.field(expr.field) ?? this.#report(expr, `undefined field '${expr.field}'`);
-    if (operand.name === 'map') return operand.of![1]!;
+    if (operand.name === 'map') return operand.typeArgs![1]!;
     if (operand.name === 'dyn') return dyn;
-    return this.#report(expr, `type '${tellType(operand)}' does not support field selection`);
+    return this.#report(expr, `type '${formatType(operand)}' does not support field selection`);
   }
 
   #call(expr: Expr<'call'>, locals: Scope): Type {
@@ -131,11 +131,13 @@ class Checker {
     const [first, ...others] = findOverloads(name).flatMap((each) => {
       if (each.isMethod !== isMethod || each.parameters.length !== types.length) return [];
       const bound = new Map<string, Type>();
-      const isMatch = each.parameters.every((expected, i) => fits(types[i]!, expected, bound));
+      const isMatch = each.parameters.every((expected, i) =>
+        isAssignable(types[i]!, expected, bound),
+      );
       return isMatch ? [substitute(each.result, bound)] : [];
     });
-    if (first) return others.every((each) => tellType(each) === tellType(first)) ? first : dyn;
-    const typeLabels = types.map(tellType);
+    if (first) return others.every((each) => formatType(each) === formatType(first)) ? first : dyn;
+    const typeLabels = types.map(formatType);
     const applied = `${isMethod ? `${typeLabels.shift()}.` : ''}(${typeLabels.join(', ')})`;
     return this.#report(expr, `found no matching overload for '${name}' applied to '${applied}'`);
   }
@@ -153,8 +155,9 @@ class Checker {
     const values = entries.map(({ value, isOptional }) => {
       const type = this.infer(value, locals);
       if (!isOptional) return [value, type] as const;
-      if (!fits(type, optionalOf(dyn))) this.errors.push(mismatch(value, optionalOf(type), type));
-      return [value, type.of?.[0] ?? dyn] as const;
+      if (!isAssignable(type, optionalOf(dyn)))
+        this.errors.push(mismatch(value, optionalOf(type), type));
+      return [value, type.typeArgs?.[0] ?? dyn] as const;
     });
     if (kind === 'list') return listOf(this.#commonType(values));
     const keys = entries.map(({ key }) => [key!, this.infer(key!, locals)] as const);
@@ -165,7 +168,7 @@ class Checker {
   #commonType(entries: readonly (readonly [Expr, Type])[]): Type {
     let common = entries[0]?.[1] ?? dyn;
     for (const [expr, type] of entries) {
-      const joined = join(common, type);
+      const joined = joinTypes(common, type);
       if (!joined) this.literalErrors.push(mismatch(expr, common, type));
       common = joined ?? dyn;
     }
@@ -180,9 +183,9 @@ class Checker {
     if (![...allowedTypes, 'dyn'].includes(rangeType.name))
       this.#report(
         range,
-        `expression of type '${tellType(rangeType)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
+        `expression of type '${formatType(rangeType)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
       );
-    const [item = dyn, value = dyn] = rangeType.of ?? [];
+    const [item = dyn, value = dyn] = rangeType.typeArgs ?? [];
     const pair = rangeType.name === 'list' ? [{ name: 'int' }, item] : [item, value];
     const loopVariables = names.map(
       (each, i) => [each, names.length > 1 ? pair[i]! : item] as const,
@@ -195,7 +198,7 @@ class Checker {
   }
 
   #requireBool(expr: Expr, type: Type): void {
-    if (!fits(type, bool)) this.errors.push(mismatch(expr, bool, type));
+    if (!isAssignable(type, bool)) this.errors.push(mismatch(expr, bool, type));
   }
 
   #undeclared(expr: Expr<'name' | 'call'>): Type {
@@ -211,6 +214,6 @@ class Checker {
 function mismatch({ at }: Expr, expected: Type, actual: Type): CompileError {
   return new CompileError(
     at,
-    `expected type '${tellType(expected)}' but found '${tellType(actual)}'`,
+    `expected type '${formatType(expected)}' but found '${formatType(actual)}'`,
   );
 }

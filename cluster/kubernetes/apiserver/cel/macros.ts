@@ -1,5 +1,5 @@
 import { bool, dyn, listOf, mapOf, optionalOf, type Type } from './types.ts';
-import { decide, makeMap, optional, requireBool, type Value } from './values.ts';
+import { createMap, optional, requireBool, shortCircuit, type Value } from './values.ts';
 
 /**
  * One iteration of a loop: the index or key, the value of the first loop variable, and a function
@@ -43,7 +43,7 @@ const quantifier = (shortCircuitOn: boolean): Macro => ({
   variablesByArity: oneOrTwoVariables,
   hasCondition: true,
   type: () => bool,
-  collect: (iterations) => decide(shortCircuitOn, iterations, ({ body }) => body()),
+  collect: (iterations) => shortCircuit(shortCircuitOn, iterations, ({ body }) => body()),
 });
 
 /**
@@ -67,13 +67,13 @@ export const macros: ReadonlyMap<string, Macro> = new Map(
     transformMap: {
       variablesByArity: twoVariables,
       type: ({ key, body }) => mapOf(key, body),
-      collect: (iterations) => makeMap(Array.from(iterations, ({ key, body }) => [key, body()])),
+      collect: (iterations) => createMap(Array.from(iterations, ({ key, body }) => [key, body()])),
     },
     transformMapEntry: {
       variablesByArity: twoVariables,
       type: ({ body }) => (body.name === 'map' ? body : mapOf(dyn, dyn)),
       collect: (iterations) =>
-        makeMap([...iterations].flatMap(({ body }) => [...(body() as Map<Value, Value>)])),
+        createMap([...iterations].flatMap(({ body }) => [...(body() as Map<Value, Value>)])),
     },
     optMap: {
       variablesByArity: { 2: 1 },

@@ -16,7 +16,7 @@ interface ExprFields {
   literal: { value: Value };
   name: { name: string };
   /** `a.b`, `a.?b`, `has(a.b)`. */
-  select: { of: Expr; field: string; mode: 'value' | 'optional' | 'has' };
+  select: { operand: Expr; field: string; mode: 'value' | 'optional' | 'has' };
   /** Operators are calls too, such as `_+_`. A method's receiver is its first argument. */
   call: { name: string; isMethod: boolean; args: readonly Expr[] };
   list: { entries: readonly Entry[] };
@@ -139,7 +139,7 @@ class Parser {
     const open = !isOptional && this.#take('(');
     if (!open && typeNames.has(qualifiedName)) return { kind: 'name', name: qualifiedName, at };
     if (!open)
-      return { kind: 'select', of: operand, field, mode: isOptional ? 'optional' : 'value', at };
+      return { kind: 'select', operand, field, mode: isOptional ? 'optional' : 'value', at };
     const args = this.#listUntil(')', () => this.expression());
     if (findOverloads(qualifiedName).length > 0) return createCall(open, qualifiedName, ...args);
     const call = { ...createCall(open, field, operand, ...args), isMethod: true };
@@ -233,7 +233,7 @@ function createCall({ at }: Token, name: string, ...args: Expr[]): Expr<'call'> 
 
 /** Returns the dotted name, such as `a.b`, if the expression is only that. */
 function dottedName(expr: Expr): string {
-  if (expr.kind === 'select') return `${dottedName(expr.of)}.${expr.field}`;
+  if (expr.kind === 'select') return `${dottedName(expr.operand)}.${expr.field}`;
   return expr.kind === 'name' ? expr.name : '?';
 }
 

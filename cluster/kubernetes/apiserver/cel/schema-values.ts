@@ -1,13 +1,13 @@
 import { isObject } from 'course/kit';
 import type { Schema } from '../crd/schema.ts';
 import { spend, traversalCost } from './budget.ts';
-import { readDuration, readTimestamp } from './functions/times.ts';
-import { dyn, listOf, mapOf, objectOf, type Type, text } from './types.ts';
+import { parseDuration, parseTimestamp } from './functions/times.ts';
+import { dyn, listOf, mapOf, objectOf, stringType, type Type } from './types.ts';
 import {
   durationType,
-  identities,
   LazyMap,
-  Typed,
+  listKeyFunctions,
+  TypedValue,
   timestampType,
   toValue,
   type Value,
@@ -16,9 +16,9 @@ import {
 /** The string formats that rules see as another CEL type, with a parser for each. */
 const formats = new Map<string | undefined, readonly [string, (text: string) => Value]>([
   ['byte', ['bytes', (text) => Uint8Array.from(atob(text), (each) => each.charCodeAt(0))]],
-  ['duration', [durationType, readDuration]],
-  ['date', [timestampType, (text) => readTimestamp(`${text}T00:00:00Z`)]],
-  ['date-time', [timestampType, readTimestamp]],
+  ['duration', [durationType, parseDuration]],
+  ['date', [timestampType, (text) => parseTimestamp(`${text}T00:00:00Z`)]],
+  ['date-time', [timestampType, parseTimestamp]],
 ]);
 const scalars = new Map([
   ['boolean', 'bool'],
@@ -80,7 +80,7 @@ export function typeOfSchema(schema: Schema): Type | undefined {
   const inner = type === 'array' ? items : additional;
   if (typeof inner === 'object') {
     const entry = typeOfSchema(inner);
-    return entry && (type === 'array' ? listOf(entry) : mapOf(text, entry));
+    return entry && (type === 'array' ? listOf(entry) : mapOf(stringType, entry));
   }
   if (type !== 'object') return undefined;
   return objectOf((escapedName) => {
@@ -138,9 +138,9 @@ class LazyObject extends LazyMap {
 
 function registerListKeys(list: readonly Value[], schema: Schema): readonly Value[] {
   const keys = schema['x-kubernetes-list-map-keys']?.map(escapeName);
-  if (schema['x-kubernetes-list-type'] === 'set') identities.set(list, canonicalKey);
+  if (schema['x-kubernetes-list-type'] === 'set') listKeyFunctions.set(list, canonicalKey);
   else if (keys)
-    identities.set(list, (entry) =>
+    listKeyFunctions.set(list, (entry) =>
       canonicalKey(keys.map((key) => (entry as LazyObject).get(key) ?? null)),
     );
   return list;
@@ -149,7 +149,7 @@ function registerListKeys(list: readonly Value[], schema: Schema): readonly Valu
 /** Returns a string that's the same for equal values. */
 function canonicalKey(value: Value): string {
   spend(0.1 + traversalCost(value));
-  if (value instanceof Typed) return String(value.value);
+  if (value instanceof TypedValue) return String(value.value);
   if (Array.isArray(value)) return `[${value.map(canonicalKey)}]`;
   if (!(value instanceof Map)) return JSON.stringify(String(value));
   return `{${[...value.keys()].sort().map((key) => canonicalKey([key, value.get(key)]))}}`;

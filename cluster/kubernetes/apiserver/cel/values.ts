@@ -1,7 +1,7 @@
 import { isObject } from 'course/kit';
 import { spend, traversalCost } from './budget.ts';
 
-/** What an expression works with. An `int` is a bigint, a `double` a number, and an object a map. */
+/** A CEL runtime value. An `int` is a bigint, a `double` is a number, and an object is a Map. */
 export type Value =
   | null
   | boolean
@@ -11,10 +11,13 @@ export type Value =
   | Uint8Array
   | readonly Value[]
   | ReadonlyMap<Value, Value>
-  | Typed;
+  | TypedValue;
 
-/** A value of a type that JavaScript does not have. Two are equal if their types and `value`s are. */
-export class Typed<Inner = unknown> {
+/**
+ * A value of a CEL type that JavaScript has no equivalent for. Two are equal if their `type` and
+ * `value` are.
+ */
+export class TypedValue<Inner = unknown> {
   readonly type: string;
   readonly value: Inner;
 
@@ -24,14 +27,14 @@ export class Typed<Inner = unknown> {
   }
 }
 
-export type Optional = Typed<Value | undefined>;
+export type Optional = TypedValue<Value | undefined>;
 
 export const [durationType, timestampType] = [
   'google.protobuf.Duration',
   'google.protobuf.Timestamp',
 ];
 
-/** Names that stand for types: `type(x) == string`. */
+/** Identifiers that name a type, as in `type(x) == string`. */
 export const typeNames: ReadonlySet<string> = new Set([
   ...'bool bytes double int list map null_type optional_type string type uint net.IP net.CIDR'.split(
     ' ',
@@ -50,18 +53,18 @@ const primitives: Readonly<Record<string, string>> = {
 export function typeNameOf(value: Value): string {
   if (typeof value !== 'object') return primitives[typeof value]!;
   if (value === null) return 'null_type';
-  if (value instanceof Typed) return value.type;
+  if (value instanceof TypedValue) return value.type;
   if (value instanceof Map) return 'map';
   return Array.isArray(value) ? 'list' : 'bytes';
 }
 
-/** Without an argument: `optional.none()`. */
+/** Wraps a value as an optional. Without an argument, returns `optional.none()`. */
 export function optional(value?: Value): Optional {
-  return new Typed('optional_type', value);
+  return new TypedValue('optional_type', value);
 }
 
 export function isOptional(value: Value): value is Optional {
-  return value instanceof Typed && value.type === 'optional_type';
+  return value instanceof TypedValue && value.type === 'optional_type';
 }
 
 export function isInt(value: bigint): boolean {
@@ -72,13 +75,13 @@ export function int(value: bigint): bigint {
   return isInt(value) ? value : fail('integer overflow');
 }
 
-export function uint(value: bigint): Typed<bigint> {
+export function uint(value: bigint): TypedValue<bigint> {
   return BigInt.asUintN(64, value) === value
-    ? new Typed('uint', value)
+    ? new TypedValue('uint', value)
     : fail('unsigned integer overflow');
 }
 
-/** Ends an evaluation with an error. */
+/** Throws an evaluation error. */
 export function fail(message: string): never {
   throw new Error(message);
 }
@@ -87,59 +90,66 @@ export function requireBool(value: Value): boolean {
   return typeof value === 'boolean' ? value : fail('no such overload');
 }
 
-/** `||` if true is decisive, `&&` if false is. An error counts only if no operand decides. */
-export function decide<T>(
-  decisive: boolean,
+/**
+ * Evaluates `||` (`shortCircuitOn` is true) or `&&` (false). An operand's error is only thrown if
+ * no other operand decides the result.
+ */
+export function shortCircuit<T>(
+  shortCircuitOn: boolean,
   operands: Iterable<T>,
-  evaluate: (each: T) => Value,
+  evaluate: (item: T) => Value,
 ): boolean {
   let failure: unknown;
-  for (const each of operands)
+  for (const item of operands)
     try {
-      if (requireBool(evaluate(each)) === decisive) return decisive;
+      if (requireBool(evaluate(item)) === shortCircuitOn) return shortCircuitOn;
     } catch (error) {
-      // An error takes long to make. This also throws if it was the budget that ran out.
+      // Creating an error is slow, so charge for it. This also rethrows if the error was an
+      // exhausted budget.
       spend(20);
       failure ??= error;
     }
   if (failure) throw failure;
-  return !decisive;
+  return !shortCircuitOn;
 }
 
-/** The number, whichever of the three types it has. */
-export function numberIn(value: Value): bigint | number | undefined {
+/** Returns the numeric value of an int, uint or double, or undefined for other types. */
+export function toNumeric(value: Value): bigint | number | undefined {
   if (typeof value === 'bigint' || typeof value === 'number') return value;
-  return value instanceof Typed && value.type === 'uint' ? (value.value as bigint) : undefined;
+  return value instanceof TypedValue && value.type === 'uint' ? (value.value as bigint) : undefined;
 }
 
-/** Numbers of different types are the same key. */
-export function keyOf(value: Value): Value {
-  const number = numberIn(value) ?? Number.NaN;
+/** Normalizes a map key, so that equal numbers of different types are the same key. */
+export function toMapKey(value: Value): Value {
+  const number = toNumeric(value) ?? Number.NaN;
   return typeof number === 'bigint' || Number.isInteger(number) ? BigInt(number) : value;
 }
 
-export function makeMap(entries: readonly (readonly [Value, Value])[]): Map<Value, Value> {
+export function createMap(entries: readonly (readonly [Value, Value])[]): Map<Value, Value> {
   const map = new Map<Value, Value>();
   spend(entries.length / 2);
   for (const [key, value] of entries) {
-    if (map.has(keyOf(key))) fail(`insert failed: key ${keyOf(key)} already exists`);
-    map.set(keyOf(key), value);
+    if (map.has(toMapKey(key))) fail(`insert failed: key ${toMapKey(key)} already exists`);
+    map.set(toMapKey(key), value);
   }
   return map;
 }
 
-/** The lists of the types `set` and `map`, with what tells their entries apart. Their order means nothing. */
-export const identities = new WeakMap<readonly Value[], (entry: Value) => string>();
+/**
+ * Maps each list of type `set` or `map` to the function that returns an entry's key. Order doesn't
+ * matter in these lists.
+ */
+export const listKeyFunctions = new WeakMap<readonly Value[], (entry: Value) => string>();
 
 export function equals(a: Value, b: Value): boolean {
   spend(0.1 + Math.min(traversalCost(a), traversalCost(b)));
-  const [x, y] = [numberIn(a), numberIn(b)];
+  const [x, y] = [toNumeric(a), toNumeric(b)];
   if (x !== undefined && y !== undefined) return x <= y && x >= y;
   if (typeof a !== 'object' || a === null) return a === b;
   if (typeNameOf(a) !== typeNameOf(b)) return false;
-  if (a instanceof Typed) {
-    const [own, other] = [a.value, (b as Typed).value] as Value[];
-    return own === undefined || other === undefined ? own === other : equals(own, other);
+  if (a instanceof TypedValue) {
+    const [inner, other] = [a.value, (b as TypedValue).value] as Value[];
+    return inner === undefined || other === undefined ? inner === other : equals(inner, other);
   }
   if (!(a instanceof Map)) return equalLists(a as Value[], b as Value[]);
   const other = b as ReadonlyMap<Value, Value>;
@@ -150,32 +160,34 @@ export function equals(a: Value, b: Value): boolean {
 
 function equalLists(a: readonly Value[], b: readonly Value[]): boolean {
   if (a.length !== b.length) return false;
-  const identify = identities.get(a);
-  if (!identify) return a.every((each, i) => equals(each, b[i]!));
-  const own = new Map(a.map((each) => [identify(each), each]));
-  return b.every((each) => own.has(identify(each)) && equals(own.get(identify(each))!, each));
+  const getKey = listKeyFunctions.get(a);
+  if (!getKey) return a.every((item, i) => equals(item, b[i]!));
+  const entriesByKey = new Map(a.map((item) => [getKey(item), item]));
+  return b.every(
+    (item) => entriesByKey.has(getKey(item)) && equals(entriesByKey.get(getKey(item))!, item),
+  );
 }
 
-/** Plain JSON as expressions see it: whole numbers are of the type `int`. */
+/** Converts plain JSON to a CEL value. Integers become `int`. */
 export function toValue(json: unknown): Value {
   if (typeof json === 'number') return Number.isSafeInteger(json) ? BigInt(json) : json;
   if (typeof json === 'string' || typeof json === 'boolean') return json;
   if (Array.isArray(json)) return json.map(toValue);
   if (!isObject(json)) return null;
-  const fields = Object.entries(json).filter(([, each]) => each !== undefined);
-  return new Map(fields.map(([name, each]) => [name, toValue(each)]));
+  const fields = Object.entries(json).filter(([, item]) => item !== undefined);
+  return new Map(fields.map(([name, item]) => [name, toValue(item)]));
 }
 
-/** A map whose values are made when they are looked at. */
+/** A map whose values are computed on access. */
 export class LazyMap extends Map<Value, Value> {
-  readonly #make: Readonly<Record<string, () => Value>>;
+  readonly #getters: Readonly<Record<string, () => Value>>;
 
-  constructor(make: Readonly<Record<string, () => Value>>) {
-    super(Object.keys(make).map((name) => [name, null]));
-    this.#make = make;
+  constructor(getters: Readonly<Record<string, () => Value>>) {
+    super(Object.keys(getters).map((name) => [name, null]));
+    this.#getters = getters;
   }
 
   override get(name: Value): Value | undefined {
-    return this.has(name) ? this.#make[name as string]!() : undefined;
+    return this.has(name) ? this.#getters[name as string]!() : undefined;
   }
 }

@@ -20,15 +20,15 @@ const schema = {
     status: { type: 'object', required: ['size'], properties: { size } },
   },
 };
-const widget = (more: object, name = 'a') => ({
+const widget = (fields: object, name = 'a') => ({
   apiVersion: 'a.example.com/v1',
   kind: 'Widget',
   metadata: { name },
-  ...more,
+  ...fields,
 });
 
 describe('the status of a custom object', () => {
-  it('can be in the schema, and is there when somebody writes it', () => {
+  it('is only written through the status subresource, and is validated by the schema', () => {
     api.define('widgets.a.example.com', { schema, version: { subresources: { status: {} } } });
     const created = api.ask('POST', url, widget({ status: { size: 3 } }));
     expect(created.code).toBe(201);
@@ -40,7 +40,7 @@ describe('the status of a custom object', () => {
     expect(api.ask('PATCH', `${url}/a/status`, { status: { size: 'x' } }).code).toBe(422);
   });
 
-  it('is a field like any other if the definition wants no subresource for it', () => {
+  it('is an ordinary field if the CRD has no status subresource', () => {
     api.define('widgets.a.example.com', { schema });
     expect(api.ask('POST', url, widget({}, 'b')).code).toBe(201);
     const created = api.ask('POST', url, widget({ status: { size: 3 } }));
@@ -54,14 +54,14 @@ describe('the status of a custom object', () => {
   });
 });
 
-describe('the size of a custom object', () => {
+describe('the scale subresource of a custom object', () => {
   const scale = {
     specReplicasPath: '.spec.size',
     statusReplicasPath: '.status.size',
     labelSelectorPath: '.status.selector',
   };
 
-  it('stands where the definition says', () => {
+  it('reads and writes the paths that the CRD specifies', () => {
     const version = { subresources: { status: {}, scale } };
     api.define('widgets.a.example.com', { version });
     api.ask('POST', url, widget({ spec: { size: 2, color: 'red' } }));
@@ -80,16 +80,18 @@ describe('the size of a custom object', () => {
     );
   });
 
-  it('must be somewhere in the spec', () => {
-    const wrong = { subresources: { scale: { ...scale, specReplicasPath: '.status.size' } } };
-    expect(api.define('widgets.a.example.com', { version: wrong }).message).toContain(
+  it('requires specReplicasPath to be under .spec', () => {
+    const invalidVersion = {
+      subresources: { scale: { ...scale, specReplicasPath: '.status.size' } },
+    };
+    expect(api.define('widgets.a.example.com', { version: invalidVersion }).message).toContain(
       'scale.specReplicasPath: Invalid value: ".status.size": should be a json path under .spec',
     );
     expect(api.ask('GET', `${definitionsPath}/widgets.a.example.com`).code).toBe(404);
   });
 });
 
-it('a definition that wants a webhook for its versions says which', () => {
+it('a CRD with Webhook conversion must configure the webhook', () => {
   const define = (conversion: object) => api.define('b.a.example.com', { kind: 'B', conversion });
   expect(define({ strategy: 'Webhook' })).toMatchObject({
     code: 422,
@@ -100,21 +102,21 @@ it('a definition that wants a webhook for its versions says which', () => {
   expect(define({ strategy: 'Webhook', webhook }).code).toBe(201);
 });
 
-it('server-side apply refuses unknown fields, whatever the client wants', () => {
+it('server-side apply rejects unknown fields even with fieldValidation=Ignore', () => {
   api.define('widgets.a.example.com', { schema });
-  const apply = `${url}/a?fieldManager=test&fieldValidation=Ignore`;
+  const applyUrl = `${url}/a?fieldManager=test&fieldValidation=Ignore`;
   const contentType = 'application/apply-patch+yaml';
   expect(
-    api.ask('PATCH', apply, widget({ spec: { size: 1, color: 'red' } }), { contentType }),
+    api.ask('PATCH', applyUrl, widget({ spec: { size: 1, color: 'red' } }), { contentType }),
   ).toMatchObject({
     code: 500,
     message:
       'failed to create typed patch object (default/a; a.example.com/v1, Kind=Widget): .spec.color: field not declared in schema',
   });
-  expect(api.ask('PATCH', apply, widget({ spec: { size: 1 } }), { contentType }).code).toBe(201);
+  expect(api.ask('PATCH', applyUrl, widget({ spec: { size: 1 } }), { contentType }).code).toBe(201);
 });
 
-it('objects are selected by the fields that their definition names', () => {
+it("field selectors work on a CRD's selectableFields", () => {
   const selectableFields = [{ jsonPath: '.spec.color' }];
   const spec = { type: 'object', properties: { color: { type: 'string' } } };
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
@@ -154,9 +156,9 @@ it.each<[string, object]>([
     'string into Go struct field CustomResourceDefinition.spec of type v1.CustomResourceDefinitionSpec',
     { spec: 'x' },
   ],
-])('a definition that cannot be read is refused: %s', (why, more) => {
-  const { spec, ...rest } = more as { spec?: string };
-  const answer = spec
+])("rejects a CRD that can't be decoded: %s", (message, fields) => {
+  const { spec, ...rest } = fields as { spec?: string };
+  const response = spec
     ? api.ask('POST', definitionsPath, {
         apiVersion: 'apiextensions.k8s.io/v1',
         kind: 'CustomResourceDefinition',
@@ -164,25 +166,25 @@ it.each<[string, object]>([
         spec,
       })
     : api.define('widgets.a.example.com', rest);
-  expect(answer).toMatchObject({ code: 400, message: expect.stringContaining(why) });
+  expect(response).toMatchObject({ code: 400, message: expect.stringContaining(message) });
 });
 
-it('a definition has no unknown fields, however deep they are', () => {
-  const write = (more: object) => {
-    const items = { type: 'string', default: '', ...more };
+it('prunes and warns about deeply nested unknown fields in a CRD', () => {
+  const buildSchema = (fields: object) => {
+    const items = { type: 'string', default: '', ...fields };
     const map = { type: 'object', additionalProperties: true };
     return { type: 'object', properties: { list: { type: 'array', items }, map } };
   };
-  const schema = write({ patern: 'x' });
+  const schema = buildSchema({ patern: 'x' });
   expect(api.warningsOf(() => api.define('widgets.a.example.com', { schema }))).toContain(
     'unknown field \\"spec.versions[0].schema.openAPIV3Schema.properties.list.items.patern\\"',
   );
   expect(api.ask('GET', `${definitionsPath}/widgets.a.example.com`)).toMatchObject({
-    spec: { versions: [{ schema: { openAPIV3Schema: write({}) } }] },
+    spec: { versions: [{ schema: { openAPIV3Schema: buildSchema({}) } }] },
   });
 });
 
-it('a definition takes every kind of patch', () => {
+it('a CRD accepts a strategic merge patch', () => {
   api.define('widgets.a.example.com');
   const patch = { spec: { names: { shortNames: ['wi'] } } };
   const contentType = 'application/strategic-merge-patch+json';

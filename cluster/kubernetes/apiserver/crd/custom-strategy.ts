@@ -2,34 +2,35 @@ import { type ApiResource, forbidden, type ResourceStrategy, type Unstructured }
 import type { Catalog } from '../catalog/catalog.ts';
 import type { VersionConverter } from '../catalog/served-resource.ts';
 import { type FindNamespace, requireNamespace } from '../defaults-and-validation/namespaces.ts';
-import { isConverted } from './conversion/convert-objects.ts';
-import type { DefinedVersion } from './definition.ts';
-import { fillDefaults } from './fill-defaults.ts';
-import { completeSchema, pruneFields } from './prune-fields.ts';
+import { hasConversionWebhook } from './conversion/convert-objects.ts';
+import type { CrdVersion } from './definition.ts';
+import { applyDefaults } from './fill-defaults.ts';
+import { pruneFields, withStandardFields } from './prune-fields.ts';
 import type { RuleSurroundings } from './rules/compile-rule.ts';
-import { findStoredType } from './serve-definition.ts';
-import { validateObject } from './validate-object.ts';
+import { getStorageResource } from './serve-definition.ts';
+import { validateCustomObject } from './validate-object.ts';
 
 /**
- * What is special about one version of a resource that people have defined: what its schema says at this moment.
+ * Creates the strategy for one version of a custom resource. It always uses the CRD's current
+ * schema.
  * Upstream: apiextensions-apiserver pkg/registry/customresource/strategy.go.
  */
-export function customStrategy(
+export function customResourceStrategy(
   resource: ApiResource,
   catalog: Catalog,
   findNamespace: FindNamespace,
-  given: RuleSurroundings,
+  context: RuleSurroundings,
 ): ResourceStrategy {
   return {
     resource,
     default(object) {
       const schema = findVersion(object, resource, catalog)?.schema?.openAPIV3Schema;
-      const whole = takeStatus(object);
-      // Nobody uses this version, but its objects are still written.
-      if (!schema) return whole;
-      // Webhooks can add fields that the schema does not know.
-      return fillDefaults(
-        pruneFields(whole, completeSchema(schema), () => {}),
+      const withStatus = restoreStatus(object);
+      // This version isn't served, but its objects are still written.
+      if (!schema) return withStatus;
+      // Prune here too, because webhooks can add fields that aren't in the schema.
+      return applyDefaults(
+        pruneFields(withStatus, withStandardFields(schema), () => {}),
         schema,
       ) as Unstructured;
     },
@@ -37,29 +38,35 @@ export function customStrategy(
       const definition = catalog.customResources.find(resource);
       if (!old && resource.namespaced) requireNamespace(resource, object, findNamespace);
       if (!old && definition?.metadata.deletionTimestamp)
-        throw forbidden(resource, object.metadata?.name ?? '', isGoing);
-      // A webhook makes another version of it on the way to the disk.
-      if (!definition || isConverted(definition)) return object;
-      return { ...object, apiVersion: findStoredType(definition).apiVersion };
+        throw forbidden(resource, object.metadata?.name ?? '', terminatingMessage);
+      // With a conversion webhook, the object is converted later, just before it's stored.
+      if (!definition || hasConversionWebhook(definition)) return object;
+      return { ...object, apiVersion: getStorageResource(definition).apiVersion };
     },
     validate: (object, old) =>
-      validateObject(object, old, findVersion(object, resource, catalog), given),
+      validateCustomObject(object, old, findVersion(object, resource, catalog), context),
   };
 }
 
-const isGoing = 'create not allowed while custom resource definition is terminating';
+const terminatingMessage = 'create not allowed while custom resource definition is terminating';
 
-/** Under this name, the status that a client sends comes past the registry, which thinks that it has a subresource of its own. */
-const ownStatus = Symbol('status');
+/**
+ * The registry always treats `status` as a subresource. If the CRD has none, the client's status is
+ * carried past the registry under this key.
+ */
+const clientStatus = Symbol('status');
 
-function takeStatus(object: Unstructured): Unstructured {
-  if (!(ownStatus in object)) return object;
-  const { [ownStatus]: status, ...rest } = object as Unstructured & { [ownStatus]: unknown };
+function restoreStatus(object: Unstructured): Unstructured {
+  if (!(clientStatus in object)) return object;
+  const { [clientStatus]: status, ...rest } = object as Unstructured & { [clientStatus]: unknown };
   return { ...rest, status };
 }
 
-/** How clients see objects in this version. Versions differ in their names and defaults only, unless a webhook has converted them. */
-export function customVersion(
+/**
+ * Creates the converter between this version and storage. Without a conversion webhook, versions
+ * differ only in `apiVersion` and defaults.
+ */
+export function customResourceConverter(
   resource: ApiResource,
   catalog: Catalog,
 ): Pick<VersionConverter, 'read' | 'write'> {
@@ -67,26 +74,29 @@ export function customVersion(
   return {
     read(object) {
       const definition = catalog.customResources.find(resource);
-      const isOwn = !definition || !isConverted(definition) || !object.apiVersion;
-      const read = isOwn ? { ...object, apiVersion } : object;
-      const { schema } = findVersion(read, resource, catalog) ?? {};
-      return fillDefaults(read, schema?.openAPIV3Schema ?? {}) as Unstructured;
+      const needsRelabel = !definition || !hasConversionWebhook(definition) || !object.apiVersion;
+      const converted = needsRelabel ? { ...object, apiVersion } : object;
+      const { schema } = findVersion(converted, resource, catalog) ?? {};
+      return applyDefaults(converted, schema?.openAPIV3Schema ?? {}) as Unstructured;
     },
     write: (object) =>
       catalog.find(resource)?.definition?.subresources?.status
         ? object
-        : ({ ...object, [ownStatus]: object.status } as Unstructured),
+        : ({ ...object, [clientStatus]: object.status } as Unstructured),
   };
 }
 
-/** What the definition says about an object. The cluster's own components see those that a webhook converts as they are stored. */
+/**
+ * Returns the CRD version that applies to an object. With a conversion webhook, cluster components
+ * see objects in their stored version.
+ */
 function findVersion(
   { apiVersion }: Unstructured,
   resource: ApiResource,
   catalog: Catalog,
-): DefinedVersion | undefined {
+): CrdVersion | undefined {
   const definition = catalog.customResources.find(resource);
-  if (!definition || !isConverted(definition)) return catalog.find(resource)?.definition;
+  if (!definition || !hasConversionWebhook(definition)) return catalog.find(resource)?.definition;
   const { group, versions } = definition.spec;
   return versions.find(({ name }) => apiVersion === `${group}/${name}`);
 }

@@ -2,56 +2,59 @@ import type { ApiResource, ResourceRegistry, Unstructured, Watch } from 'course/
 import type { CustomResources } from '../catalog/catalog.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 import { compareVersions } from './compare-versions.ts';
-import type { StoredDefinition } from './definition.ts';
-import { findStoredType, serveDefinition } from './serve-definition.ts';
+import type { StoredCrd } from './definition.ts';
+import { getStorageResource, listServedResources } from './serve-definition.ts';
 
-/** What people have defined, as it is at this moment. */
-export class DefinedResources implements CustomResources {
+/** An always up-to-date view of the custom resources, backed by a watch on the CRDs. */
+export class CrdCache implements CustomResources {
   readonly #registry: ResourceRegistry;
-  readonly #known = new Map<string, StoredDefinition>();
+  readonly #crdsByName = new Map<string, StoredCrd>();
   #watch: Watch<Unstructured> | undefined;
   #served: readonly ServedResource[] = [];
 
-  /** `registry` is that of the definitions. */
+  /** `registry` is the registry of CustomResourceDefinitions. */
   constructor(registry: ResourceRegistry) {
     this.#registry = registry;
   }
 
-  /** Each version of each resource that clients can use, in the order of the real discovery. */
+  /**
+   * Returns every served version of every custom resource, in the same order as the real
+   * apiserver's discovery.
+   */
   served(): readonly ServedResource[] {
-    this.#catchUp();
+    this.#sync();
     return this.#served;
   }
 
-  /** Each resource once, in the version in which its objects are stored. Clients may not know this version. */
+  /** Returns each custom resource once, in its storage version, which may not be served. */
   stored(): ApiResource[] {
-    return this.definitions().map(findStoredType);
+    return this.definitions().map(getStorageResource);
   }
 
-  definitions(): StoredDefinition[] {
-    this.#catchUp();
-    return [...this.#known.values()];
+  definitions(): StoredCrd[] {
+    this.#sync();
+    return [...this.#crdsByName.values()];
   }
 
-  find({ resource, group }: ApiResource): StoredDefinition | undefined {
-    this.#catchUp();
-    return this.#known.get(`${resource}.${group}`);
+  find({ resource, group }: ApiResource): StoredCrd | undefined {
+    this.#sync();
+    return this.#crdsByName.get(`${resource}.${group}`);
   }
 
-  #catchUp(): void {
-    if (!this.#watch || this.#watch.ended()) this.#watch = this.#begin();
+  #sync(): void {
+    if (!this.#watch || this.#watch.ended()) this.#watch = this.#startWatch();
     const events = this.#watch.drain();
     if (events.length === 0) return;
     for (const { type, object } of events)
-      if (type === 'DELETED') this.#known.delete(object.metadata.name);
+      if (type === 'DELETED') this.#crdsByName.delete(object.metadata.name);
       else if (type === 'ADDED' || type === 'MODIFIED')
-        this.#known.set(object.metadata.name, object as StoredDefinition);
-    this.#served = [...this.#known.values()].flatMap(serveDefinition).sort(compareServed);
+        this.#crdsByName.set(object.metadata.name, object as StoredCrd);
+    this.#served = [...this.#crdsByName.values()].flatMap(listServedResources).sort(compareServed);
   }
 
-  /** What was missed while nobody watched is in the first events. */
-  #begin(): Watch<Unstructured> {
-    this.#known.clear();
+  /** Starts a new watch. Its initial events include everything missed since the last one ended. */
+  #startWatch(): Watch<Unstructured> {
+    this.#crdsByName.clear();
     this.#served = [];
     return this.#registry.watch('', {});
   }

@@ -1,49 +1,53 @@
 import type { ResourceStrategy, Unstructured } from 'course/kit';
 import { crdResource } from '../catalog/built-in.ts';
-import type { Definition, DefinitionStatus, StoredDefinition } from './definition.ts';
+import type { Crd, CrdStatus, StoredCrd } from './definition.ts';
 import { judgeNames } from './lifecycle/judge-names.ts';
 import type { RuleSurroundings } from './rules/compile-rule.ts';
 import { checkDefinition } from './validation/check-definition.ts';
 
 /**
- * What is special about CustomResourceDefinitions. In a real cluster, controllers judge the names a moment later. `all` gives the
- * definitions that there are. Upstream: apiextensions-apiserver pkg/registry/customresourcedefinition/strategy.go.
+ * Creates the strategy for CustomResourceDefinitions. It checks for name conflicts during the
+ * write, whereas a real cluster's controllers do so a moment later.
+ * Upstream: apiextensions-apiserver pkg/registry/customresourcedefinition/strategy.go.
  */
-export function definitionStrategy(
+export function crdStrategy(
   now: () => number,
-  all: () => readonly StoredDefinition[],
-  given: RuleSurroundings,
+  listCrds: () => readonly StoredCrd[],
+  context: RuleSurroundings,
 ): ResourceStrategy {
   return {
     resource: crdResource,
-    default: fillNames,
-    // What is too broken to be judged is refused right after this.
+    default: defaultCrd,
+    // A CRD that's too incomplete to get a status is rejected by `validate` right after this.
     admit: (object) =>
-      isComplete(object) ? { ...object, status: judge(object, all(), now()) } : object,
-    validate: (object, old) => checkDefinition(object, old as StoredDefinition | undefined, given),
+      isComplete(object) ? { ...object, status: computeStatus(object, listCrds(), now()) } : object,
+    validate: (object, old) => checkDefinition(object, old as StoredCrd | undefined, context),
   };
 }
 
-function fillNames(object: Unstructured): Unstructured {
-  const { spec } = object as Partial<Definition>;
+function defaultCrd(object: Unstructured): Unstructured {
+  const { spec } = object as Partial<Crd>;
   const kind: unknown = spec?.names?.kind;
   if (!spec || typeof kind !== 'string' || kind === '') return object;
   const names = { singular: kind.toLowerCase(), listKind: `${kind}List`, ...spec.names };
   return { ...object, spec: { conversion: { strategy: 'None' }, ...spec, names } };
 }
 
-function isComplete(object: Unstructured): object is Definition {
-  const { spec } = object as Partial<Definition>;
+function isComplete(object: Unstructured): object is Crd {
+  const { spec } = object as Partial<Crd>;
   return Boolean(spec?.names && Array.isArray(spec.versions));
 }
 
-function judge(
-  definition: Definition,
-  all: readonly StoredDefinition[],
+function computeStatus(
+  definition: Crd,
+  existingCrds: readonly StoredCrd[],
   now: number,
-): DefinitionStatus {
-  const { storedVersions = [], ...status } = judgeNames(definition, all, now);
-  const stored = definition.spec.versions.find(({ storage }) => storage);
-  const isNew = stored && !storedVersions.includes(stored.name);
-  return { ...status, storedVersions: isNew ? [...storedVersions, stored.name] : storedVersions };
+): CrdStatus {
+  const { storedVersions = [], ...status } = judgeNames(definition, existingCrds, now);
+  const storageVersion = definition.spec.versions.find(({ storage }) => storage);
+  const isNew = storageVersion && !storedVersions.includes(storageVersion.name);
+  return {
+    ...status,
+    storedVersions: isNew ? [...storedVersions, storageVersion.name] : storedVersions,
+  };
 }

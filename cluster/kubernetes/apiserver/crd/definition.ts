@@ -2,28 +2,30 @@ import type { Stored, Unstructured, Webhook } from 'course/kit';
 import type { PrinterColumn } from '../../objects/tables/custom-columns.ts';
 import type { Schema } from './schema.ts';
 
-/** How a defined resource looks in one version. */
-export interface DefinedVersion {
+/** One version of a custom resource, as its CRD describes it. */
+export interface CrdVersion {
   readonly name: string;
   readonly served: boolean;
-  /** True for the one version in which objects are stored. */
+  /** True for the one version that objects are stored in. */
   readonly storage: boolean;
   readonly schema?: { readonly openAPIV3Schema?: Schema };
   readonly subresources?: { readonly status?: object; readonly scale?: ScalePaths };
   readonly additionalPrinterColumns?: readonly PrinterColumn[];
-  /** By which objects can be selected, besides their name and namespace. */
+  /** The fields that field selectors can use, in addition to the name and namespace. */
   readonly selectableFields?: readonly { readonly jsonPath: string }[];
 }
 
-/** Where objects say how many of something they want and have: `.spec.replicas`, `.status.replicas`, `.status.selector`. */
+/**
+ * The JSON paths that back the scale subresource, such as `.spec.replicas`, `.status.replicas` and
+ * `.status.selector`.
+ */
 export interface ScalePaths {
   readonly specReplicasPath: string;
   readonly statusReplicasPath: string;
   readonly labelSelectorPath?: string;
 }
 
-/** How a defined resource is called. */
-export interface DefinedNames {
+export interface CrdNames {
   readonly plural: string;
   readonly singular?: string;
   readonly kind: string;
@@ -32,8 +34,7 @@ export interface DefinedNames {
   readonly categories?: readonly string[];
 }
 
-/** What the cluster has found out about a definition. */
-export interface DefinitionCondition {
+export interface CrdCondition {
   readonly type: 'NamesAccepted' | 'Established' | 'Terminating';
   readonly status: 'True' | 'False';
   readonly lastTransitionTime: string;
@@ -41,22 +42,25 @@ export interface DefinitionCondition {
   readonly message: string;
 }
 
-export interface DefinitionStatus {
-  /** Those that no other definition of the group has. */
-  readonly acceptedNames?: Partial<DefinedNames>;
-  readonly conditions?: readonly DefinitionCondition[];
-  /** Versions in which objects can be stored. */
+export interface CrdStatus {
+  /** The names that don't conflict with another CRD in the group. */
+  readonly acceptedNames?: Partial<CrdNames>;
+  readonly conditions?: readonly CrdCondition[];
+  /** The versions that objects may have been stored in. */
   readonly storedVersions?: readonly string[];
 }
 
-/** A CustomResourceDefinition, as far as it is looked at. Upstream: apiextensions-apiserver pkg/apis/apiextensions/v1/types.go. */
-export interface Definition extends Unstructured {
+/**
+ * The fields of a CustomResourceDefinition (CRD) that this apiserver uses.
+ * Upstream: apiextensions-apiserver pkg/apis/apiextensions/v1/types.go.
+ */
+export interface Crd extends Unstructured {
   readonly spec: {
     readonly group: string;
     readonly scope: 'Namespaced' | 'Cluster';
-    readonly names: DefinedNames;
-    readonly versions: readonly DefinedVersion[];
-    /** How objects get from one version to another. Absent: only their `apiVersion` differs. */
+    readonly names: CrdNames;
+    readonly versions: readonly CrdVersion[];
+    /** How objects are converted between versions. By default, only their `apiVersion` changes. */
     readonly conversion?: {
       readonly strategy: 'None' | 'Webhook';
       readonly webhook?: {
@@ -65,7 +69,7 @@ export interface Definition extends Unstructured {
       };
     };
   };
-  readonly status?: DefinitionStatus;
+  readonly status?: CrdStatus;
 }
 
-export type StoredDefinition = Stored<Definition>;
+export type StoredCrd = Stored<Crd>;

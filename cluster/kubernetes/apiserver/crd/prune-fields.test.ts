@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
-import { completeSchema, pruneFields } from './prune-fields.ts';
+import { pruneFields, withStandardFields } from './prune-fields.ts';
 import type { Schema } from './schema.ts';
 
 function prune(object: object, schema: Schema) {
   const found: string[] = [];
-  return { object: pruneFields(object, completeSchema(schema), (path) => found.push(path)), found };
+  return {
+    object: pruneFields(object, withStandardFields(schema), (path) => found.push(path)),
+    found,
+  };
 }
 
-it('fields that the schema does not know are told and left out, in lists too', () => {
+it('prunes and reports unknown fields, including those in lists', () => {
   const size = { properties: { cpu: {} } };
   const schema = { properties: { spec: { properties: { sizes: { items: size } } } } };
   expect(prune({ spec: { sizes: [{ cpu: 1, gpu: 2 }] }, more: 1 }, schema)).toEqual({
@@ -16,7 +19,7 @@ it('fields that the schema does not know are told and left out, in lists too', (
   });
 });
 
-it('owners and managers of an object are kept, and lists where all fields are wanted', () => {
+it('keeps owner references, managed fields, and lists that preserve unknown fields', () => {
   const object = {
     metadata: { ownerReferences: [{ uid: '1' }], managedFields: [{ fieldsV1: { 'f:a': {} } }] },
     spec: { any: [[{ a: 1 }]] },

@@ -2,38 +2,42 @@ import { isObject } from 'course/kit';
 import { findFieldSchema, type Schema } from './schema.ts';
 
 /**
- * A value without the fields that its schema does not know. Their paths are told to `found`.
+ * Returns a value without the fields that aren't in its schema, and calls `onPruned` with each
+ * one's path.
  * Upstream: apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
  */
 export function pruneFields(
   value: unknown,
   schema: Schema,
-  found: (path: string) => void,
+  onPruned: (path: string) => void,
   path = '',
 ): unknown {
   if (Array.isArray(value)) {
-    // Where all fields are kept, those in lists are, too.
-    const entry = schema.items ?? (schema['x-kubernetes-preserve-unknown-fields'] ? schema : {});
-    return value.map((each, index) => pruneFields(each, entry, found, `${path}[${index}]`));
+    // Preserving unknown fields also applies to a list's items.
+    const itemSchema =
+      schema.items ?? (schema['x-kubernetes-preserve-unknown-fields'] ? schema : {});
+    return value.map((child, index) =>
+      pruneFields(child, itemSchema, onPruned, `${path}[${index}]`),
+    );
   }
   if (!isObject(value)) return value;
-  const kept = Object.entries(value).flatMap(([name, each]) => {
-    const place = path ? `${path}.${name}` : name;
-    const known = findFieldSchema(schema, name);
-    if (!known) found(place);
-    return known ? [[name, pruneFields(each, known, found, place)]] : [];
+  const kept = Object.entries(value).flatMap(([name, child]) => {
+    const fieldPath = path ? `${path}.${name}` : name;
+    const fieldSchema = findFieldSchema(schema, name);
+    if (!fieldSchema) onPruned(fieldPath);
+    return fieldSchema ? [[name, pruneFields(child, fieldSchema, onPruned, fieldPath)]] : [];
   });
   return Object.fromEntries(kept);
 }
 
-/** What every object has, whatever its schema says. */
-const common = {
+/** The fields that every object has, regardless of its schema. */
+const standardFields = {
   apiVersion: {},
   kind: {},
   metadata: { 'x-kubernetes-preserve-unknown-fields': true },
 };
 
-/** The schema of a whole object. */
-export function completeSchema(schema: Schema): Schema {
-  return { ...schema, properties: { ...schema.properties, ...common } };
+/** Adds `apiVersion`, `kind` and `metadata` to an object's schema. */
+export function withStandardFields(schema: Schema): Schema {
+  return { ...schema, properties: { ...schema.properties, ...standardFields } };
 }

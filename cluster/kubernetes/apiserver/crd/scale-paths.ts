@@ -2,58 +2,63 @@ import { type FieldError, isObject, type Unstructured } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
 import type { ScalePaths } from './definition.ts';
 
-const most = 2 ** 31 - 1;
+const maxReplicas = 2 ** 31 - 1;
 
-/** What is at a path such as `.spec.replicas`; undefined: nothing. */
+/** Returns the value at a path such as `.spec.replicas`, or undefined if there is none. */
 export function readPath(object: unknown, path: string): unknown {
-  return namesIn(path).reduce(
+  return splitPath(path).reduce(
     (value, name) => (isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined),
     object,
   );
 }
 
-/** A copy of an object with another value at a path. */
+/** Returns a copy of an object with the value at a path replaced. */
 export function writePath(object: unknown, path: string, value: unknown): unknown {
-  const write = (at: unknown, [name, ...rest]: readonly string[]): unknown => {
+  const write = (current: unknown, [name, ...rest]: readonly string[]): unknown => {
     if (name === undefined) return value;
-    const fields = isObject(at) ? at : {};
+    const fields = isObject(current) ? current : {};
     return { ...fields, [name]: write(fields[name], rest) };
   };
-  return write(object, namesIn(path));
+  return write(object, splitPath(path));
 }
 
-function namesIn(path: string): string[] {
+function splitPath(path: string): string[] {
   return path.replace(/^\./, '').split('.');
 }
 
-/** What is wrong with the sizes of an object. Upstream: apiextensions-apiserver pkg/registry/customresource/validator.go. */
-export function checkScale(
+/**
+ * Validates a custom object's replica counts.
+ * Upstream: apiextensions-apiserver pkg/registry/customresource/validator.go.
+ */
+export function validateScale(
   object: Unstructured,
   { specReplicasPath, statusReplicasPath }: ScalePaths,
 ): FieldError[] {
   return [specReplicasPath, statusReplicasPath].flatMap((path) => {
-    const size = readPath(object, path) ?? 0;
-    if (typeof size !== 'number') return [];
-    if (size < 0) return [invalidValue(path, size, 'should be a non-negative integer')];
-    return size > most ? [invalidValue(path, size, `should be less than or equal to ${most}`)] : [];
+    const replicas = readPath(object, path) ?? 0;
+    if (typeof replicas !== 'number') return [];
+    if (replicas < 0) return [invalidValue(path, replicas, 'should be a non-negative integer')];
+    return replicas > maxReplicas
+      ? [invalidValue(path, replicas, `should be less than or equal to ${maxReplicas}`)]
+      : [];
   });
 }
 
-/** What is wrong with the paths in a definition. */
-export function checkScalePaths(field: string, paths: Partial<ScalePaths>): FieldError[] {
-  const within = {
+/** Validates the paths of a CRD's scale subresource. */
+export function validateScalePaths(parentPath: string, paths: Partial<ScalePaths>): FieldError[] {
+  const allowedRoots = {
     specReplicasPath: ['.spec'],
     statusReplicasPath: ['.status'],
     labelSelectorPath: ['.spec', '.status'],
   };
-  return Object.entries(within).flatMap(([name, starts]) => {
-    const [at, path] = [`${field}.${name}`, paths[name as keyof ScalePaths]];
-    if (!path) return name === 'labelSelectorPath' ? [] : [requiredValue(at)];
+  return Object.entries(allowedRoots).flatMap(([name, roots]) => {
+    const [fieldPath, path] = [`${parentPath}.${name}`, paths[name as keyof ScalePaths]];
+    if (!path) return name === 'labelSelectorPath' ? [] : [requiredValue(fieldPath)];
     if (!path.startsWith('.'))
-      return [invalidValue(at, path, 'must be a simple json path starting with .')];
-    const rule = `should be a json path under ${starts.length > 1 ? 'either ' : ''}${starts.join(' or ')}`;
-    return starts.some((start) => path.startsWith(`${start}.`))
+      return [invalidValue(fieldPath, path, 'must be a simple json path starting with .')];
+    const message = `should be a json path under ${roots.length > 1 ? 'either ' : ''}${roots.join(' or ')}`;
+    return roots.some((root) => path.startsWith(`${root}.`))
       ? []
-      : [invalidValue(at, path, rule)];
+      : [invalidValue(fieldPath, path, message)];
   });
 }

@@ -1,6 +1,6 @@
 import { findFieldType, findKindType } from '#apimachinery';
 
-/** What a definition says about a value: the part of OpenAPI v3 that Kubernetes allows. */
+/** A CRD's schema for a value: the subset of OpenAPI v3 that Kubernetes allows. */
 export interface Schema {
   readonly type?: string;
   readonly properties?: Readonly<Record<string, Schema>>;
@@ -37,7 +37,7 @@ export interface Schema {
   readonly 'x-kubernetes-validations'?: readonly Rule[];
 }
 
-/** What a value must fulfil, in CEL. */
+/** A CEL validation rule. */
 export interface Rule {
   readonly rule?: string;
   readonly message?: string;
@@ -47,34 +47,34 @@ export interface Rule {
   readonly optionalOldSelf?: boolean;
 }
 
-/** The schema of a field; undefined when there is no such field. */
+/** Returns a field's schema, or undefined if the schema doesn't allow that field. */
 export function findFieldSchema(schema: Schema, name: string): Schema | undefined {
-  const { properties = {}, additionalProperties: others } = schema;
-  // An object within an object has these fields as well, and nobody looks at their values.
-  if (schema['x-kubernetes-embedded-resource'] && Object.hasOwn(ofObjects, name))
-    return ofObjects[name];
+  const { properties = {}, additionalProperties: additional } = schema;
+  // An embedded resource also has these fields, and their values aren't validated.
+  if (schema['x-kubernetes-embedded-resource'] && Object.hasOwn(embeddedResourceFields, name))
+    return embeddedResourceFields[name];
   if (Object.hasOwn(properties, name)) return properties[name];
-  if (others) return others === true ? anything : others;
-  return schema['x-kubernetes-preserve-unknown-fields'] ? anything : undefined;
+  if (additional) return additional === true ? anySchema : additional;
+  return schema['x-kubernetes-preserve-unknown-fields'] ? anySchema : undefined;
 }
 
-/** The schema of the entries of a list. Where unknown fields stay, they stay in the entries, too. */
+/** Returns the schema of a list's items. If the list preserves unknown fields, so do its items. */
 export function findItemSchema({ items = {}, ...list }: Schema): Schema {
-  return list['x-kubernetes-preserve-unknown-fields'] ? { ...anything, ...items } : items;
+  return list['x-kubernetes-preserve-unknown-fields'] ? { ...anySchema, ...items } : items;
 }
 
-const anything: Schema = { 'x-kubernetes-preserve-unknown-fields': true };
+const anySchema: Schema = { 'x-kubernetes-preserve-unknown-fields': true };
 
 const [metadata] = findKindType('v1', 'PartialObjectMetadata')!.fields.filter(
   ({ name }) => name === 'metadata',
 );
 
-const ofObjects: Readonly<Record<string, Schema>> = {
-  apiVersion: anything,
-  kind: anything,
+const embeddedResourceFields: Readonly<Record<string, Schema>> = {
+  apiVersion: anySchema,
+  kind: anySchema,
   metadata: {
     properties: Object.fromEntries(
-      findFieldType(metadata!)!.fields.map(({ name }) => [name, anything]),
+      findFieldType(metadata!)!.fields.map(({ name }) => [name, anySchema]),
     ),
   },
 };

@@ -6,18 +6,22 @@ import {
   scaleSubresource,
   statusSubresource,
 } from '../catalog/served-resource.ts';
-import type { DefinedVersion, Definition, StoredDefinition } from './definition.ts';
+import type { Crd, CrdVersion, StoredCrd } from './definition.ts';
 import { isTrue } from './lifecycle/conditions.ts';
 
-/** The resource that a definition makes, once for each of its versions; nothing as long as its names are taken. */
-export function serveDefinition(definition: StoredDefinition): ServedResource[] {
+/**
+ * Returns a resource for each served version of a CRD. Returns none while the CRD's names conflict
+ * with another resource's.
+ */
+export function listServedResources(definition: StoredCrd): ServedResource[] {
   const { spec, status } = definition;
-  if (!isTrue(definition, 'Established') || isBuiltInType(findStoredType(definition))) return [];
+  if (!isTrue(definition, 'Established') || isBuiltInType(getStorageResource(definition)))
+    return [];
   const { singular = '', shortNames = [], categories = [] } = status?.acceptedNames ?? {};
   return spec.versions
     .filter(({ served }) => served)
     .map((version) =>
-      storedResource(typeOf(spec, version), {
+      storedResource(toApiResource(spec, version), {
         singular,
         shortNames,
         categories,
@@ -27,22 +31,19 @@ export function serveDefinition(definition: StoredDefinition): ServedResource[] 
     );
 }
 
-function findSubresources({ subresources = {} }: DefinedVersion): Subresource[] {
+function findSubresources({ subresources = {} }: CrdVersion): Subresource[] {
   return [
     ...(subresources.scale ? [scaleSubresource] : []),
     ...(subresources.status ? [statusSubresource] : []),
   ];
 }
 
-/** The type of the objects as they are stored. */
-export function findStoredType({ spec }: Definition): ApiResource {
-  return typeOf(spec, spec.versions.find(({ storage }) => storage) ?? spec.versions[0]!);
+/** Returns a CRD's resource in its storage version. */
+export function getStorageResource({ spec }: Crd): ApiResource {
+  return toApiResource(spec, spec.versions.find(({ storage }) => storage) ?? spec.versions[0]!);
 }
 
-function typeOf(
-  { group, names, scope }: Definition['spec'],
-  { name }: DefinedVersion,
-): ApiResource {
+function toApiResource({ group, names, scope }: Crd['spec'], { name }: CrdVersion): ApiResource {
   const { plural: resource, kind } = names;
   const namespaced = scope === 'Namespaced';
   return { resource, group, version: name, apiVersion: `${group}/${name}`, kind, namespaced };

@@ -16,7 +16,7 @@ import type { VersionConverter } from '../catalog/served-resource.ts';
  */
 export function createConvertingRegistry(
   registry: ResourceRegistry,
-  version: Omit<VersionConverter, 'of'>,
+  version: Omit<VersionConverter, 'storageResource'>,
 ): ResourceRegistry {
   const { read, write } = version;
   const convert = (object: Stored<Unstructured>) => read(object) as Stored<Unstructured>;

@@ -1,5 +1,5 @@
 import { type KeyValue, type KeyValueStore, prefixEnd, type Unstructured } from 'course/kit';
-import type { StoredDefinition } from '../crd/definition.ts';
+import type { StoredCrd } from '../crd/definition.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 
 /** A transaction allows 128 operations, and moving an object takes two. */
@@ -10,10 +10,7 @@ const batchSize = 64;
  * objects with the same plural under one prefix, so each object's `apiVersion` decides where it
  * goes.
  */
-export function migrateCustomResourceKeys(
-  store: KeyValueStore,
-  crds: readonly StoredDefinition[],
-): void {
+export function migrateCustomResourceKeys(store: KeyValueStore, crds: readonly StoredCrd[]): void {
   for (const { spec } of crds) {
     const type = { group: spec.group, resource: spec.names.plural };
     const oldPrefix = resourceKeyPrefix(type);

@@ -23,12 +23,12 @@ import { crdResource } from '../catalog/built-in.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { customResourceName, resolveResourceName } from '../catalog/resource-names.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
-import { convertObjects, isConverted } from '../crd/conversion/convert-objects.ts';
+import { convertObjects, hasConversionWebhook } from '../crd/conversion/convert-objects.ts';
 import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
-import { customStrategy, customVersion } from '../crd/custom-strategy.ts';
-import { definitionStrategy } from '../crd/definition-strategy.ts';
+import { customResourceConverter, customResourceStrategy } from '../crd/custom-strategy.ts';
+import { crdStrategy } from '../crd/definition-strategy.ts';
 import { cleanup } from '../crd/lifecycle/crd-controller.ts';
-import { findStoredType } from '../crd/serve-definition.ts';
+import { getStorageResource } from '../crd/serve-definition.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
 import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
@@ -116,7 +116,8 @@ export class Registries {
     variant = '',
   ): ResourceRegistry {
     const { otherVersion } = resource as ServedResource;
-    if (otherVersion) return createConvertingRegistry(this.of(otherVersion.of), otherVersion);
+    if (otherVersion)
+      return createConvertingRegistry(this.of(otherVersion.storageResource), otherVersion);
     // A CRD that is recreated may have a different kind or scope.
     const { apiVersion, resource: name, kind, namespaced } = resource;
     const id = [apiVersion, name, kind, namespaced, variant].join();
@@ -133,7 +134,7 @@ export class Registries {
   checkSelection(type: ApiResource, selection: ObjectSelection): void {
     const { otherVersion } = type as ServedResource;
     const stored = otherVersion ? convertFieldSelector(selection, otherVersion) : selection;
-    this.#createMatcher(otherVersion?.of ?? type)({}, stored);
+    this.#createMatcher(otherVersion?.storageResource ?? type)({}, stored);
   }
 
   #createRegistry(type: ApiResource, store: KeyValueStore): ResourceRegistry {
@@ -145,7 +146,7 @@ export class Registries {
     const isNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
     const registry = isNamespaces ? createNamespaceRegistry(strategy, create) : create(strategy);
     const versioned = isCustomResource(type)
-      ? createConvertingRegistry(registry, customVersion(type, catalog))
+      ? createConvertingRegistry(registry, customResourceConverter(type, catalog))
       : registry;
     return propagateDeletion(versioned, type, type.group === crdResource.group ? [cleanup] : []);
   }
@@ -183,12 +184,12 @@ export class Registries {
     };
     const findWebhookCrd = () => {
       const crd = catalog.customResources.find(type);
-      return crd && isConverted(crd) ? crd : undefined;
+      return crd && hasConversionWebhook(crd) ? crd : undefined;
     };
     const convert = (objects: readonly Unstructured[], apiVersion?: string) => {
       const crd = findWebhookCrd();
       if (!crd) return objects;
-      const version = apiVersion ?? findStoredType(crd).apiVersion;
+      const version = apiVersion ?? getStorageResource(crd).apiVersion;
       return convertObjects(objects, version, crd, { calls, services, newUid });
     };
     return {
@@ -212,8 +213,9 @@ export class Registries {
         serviceNetwork,
         book,
       });
-    if (isCustomResource(type)) return customStrategy(type, catalog, findNamespace, this.#options);
-    return definitionStrategy(
+    if (isCustomResource(type))
+      return customResourceStrategy(type, catalog, findNamespace, this.#options);
+    return crdStrategy(
       () => clock.now(),
       () => catalog.customResources.definitions(),
       this.#options,

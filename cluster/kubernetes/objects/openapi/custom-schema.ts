@@ -1,5 +1,5 @@
 import { findKindType } from '#apimachinery';
-import type { DefinedVersion } from '../../apiserver/crd/definition.ts';
+import type { CrdVersion } from '../../apiserver/crd/definition.ts';
 import { explainField } from './explain.ts';
 import { getSchemaName, schemaRef } from './schema-names.ts';
 
@@ -11,7 +11,7 @@ const metadata = partialMetadataType.fields.find(({ name }) => name === 'metadat
  * Builds a custom resource's schema from its CRD, adding the fields that every object has.
  * Upstream: apiextensions-apiserver pkg/controller/openapi/builder/builder.go.
  */
-export function buildCustomSchema({ schema }: Pick<DefinedVersion, 'schema'> = {}): object {
+export function buildCustomSchema({ schema }: Pick<CrdVersion, 'schema'> = {}): object {
   const { openAPIV3Schema: { properties, ...rest } = {} } = schema ?? {};
   const stringField = (name: string) => {
     const field = partialMetadataType.fields.find((each) => each.name === name)!;

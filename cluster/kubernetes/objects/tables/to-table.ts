@@ -51,7 +51,8 @@ export function toTable(
   { now, includeObject, printerColumns, ...metadata }: TableOptions,
 ): Table {
   const { otherVersion } = resource;
-  const columns = findColumns(otherVersion?.of ?? resource) ?? readPrinterColumns(printerColumns);
+  const columns =
+    findColumns(otherVersion?.storageResource ?? resource) ?? readPrinterColumns(printerColumns);
   const show = (item: Stored) => (otherVersion ? otherVersion.write({ ...item }) : item) as Stored;
   return {
     kind: 'Table',

@@ -2,7 +2,7 @@ import type { ApiResource, Stored, Unstructured } from 'course/kit';
 import { normalizeEmptyFields } from '../../../objects/empty-fields.ts';
 import type { Catalog } from '../../catalog/catalog.ts';
 import type { ServedResource } from '../../catalog/served-resource.ts';
-import { convertObjects, isConverted } from '../../crd/conversion/convert-objects.ts';
+import { convertObjects, hasConversionWebhook } from '../../crd/conversion/convert-objects.ts';
 import type { DetailedRequest } from '../request.ts';
 import type { WebhookCallContext } from './call-webhook.ts';
 
@@ -46,7 +46,7 @@ export function convertObject(
 ): Unstructured {
   if (kind || object.apiVersion === apiVersion) return object;
   const definition = context.catalog.customResources.find(resource);
-  if (definition && isConverted(definition))
+  if (definition && hasConversionWebhook(definition))
     return convertObjects([object], apiVersion, definition, context)[0]!;
   const versions = context.catalog.findEquivalents(resource);
   const findConverter = (version?: string): ServedResource['otherVersion'] =>

@@ -1,14 +1,14 @@
 import { authorizeCurrent, spend } from '../budget.ts';
 import type { AccessCheck } from '../cel.ts';
 import { fail, type Value } from '../values.ts';
-import { forEach, type Library } from './overload.ts';
+import { defineEach, type Library } from './overload.ts';
 
-/** What is asked so far, or the answer. */
-type Question = ReadonlyMap<Value, Value>;
+/** An authorization check under construction, or its result. */
+type CheckState = ReadonlyMap<Value, Value>;
 
-/** What a look at all roles costs. */
+/** The cost of a check, which scans all roles. */
 const checkCost = 350;
-const words = [
+const builderMethods = [
   'path',
   'group',
   'resource',
@@ -20,48 +20,51 @@ const words = [
 ];
 
 /**
- * What an expression calls `authorizer`: a question that knows nothing yet, and one about the resource of the request. No user's map
- * has such keys.
+ * Creates the `authorizer` variable: an empty check, whose `requestResource` is prefilled with the
+ * request's resource. The `@` keys can't occur in a user's map.
  */
-export function makeAuthorizer(request: Partial<AccessCheck>): Question {
-  const known = Object.entries(request).filter(([, value]) => value !== undefined);
+export function createAuthorizer(request: Partial<AccessCheck>): CheckState {
+  const attributes = Object.entries(request).filter(([, value]) => value !== undefined);
   return new Map<Value, Value>([
     ['@asks', true],
-    ['requestResource', new Map<Value, Value>([['@asks', true], ...known])],
+    ['requestResource', new Map<Value, Value>([['@asks', true], ...attributes])],
   ]);
 }
 
 /**
+ * The authorizer library, as in
  * `authorizer.group('apps').resource('deployments').namespace('default').check('create').allowed()`.
  * Upstream: apiserver pkg/cel/library/authz.go.
  */
-export const accessFunctions: Library = {
-  ...forEach(words, (word) => ({
-    [`.${word}(map<string, dyn>, string) map<string, dyn>`]: (question: Question, value: string) =>
-      extend(question, word, value),
+export const authorizerFunctions: Library = {
+  ...defineEach(builderMethods, (attribute) => ({
+    [`.${attribute}(map<string, dyn>, string) map<string, dyn>`]: (
+      check: CheckState,
+      value: string,
+    ) => withAttribute(check, attribute, value),
   })),
   '.serviceAccount(map<string, dyn>, string, string) map<string, dyn>': (
-    question: Question,
+    check: CheckState,
     namespace: string,
     name: string,
-  ) => extend(question, 'serviceAccount', `${namespace}:${name}`),
-  '.check(map<string, dyn>, string) map<string, dyn>': (question: Question, verb: string) => {
+  ) => withAttribute(check, 'serviceAccount', `${namespace}:${name}`),
+  '.check(map<string, dyn>, string) map<string, dyn>': (check: CheckState, verb: string) => {
     spend(checkCost);
     const { allowed, reason } = authorizeCurrent(
-      Object.fromEntries(extend(question, 'verb', verb)),
+      Object.fromEntries(withAttribute(check, 'verb', verb)),
     );
     return new Map<Value, Value>([
       ['@allowed', allowed],
       ['@reason', reason],
     ]);
   },
-  '.allowed(map<string, dyn>) bool': (answer: Question) => answer.get('@allowed') === true,
-  '.reason(map<string, dyn>) string': (answer: Question) => answer.get('@reason') ?? '',
+  '.allowed(map<string, dyn>) bool': (decision: CheckState) => decision.get('@allowed') === true,
+  '.reason(map<string, dyn>) string': (decision: CheckState) => decision.get('@reason') ?? '',
   '.errored(map<string, dyn>) bool': () => false,
   '.error(map<string, dyn>) string': () => '',
 };
 
-function extend(question: Question, word: string, value: string): Question {
-  if (!question.has('@asks')) fail('no such overload');
-  return new Map([...question, [word, value]]);
+function withAttribute(check: CheckState, attribute: string, value: string): CheckState {
+  if (!check.has('@asks')) fail('no such overload');
+  return new Map([...check, [attribute, value]]);
 }

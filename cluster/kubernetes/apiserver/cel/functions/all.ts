@@ -1,17 +1,20 @@
-import { accessFunctions } from './access.ts';
+import { authorizerFunctions } from './access.ts';
 import { conversions } from './conversions.ts';
 import { formatFunctions } from './formats.ts';
 import { listFunctions } from './lists.ts';
 import { networkFunctions } from './networks.ts';
 import { operators } from './operators.ts';
 import { optionalFunctions } from './optionals.ts';
-import { type Overload, readOverload } from './overload.ts';
+import { type Overload, parseOverload } from './overload.ts';
 import { quantityFunctions } from './quantities.ts';
 import { stringFunctions } from './strings.ts';
 import { timeFunctions } from './times.ts';
 import { urlFunctions } from './urls.ts';
 
-/** Upstream: apiserver pkg/cel/environment/base.go. */
+/**
+ * Every CEL function library.
+ * Upstream: apiserver pkg/cel/environment/base.go.
+ */
 const libraries = [
   operators,
   conversions,
@@ -23,14 +26,14 @@ const libraries = [
   networkFunctions,
   formatFunctions,
   quantityFunctions,
-  accessFunctions,
+  authorizerFunctions,
 ];
 
 const overloads = new Map<string, Overload[]>();
-for (const each of libraries.flatMap(Object.entries).map(readOverload))
-  overloads.set(each.name, [...findOverloads(each.name), each]);
+for (const overload of libraries.flatMap(Object.entries).map(parseOverload))
+  overloads.set(overload.name, [...findOverloads(overload.name), overload]);
 
-/** All functions and methods of that name. */
+/** Returns all function and method overloads with this name. */
 export function findOverloads(name: string): readonly Overload[] {
   return overloads.get(name) ?? [];
 }

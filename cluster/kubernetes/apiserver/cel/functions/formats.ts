@@ -7,18 +7,18 @@ import {
   qualifiedName,
   type TextFormat,
 } from '../../defaults-and-validation/fields/text-formats.ts';
-import { optional, Typed } from '../values.ts';
-import { forEach, type Library } from './overload.ts';
-import { readUrl } from './urls.ts';
+import { optional, TypedValue } from '../values.ts';
+import { defineEach, type Library } from './overload.ts';
+import { parseUrl } from './urls.ts';
 
-const type = 'kubernetes.NamedFormat';
+const formatTypeName = 'kubernetes.NamedFormat';
 
-/** The beginning of a name can end with a dash. */
-const prefix =
+/** Adapts a name format for prefixes, which may end with a dash. */
+const asPrefix =
   (format: TextFormat): TextFormat =>
   (text) =>
     format(text.replace(/.-$/, 'a'));
-const ofSchemas =
+const fromSchemaFormat =
   (format: string, problem: string): TextFormat =>
   (text) =>
     fitsFormat(text, format) ? [] : [problem];
@@ -27,27 +27,31 @@ const formats: Readonly<Record<string, TextFormat>> = {
   dns1123Label: dnsLabel,
   dns1123Subdomain: dnsSubdomain,
   dns1035Label: letterDnsLabel,
-  dns1123LabelPrefix: prefix(dnsLabel),
-  dns1123SubdomainPrefix: prefix(dnsSubdomain),
-  dns1035LabelPrefix: prefix(letterDnsLabel),
+  dns1123LabelPrefix: asPrefix(dnsLabel),
+  dns1123SubdomainPrefix: asPrefix(dnsSubdomain),
+  dns1035LabelPrefix: asPrefix(letterDnsLabel),
   qualifiedName,
   labelValue,
-  uri: findUriProblems,
-  uuid: ofSchemas('uuid', 'does not match the UUID format'),
-  byte: ofSchemas('byte', 'invalid base64'),
-  date: ofSchemas('date', 'invalid date'),
-  datetime: ofSchemas('datetime', 'invalid datetime'),
+  uri: validateUri,
+  uuid: fromSchemaFormat('uuid', 'does not match the UUID format'),
+  byte: fromSchemaFormat('byte', 'invalid base64'),
+  date: fromSchemaFormat('date', 'invalid date'),
+  datetime: fromSchemaFormat('datetime', 'invalid datetime'),
 };
 
-/** `format.dns1123Label().validate(name)` has no value for a good name. Upstream: apiserver pkg/cel/library/format.go. */
+/**
+ * The named formats library. `format.dns1123Label().validate(name)` returns an empty optional for a
+ * valid name.
+ * Upstream: apiserver pkg/cel/library/format.go.
+ */
 export const formatFunctions: Library = {
-  ...forEach(Object.keys(formats), (name) => ({
-    [`format.${name}() ${type}`]: () => new Typed(type, name),
+  ...defineEach(Object.keys(formats), (name) => ({
+    [`format.${name}() ${formatTypeName}`]: () => new TypedValue(formatTypeName, name),
   })),
-  [`format.named(string) optional_type<${type}>`]: (name: string) =>
-    optional(Object.hasOwn(formats, name) ? new Typed(type, name) : undefined),
-  [`.validate(${type}, string) optional_type<list<string>>`]: (
-    { value }: Typed<string>,
+  [`format.named(string) optional_type<${formatTypeName}>`]: (name: string) =>
+    optional(Object.hasOwn(formats, name) ? new TypedValue(formatTypeName, name) : undefined),
+  [`.validate(${formatTypeName}, string) optional_type<list<string>>`]: (
+    { value }: TypedValue<string>,
     text: string,
   ) => {
     const problems = formats[value]!(text);
@@ -55,9 +59,9 @@ export const formatFunctions: Library = {
   },
 };
 
-function findUriProblems(text: string): string[] {
+function validateUri(text: string): string[] {
   try {
-    readUrl(text, '');
+    parseUrl(text, '');
     return [];
   } catch (error) {
     return [(error as Error).message];

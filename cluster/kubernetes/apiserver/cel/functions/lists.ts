@@ -1,23 +1,26 @@
-import { durationType, equals, fail, int, Typed, uint, type Value } from '../values.ts';
-import { compare, ordered } from './operators.ts';
-import { forEach, type Library } from './overload.ts';
+import { durationType, equals, fail, int, TypedValue, uint, type Value } from '../values.ts';
+import { compare, orderedTypes } from './operators.ts';
+import { defineEach, type Library } from './overload.ts';
 
 type List = readonly Value[];
 
-/** Upstream: apiserver pkg/cel/library/lists.go and cel-go ext/sets.go. */
+/**
+ * CEL's list and set functions.
+ * Upstream: apiserver pkg/cel/library/lists.go and cel-go ext/sets.go.
+ */
 export const listFunctions: Library = {
-  ...forEach(ordered, (type) => ({
+  ...defineEach(orderedTypes, (type) => ({
     [`.isSorted(list<${type}>) bool`]: (list: List) =>
       list.every((each, i) => i === 0 || compare(list[i - 1]!, each) <= 0),
-    [`.min(list<${type}>) ${type}`]: (list: List) => pick(list, 'min', -1),
-    [`.max(list<${type}>) ${type}`]: (list: List) => pick(list, 'max', 1),
+    [`.min(list<${type}>) ${type}`]: (list: List) => findExtreme(list, 'min', -1),
+    [`.max(list<${type}>) ${type}`]: (list: List) => findExtreme(list, 'max', 1),
   })),
   '.sum(list<int>) int': (list: bigint[]) => int(list.reduce((sum, each) => sum + each, 0n)),
   '.sum(list<double>) double': (list: number[]) =>
     list.reduce((sum, each) => sum + Number(each), 0),
-  '.sum(list<uint>) uint': (list: Typed<bigint>[]) => uint(sumTyped(list)),
-  '.sum(list<duration>) duration': (list: Typed<bigint>[]) =>
-    new Typed(durationType, int(sumTyped(list))),
+  '.sum(list<uint>) uint': (list: TypedValue<bigint>[]) => uint(sumTyped(list)),
+  '.sum(list<duration>) duration': (list: TypedValue<bigint>[]) =>
+    new TypedValue(durationType, int(sumTyped(list))),
   '.indexOf(list<A>, A) int': (list: List, item: Value) =>
     BigInt(list.findIndex((each) => equals(each, item))),
   '.lastIndexOf(list<A>, A) int': (list: List, item: Value) =>
@@ -29,12 +32,12 @@ export const listFunctions: Library = {
     b.some((each) => containsAll(a, [each])),
 };
 
-function pick(list: List, name: string, better: number): Value {
+function findExtreme(list: List, name: string, direction: number): Value {
   if (list.length === 0) fail(`${name} called on empty list`);
-  return list.reduce((best, each) => (compare(each, best) === better ? each : best));
+  return list.reduce((best, each) => (compare(each, best) === direction ? each : best));
 }
 
-function sumTyped(list: readonly Typed<bigint>[]): bigint {
+function sumTyped(list: readonly TypedValue<bigint>[]): bigint {
   return list.reduce((sum, { value }) => sum + value, 0n);
 }
 

@@ -1,10 +1,10 @@
-import { fail, Typed } from '../values.ts';
-import { forEach, type Library, succeeds } from './overload.ts';
+import { fail, TypedValue } from '../values.ts';
+import { canParse, defineEach, type Library } from './overload.ts';
 
-/** The 32 or 128 bits of an address, as a text of 0 and 1. */
-type Ip = Typed<string>;
-/** Those bits, and how many of them name the network. */
-type Cidr = Typed<readonly [string, bigint]>;
+/** An IP address, as a string of 32 or 128 binary digits. */
+type Ip = TypedValue<string>;
+/** An address in binary digits, and its prefix length. */
+type Cidr = TypedValue<readonly [string, bigint]>;
 
 const ranges = {
   isUnspecified: ['0.0.0.0/32', '::/128'],
@@ -15,43 +15,47 @@ const ranges = {
     ...[...'0123456789abcdef'].map((flags) => `ff${flags}2::/16`),
   ],
 };
-const notGlobal = [
+const nonGlobalRanges = [
   ...ranges.isUnspecified,
   ...ranges.isLoopback,
   ...ranges.isLinkLocalUnicast,
   ...['224.0.0.0/4', 'ff00::/8', '255.255.255.255/32'],
 ];
 
-const isSpecial = isInAny(notGlobal);
+const isNonGlobal = isInAny(nonGlobalRanges);
 
-/** Upstream: apiserver pkg/cel/library/ip.go and cidr.go. */
+/**
+ * CEL's IP address and CIDR functions.
+ * Upstream: apiserver pkg/cel/library/ip.go and cidr.go.
+ */
 export const networkFunctions: Library = {
-  'ip(string) net.IP': readIp,
-  'isIP(string) bool': succeeds(readIp),
-  'ip.isCanonical(string) bool': (text: string) => tellAddress(readIp(text).value) === text,
-  'string(net.IP) string': ({ value }: Ip) => tellAddress(value),
+  'ip(string) net.IP': parseIp,
+  'isIP(string) bool': canParse(parseIp),
+  'ip.isCanonical(string) bool': (text: string) => formatAddress(parseIp(text).value) === text,
+  'string(net.IP) string': ({ value }: Ip) => formatAddress(value),
   '.family(net.IP) int': ({ value }: Ip) => (value.length === 32 ? 4n : 6n),
-  ...forEach(Object.entries(ranges), ([name, all]) => ({
-    [`.${name}(net.IP) bool`]: isInAny(all),
+  ...defineEach(Object.entries(ranges), ([name, networks]) => ({
+    [`.${name}(net.IP) bool`]: isInAny(networks),
   })),
-  '.isGlobalUnicast(net.IP) bool': (ip: Ip) => !isSpecial(ip),
-  'cidr(string) net.CIDR': readCidr,
-  'isCIDR(string) bool': succeeds(readCidr),
-  'string(net.CIDR) string': ({ value: [bits, length] }: Cidr) => `${tellAddress(bits)}/${length}`,
+  '.isGlobalUnicast(net.IP) bool': (ip: Ip) => !isNonGlobal(ip),
+  'cidr(string) net.CIDR': parseCidr,
+  'isCIDR(string) bool': canParse(parseCidr),
+  'string(net.CIDR) string': ({ value: [bits, length] }: Cidr) =>
+    `${formatAddress(bits)}/${length}`,
   '.containsIP(net.CIDR, net.IP) bool': (cidr: Cidr, { value }: Ip) => contains(cidr, value),
   '.containsIP(net.CIDR, string) bool': (cidr: Cidr, text: string) =>
-    contains(cidr, readIp(text).value),
+    contains(cidr, parseIp(text).value),
   '.containsCIDR(net.CIDR, net.CIDR) bool': containsCidr,
   '.containsCIDR(net.CIDR, string) bool': (cidr: Cidr, text: string) =>
-    containsCidr(cidr, readCidr(text)),
-  '.ip(net.CIDR) net.IP': ({ value: [bits] }: Cidr) => new Typed('net.IP', bits),
+    containsCidr(cidr, parseCidr(text)),
+  '.ip(net.CIDR) net.IP': ({ value: [bits] }: Cidr) => new TypedValue('net.IP', bits),
   '.prefixLength(net.CIDR) int': ({ value: [, length] }: Cidr) => length,
   '.masked(net.CIDR) net.CIDR': ({ value: [bits, length] }: Cidr) =>
-    new Typed('net.CIDR', [bits.slice(0, Number(length)).padEnd(bits.length, '0'), length]),
+    new TypedValue('net.CIDR', [bits.slice(0, Number(length)).padEnd(bits.length, '0'), length]),
 };
 
 function isInAny(networks: readonly string[]): (ip: Ip) => boolean {
-  const cidrs = networks.map(readCidr);
+  const cidrs = networks.map(parseCidr);
   return ({ value }) => cidrs.some((each) => contains(each, value));
 }
 
@@ -63,27 +67,28 @@ function containsCidr(cidr: Cidr, { value: [bits, length] }: Cidr): boolean {
   return cidr.value[1] <= length && contains(cidr, bits);
 }
 
-function readIp(text: string): Ip {
+function parseIp(text: string): Ip {
   const quoted = JSON.stringify(text);
-  const bits = text.includes(':') ? readV6(text) : readV4(text);
+  const bits = text.includes(':') ? parseIpv6(text) : parseIpv4(text);
   if (!bits)
     fail(
       `IP Address ${quoted} parse error during conversion from string: ParseAddr(${quoted}): unable to parse IP`,
     );
   if (/^0{80}1{16}/.test(bits)) fail(`IPv4-mapped IPv6 address ${quoted} is not allowed`);
-  return new Typed('net.IP', bits);
+  return new TypedValue('net.IP', bits);
 }
 
-function readCidr(text: string): Cidr {
+function parseCidr(text: string): Cidr {
   const [, address, length] = /^(.*)\/(0|[1-9]\d{0,2})$/.exec(text) ?? [];
-  const bits = address && readIp(address).value;
-  if (bits && Number(length) <= bits.length) return new Typed('net.CIDR', [bits, BigInt(length!)]);
+  const bits = address && parseIp(address).value;
+  if (bits && Number(length) <= bits.length)
+    return new TypedValue('net.CIDR', [bits, BigInt(length!)]);
   return fail(
     `network address parse error during conversion from string: ${JSON.stringify(text)} is not a valid CIDR`,
   );
 }
 
-function readV4(text: string): string | undefined {
+function parseIpv4(text: string): string | undefined {
   const parts = text.split('.');
   if (
     parts.length !== 4 ||
@@ -93,28 +98,28 @@ function readV4(text: string): string | undefined {
   return parts.map((each) => Number(each).toString(2).padStart(8, '0')).join('');
 }
 
-function readV6(text: string): string | undefined {
-  const readGroup = (group: string) => {
+function parseIpv6(text: string): string | undefined {
+  const parseGroup = (group: string) => {
     if (/^[\da-f]{1,4}$/i.test(group))
       return Number.parseInt(group, 16).toString(2).padStart(16, '0');
-    return (text.endsWith(`:${group}`) && readV4(group)) || '?';
+    return (text.endsWith(`:${group}`) && parseIpv4(group)) || '?';
   };
   const halves = text
     .split('::')
-    .map((half) => (half ? half.split(':').map(readGroup).join('') : ''));
+    .map((half) => (half ? half.split(':').map(parseGroup).join('') : ''));
   const [head = '', tail] = halves;
   if (halves.length > 2 || halves.join().includes('?')) return undefined;
   if (tail === undefined) return head.length === 128 ? head : undefined;
   return head.length + tail.length < 128 ? head.padEnd(128 - tail.length, '0') + tail : undefined;
 }
 
-function tellAddress(bits: string): string {
+function formatAddress(bits: string): string {
   if (bits.length === 32)
     return bits
       .match(/.{8}/g)!
       .map((each) => Number.parseInt(each, 2))
       .join('.');
   const groups = bits.match(/.{16}/g)!.map((each) => Number.parseInt(each, 2).toString(16));
-  // A URL has the shortest form.
+  // URL normalizes an IPv6 address to its shortest form.
   return new URL(`http://[${groups.join(':')}]`).hostname.slice(1, -1);
 }

@@ -1,54 +1,57 @@
 import { spend } from '../budget.ts';
-import { shortNames, type Type } from '../types.ts';
+import { type Type, typeAliases } from '../types.ts';
 import type { Value } from '../values.ts';
 
-type Call = (...args: never[]) => Value;
+type Implementation = (...args: never[]) => Value;
 
-/** Functions by their signatures: `size(list<A>) int`, and for a method, `.size(list<A>) int`, whose first argument is its receiver. */
-export type Library = Readonly<Record<string, Call>>;
+/**
+ * CEL functions keyed by signature, such as `size(list<A>) int`. A leading dot, as in
+ * `.size(list<A>) int`, marks a method whose first argument is the receiver.
+ */
+export type Library = Readonly<Record<string, Implementation>>;
 
-/** A function for arguments of certain types. */
+/** The implementation of a function for specific argument types. */
 export interface Overload {
   readonly name: string;
   readonly isMethod: boolean;
   readonly parameters: readonly Type[];
   readonly result: Type;
-  readonly call: Call;
+  readonly call: Implementation;
 }
 
-export function readOverload([signature, call]: [string, Call]): Overload {
+export function parseOverload([signature, call]: [string, Implementation]): Overload {
   const [, dot, name, parameters, result] = /^(\.?)(.+)\((.*)\) (.+)$/.exec(signature)!;
-  const read = (text: string) => readTypes(text.match(/[\w.]+|[<>]/g) ?? []);
+  const parse = (text: string) => parseTypes(text.match(/[\w.]+|[<>]/g) ?? []);
   return {
     name: name!,
     isMethod: dot !== '',
-    parameters: read(parameters!),
-    result: read(result!)[0]!,
+    parameters: parse(parameters!),
+    result: parse(result!)[0]!,
     call,
   };
 }
 
-function readTypes(words: string[]): Type[] {
+function parseTypes(tokens: string[]): Type[] {
   const types: Type[] = [];
-  for (let word = words.shift(); word && word !== '>'; word = words.shift())
-    if (word === '<') types.push({ ...types.pop()!, of: readTypes(words) });
-    else types.push({ name: shortNames[word] ?? word });
+  for (let token = tokens.shift(); token && token !== '>'; token = tokens.shift())
+    if (token === '<') types.push({ ...types.pop()!, typeArgs: parseTypes(tokens) });
+    else types.push({ name: typeAliases[token] ?? token });
   return types;
 }
 
-/** One library of those that `make` gives for each entry. */
-export function forEach<T>(entries: readonly T[], make: (entry: T) => Library): Library {
-  return Object.assign({}, ...entries.map(make));
+/** Builds a library for each entry and merges them into one. */
+export function defineEach<T>(entries: readonly T[], define: (entry: T) => Library): Library {
+  return Object.assign({}, ...entries.map(define));
 }
 
-/** Whether `read` takes a text: for `isURL` and its kin. */
-export function succeeds(read: (text: string) => unknown): (text: string) => boolean {
+/** Turns a parser into a predicate, for functions such as `isURL`. */
+export function canParse(parse: (text: string) => unknown): (text: string) => boolean {
   return (text) => {
     try {
-      read(text);
+      parse(text);
       return true;
     } catch {
-      // An error takes long to make.
+      // Creating an error is slow, so charge for it.
       spend(10);
       return false;
     }

@@ -1,22 +1,25 @@
 import { findMatches } from '../../crd/validation/pattern.ts';
 import { spend, traversalCost } from '../budget.ts';
 import { fail } from '../values.ts';
-import { formatText } from './format-text.ts';
+import { formatString } from './format-text.ts';
 import type { Library } from './overload.ts';
 
-/** Positions count characters. Upstream: cel-go ext/strings.go (version 2) and apiserver pkg/cel/library/regex.go. */
+/**
+ * CEL's string and regex functions. Indexes count code points.
+ * Upstream: cel-go ext/strings.go (version 2) and apiserver pkg/cel/library/regex.go.
+ */
 export const stringFunctions: Library = {
-  '.contains(string, string) bool': (text: string, part: string) => text.includes(part),
-  '.startsWith(string, string) bool': (text: string, part: string) => text.startsWith(part),
-  '.endsWith(string, string) bool': (text: string, part: string) => text.endsWith(part),
+  '.contains(string, string) bool': (text: string, search: string) => text.includes(search),
+  '.startsWith(string, string) bool': (text: string, search: string) => text.startsWith(search),
+  '.endsWith(string, string) bool': (text: string, search: string) => text.endsWith(search),
   'matches(string, string) bool': matches,
   '.matches(string, string) bool': matches,
   '.find(string, string) string': (text: string, pattern: string) =>
-    find(text, pattern, 1n)[0] ?? '',
-  '.findAll(string, string) list<string>': find,
-  '.findAll(string, string, int) list<string>': find,
-  '.charAt(string, int) string': (text: string, at: bigint) =>
-    [...text][checkIndex(text, at)] ?? '',
+    findAll(text, pattern, 1n)[0] ?? '',
+  '.findAll(string, string) list<string>': findAll,
+  '.findAll(string, string, int) list<string>': findAll,
+  '.charAt(string, int) string': (text: string, index: bigint) =>
+    [...text][checkIndex(text, index)] ?? '',
   '.indexOf(string, string) int': indexOf,
   '.indexOf(string, string, int) int': indexOf,
   '.lastIndexOf(string, string) int': lastIndexOf,
@@ -34,26 +37,31 @@ export const stringFunctions: Library = {
   '.trim(string) string': (text: string) => text.trim(),
   '.join(list<string>) string': join,
   '.join(list<string>, string) string': join,
-  '.format(string, list<dyn>) string': formatText,
+  '.format(string, list<dyn>) string': formatString,
   'strings.quote(string) string': (text: string) => JSON.stringify(text),
 };
 
 function matches(text: string, pattern: string): boolean {
-  return find(text, pattern, 1n).length > 0;
+  return findAll(text, pattern, 1n).length > 0;
 }
 
-/** Each character can be compared with each part of the pattern, and `{500}` makes many parts. */
-function find(text: string, pattern: string, most = -1n): string[] {
+/**
+ * Returns the matches of a pattern. The cost assumes that every character is compared with every
+ * part of the pattern, and that `{500}` expands to 500 parts.
+ */
+function findAll(text: string, pattern: string, max = -1n): string[] {
   const repeats = [...pattern.matchAll(/(\d{1,4}),?\}/g)].reduce(
     (sum, [, n]) => sum + Number(n),
     0,
   );
   spend((1 + traversalCost(text)) * (1 + (pattern.length + repeats) / 4));
-  return findMatches(text, pattern, most < 0n ? Infinity : Number(most), spend);
+  return findMatches(text, pattern, max < 0n ? Infinity : Number(max), spend);
 }
 
-function checkIndex(text: string, at: bigint): number {
-  return at >= 0 && at <= [...text].length ? Number(at) : fail(`index out of range: ${at}`);
+function checkIndex(text: string, index: bigint): number {
+  return index >= 0 && index <= [...text].length
+    ? Number(index)
+    : fail(`index out of range: ${index}`);
 }
 
 function substring(text: string, start: bigint, end?: bigint): string {
@@ -65,33 +73,33 @@ function substring(text: string, start: bigint, end?: bigint): string {
   return [...text].slice(from, to).join('');
 }
 
-function indexOf(text: string, part: string, from = 0n): bigint {
-  return countBefore(text, text.indexOf(part, substring(text, 0n, from).length));
+function indexOf(text: string, search: string, from = 0n): bigint {
+  return toCodePointIndex(text, text.indexOf(search, substring(text, 0n, from).length));
 }
 
-function lastIndexOf(text: string, part: string, from?: bigint): bigint {
-  spend(traversalCost(text) * traversalCost(part));
-  return countBefore(text, text.lastIndexOf(part, substring(text, 0n, from).length));
+function lastIndexOf(text: string, search: string, from?: bigint): bigint {
+  spend(traversalCost(text) * traversalCost(search));
+  return toCodePointIndex(text, text.lastIndexOf(search, substring(text, 0n, from).length));
 }
 
-function countBefore(text: string, offset: number): bigint {
+function toCodePointIndex(text: string, offset: number): bigint {
   return BigInt(offset < 0 ? -1 : [...text.slice(0, offset)].length);
 }
 
-function split(text: string, separator: string, most = -1n): string[] {
-  return limit(separator ? text.split(separator) : [...text], separator, most);
+function split(text: string, separator: string, max = -1n): string[] {
+  return limitPieces(separator ? text.split(separator) : [...text], separator, max);
 }
 
-/** No more than `most` pieces: the last one has the rest. */
-function limit(pieces: string[], separator: string, most: bigint): string[] {
-  if (most < 0n || most >= pieces.length) return pieces;
-  const last = Number(most) - 1;
+/** Returns at most `max` pieces, joining the remainder into the last one. */
+function limitPieces(pieces: string[], separator: string, max: bigint): string[] {
+  if (max < 0n || max >= pieces.length) return pieces;
+  const last = Number(max) - 1;
   return last < 0 ? [] : [...pieces.slice(0, last), pieces.slice(last).join(separator)];
 }
 
-function replace(text: string, old: string, next: string, most = -1n): string {
-  const pieces = old ? text.split(old) : ['', ...text, ''];
-  return join(limit(pieces, old, most < 0n ? most : most + 1n), next);
+function replace(text: string, search: string, replacement: string, max = -1n): string {
+  const pieces = search ? text.split(search) : ['', ...text, ''];
+  return join(limitPieces(pieces, search, max < 0n ? max : max + 1n), replacement);
 }
 
 function join(pieces: readonly string[], separator = ''): string {

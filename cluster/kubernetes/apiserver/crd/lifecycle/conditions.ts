@@ -1,20 +1,17 @@
 import { formatTime } from 'course/kit';
-import type { DefinitionCondition, StoredDefinition } from '../definition.ts';
+import type { CrdCondition, StoredCrd } from '../definition.ts';
 
 /** Says whether a condition of a definition is there and true. */
-export function isTrue(
-  { status }: Pick<StoredDefinition, 'status'>,
-  type: DefinitionCondition['type'],
-): boolean {
+export function isTrue({ status }: Pick<StoredCrd, 'status'>, type: CrdCondition['type']): boolean {
   return status?.conditions?.find((each) => each.type === type)?.status === 'True';
 }
 
 /** The conditions with this one, which keeps its time unless its status changes. Upstream: SetCRDCondition of apiextensions-apiserver. */
 export function setCondition(
-  conditions: readonly DefinitionCondition[],
-  { type, status, reason, message }: Omit<DefinitionCondition, 'lastTransitionTime'>,
+  conditions: readonly CrdCondition[],
+  { type, status, reason, message }: Omit<CrdCondition, 'lastTransitionTime'>,
   now: number,
-): DefinitionCondition[] {
+): CrdCondition[] {
   const before = conditions.find((each) => each.type === type);
   const lastTransitionTime =
     before?.status === status ? before.lastTransitionTime : formatTime(now);

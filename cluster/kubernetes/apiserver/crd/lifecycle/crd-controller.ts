@@ -2,8 +2,8 @@ import { type ApiResource, deepEqual, type ResourceRegistry, type Unstructured }
 import { unlessRefused } from '../../../unless-refused.ts';
 import { isBuiltInType } from '../../catalog/built-in.ts';
 import type { CustomResources } from '../../catalog/catalog.ts';
-import type { StoredDefinition } from '../definition.ts';
-import { findStoredType } from '../serve-definition.ts';
+import type { StoredCrd } from '../definition.ts';
+import { getStorageResource } from '../serve-definition.ts';
 import { setCondition } from './conditions.ts';
 
 /** Holds a deleted definition until its objects are gone. */
@@ -35,7 +35,7 @@ export class CrdController {
       unlessRefused(() => this.#look(definition));
   }
 
-  #look(definition: StoredDefinition): void {
+  #look(definition: StoredCrd): void {
     const { metadata, spec, status } = definition;
     if (metadata.deletionTimestamp) this.#end(definition);
     // The registry judges the names whenever it writes.
@@ -43,12 +43,12 @@ export class CrdController {
       this.#parts.registry.updateStatus(definition);
   }
 
-  #end(definition: StoredDefinition): void {
+  #end(definition: StoredCrd): void {
     const { metadata, status } = definition;
     const { finalizers = [] } = metadata;
     if (!finalizers.includes(cleanup)) return;
     const { registry, now } = this.#parts;
-    if (this.#isEmpty(findStoredType(definition))) {
+    if (this.#isEmpty(getStorageResource(definition))) {
       const others = finalizers.filter((each) => each !== cleanup);
       registry.update({ ...definition, metadata: { ...metadata, finalizers: others } });
     } else {

@@ -1,14 +1,8 @@
-import type {
-  DefinedNames,
-  Definition,
-  DefinitionCondition,
-  DefinitionStatus,
-  StoredDefinition,
-} from '../definition.ts';
+import type { Crd, CrdCondition, CrdNames, CrdStatus, StoredCrd } from '../definition.ts';
 import { isTrue, setCondition } from './conditions.ts';
 
-type Names = Partial<DefinedNames>;
-type Name = keyof DefinedNames;
+type Names = Partial<CrdNames>;
+type Name = keyof CrdNames;
 
 const [resourceNames, kindNames] = [
   ['plural', 'singular', 'shortNames'],
@@ -28,11 +22,7 @@ const reasons: Readonly<Partial<Record<Name, string>>> = {
  * got all of its first ones, it is not established. `all` are the definitions that there are.
  * Upstream: apiextensions-apiserver pkg/controller/status/naming_controller.go and pkg/controller/establish.
  */
-export function judgeNames(
-  definition: Definition,
-  all: readonly StoredDefinition[],
-  now: number,
-): DefinitionStatus {
+export function judgeNames(definition: Crd, all: readonly StoredCrd[], now: number): CrdStatus {
   const { spec, status = {} } = definition;
   const { acceptedNames: before = {}, conditions = [] } = status;
   const others = all
@@ -72,7 +62,7 @@ function listNames(all: readonly Names[], which: readonly Name[]): Set<string> {
   return new Set(all.flatMap((names) => which.flatMap((name) => names[name] ?? [])));
 }
 
-type Told = Omit<DefinitionCondition, 'lastTransitionTime'>;
+type Told = Omit<CrdCondition, 'lastTransitionTime'>;
 
 function tellAccepted(taken: Taken | undefined): Told {
   const type = 'NamesAccepted';

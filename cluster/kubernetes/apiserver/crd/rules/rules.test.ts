@@ -2,9 +2,9 @@ import { fieldErrorText, type Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { expressions } from '../../cel/compile.ts';
-import type { DefinedVersion, StoredDefinition } from '../definition.ts';
+import type { CrdVersion, StoredCrd } from '../definition.ts';
 import type { Schema } from '../schema.ts';
-import { validateObject } from '../validate-object.ts';
+import { validateCustomObject } from '../validate-object.ts';
 import { checkDefinition } from '../validation/check-definition.ts';
 
 const book = new ExpressionCompiler(() => expressions);
@@ -18,14 +18,14 @@ const versionOf = (spec: Schema) =>
     served: true,
     storage: true,
     schema: { openAPIV3Schema: { type: 'object', properties: { spec } } },
-  }) as DefinedVersion;
+  }) as CrdVersion;
 
 /** The errors and warnings for an object with this `spec`. */
 function write(schema: Schema, spec: unknown, old?: unknown): string[] {
   const told: string[] = [];
   const object = (each: unknown): Unstructured => ({ metadata: { name: 'a' }, spec: each });
   const given = { book, warn: (text: string) => told.push(`warning: ${text}`) };
-  const errors = validateObject(
+  const errors = validateCustomObject(
     object(spec),
     old === undefined ? old : object(old),
     versionOf(schema),
@@ -67,7 +67,7 @@ describe('a definition that was stored with a rule that makes no sense', () => {
   it('can be changed, but not created anew', () => {
     const names = { plural: 'as', singular: 'a', kind: 'A', listKind: 'AList' };
     const spec = { group: 'example.com', scope: 'Cluster', names, versions: [versionOf(broken)] };
-    const stored = { metadata: { name: 'as.example.com' }, spec } as unknown as StoredDefinition;
+    const stored = { metadata: { name: 'as.example.com' }, spec } as unknown as StoredCrd;
     const given = { book, warn: () => {} };
     expect(checkDefinition(stored, stored, given)).toEqual([]);
     expect(checkDefinition(stored, undefined, given)).toHaveLength(1);

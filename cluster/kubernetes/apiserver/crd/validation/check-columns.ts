@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
-import type { DefinedVersion } from '../definition.ts';
+import type { CrdVersion } from '../definition.ts';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
 const types = ['boolean', 'date', 'integer', 'number', 'string'];
@@ -9,7 +9,7 @@ const formats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64
 /** Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceColumnDefinition. */
 export function checkColumns(
   field: string,
-  columns: DefinedVersion['additionalPrinterColumns'] = [],
+  columns: CrdVersion['additionalPrinterColumns'] = [],
 ): FieldError[] {
   return columns.flatMap(({ name, type, format, jsonPath }, i) => {
     const at = `${field}[${i}]`;
@@ -31,7 +31,7 @@ export function checkColumns(
 /** Upstream: the same file, ValidateCustomResourceSelectableFields. */
 export function checkSelectableFields(
   field: string,
-  { selectableFields = [], schema }: DefinedVersion,
+  { selectableFields = [], schema }: CrdVersion,
 ): FieldError[] {
   const paths = selectableFields.map(({ jsonPath }) => jsonPath);
   return paths.flatMap((path, i) => {

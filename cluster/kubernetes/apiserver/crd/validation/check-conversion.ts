@@ -1,11 +1,11 @@
 import type { FieldError } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import type { Definition } from '../definition.ts';
+import type { Crd } from '../definition.ts';
 
 const known = ['v1', 'v1beta1'];
 
 /** Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceConversion. */
-export function checkConversion(conversion: Definition['spec']['conversion']): FieldError[] {
+export function checkConversion(conversion: Crd['spec']['conversion']): FieldError[] {
   if (!conversion) return [];
   const { strategy, webhook } = conversion;
   const wrong = validateEnum('spec.conversion.strategy', strategy, ['None', 'Webhook']);

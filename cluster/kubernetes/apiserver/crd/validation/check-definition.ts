@@ -8,12 +8,12 @@ import {
   checkRequiredText,
 } from '../../defaults-and-validation/fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel } from '../../defaults-and-validation/fields/text-formats.ts';
-import type { DefinedNames, DefinedVersion, Definition, StoredDefinition } from '../definition.ts';
+import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../definition.ts';
 import { isTrue } from '../lifecycle/conditions.ts';
 import { checkCosts } from '../rules/check-costs.ts';
 import { checkRules } from '../rules/check-rules.ts';
 import { asResource, type RuleSurroundings } from '../rules/compile-rule.ts';
-import { checkScalePaths } from '../scale-paths.ts';
+import { validateScalePaths } from '../scale-paths.ts';
 import type { Schema } from '../schema.ts';
 import { checkApproval } from './check-approval.ts';
 import { checkColumns, checkSelectableFields } from './check-columns.ts';
@@ -26,31 +26,25 @@ import { checkSchema } from './check-schema.ts';
  */
 export function checkDefinition(
   object: Unstructured,
-  old: StoredDefinition | undefined,
+  old: StoredCrd | undefined,
   given: RuleSurroundings,
 ): FieldError[] {
   return [
     ...checkMetadata(object, dnsSubdomain, !old),
-    ...(old ? [] : checkName(object as Definition)),
-    ...findNewErrors((each: Definition) => checkSpec(each, given), object as Definition, old),
-    ...(old ? checkChanges(object as Definition, old) : []),
+    ...(old ? [] : checkName(object as Crd)),
+    ...findNewErrors((each: Crd) => checkSpec(each, given), object as Crd, old),
+    ...(old ? checkChanges(object as Crd, old) : []),
   ];
 }
 
-function checkName({ metadata, spec }: Partial<Definition>): FieldError[] {
+function checkName({ metadata, spec }: Partial<Crd>): FieldError[] {
   const name = metadata?.name;
   if (!name || name === `${spec?.names?.plural}.${spec?.group ?? ''}`) return [];
   return [invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group')];
 }
 
-function checkSpec({ metadata, spec, status }: Definition, given: RuleSurroundings): FieldError[] {
-  const {
-    group = '',
-    scope,
-    names,
-    versions = [],
-    conversion,
-  }: Partial<Definition['spec']> = spec ?? {};
+function checkSpec({ metadata, spec, status }: Crd, given: RuleSurroundings): FieldError[] {
+  const { group = '', scope, names, versions = [], conversion }: Partial<Crd['spec']> = spec ?? {};
   return [
     ...checkApproval(group, metadata?.annotations),
     ...checkGroup(group),
@@ -69,7 +63,7 @@ function checkGroup(group: string): FieldError[] {
   return [invalidValue('spec.group', group, 'should be a domain with at least one dot')];
 }
 
-function checkVersions(versions: readonly DefinedVersion[], given: RuleSurroundings): FieldError[] {
+function checkVersions(versions: readonly CrdVersion[], given: RuleSurroundings): FieldError[] {
   const field = 'spec.versions';
   const names = new Set(versions.map(({ name }) => name));
   const stored = versions.filter(({ storage }) => storage);
@@ -81,7 +75,7 @@ function checkVersions(versions: readonly DefinedVersion[], given: RuleSurroundi
         : [],
     ),
     ...checkShared(versions, 'subresources', (at, { subresources }) =>
-      subresources?.scale ? checkScalePaths(`${at}.scale`, subresources.scale) : [],
+      subresources?.scale ? validateScalePaths(`${at}.scale`, subresources.scale) : [],
     ),
     ...checkShared(versions, 'additionalPrinterColumns', (at, each) =>
       checkColumns(at, each.additionalPrinterColumns),
@@ -98,7 +92,7 @@ function checkVersions(versions: readonly DefinedVersion[], given: RuleSurroundi
   ];
 }
 
-function checkVersion({ name = '', schema }: Partial<DefinedVersion>, index: number): FieldError[] {
+function checkVersion({ name = '', schema }: Partial<CrdVersion>, index: number): FieldError[] {
   const field = `spec.versions[${index}]`;
   return [
     ...(schema?.openAPIV3Schema ? [] : [requiredValue(`${field}.schema.openAPIV3Schema`)]),
@@ -108,9 +102,9 @@ function checkVersion({ name = '', schema }: Partial<DefinedVersion>, index: num
 
 /** What is the same in all versions, upstream complains of as if it were a field of the whole definition. */
 function checkShared(
-  versions: readonly DefinedVersion[],
-  name: keyof DefinedVersion,
-  check: (field: string, version: DefinedVersion) => FieldError[],
+  versions: readonly CrdVersion[],
+  name: keyof CrdVersion,
+  check: (field: string, version: CrdVersion) => FieldError[],
 ): FieldError[] {
   const [first] = versions;
   if (first && versions.every((each) => deepEqual(each[name], first[name])))
@@ -125,7 +119,7 @@ function checkRoot(field: string, schema: Schema, given: RuleSurroundings): Fiel
   return [...checkRules({ field, schema: root }, given), ...checkCosts(field, root, given.book)];
 }
 
-function checkNames(names: Partial<DefinedNames>): FieldError[] {
+function checkNames(names: Partial<CrdNames>): FieldError[] {
   const { kind, listKind, shortNames = [], categories = [] } = names;
   const required = ['plural', 'singular', 'kind', 'listKind'] as const;
   // The first release took a text for a list.
@@ -149,7 +143,7 @@ function checkNames(names: Partial<DefinedNames>): FieldError[] {
 /** Objects can still be stored in a version that was the stored one. */
 function checkStoredVersions(
   stored: readonly string[],
-  versions: readonly DefinedVersion[],
+  versions: readonly CrdVersion[],
 ): FieldError[] {
   if (!versions.some(({ storage }) => storage) && stored.length === 0)
     return [invalidValue('status.storedVersions', null, 'must have at least one stored version')];
@@ -162,8 +156,8 @@ function checkStoredVersions(
 }
 
 /** What decides where the objects are cannot change. */
-function checkChanges(definition: Definition, old: StoredDefinition): FieldError[] {
-  const fields: Readonly<Record<string, (each: Partial<Definition>) => string | undefined>> = {
+function checkChanges(definition: Crd, old: StoredCrd): FieldError[] {
+  const fields: Readonly<Record<string, (each: Partial<Crd>) => string | undefined>> = {
     ...(isTrue(old, 'Established') && {
       'spec.scope': ({ spec }) => spec?.scope,
       'spec.names.kind': ({ spec }) => spec?.names?.kind,

@@ -1,6 +1,6 @@
 import { fieldErrorText } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { fillDefaults } from '../fill-defaults.ts';
+import { applyDefaults } from '../fill-defaults.ts';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
 import { checkSchema } from './check-schema.ts';
@@ -94,7 +94,7 @@ it('a null that is not allowed counts as if nothing stood there', () => {
     b: { type: 'string', default: 'x' },
     c: { type: 'string', nullable: true },
   });
-  expect(fillDefaults({ a: null, b: null, c: null, d: null }, schema)).toEqual({
+  expect(applyDefaults({ a: null, b: null, c: null, d: null }, schema)).toEqual({
     b: 'x',
     c: null,
     d: null,
