@@ -43,7 +43,7 @@ import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootst
 import { crdResource } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
 import { resolveResourceName } from './catalog/resource-names.ts';
-import { CrdCache } from './crd/defined-resources.ts';
+import { CrdCache } from './crd/crd-cache.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
 import { FlowConfigEnsurer } from './flow-control/flow-config-ensurer.ts';

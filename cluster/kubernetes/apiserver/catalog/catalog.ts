@@ -1,5 +1,5 @@
 import { ApiError, type ApiResource, type RequestInfo } from 'course/kit';
-import type { StoredCrd } from '../crd/definition.ts';
+import type { StoredCrd } from '../crd/crd.ts';
 import { builtInResources } from './built-in.ts';
 import type { ServedResource } from './served-resource.ts';
 

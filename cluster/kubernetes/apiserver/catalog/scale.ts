@@ -1,5 +1,5 @@
 import { ApiError, type LabelSelector, type Stored, type Unstructured } from 'course/kit';
-import type { ScalePaths } from '../crd/definition.ts';
+import type { ScalePaths } from '../crd/crd.ts';
 import { readPath, writePath } from '../crd/scale-paths.ts';
 
 const workloadScalePaths: ScalePaths = {

@@ -1,5 +1,5 @@
 import type { ApiResource, Unstructured } from 'course/kit';
-import type { CrdVersion } from '../crd/definition.ts';
+import type { CrdVersion } from '../crd/crd.ts';
 
 /** A subresource, such as `status` or `log`. */
 export interface Subresource {

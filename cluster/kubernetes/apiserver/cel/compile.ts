@@ -3,7 +3,7 @@ import { withEvaluation } from './budget.ts';
 import type { AccessCheck, CelEngine, Expression, VariableTypes } from './cel.ts';
 import { estimateCost } from './estimate-cost.ts';
 import { evaluate } from './evaluate.ts';
-import { createAuthorizer } from './functions/access.ts';
+import { createAuthorizer } from './functions/authorizer.ts';
 import { inferType, type Scope } from './infer-type.ts';
 import { parseExpression, UnsupportedSyntaxError } from './parser.ts';
 import { toSchemaValue, typeOfSchema } from './schema-values.ts';

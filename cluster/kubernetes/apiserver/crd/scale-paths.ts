@@ -1,6 +1,6 @@
 import { type FieldError, isObject, type Unstructured } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
-import type { ScalePaths } from './definition.ts';
+import type { ScalePaths } from './crd.ts';
 
 const maxReplicas = 2 ** 31 - 1;
 

@@ -1,5 +1,5 @@
 import { type KeyValue, type KeyValueStore, prefixEnd, type Unstructured } from 'course/kit';
-import type { StoredCrd } from '../crd/definition.ts';
+import type { StoredCrd } from '../crd/crd.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 
 /** A transaction allows 128 operations, and moving an object takes two. */

@@ -25,10 +25,13 @@ import { customResourceName, resolveResourceName } from '../catalog/resource-nam
 import type { ServedResource } from '../catalog/served-resource.ts';
 import { convertObjects, hasConversionWebhook } from '../crd/conversion/convert-objects.ts';
 import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
-import { customResourceConverter, customResourceStrategy } from '../crd/custom-strategy.ts';
-import { crdStrategy } from '../crd/definition-strategy.ts';
+import { crdStrategy } from '../crd/crd-strategy.ts';
+import {
+  customResourceConverter,
+  customResourceStrategy,
+} from '../crd/custom-resource-strategy.ts';
 import { cleanup } from '../crd/lifecycle/crd-controller.ts';
-import { getStorageResource } from '../crd/serve-definition.ts';
+import { getStorageResource } from '../crd/served-resources.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
 import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';

@@ -1,7 +1,7 @@
 import { invalid } from 'course/kit';
 import { validateNonNegative } from '#apimachinery';
 import { toScale, withScale } from '../../apiserver/catalog/scale.ts';
-import type { ScalePaths } from '../../apiserver/crd/definition.ts';
+import type { ScalePaths } from '../../apiserver/crd/crd.ts';
 import type { View } from '../api-call.ts';
 import { updateManagedFields } from './managed-fields.ts';
 

@@ -1,5 +1,5 @@
 import { findKindType } from '#apimachinery';
-import type { CrdVersion } from '../../apiserver/crd/definition.ts';
+import type { CrdVersion } from '../../apiserver/crd/crd.ts';
 import { explainField } from './explain.ts';
 import { getSchemaName, schemaRef } from './schema-names.ts';
 

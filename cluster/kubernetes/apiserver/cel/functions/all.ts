@@ -1,4 +1,4 @@
-import { authorizerFunctions } from './access.ts';
+import { authorizerFunctions } from './authorizer.ts';
 import { conversions } from './conversions.ts';
 import { formatFunctions } from './formats.ts';
 import { listFunctions } from './lists.ts';

@@ -1,7 +1,7 @@
 import { findMatches } from '../../crd/validation/pattern.ts';
 import { spend, traversalCost } from '../budget.ts';
 import { fail } from '../values.ts';
-import { formatString } from './format-text.ts';
+import { formatString } from './format-string.ts';
 import type { Library } from './overload.ts';
 
 /**

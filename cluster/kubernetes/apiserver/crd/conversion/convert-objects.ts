@@ -1,7 +1,7 @@
 import { ApiError, isObject, NoAnswerError, type Unstructured } from 'course/kit';
 import { omitGeneratedIds } from '../../admission/webhooks/admission-review.ts';
 import { callWebhook, type WebhookCallContext } from '../../admission/webhooks/call-webhook.ts';
-import type { Crd } from '../definition.ts';
+import type { Crd } from '../crd.ts';
 
 /** Returns true if a CRD converts between versions with a webhook. */
 export function hasConversionWebhook({ spec }: Crd): boolean {

@@ -1,5 +1,5 @@
 import { formatTime } from 'course/kit';
-import type { CrdCondition, StoredCrd } from '../definition.ts';
+import type { CrdCondition, StoredCrd } from '../crd.ts';
 
 /** Says whether a condition of a definition is there and true. */
 export function isTrue({ status }: Pick<StoredCrd, 'status'>, type: CrdCondition['type']): boolean {

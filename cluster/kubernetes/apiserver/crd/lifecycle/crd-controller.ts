@@ -2,8 +2,8 @@ import { type ApiResource, deepEqual, type ResourceRegistry, type Unstructured }
 import { unlessRefused } from '../../../unless-refused.ts';
 import { isBuiltInType } from '../../catalog/built-in.ts';
 import type { CustomResources } from '../../catalog/catalog.ts';
-import type { StoredCrd } from '../definition.ts';
-import { getStorageResource } from '../serve-definition.ts';
+import type { StoredCrd } from '../crd.ts';
+import { getStorageResource } from '../served-resources.ts';
 import { setCondition } from './conditions.ts';
 
 /** Holds a deleted definition until its objects are gone. */

@@ -1,4 +1,4 @@
-import type { Crd, CrdCondition, CrdNames, CrdStatus, StoredCrd } from '../definition.ts';
+import type { Crd, CrdCondition, CrdNames, CrdStatus, StoredCrd } from '../crd.ts';
 import { isTrue, setCondition } from './conditions.ts';
 
 type Names = Partial<CrdNames>;

@@ -2,9 +2,9 @@ import { fieldErrorText, type Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { expressions } from '../../cel/compile.ts';
-import type { CrdVersion, StoredCrd } from '../definition.ts';
+import type { CrdVersion, StoredCrd } from '../crd.ts';
 import type { Schema } from '../schema.ts';
-import { validateCustomObject } from '../validate-object.ts';
+import { validateCustomObject } from '../validate-custom-object.ts';
 import { checkDefinition } from '../validation/check-definition.ts';
 
 const book = new ExpressionCompiler(() => expressions);

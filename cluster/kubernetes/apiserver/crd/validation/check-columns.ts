@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
-import type { CrdVersion } from '../definition.ts';
+import type { CrdVersion } from '../crd.ts';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
 const types = ['boolean', 'date', 'integer', 'number', 'string'];

@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import type { Crd } from '../definition.ts';
+import type { Crd } from '../crd.ts';
 
 const known = ['v1', 'v1beta1'];
 

@@ -8,7 +8,7 @@ import {
   checkRequiredText,
 } from '../../defaults-and-validation/fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel } from '../../defaults-and-validation/fields/text-formats.ts';
-import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../definition.ts';
+import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../crd.ts';
 import { isTrue } from '../lifecycle/conditions.ts';
 import { checkCosts } from '../rules/check-costs.ts';
 import { checkRules } from '../rules/check-rules.ts';

@@ -1,6 +1,6 @@
 import { fieldErrorText } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { applyDefaults } from '../fill-defaults.ts';
+import { applyDefaults } from '../apply-defaults.ts';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
 import { checkSchema } from './check-schema.ts';

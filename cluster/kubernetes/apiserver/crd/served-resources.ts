@@ -6,7 +6,7 @@ import {
   scaleSubresource,
   statusSubresource,
 } from '../catalog/served-resource.ts';
-import type { Crd, CrdVersion, StoredCrd } from './definition.ts';
+import type { Crd, CrdVersion, StoredCrd } from './crd.ts';
 import { isTrue } from './lifecycle/conditions.ts';
 
 /**

@@ -2,13 +2,13 @@ import { type ApiResource, forbidden, type ResourceStrategy, type Unstructured }
 import type { Catalog } from '../catalog/catalog.ts';
 import type { VersionConverter } from '../catalog/served-resource.ts';
 import { type FindNamespace, requireNamespace } from '../defaults-and-validation/namespaces.ts';
+import { applyDefaults } from './apply-defaults.ts';
 import { hasConversionWebhook } from './conversion/convert-objects.ts';
-import type { CrdVersion } from './definition.ts';
-import { applyDefaults } from './fill-defaults.ts';
+import type { CrdVersion } from './crd.ts';
 import { pruneFields, withStandardFields } from './prune-fields.ts';
 import type { RuleSurroundings } from './rules/compile-rule.ts';
-import { getStorageResource } from './serve-definition.ts';
-import { validateCustomObject } from './validate-object.ts';
+import { getStorageResource } from './served-resources.ts';
+import { validateCustomObject } from './validate-custom-object.ts';
 
 /**
  * Creates the strategy for one version of a custom resource. It always uses the CRD's current

@@ -2,8 +2,8 @@ import type { ApiResource, ResourceRegistry, Unstructured, Watch } from 'course/
 import type { CustomResources } from '../catalog/catalog.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 import { compareVersions } from './compare-versions.ts';
-import type { StoredCrd } from './definition.ts';
-import { getStorageResource, listServedResources } from './serve-definition.ts';
+import type { StoredCrd } from './crd.ts';
+import { getStorageResource, listServedResources } from './served-resources.ts';
 
 /** An always up-to-date view of the custom resources, backed by a watch on the CRDs. */
 export class CrdCache implements CustomResources {

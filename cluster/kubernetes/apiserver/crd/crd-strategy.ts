@@ -1,6 +1,6 @@
 import type { ResourceStrategy, Unstructured } from 'course/kit';
 import { crdResource } from '../catalog/built-in.ts';
-import type { Crd, CrdStatus, StoredCrd } from './definition.ts';
+import type { Crd, CrdStatus, StoredCrd } from './crd.ts';
 import { judgeNames } from './lifecycle/judge-names.ts';
 import type { RuleSurroundings } from './rules/compile-rule.ts';
 import { checkDefinition } from './validation/check-definition.ts';
