@@ -23,8 +23,8 @@ import { type Enrolled, enroll, type Found } from './enroll.ts';
 import type { ExportOptions } from './export/export.ts';
 import type { ExportResult } from './export/export-result.ts';
 import type { ExportFormat } from './export/formats.ts';
-import { writeKnownNames } from './export/lms-table/known-names.ts';
-import { type GradeChange, listChangedJobs, listChanges } from './gradebook/changes.ts';
+import { serializeKnownNames } from './export/lms-table/known-names.ts';
+import { type GradeChange, listChangedJobs, listGradeChanges } from './gradebook/changes.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import type { JobFacts } from './gradebook/job-change.ts';
@@ -128,7 +128,7 @@ export class CourseClass extends OpenedClass {
       await this.rememberGrades();
       this.known = rulesOf({ ...assignment, excused });
       await book.setFact('rules', JSON.stringify(this.known));
-      await book.setFact('names', writeKnownNames(roster ?? []));
+      await book.setFact('names', serializeKnownNames(roster ?? []));
       if (groups) await book.setFact('groups', groups);
       if (setUp) await book.setFact('set-up', JSON.stringify(setUp));
     };
@@ -254,7 +254,7 @@ export class CourseClass extends OpenedClass {
     const facts = new Map<string, JobFacts>();
     for (const job of listChangedJobs(before, now))
       facts.set(job, await this.store.book.factsOf(job));
-    return listChanges(before, now, (job) => facts.get(job)!);
+    return listGradeChanges(before, now, (job) => facts.get(job)!);
   }
 
   /**

@@ -19,7 +19,7 @@ import {
   type StoredTimeLookup,
 } from './discovery/resolve-submission-times.ts';
 import { followNames } from './follow-names.ts';
-import { numberOf } from './gradebook/attempts.ts';
+import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
 import { extendArrivals, listExtensions } from './gradebook/extensions.ts';
 import { askAgain } from './gradebook/questions.ts';
@@ -111,7 +111,7 @@ async function keepQuestions(book: ClassBook, { questions, notMatched }: Finding
 async function readKnownTimes(book: ClassBook): Promise<StoredTimeLookup> {
   const learners = new Map((await book.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
-    (await book.works()).map((work) => [`${work.learner}\n${numberOf(work)}`, work]),
+    (await book.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
   );
   const evidence = parseEvidence(await book.fact('evidence'));
   return (id, { number, contents }) => {

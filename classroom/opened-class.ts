@@ -5,7 +5,7 @@ import type { ResultRecord } from '../grader/index.ts';
 import { redactForClass, type ScorableRecord, scoreFraction } from '../grader/index.ts';
 import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
-import { shareByTests } from './gradebook/cell.ts';
+import { getShareByTests } from './gradebook/cell.ts';
 import { parseEvidence } from './gradebook/evidence.ts';
 import { listExtensions } from './gradebook/extensions.ts';
 import { type Gradebook, gradebook } from './gradebook/gradebook.ts';
@@ -54,7 +54,7 @@ export class OpenedClass {
         const record = (job?.done && records.get(job.id)) || null;
         const isPlain = byHand.length === 0 && (count === 'tests' || !record);
         return isPlain
-          ? shareByTests(job)
+          ? getShareByTests(job)
           : scoreFraction(count, this.exercise(id), record, byHand);
       },
     });

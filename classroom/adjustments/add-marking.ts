@@ -1,14 +1,14 @@
-import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import type { AdjustmentLog } from '../store/adjustment-log.ts';
 
 /** Names the work that counts. The name stays when the work is graded again, and changes with a new upload or another attempt. */
-export function nameUpload({ learner }: GradebookRow, { attempt }: Cell): string {
+export function nameUpload({ learner }: GradebookRow, { attempt }: GradebookCell): string {
   return `${learner.tree} ${attempt}`;
 }
 
 /** Whether there is something for a person to mark, also where it could not be graded. */
-export function needsMarking({ excused }: GradebookRow, { status }: Cell): boolean {
+export function needsMarking({ excused }: GradebookRow, { status }: GradebookCell): boolean {
   return !excused && status !== 'not-submitted';
 }
 

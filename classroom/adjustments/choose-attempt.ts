@@ -1,5 +1,5 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { numberOf } from '../gradebook/attempts.ts';
+import { getAttemptNumber } from '../gradebook/attempts.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
@@ -36,5 +36,5 @@ export async function listAttempts(course: OpenedClass, id: string): Promise<num
   const works = (await course.store.book.works()).filter(
     ({ learner, missing }) => learner === id && missing !== 'not-submitted',
   );
-  return [...new Set(works.map(numberOf))].sort((a, b) => a - b);
+  return [...new Set(works.map(getAttemptNumber))].sort((a, b) => a - b);
 }

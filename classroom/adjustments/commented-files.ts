@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { LineComment } from '../store/adjustment-log.ts';
@@ -26,12 +26,12 @@ export class CommentedFiles {
   }
 
   /** All that was ever written on a learner's exercise, oldest first. */
-  list(learner: string, { exercise }: Cell): readonly LineComment[] {
+  list(learner: string, { exercise }: GradebookCell): readonly LineComment[] {
     return this.comments.get(`${learner}\n${exercise}`) ?? [];
   }
 
   /** The comments of a learner's exercise that have a line. */
-  async place(learner: string, cell: Cell): Promise<readonly PlacedComment[]> {
+  async place(learner: string, cell: GradebookCell): Promise<readonly PlacedComment[]> {
     return (await this.placeAll(this.list(learner, cell), cell)).placed;
   }
 
@@ -47,11 +47,14 @@ export class CommentedFiles {
   }
 
   /** What was written beside another file than the one that counts: only that can be lost. */
-  listMoved(learner: string, cell: Cell): readonly LineComment[] {
+  listMoved(learner: string, cell: GradebookCell): readonly LineComment[] {
     return this.list(learner, cell).filter(({ job }) => job !== cell.job);
   }
 
-  private async placeAll(own: readonly LineComment[], { job }: Cell): Promise<PlacedComments> {
+  private async placeAll(
+    own: readonly LineComment[],
+    { job }: GradebookCell,
+  ): Promise<PlacedComments> {
     if (own.length === 0) return { placed: [], lost: [] };
     const file = job === null ? '' : await this.course.readHandedIn(job);
     const beside = new Map<string, string>();

@@ -1,6 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { readKnownNames } from '../export/lms-table/known-names.ts';
-import type { Cell } from '../gradebook/cell.ts';
+import { parseKnownNames } from '../export/lms-table/known-names.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { resolveLearner } from '../matching/resolve-learner.ts';
@@ -16,12 +16,12 @@ export async function findLearnerRow(
   candidates?: readonly GradebookRow[],
 ): Promise<GradebookRow> {
   const rows = candidates ?? (await course.gradebook()).rows;
-  const getNames = readKnownNames(await course.store.book.fact('names'));
+  const getNames = parseKnownNames(await course.store.book.fact('names'));
   return resolveLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
 }
 
 interface FoundCell {
-  readonly cell: Cell;
+  readonly cell: GradebookCell;
   readonly row: GradebookRow;
   readonly id: string;
   /** The open questions about this student. */

@@ -1,6 +1,6 @@
 import { resolveGroup } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerCell } from './find-learner-row.ts';
@@ -64,7 +64,7 @@ export async function setPoints(course: OpenedClass, options: SetPointsOptions):
 
 function convertPoints(
   { points, unit }: SetPointsOptions,
-  cell: Cell,
+  cell: GradebookCell,
   group: string | null,
   maxPoints: number,
 ): number | null {

@@ -2,10 +2,10 @@ import { parse } from 'csv-parse/sync';
 import { expect, it } from 'vitest';
 import { exportGradebookCsv } from './gradebook-csv.ts';
 import { exportGradebookJson } from './gradebook-json.ts';
-import { moodleImport } from './lms-table/moodle.ts';
-import { madeGrades } from './lms-table/testing/made-grades.ts';
+import { exportMoodleCsv } from './lms-table/moodle.ts';
+import { createFakeGradebook } from './lms-table/testing/made-grades.ts';
 
-const grades = madeGrades([
+const grades = createFakeGradebook([
   { id: 'ada', name: 'Ada, "L."', percent: 75 },
   { id: 'bob', name: '=HYPERLINK("http://x")', percent: 100 },
   { id: 'eve', name: 'Eve\u001b[2J', percent: null },
@@ -51,7 +51,7 @@ it('exports include the overall comment, escaped', () => {
   expect(JSON.parse(exportGradebookJson(withComment).data as string).learners[0].comment).toBe(
     comment,
   );
-  expect(moodleImport(withComment).data).toContain(
+  expect(exportMoodleCsv(withComment).data).toContain(
     'teacher’s comments: =1+1 <br>&lt;b&gt;Good&lt;/b&gt; <br>Watch',
   );
 });

@@ -17,9 +17,9 @@ import { exportGradescope } from './gradescope.ts';
 import { listExerciseResults } from './list-exercise-results.ts';
 import { fillCanvas } from './lms-table/canvas.ts';
 import { fillTable } from './lms-table/fill-table.ts';
-import type { FilledFile, FillOptions } from './lms-table/filled-file.ts';
-import { readKnownNames } from './lms-table/known-names.ts';
-import { fillMoodle, moodleImport } from './lms-table/moodle.ts';
+import type { FillOptions, TableFile } from './lms-table/filled-file.ts';
+import { parseKnownNames } from './lms-table/known-names.ts';
+import { exportMoodleCsv, fillMoodle } from './lms-table/moodle.ts';
 import { readLineNotes } from './notes.ts';
 import { getExportedPoints, getOutcome } from './outcome.ts';
 
@@ -78,7 +78,7 @@ async function exportGrades(
     case 'moodle':
       if (options.into)
         return fillMoodle(grades, await toTableFile(course, options), await getLineNotes());
-      return moodleImport(grades, zeros, await getLineNotes());
+      return exportMoodleCsv(grades, zeros, await getLineNotes());
     case 'junit':
       return exportJunit(course, await selectRows(course, grades, options), zeros);
     case 'gradescope': {
@@ -106,9 +106,9 @@ async function exportGrades(
 async function toTableFile(
   course: OpenedClass,
   { into, ...options }: ExportOptions,
-): Promise<FilledFile> {
-  const namesOf = readKnownNames(await course.store.book.fact('names'));
-  return { ...options, ...into!, namesOf };
+): Promise<TableFile> {
+  const getNames = parseKnownNames(await course.store.book.fact('names'));
+  return { ...options, ...into!, getNames };
 }
 
 async function exportJunit(

@@ -1,12 +1,12 @@
 import type { GradedExercise } from '../../grader/index.ts';
-import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes } from '../pages/feedback.ts';
 
 /** A student's result for one exercise, ready for export. */
 export interface ExerciseResult {
-  readonly cell: Cell;
+  readonly cell: GradebookCell;
   /** Null if there's no verdict, because nothing was submitted or it couldn't be graded. */
   readonly graded: GradedExercise | null;
   /** Explanations for the points, one sentence each. */

@@ -1,5 +1,5 @@
 import { CommentedFiles } from '../adjustments/commented-files.ts';
-import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -68,7 +68,7 @@ export function formatGradeNotes(notes: GradeNotes): string[] {
   return [...notes.lateness, ...notes.reasons, ...formatComments(notes)];
 }
 
-function describeOverrides({ exercise, groups, override, of }: Cell): string[] {
+function describeOverrides({ exercise, groups, override, of }: GradebookCell): string[] {
   return [
     ...groups.map(
       ({ group, points, reason }) =>

@@ -1,4 +1,4 @@
-import { type Cell, isDecided } from '../gradebook/cell.ts';
+import { type GradebookCell, isDecided } from '../gradebook/cell.ts';
 import { type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 
 /** What is exported for a student: their points, or the reason why they have no grade. */
@@ -13,7 +13,7 @@ export function getOutcome(row: GradebookRow, zeros = false): Outcome {
 /** Returns the points for one exercise, or null if the student is excused or it's ungraded. */
 export function getExportedPoints(
   { excused }: GradebookRow,
-  cell: Cell,
+  cell: GradebookCell,
   zeros = false,
 ): number | null {
   return excused || !(zeros || isDecided(cell)) ? null : cell.points;

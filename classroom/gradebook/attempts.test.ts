@@ -27,7 +27,7 @@ const ada: StoredLearner = {
   remarks: [],
   inRoster: true,
 };
-/** A job is named for its points. */
+/** Creates a job whose id is its points. */
 const job = (points: number): JobSummary => ({
   id: `${points}`,
   exercise: '',
@@ -49,31 +49,31 @@ const work = (exercise: string, attempt: number, points: number | null): StoredW
 });
 const cells = (works: StoredWork[], change: Partial<GradingRules> = {}, chosen?: number) => {
   const choice = { learner: 'ada', about: 'attempt' as const, reason: '', atMs: 1 };
-  const facts: GradebookFacts = {
+  const input: GradebookFacts = {
     learners: [ada],
     works,
     jobs: [2, 4, 6, 8].map(job),
     overrides: [],
     decisions: chosen === undefined ? [] : [{ ...choice, value: chosen }],
   };
-  return gradebook({ ...rules, ...change }, facts).rows[0]!.cells;
+  return gradebook({ ...rules, ...change }, input).rows[0]!.cells;
 };
 
-// Attempt 1 is in time, attempts 2 and 3 are late and cost half.
-describe('of several attempts', () => {
-  it('the last one counts, with its own lateness', () => {
+// Attempt 1 is on time. Attempts 2 and 3 are late and lose 50%.
+describe('with several attempts', () => {
+  it('the last one counts, with its own late penalty', () => {
     const [watch] = cells([work('etcd/watch', 1, 6), work('etcd/watch', 2, 8)]);
     expect(watch).toMatchObject({ points: 4, percentOff: 50, attempt: 2, attempts: 2 });
   });
 
-  it('the best one counts where the assignment says so, lateness included', () => {
+  it('the best one after the late penalty counts if the assignment says so', () => {
     const works = [work('etcd/watch', 1, 6), work('etcd/watch', 2, 8), work('etcd/watch', 3, 2)];
     const [watch] = cells(works, { attempts: 'best' });
     expect(watch).toMatchObject({ points: 6, percentOff: 0, attempt: 1 });
     expect(cells(works, { attempts: 'best', late: null })[0]).toMatchObject({ points: 8 });
   });
 
-  it('one with one of two files does not drop the older file of the other exercise', () => {
+  it('resubmitting one exercise keeps the older file for the other', () => {
     const works = [
       work('etcd/watch', 1, 6),
       work('etcd/lease', 1, 4),
@@ -86,14 +86,17 @@ describe('of several attempts', () => {
     ]);
   });
 
-  it('a file that is handed in again unchanged is not late by that', () => {
+  it("resubmitting an unchanged file doesn't make it late", () => {
     const [watch] = cells([work('etcd/watch', 1, 6), work('etcd/watch', 2, 6)]);
     expect(watch).toMatchObject({ points: 6, percentOff: 0, attempt: 1 });
-    const back = [work('etcd/watch', 1, 6), work('etcd/watch', 2, 8), work('etcd/watch', 3, 6)];
-    expect(cells(back)[0], 'but one that was another in between is').toMatchObject({ points: 3 });
+    const reverted = [work('etcd/watch', 1, 6), work('etcd/watch', 2, 8), work('etcd/watch', 3, 6)];
+    expect(
+      cells(reverted)[0],
+      'but a file that was changed and then reverted is late',
+    ).toMatchObject({ points: 3 });
   });
 
-  it('the chosen one counts, whatever the rule; what was handed in only later stays', () => {
+  it("the teacher's choice overrides the rule, and an exercise submitted only later still counts", () => {
     const works = [
       work('etcd/watch', 1, 2),
       work('etcd/lease', 1, null),
@@ -108,15 +111,15 @@ describe('of several attempts', () => {
   });
 });
 
-it('an attempt that is marked late, nobody knows how much, costs the least that lateness costs', () => {
+it('a late mark without a time gets the minimum penalty', () => {
   const marked = { ...work('etcd/watch', 1, 6), submittedMs: null, late: true };
   const learners = [{ ...ada, submittedMs: null }];
-  const facts = { learners, works: [marked], jobs: [job(6)], overrides: [] };
-  expect(gradebook(rules, facts).rows[0]).toMatchObject({
+  const input = { learners, works: [marked], jobs: [job(6)], overrides: [] };
+  expect(gradebook(rules, input).rows[0]).toMatchObject({
     lateMs: 0,
     percentOff: 50,
     total: 3,
   });
-  const inTime = { ...facts, works: [{ ...marked, late: false }] };
-  expect(gradebook(rules, inTime).rows[0]).toMatchObject({ percentOff: 0, total: 6 });
+  const onTime = { ...input, works: [{ ...marked, late: false }] };
+  expect(gradebook(rules, onTime).rows[0]).toMatchObject({ percentOff: 0, total: 6 });
 });

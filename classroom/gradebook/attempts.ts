@@ -1,62 +1,68 @@
 import type { JobSummary, StoredWork } from '../store/read-rows.ts';
 
-/** One attempt at an exercise, with what it would count. */
-export interface Attempt {
+/** One attempt at an exercise, with its lateness and score. */
+export interface ScoredAttempt {
   readonly work: StoredWork;
   readonly job: JobSummary | null;
   readonly lateMs: number;
   readonly percentOff: number;
-  /** Share of the exercise's points after lateness, 0 to 1. */
+  /** The fraction of the exercise's points earned after the late penalty, from 0 to 1. */
   readonly share: number;
 }
 
-/** Which attempt counts where a learner has several. */
+/** Which attempt counts if a student has several. */
 export type AttemptRule = 'last' | 'best';
 
 /**
- * The attempt at an exercise that counts; undefined when none holds a file for it. An attempt without the exercise's file never
- * drops an older one. Where the teacher chose an attempt, the exercise counts as it stood with that one.
- * `attempts` come oldest first.
+ * Selects the attempt that counts for an exercise, or undefined if none includes it. An attempt
+ * without the exercise never replaces an older one. If the teacher chose an attempt, the exercise
+ * counts as it was at that point. `attempts` must be ordered oldest first.
  */
-export function chooseAttempt(
-  attempts: readonly Attempt[],
+export function selectAttempt(
+  attempts: readonly ScoredAttempt[],
   rule: AttemptRule,
   chosen: number | null,
-): Attempt | undefined {
-  const handedIn = attempts.filter(({ work }) => work.missing !== 'not-submitted');
+): ScoredAttempt | undefined {
+  const submitted = attempts.filter(({ work }) => work.missing !== 'not-submitted');
   if (chosen !== null) {
-    const until = handedIn.filter(({ work }) => numberOf(work) <= chosen);
-    // Learners who handed this exercise in only later have handed it in.
-    return until.length > 0 ? sinceUnchanged(until) : handedIn[0];
+    const upToChosen = submitted.filter(({ work }) => getAttemptNumber(work) <= chosen);
+    // If the exercise first appears in a later attempt, it still counts as submitted.
+    return upToChosen.length > 0 ? findLastChange(upToChosen) : submitted[0];
   }
-  return rule === 'best' ? bestOf(handedIn) : sinceUnchanged(handedIn);
+  return rule === 'best' ? findBest(submitted) : findLastChange(submitted);
 }
 
-/** The last attempt, at the time since when its file is the same: who hands in all files again is not late with each. */
-function sinceUnchanged(attempts: readonly Attempt[]): Attempt | undefined {
-  let at = attempts.length - 1;
-  while (at > 0 && isSame(attempts[at]!, attempts[at - 1]!)) at -= 1;
-  return attempts[at];
+/**
+ * Returns the earliest attempt since which the file hasn't changed, so that resubmitting all files
+ * doesn't make the unchanged ones late.
+ */
+function findLastChange(attempts: readonly ScoredAttempt[]): ScoredAttempt | undefined {
+  let index = attempts.length - 1;
+  while (index > 0 && hasSameJob(attempts[index]!, attempts[index - 1]!)) index -= 1;
+  return attempts[index];
 }
 
-function isSame(one: Attempt, other: Attempt): boolean {
-  return one.work.job !== null && one.work.job === other.work.job;
+function hasSameJob(a: ScoredAttempt, b: ScoredAttempt): boolean {
+  return a.work.job !== null && a.work.job === b.work.job;
 }
 
-/** The oldest of the best. While one is not graded yet, nothing is said. */
-function bestOf(attempts: readonly Attempt[]): Attempt | undefined {
+/**
+ * Returns the best attempt, preferring the oldest in a tie. If one isn't graded yet, returns that
+ * one, so the cell stays pending.
+ */
+function findBest(attempts: readonly ScoredAttempt[]): ScoredAttempt | undefined {
   const waiting = attempts.find(({ job }) => job && !job.done);
   if (waiting) return waiting;
   const graded = attempts.filter(({ job }) => job?.status && job.status !== 'error');
   return (
-    graded.reduce<Attempt | undefined>(
-      (best, one) => (best === undefined || one.share > best.share ? one : best),
+    graded.reduce<ScoredAttempt | undefined>(
+      (best, attempt) => (best === undefined || attempt.share > best.share ? attempt : best),
       undefined,
     ) ?? attempts.at(-1)
   );
 }
 
-/** An attempt's number; the only one is the first. */
-export function numberOf({ attempt = 1 }: Pick<StoredWork, 'attempt'>): number {
+/** Returns an attempt's number, which defaults to 1. */
+export function getAttemptNumber({ attempt = 1 }: Pick<StoredWork, 'attempt'>): number {
   return attempt;
 }

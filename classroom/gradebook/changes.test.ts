@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JobSummary, StoredLearner } from '../store/read-rows.ts';
-import { listChanges } from './changes.ts';
+import { listGradeChanges } from './changes.ts';
 import { type GradebookFacts, gradebook } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
@@ -36,20 +36,20 @@ const job = (id: string, points: number): JobSummary => ({
   aside: null,
 });
 const work = (id: string) => ({ learner: 'ada', exercise: 'etcd/watch', job: id, missing: null });
-const facts = (id: string, points: number): GradebookFacts => {
+const createInput = (id: string, points: number): GradebookFacts => {
   return { learners: [ada], works: [work(id)], jobs: [job(id, points)], overrides: [] };
 };
-const before = gradebook(rules, facts('a', 6));
+const before = gradebook(rules, createInput('a', 6));
 const jobs = {
   a: { submission: 's1', suite: 't1', version: '1' },
   b: { submission: 's2', suite: 't1', version: '1' },
   c: { submission: 's1', suite: 't2', version: '2' },
 };
-const because = (after: GradebookFacts, change: Partial<GradingRules> = {}) =>
-  listChanges(before, gradebook({ ...rules, ...change }, after), (id) => jobs[id as 'a']);
+const diffGrades = (after: GradebookFacts, change: Partial<GradingRules> = {}) =>
+  listGradeChanges(before, gradebook({ ...rules, ...change }, after), (id) => jobs[id as 'a']);
 
-it('a changed grade is told with its reasons', () => {
-  expect(because(facts('b', 8))).toEqual([
+it('reports a changed grade with its reasons', () => {
+  expect(diffGrades(createInput('b', 8))).toEqual([
     {
       learner: 'ada',
       name: 'Ada',
@@ -58,32 +58,37 @@ it('a changed grade is told with its reasons', () => {
       because: ['etcd/watch: 6 of 10 -> 8 of 10, because a different file counts'],
     },
   ]);
-  expect(because(facts('c', 8))[0]!.because[0]).toMatch(
+  expect(diffGrades(createInput('c', 8))[0]!.reasons[0]).toMatch(
     /because its tests changed, and the course version changed$/,
   );
 });
 
 it.each([
-  ['a rule', facts('a', 6), { exercises: [{ ...rules.exercises[0]!, points: 20 }] }, /worth 20/],
   [
-    'the teacher',
-    { ...facts('a', 6), overrides: [{ ...work('a'), points: 9, reason: 'r', atMs: 1 }] },
+    'a changed rule',
+    createInput('a', 6),
+    { exercises: [{ ...rules.exercises[0]!, points: 20 }] },
+    /worth 20/,
+  ],
+  [
+    'a manual override',
+    { ...createInput('a', 6), overrides: [{ ...work('a'), points: 9, reason: 'r', atMs: 1 }] },
     {},
     /points were set manually/,
   ],
-  ['an excuse', { ...facts('a', 6), learners: [{ ...ada, excused: true }] }, {}, /^excused$/],
-  ['a file that is gone', { ...facts('a', 6), works: [] }, {}, /no longer in the folder/],
-  ['a learner who left', { ...facts('a', 6), learners: [] }, {}, /no longer in the class/],
-])('%s is named as the reason', (_, after, change, reason) => {
-  expect(because(after, change).map((one) => one.because.join())).toEqual([
+  ['an excuse', { ...createInput('a', 6), learners: [{ ...ada, excused: true }] }, {}, /^excused$/],
+  ['a removed file', { ...createInput('a', 6), works: [] }, {}, /no longer in the folder/],
+  ['a student who left', { ...createInput('a', 6), learners: [] }, {}, /no longer in the class/],
+])('reports %s as the reason', (_, after, change, reason) => {
+  expect(diffGrades(after, change).map((gradeChange) => gradeChange.reasons.join())).toEqual([
     expect.stringMatching(reason),
   ]);
 });
 
-it('who has the same grade, or is new, is not listed', () => {
-  expect(because(facts('b', 6))).toEqual([]);
+it("doesn't list new students or unchanged grades", () => {
+  expect(diffGrades(createInput('b', 6))).toEqual([]);
   const bob = { ...ada, id: 'bob' };
-  expect(because({ ...facts('a', 6), learners: [ada, bob] })).toEqual([]);
+  expect(diffGrades({ ...createInput('a', 6), learners: [ada, bob] })).toEqual([]);
 });
 
 describe('a changed late penalty', () => {
@@ -93,7 +98,7 @@ describe('a changed late penalty', () => {
     timeZone: 'UTC',
     late: { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100 },
   };
-  const late = { ...facts('a', 10), learners: [{ ...ada, submittedMs: 2 * day }] };
+  const late = { ...createInput('a', 10), learners: [{ ...ada, submittedMs: 2 * day }] };
   const time = { ms: 0, source: 'commit', detail: 'commit 1234567' } as const;
   const evidence = new Map([
     ['ada', { attempts: [{ time, stubs: [] }], extension: 'the roster', excused: 'the roster' }],
@@ -116,13 +121,13 @@ describe('a changed late penalty', () => {
       { dueMs: 2 * day },
     ],
     ['the late policy changed', {}, { late: null }],
-  ])('says that %s', (cause, changed, rule) => {
-    const [change] = listChanges(
+  ])('reports that %s', (cause, changed, rule) => {
+    const [change] = listGradeChanges(
       gradebook({ ...rules, ...due }, late),
       gradebook({ ...rules, ...due, ...rule }, { ...late, ...changed }),
       () => jobs.a,
     );
-    expect(change!.because).toEqual([
+    expect(change!.reasons).toEqual([
       `etcd/watch: 8 of 10 -> 10 of 10, because ${cause}, so the late penalty is 0% instead of 20%`,
     ]);
   });
@@ -131,13 +136,13 @@ describe('a changed late penalty', () => {
 it.each<[string, Partial<StoredLearner>]>([
   ['the team changed from none to "Red"', { group: 'Red' }],
   ['the submission changed from "ada" to "ada.zip"', { entry: '/in/ada.zip' }],
-])('a change of work says that %s', (cause, changed) => {
-  const [change] = because({ ...facts('b', 8), learners: [{ ...ada, ...changed }] });
-  expect(change!.because[0]).toContain(`because ${cause}, and a different file counts`);
+])('reports that %s when different work counts', (cause, changed) => {
+  const [change] = diffGrades({ ...createInput('b', 8), learners: [{ ...ada, ...changed }] });
+  expect(change!.reasons[0]).toContain(`because ${cause}, and a different file counts`);
 });
 
-it('an excuse names its source', () => {
-  expect(because(facts('a', 6), { excused: ['ada'] })[0]!.because).toEqual([
+it('reports the source of an excuse', () => {
+  expect(diffGrades(createInput('a', 6), { excused: ['ada'] })[0]!.reasons).toEqual([
     'excused by the assignment',
   ]);
 });

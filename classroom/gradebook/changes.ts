@@ -1,106 +1,117 @@
 import { basename } from 'node:path';
 import { formatDateTime } from '../assignment/format-date-time.ts';
-import type { Cell } from './cell.ts';
+import type { GradebookCell } from './cell.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { type JobFacts, tellJobChange } from './job-change.ts';
 import { formatDeadline, formatSubmissionTime } from './penalties.ts';
 
-/** One learner whose grade is another than before. */
+/** A change in one student's grade between two runs. */
 export interface GradeChange {
   readonly learner: string;
   readonly name: string;
-  /** Totals in words, such as `16 of 20` or `excused`. */
+  /** Formatted totals, such as `16 of 20` or `excused`. */
   readonly before: string;
   readonly after: string;
-  /** What changed and why, a line each. */
-  readonly because: readonly string[];
+  /** What changed and why, one line each. */
+  readonly reasons: readonly string[];
 }
 
-/** Compares two gradebooks of a class. Learners who are new have no grade that could change. */
-export function listChanges(
+/**
+ * Compares two gradebooks for the same class. New students aren't listed, because they had no grade
+ * before.
+ */
+export function listGradeChanges(
   before: Gradebook,
   after: Gradebook,
-  factsOf: (job: string) => JobFacts,
+  getJobInputs: (job: string) => JobFacts,
 ): GradeChange[] {
-  const now = new Map(after.rows.map((row) => [row.learner.id, row]));
+  const rowsById = new Map(after.rows.map((row) => [row.learner.id, row]));
   return before.rows.flatMap((row) => {
     const { id, name } = row.learner;
-    const then = now.get(id);
-    const because = then
-      ? compareRows({ row, rules: before.rules }, { row: then, rules: after.rules }, factsOf)
+    const newRow = rowsById.get(id);
+    const because = newRow
+      ? compareRows({ row, rules: before.rules }, { row: newRow, rules: after.rules }, getJobInputs)
       : ['no longer in the class'];
     if (because.length === 0) return [];
-    const told = then ? tellTotal(then, after.of) : 'no grade';
-    return [{ learner: id, name, before: tellTotal(row, before.of), after: told, because }];
+    const newTotal = newRow ? formatTotal(newRow, after.of) : 'no grade';
+    return [{ learner: id, name, before: formatTotal(row, before.of), after: newTotal, because }];
   });
 }
 
-/** The jobs about which `listChanges` will ask. */
+/** Lists the jobs that `listGradeChanges` will look up, so that the caller can load them first. */
 export function listChangedJobs(before: Gradebook, after: Gradebook): string[] {
-  const asked = new Set<string>();
-  listChanges(before, after, (job) => {
-    asked.add(job);
+  const jobs = new Set<string>();
+  listGradeChanges(before, after, (job) => {
+    jobs.add(job);
     return { submission: '', suite: '', version: '' };
   });
-  return [...asked];
+  return [...jobs];
 }
 
-function tellTotal({ excused, undecided, total }: GradebookRow, of: number): string {
+function formatTotal({ excused, undecided, total }: GradebookRow, of: number): string {
   if (excused) return 'excused';
   if (undecided === 0) return `${total} of ${of}`;
   return undecided === of ? 'pending' : `${total} of ${of}, some points pending`;
 }
 
-/** A learner's row with the rules by which it was computed. */
+/** A student's row, with the rules used to compute it. */
 interface RowState {
   readonly row: GradebookRow;
   readonly rules: GradingRules;
 }
 
 interface CellState extends RowState {
-  readonly cell: Cell;
+  readonly cell: GradebookCell;
 }
 
 function compareRows(
   before: RowState,
   after: RowState,
-  factsOf: (job: string) => JobFacts,
+  getJobInputs: (job: string) => JobFacts,
 ): string[] {
-  const [was, now] = [before.row, after.row];
-  if (was.excused && now.excused) return [];
-  if (was.excused || now.excused) {
-    const by = was.excusedBy ?? now.excusedBy;
-    return [`${now.excused ? 'excused' : 'no longer excused'}${by ? ` by ${by}` : ''}`];
+  const [previous, current] = [before.row, after.row];
+  if (previous.excused && current.excused) return [];
+  if (previous.excused || current.excused) {
+    const by = previous.excusedBy ?? current.excusedBy;
+    return [`${current.excused ? 'excused' : 'no longer excused'}${by ? ` by ${by}` : ''}`];
   }
-  const old = new Map(was.cells.map((cell) => [cell.exercise, cell]));
-  const kept = new Set(now.cells.map(({ exercise }) => exercise));
-  const gone = was.cells.filter(({ exercise }) => !kept.has(exercise));
+  const previousCells = new Map(previous.cells.map((cell) => [cell.exercise, cell]));
+  const currentExercises = new Set(current.cells.map(({ exercise }) => exercise));
+  const removed = previous.cells.filter(({ exercise }) => !currentExercises.has(exercise));
   return [
-    ...gone.map(({ exercise }) => `${exercise} no longer counts`),
-    ...now.cells.flatMap((cell) => {
-      const earlier = old.get(cell.exercise);
-      if (!earlier) return `${cell.exercise} now counts: ${tellCell(cell)}`;
-      if (tellCell(earlier) === tellCell(cell)) return [];
-      const why = listReasons({ ...before, cell: earlier }, { ...after, cell }, factsOf);
-      return `${cell.exercise}: ${tellCell(earlier)} -> ${tellCell(cell)}, because ${why.join(', and ')}`;
+    ...removed.map(({ exercise }) => `${exercise} no longer counts`),
+    ...current.cells.flatMap((cell) => {
+      const earlier = previousCells.get(cell.exercise);
+      if (!earlier) return `${cell.exercise} now counts: ${formatCell(cell)}`;
+      if (formatCell(earlier) === formatCell(cell)) return [];
+      const reasons = listReasons({ ...before, cell: earlier }, { ...after, cell }, getJobInputs);
+      return `${cell.exercise}: ${formatCell(earlier)} -> ${formatCell(cell)}, because ${reasons.join(', and ')}`;
     }),
   ];
 }
 
-/** Points, or why there are none; that a passed exercise is a failed one now shows in them. */
-function tellCell({ status, points, of, override, held, open }: Cell): string {
+/**
+ * Formats a cell's points, or the reason why it has none. A change from passed to failed shows up
+ * in the points.
+ */
+function formatCell({ status, points, of, override, held, open }: GradebookCell): string {
   if (held || open) return 'pending';
   if (override === null && status === 'not-gradable') return 'could not be graded';
   if (override === null && status === 'waiting') return 'not graded yet';
   return `${points} of ${of}`;
 }
 
-function listReasons(was: CellState, now: CellState, factsOf: (job: string) => JobFacts): string[] {
-  const [before, after] = [was.cell, now.cell];
-  const byHand = ({ override, groups }: Cell) => JSON.stringify([override, groups]);
+function listReasons(
+  previous: CellState,
+  current: CellState,
+  getJobInputs: (job: string) => JobFacts,
+): string[] {
+  const [before, after] = [previous.cell, current.cell];
+  const serializeOverrides = ({ override, groups }: GradebookCell) =>
+    JSON.stringify([override, groups]);
   const reasons = [
-    byHand(before) !== byHand(after) && 'points were set manually',
+    serializeOverrides(before) !== serializeOverrides(after) && 'points were set manually',
     before.held !== after.held && (after.held ? 'a question is open' : 'a question was answered'),
     before.open !== after.open &&
       (after.open
@@ -109,9 +120,11 @@ function listReasons(was: CellState, now: CellState, factsOf: (job: string) => J
     before.of !== after.of && `it's worth ${after.of} points instead of ${before.of}`,
     before.count !== after.count &&
       `${after.count ?? 'tests'} count instead of ${before.count ?? 'tests'}`,
-    ...(before.job !== after.job ? listSubmissionChanges(was, now) : []),
-    before.job !== after.job && tellJobChange(before, after, factsOf),
-    ...(before.percentOff !== after.percentOff && !after.held ? listLatenessChanges(was, now) : []),
+    ...(before.job !== after.job ? listSubmissionChanges(previous, current) : []),
+    before.job !== after.job && tellJobChange(before, after, getJobInputs),
+    ...(before.percentOff !== after.percentOff && !after.held
+      ? listLatenessChanges(previous, current)
+      : []),
   ].filter((reason) => reason !== false);
   if (reasons.length > 0) return reasons;
   return [
@@ -119,11 +132,11 @@ function listReasons(was: CellState, now: CellState, factsOf: (job: string) => J
   ];
 }
 
-/** Why other work counts. */
+/** Explains why different work counts. */
 function listSubmissionChanges(before: CellState, after: CellState): string[] {
   const quote = (name: string) => (name === '' ? 'none' : `"${name}"`);
-  const compare = (what: string, format: (state: CellState) => string) =>
-    describeChange(what, format(before), format(after));
+  const compare = (label: string, format: (state: CellState) => string) =>
+    describeChange(label, format(before), format(after));
   const hasAttempts = before.cell.attempt !== null && after.cell.attempt !== null;
   return [
     ...compare('the team', ({ row }) => quote(row.learner.group)),
@@ -132,14 +145,17 @@ function listSubmissionChanges(before: CellState, after: CellState): string[] {
   ];
 }
 
-/** Why the late penalty differs: the time, the deadline, the extension or the rule. */
+/**
+ * Explains a different late penalty: a change in the submission time, the deadline, the extension
+ * or the policy.
+ */
 function listLatenessChanges(before: CellState, after: CellState): string[] {
   const differs = (read: (state: CellState) => unknown) =>
     JSON.stringify(read(before)) !== JSON.stringify(read(after));
-  const compare = (what: string, format: (state: CellState) => string) =>
-    describeChange(what, format(before), format(after));
+  const compare = (label: string, format: (state: CellState) => string) =>
+    describeChange(label, format(before), format(after));
   const causes = [
-    // A late mark has no time, so only its source shows that it came or went.
+    // A late mark has no time, so only its source shows that it was added or removed.
     before.cell.time && after.cell.time && differs(({ cell }) => cell.time!.ms ?? cell.time!.source)
       ? compare('the submission time', ({ cell, rules }) => formatSubmissionTime(cell.time!, rules))
       : [],
@@ -159,6 +175,6 @@ function listLatenessChanges(before: CellState, after: CellState): string[] {
   return [causes.length > 0 ? `${causes.join(', and ')}, so ${effect}` : effect];
 }
 
-function describeChange(what: string, before: string, after: string): string[] {
-  return before === after ? [] : [`${what} changed from ${before} to ${after}`];
+function describeChange(label: string, before: string, after: string): string[] {
+  return before === after ? [] : [`${label} changed from ${before} to ${after}`];
 }

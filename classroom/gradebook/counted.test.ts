@@ -72,7 +72,7 @@ it('a changed count gives other points without a new grading, and says why', asy
   await grade({}, '+ ++- +');
   await course.takeChanges();
   await grade({ count: 'steps' });
-  expect((await course.takeChanges())?.[0]?.because).toEqual([
+  expect((await course.takeChanges())?.[0]?.reasons).toEqual([
     'etcd/watch: 9 of 10 -> 5 of 10, because steps count instead of tests',
   ]);
   await grade({ count: 'exercises' });

@@ -1,7 +1,7 @@
 import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
 import { getExerciseSteps, listGroupPoints, type Step, scoreGroups } from '../../grader/index.ts';
-import type { Cell } from './cell.ts';
+import type { GradebookCell } from './cell.ts';
 import { scalePoints } from './points.ts';
 
 type Counted = Pick<ExerciseMetadata, 'steps' | 'points'>;
@@ -13,7 +13,11 @@ export interface HeldStep extends Step {
 }
 
 /** The record with the points that count in a cell, on its scale. A group with points by hand shows what it would have without them. */
-export function countRecord(cell: Cell, exercise: Counted, record: ResultRecord): ResultRecord {
+export function countRecord(
+  cell: GradebookCell,
+  exercise: Counted,
+  record: ResultRecord,
+): ResultRecord {
   const { count = 'tests', groups: byHand } = cell;
   const counted = listGroupPoints(record, exercise.points).map(({ group }, index) => {
     const others = byHand.filter((given) => given.group !== group);
@@ -31,7 +35,11 @@ export function countRecord(cell: Cell, exercise: Counted, record: ResultRecord)
 }
 
 /** The steps in which tests pass, and give nothing because others do not pass. */
-export function listHeldSteps(cell: Cell, exercise: Counted, record: ResultRecord): HeldStep[] {
+export function listHeldSteps(
+  cell: GradebookCell,
+  exercise: Counted,
+  record: ResultRecord,
+): HeldStep[] {
   const byHand = new Set(cell.groups.map(({ group }) => group));
   const held = scoreGroups(cell.count ?? 'tests', exercise, record, cell.groups)
     .filter(({ group, earned }) => earned === 0 && !byHand.has(group))

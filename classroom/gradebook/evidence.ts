@@ -1,7 +1,7 @@
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import type { TimeSource } from '../intake/hand-in-time.ts';
 import type { StoredLearner, StoredWork } from '../store/read-rows.ts';
-import { numberOf } from './attempts.ts';
+import { getAttemptNumber } from './attempts.ts';
 
 /** The time that decides whether work is late, and where it comes from. */
 export interface SubmissionTime {
@@ -72,7 +72,7 @@ export function findSubmissionTime(
   evidence: Evidence | undefined,
 ): SubmissionTime {
   const ms = work.submittedMs ?? learner.submittedMs;
-  const recorded = evidence?.attempts[numberOf(work) - 1]?.time;
+  const recorded = evidence?.attempts[getAttemptNumber(work) - 1]?.time;
   // An older version may have regraded the class since, which leaves the evidence behind.
   return recorded?.ms === ms ? recorded : { ms };
 }

@@ -2,7 +2,14 @@ import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Decision, Override } from '../store/adjustment-log.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
-import { type Cell, isDecided, latenessOf, makeCell, type ShareOf, shareByTests } from './cell.ts';
+import {
+  computeCell,
+  type GradebookCell,
+  getAttemptLateness,
+  getShareByTests,
+  isDecided,
+  type ShareCalculator,
+} from './cell.ts';
 import type { Evidence } from './evidence.ts';
 import { type Extensions, withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
@@ -37,7 +44,7 @@ export interface GradebookRow {
   readonly lateMs: number;
   readonly percentOff: number;
   /** In the order of the gradebook's exercises. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly GradebookCell[];
   readonly total: number;
   /** Full points of the exercises that could not be graded or are not graded yet: the total says nothing of them. */
   readonly undecided: number;
@@ -82,7 +89,7 @@ export interface GradebookFacts {
   /** By learner. */
   readonly evidence?: ReadonlyMap<string, Evidence>;
   /** Needed where steps or exercises count, or a group has points by hand. */
-  readonly shareOf?: ShareOf;
+  readonly shareOf?: ShareCalculator;
 }
 
 /** Makes the gradebook. */
@@ -101,11 +108,11 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
     const { id } = learner;
     const evidence = facts.evidence?.get(id);
     const made = rules.exercises.map((column) =>
-      makeCell(rules, column, {
+      computeCell(rules, column, {
         learner,
         jobs,
         evidence,
-        shareOf: facts.shareOf ?? ((_, job) => shareByTests(job)),
+        shareOf: facts.shareOf ?? ((_, job) => getShareByTests(job)),
         works: works.get(`${id}\n${column.id}`) ?? [],
         overrides: overrides.get(`${id}\n${column.id}`) ?? [],
         chosen: decisions.get(`${id}\nattempt`)?.value ?? null,
@@ -163,7 +170,7 @@ function hasUnmatchedWork(learners: readonly StoredLearner[]): boolean {
 }
 
 /** True when nothing was found from a learner, and no points were given by hand. */
-export function hasNothing(cells: readonly Cell[]): boolean {
+export function hasNothing(cells: readonly GradebookCell[]): boolean {
   return cells.every((cell) => cell.status === 'not-submitted' && !cell.override);
 }
 
@@ -179,11 +186,11 @@ function isExcused({ id, excused }: StoredLearner, rules: GradingRules): boolean
 function makeRow(
   rules: GradingRules,
   learner: StoredLearner,
-  cells: readonly Cell[],
+  cells: readonly GradebookCell[],
   excused: boolean,
 ): GradebookRow {
   const counting = cells.filter(({ attempt }) => attempt !== null);
-  const late = counting.length > 0 ? counting : [latenessOf({}, learner, rules)];
+  const late = counting.length > 0 ? counting : [getAttemptLateness({}, learner, rules)];
   const undecided = cells.filter((cell) => !isDecided(cell)).map(({ of }) => of);
   return {
     learner,

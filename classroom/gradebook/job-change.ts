@@ -1,4 +1,4 @@
-import type { Cell } from './cell.ts';
+import type { GradebookCell } from './cell.ts';
 
 /** What decided a grading: hashes of file and suite, and the version of the course. */
 export interface JobFacts {
@@ -9,8 +9,8 @@ export interface JobFacts {
 
 /** Why an exercise's grading is another one than before. */
 export function tellJobChange(
-  before: Cell,
-  after: Cell,
+  before: GradebookCell,
+  after: GradebookCell,
   factsOf: (job: string) => JobFacts,
 ): string {
   if (after.job === null)

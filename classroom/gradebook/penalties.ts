@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { countNoun, listNames } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
-import { type Cell, isDecided, takesPenalty } from './cell.ts';
+import { type GradebookCell, isDecided, takesPenalty } from './cell.ts';
 import type { SubmissionTime } from './evidence.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
@@ -116,11 +116,11 @@ function formatDelay(ms: number): string {
     .join(' ');
 }
 
-function pointsInTime({ override, earned }: Cell): number {
+function pointsInTime({ override, earned }: GradebookCell): number {
   return override?.points ?? earned;
 }
 
-function lostToLateness(cell: Cell): number {
+function lostToLateness(cell: GradebookCell): number {
   return isDecided(cell) ? pointsInTime(cell) - cell.points : 0;
 }
 
@@ -131,7 +131,7 @@ function explainZero(
   rules: GradingRules,
   stopped: readonly StoppedWork[],
 ): Penalty {
-  const explain = (cell: Cell): Cause => {
+  const explain = (cell: GradebookCell): Cause => {
     const best = { ...cell, ...cell.outscored };
     const { override, groups, time = { ms: null }, lateMs } = best;
     if (lostToLateness(best) > 0) {
@@ -165,7 +165,7 @@ function explainUngraded(row: GradebookRow, { questions }: Gradebook): Penalty {
       reason: `Excused by ${excusedBy ?? 'the roster or an answer'}`,
       detail: excuse ?? '',
     };
-  const explain = ({ held, open, status, aside }: Cell): Cause => {
+  const explain = ({ held, open, status, aside }: GradebookCell): Cause => {
     if (held) {
       const own = questions.filter(({ learners }) => learners.includes(learner.id));
       // A question's first sentence says what it is about.
@@ -190,8 +190,8 @@ function explainUngraded(row: GradebookRow, { questions }: Gradebook): Penalty {
 /** Exercises are named unless one cause explains the whole assignment. */
 function combineCauses(
   row: GradebookRow,
-  cells: readonly Cell[],
-  explain: (cell: Cell) => Cause,
+  cells: readonly GradebookCell[],
+  explain: (cell: GradebookCell) => Cause,
 ): Penalty {
   const { learner } = row;
   const groups = [...groupBy(cells, (cell) => explain(cell).join('\n')).values()];

@@ -1,5 +1,5 @@
 import type { Decision } from '../store/adjustment-log.ts';
-import { type Cell, takesPenalty } from './cell.ts';
+import { type GradebookCell, takesPenalty } from './cell.ts';
 
 /** What only the teacher can decide. Without the answer, a grade would rest on a guess. */
 export interface Question {
@@ -52,9 +52,9 @@ export function withoutChosen(
 /** Takes the points from those cells of a learner that wait for an answer. Points by hand stay. */
 export function holdCells(
   learner: string,
-  cells: readonly Cell[],
+  cells: readonly GradebookCell[],
   questions: readonly Question[],
-): Cell[] {
+): GradebookCell[] {
   const own = questions.filter(({ learners }) => learners.includes(learner));
   const held = new Set(own.flatMap((question) => listHeld(question, learner)));
   return cells.map((cell) =>
@@ -65,10 +65,10 @@ export function holdCells(
 /** Whether the answer can still change the grade of one of these learners. */
 export function isOpen(
   question: Question,
-  rows: readonly { learner: { id: string }; excused: boolean; cells: readonly Cell[] }[],
+  rows: readonly { learner: { id: string }; excused: boolean; cells: readonly GradebookCell[] }[],
 ): boolean {
   const { about, learners, attempts = [] } = question;
-  const dependsOn = (cell: Cell, learner: string) =>
+  const dependsOn = (cell: GradebookCell, learner: string) =>
     about === 'time'
       ? takesPenalty(cell) && attempts.includes(cell.attempt ?? 0)
       : cell.held && listHeld(question, learner).includes(cell.exercise);

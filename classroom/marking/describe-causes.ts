@@ -1,6 +1,6 @@
 import type { ResultRecord } from '../../grader/index.ts';
 import { wording as reportWords } from '../../grader/index.ts';
-import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { GradebookRow } from '../gradebook/gradebook.ts';
  */
 export function describeCauses(
   { learner }: GradebookRow,
-  cell: Cell,
+  cell: GradebookCell,
   record: ResultRecord | null,
 ): string[] {
   const isMissing = cell.job === null;

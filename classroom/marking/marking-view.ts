@@ -9,8 +9,8 @@ import { tellDeadline } from '../adjustments/extend-learner.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { linesOf } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
-import { readKnownNames } from '../export/lms-table/known-names.ts';
-import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
+import { parseKnownNames } from '../export/lms-table/known-names.ts';
+import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
@@ -128,7 +128,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
         `${learner.id}\n${cell.exercise}`,
         (await comments.place(learner.id, cell)).length,
       );
-  const knownNamesOf = readKnownNames(await course.store.book.fact('names'));
+  const knownNamesOf = parseKnownNames(await course.store.book.fact('names'));
   const stopped = await course.listStopped(grades);
   return {
     title: rules.title,
@@ -252,7 +252,7 @@ async function readCode(course: OpenedClass, job: string): Promise<string[] | un
   }
 }
 
-function describeProblem({ status, held, open }: Cell): string {
+function describeProblem({ status, held, open }: GradebookCell): string {
   if (held || open) return 'waiting for your answer';
   return status === 'passed' || status === 'failed' ? '' : words.status[status];
 }

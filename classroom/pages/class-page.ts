@@ -1,7 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
-import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
+import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 import { listPenalties } from '../gradebook/penalties.ts';
@@ -67,7 +67,7 @@ function formatDates(rules: Gradebook['rules'], generatedAtMs: number): string {
 
 function renderSummary({ rows, of }: Gradebook): Markup {
   const cells = rows.flatMap((row) => row.cells);
-  const count = (predicate: (cell: Cell) => boolean) => cells.filter(predicate).length;
+  const count = (predicate: (cell: GradebookCell) => boolean) => cells.filter(predicate).length;
   const excused = rows.filter((row) => row.excused).length;
   return renderStats([
     ['students', rows.length],
@@ -197,7 +197,7 @@ function renderTotal({ excused, undecided, total }: GradebookRow, of: number): M
   return markup`<td class="number" data-sort="${total}">${total}</td>`;
 }
 
-function renderCell({ excused }: GradebookRow, cell: Cell, isInProgress: boolean): Markup {
+function renderCell({ excused }: GradebookRow, cell: GradebookCell, isInProgress: boolean): Markup {
   if (cell.held)
     return markup`<td class="number" data-sort="-1" title="waiting for your answer">?</td>`;
   const { sign, text } = describeCellStatus(cell.status, isInProgress);

@@ -9,7 +9,7 @@ import {
   isFailure,
 } from '../../grader/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
-import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
+import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countRecord, listHeldSteps } from '../gradebook/counted.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { ownPoints, roundPoints } from '../gradebook/points.ts';
@@ -21,7 +21,7 @@ import { describeManualPenalty, words } from './wording.ts';
  */
 export interface ExerciseFeedback {
   readonly exercise: ReportedExercise & Pick<ExerciseMetadata, 'steps'>;
-  readonly cell: Cell;
+  readonly cell: GradebookCell;
   readonly record: ResultRecord | null;
   readonly comments?: readonly PlacedComment[];
 }
@@ -76,7 +76,8 @@ export function listGeneralNotes(row: GradebookRow): string[] {
 /** Describes the late penalty: one sentence overall, or one per exercise if they differ. */
 export function describeLatePenalties(row: GradebookRow): string[] {
   const late = row.excused ? [] : row.cells.filter(isPenalized);
-  const describe = ({ lateMs, percentOff }: Cell) => words.late(lateMs / 3_600_000, percentOff);
+  const describe = ({ lateMs, percentOff }: GradebookCell) =>
+    words.late(lateMs / 3_600_000, percentOff);
   return hasUniformLateness(row)
     ? late.slice(0, 1).map(describe)
     : late.map((cell) => `${cell.exercise}: ${describe(cell)}`);
@@ -152,7 +153,7 @@ function isUnreadable({ learner, cells }: GradebookRow): boolean {
  * Checks whether lateness cost any points. It doesn't if the penalty is waived or the exercise
  * isn't graded yet.
  */
-function isPenalized(cell: Cell): boolean {
+function isPenalized(cell: GradebookCell): boolean {
   return cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell);
 }
 

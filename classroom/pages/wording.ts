@@ -1,5 +1,10 @@
 import { wording as reportWords } from '../../grader/index.ts';
-import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '../gradebook/cell.ts';
+import {
+  type CellStatus,
+  type GradebookCell,
+  type GroupOverride,
+  takesPenalty,
+} from '../gradebook/cell.ts';
 import type { HeldStep } from '../gradebook/counted.ts';
 import { scalePoints } from '../gradebook/points.ts';
 
@@ -69,7 +74,7 @@ export const words = {
  * Describes how lateness affects a cell's manual points. Returns an empty array if the work was on
  * time or has no manual points.
  */
-export function describeManualPenalty(cell: Cell): string[] {
+export function describeManualPenalty(cell: GradebookCell): string[] {
   if (cell.override === null || cell.percentOff === 0) return [];
   return [
     takesPenalty(cell) ? words.penaltyTaken(cell.percentOff, cell.points) : words.penaltyWaived,

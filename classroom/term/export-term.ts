@@ -4,8 +4,8 @@ import type { ExportResult } from '../export/export-result.ts';
 import { formatCsv } from '../export/format-csv.ts';
 import { fillCanvas } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';
-import type { FilledFile, FillOptions } from '../export/lms-table/filled-file.ts';
-import { fillMoodle, moodleImport } from '../export/lms-table/moodle.ts';
+import type { FillOptions, TableFile } from '../export/lms-table/filled-file.ts';
+import { exportMoodleCsv, fillMoodle } from '../export/lms-table/moodle.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { TermFormat } from './formats.ts';
@@ -30,7 +30,7 @@ const writers: Readonly<Record<TermFormat, Writer>> = {
   moodle: (term, options) =>
     options.into
       ? fillMoodle(asGradebook(term), filledFile(term, options))
-      : moodleImport(asGradebook(term)),
+      : exportMoodleCsv(asGradebook(term)),
 };
 
 /** The term in a form for elsewhere. Throws ClassInputError for what the form needs and was not given. */
@@ -99,8 +99,8 @@ function asRow({ learner, status, total }: TermRow): GradebookRow {
   return { learner, excused: status === 'excused', total: total ?? 0, ...rest };
 }
 
-function filledFile({ rows }: Term, { into, column, sheet, outOf }: Into): FilledFile {
+function filledFile({ rows }: Term, { into, column, sheet, outOf }: Into): TableFile {
   const names = new Map(rows.map((row) => [row.learner, row.names]));
   const others = rows.filter((row) => !isSettled(row)).map(asRow);
-  return { ...into!, column, sheet, outOf, others, namesOf: (learner) => names.get(learner)! };
+  return { ...into!, column, sheet, outOf, others, getNames: (learner) => names.get(learner)! };
 }

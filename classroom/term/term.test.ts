@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
-import { readKnownNames } from '../export/lms-table/known-names.ts';
-import { type MadeLearner, madeGrades } from '../export/lms-table/testing/made-grades.ts';
+import { parseKnownNames } from '../export/lms-table/known-names.ts';
+import { createFakeGradebook, type FakeLearner } from '../export/lms-table/testing/made-grades.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import { listBehind } from './behind.ts';
 import { exportTerm } from './export-term.ts';
@@ -11,10 +11,10 @@ import { termPage } from './term-page.ts';
 import { orderWeeks, type Week } from './week.ts';
 import { keepBest, meanOf } from './weigh.ts';
 
-type Made = MadeLearner & Partial<Pick<StoredLearner, 'inRoster'>>;
+type Made = FakeLearner & Partial<Pick<StoredLearner, 'inRoster'>>;
 
 function week(number: number, learners: readonly Made[] | null, weight = 1): Week {
-  const made = learners && madeGrades(learners);
+  const made = learners && createFakeGradebook(learners);
   const grades = made && {
     ...made,
     rows: made.rows.map((row, index) => {
@@ -22,7 +22,7 @@ function week(number: number, learners: readonly Made[] | null, weight = 1): Wee
       return { ...row, learner: { ...row.learner, email, inRoster } };
     }),
   };
-  const namesOf = readKnownNames(null);
+  const namesOf = parseKnownNames(null);
   return { folder: `week-${number}`, title: `Week ${number}`, weight, grades, namesOf };
 }
 

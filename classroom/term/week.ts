@@ -4,7 +4,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { defaultTitle } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
-import { type KnownNames, readKnownNames } from '../export/lms-table/known-names.ts';
+import { type KnownNames, parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { hasClass, type StoreOptions } from '../store/open-store.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
@@ -52,14 +52,14 @@ async function readWeek(
   catalog: readonly Exercise[],
   options: StoreOptions,
 ): Promise<Week> {
-  const ahead = { folder, title: folder, weight: 1, grades: null, namesOf: readKnownNames(null) };
+  const ahead = { folder, title: folder, weight: 1, grades: null, namesOf: parseKnownNames(null) };
   if (!hasClass(folder)) return ahead;
   const course = await CourseClass.open(resolve(folder), catalog, options);
   try {
     if (!course.rules()) return ahead;
     const grades = await course.gradebook();
     const { title, weight = 1 } = grades.rules;
-    const namesOf = readKnownNames(await course.store.book.fact('names'));
+    const namesOf = parseKnownNames(await course.store.book.fact('names'));
     return { folder, title: title === defaultTitle ? folder : title, weight, grades, namesOf };
   } finally {
     await course.close();

@@ -4,7 +4,7 @@ import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
-import { latenessOf } from '../gradebook/cell.ts';
+import { getAttemptLateness } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 
@@ -54,7 +54,8 @@ export function listPenalties(
 ): number[] {
   const learner = { extension: person.extension, submittedMs: null };
   return attempts.map(
-    ({ time, late }) => latenessOf({ submittedMs: time?.ms, late }, learner, assignment).percentOff,
+    ({ time, late }) =>
+      getAttemptLateness({ submittedMs: time?.ms, late }, learner, assignment).percentOff,
   );
 }
 

@@ -31,7 +31,7 @@ function listText(changes: readonly GradeChange[]): string {
   return changes.map(tellChange).join('');
 }
 
-function tellChange({ learner, name, before, after, because }: GradeChange): string {
+function tellChange({ learner, name, before, after, reasons }: GradeChange): string {
   const who = name === learner ? learner : `${name} (${learner})`;
-  return `  ${who}: ${before} -> ${after}\n${because.map((line) => `    ${line}\n`).join('')}`;
+  return `  ${who}: ${before} -> ${after}\n${reasons.map((line) => `    ${line}\n`).join('')}`;
 }

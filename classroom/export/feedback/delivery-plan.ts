@@ -1,6 +1,6 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { Feedback } from '../../pages/feedback.ts';
-import type { FilledFile } from '../lms-table/filled-file.ts';
+import type { TableFile } from '../lms-table/filled-file.ts';
 import type { LineNotes } from '../notes.ts';
 import type { ArchiveFile } from './pack.ts';
 
@@ -11,7 +11,7 @@ export interface PlannerInput {
   readonly entriesJson: string | null;
   readonly lineNotes: LineNotes;
   /** The platform's own table, if the teacher passed one with `--into`. */
-  readonly into: FilledFile | undefined;
+  readonly into: TableFile | undefined;
 }
 
 /** A feedback file to create, and the students who will be able to read it. */

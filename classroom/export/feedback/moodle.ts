@@ -5,7 +5,7 @@ import { listNameVariants } from '../../matching/normalize.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
-import type { FilledFile } from '../lms-table/filled-file.ts';
+import type { TableFile } from '../lms-table/filled-file.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';
 import {
   type Delivery,
@@ -79,7 +79,7 @@ function mailboxesOverlap(a: Mailbox, b: Mailbox): boolean {
  * Reads participant numbers from a grading worksheet. A user id isn't a participant number, so only
  * cells like `Participant 4711` count.
  */
-function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox[] {
+function readWorksheet(rows: readonly GradebookRow[], file: TableFile): Mailbox[] {
   const table = readTable(file.bytes, file.path, countColumnNames);
   const numbers = table.rows.map(({ cells }) => cells.map(parseParticipantNumber).find(Boolean));
   if (!numbers.some(Boolean))
@@ -87,7 +87,7 @@ function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox
       `${file.path} is not an offline grading worksheet: it has no cell such as "Participant 4711".`,
       'In Moodle, open the assignment and choose Submissions > Actions > Download grading worksheet.',
     );
-  const named = rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
+  const named = rows.map((row) => ({ row, names: file.getNames(row.learner) }));
   const { learners } = matchLearners(named, table, [...table.rows.keys()]);
   return [...learners].flatMap(([rowIndex, row]) => {
     const account = numbers[rowIndex];

@@ -2,14 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { fillCanvas } from './canvas.ts';
 import { importIntoCanvas } from './testing/canvas-import.ts';
-import { type MadeLearner, madeFile, madeGrades } from './testing/made-grades.ts';
+import {
+  createFakeGradebook,
+  createFakeTableFile,
+  type FakeLearner,
+} from './testing/made-grades.ts';
 
 const ann = { id: 'alee', name: 'Ann Lee', percent: 75 };
 const fill = (
-  learners: readonly MadeLearner[],
+  learners: readonly FakeLearner[],
   text: string | Uint8Array,
-  options: Parameters<typeof madeFile>[2] = {},
-) => fillCanvas(madeGrades(learners), madeFile(learners, text, options));
+  options: Parameters<typeof createFakeTableFile>[2] = {},
+) => fillCanvas(createFakeGradebook(learners), createFakeTableFile(learners, text, options));
 
 const header = 'Student,ID,SIS User ID,SIS Login ID,Section,Week 1 (98),Notes (99),Final Score';
 const points = '    Points Possible,,,,,100.00,5.00,(read only)';

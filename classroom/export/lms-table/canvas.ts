@@ -13,7 +13,7 @@ import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome } from '../outcome.ts';
-import type { FilledFile } from './filled-file.ts';
+import type { TableFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
 
 /**
@@ -31,13 +31,13 @@ interface ScoreColumn {
  * ClassInputError if the file isn't a Canvas export or the column is ambiguous.
  * Upstream: lib/gradebook_importer.rb.
  */
-export function fillCanvas(gradebook: Gradebook, file: FilledFile): ExportResult {
+export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult {
   const table = readTable(file.bytes, file.path, countColumnNames);
   requireCanvasGradebook(table);
   const rowIndexes = table.rows.flatMap(({ cells }, rowIndex) =>
     isCanvasRemark(cells) ? [] : [rowIndex],
   );
-  const named = gradebook.rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
+  const named = gradebook.rows.map((row) => ({ row, names: file.getNames(row.learner) }));
   const { learners, remarks } = matchLearners(named, table, rowIndexes);
   const column = findScoreColumn(table, gradebook.rules.title, file.column);
   const scale =

@@ -1,25 +1,34 @@
 import { describe, expect, it } from 'vitest';
 import { fillTable } from './fill-table.ts';
-import type { FilledFile } from './filled-file.ts';
-import { type MadeLearner, madeFile, madeGrades } from './testing/made-grades.ts';
+import type { TableFile } from './filled-file.ts';
+import {
+  createFakeGradebook,
+  createFakeTableFile,
+  type FakeLearner,
+} from './testing/made-grades.ts';
 
 const ann = { id: '00123', name: 'Ann Lee', logins: ['alee', 'ann@x.org'], percent: 75 };
 const ben = { id: '00124', name: 'Ben Ott', logins: ['bott'], percent: 100 };
 
-/** `§` marks the cell that must get Ann's grade. */
+/** Fills a table. `§` marks the cell that should receive Ann's grade. */
 async function fill(
   text: string,
-  learners: readonly MadeLearner[] = [ann],
-  options: Partial<FilledFile> = {},
+  learners: readonly FakeLearner[] = [ann],
+  options: Partial<TableFile> = {},
 ) {
-  const file = madeFile(learners, text.replace('§', ''), options);
-  const { data, remarks, complete } = await fillTable(madeGrades(learners), file);
-  return { text: Buffer.from(data).toString(), told: remarks.join('\n'), complete };
+  const file = createFakeTableFile(learners, text.replace('§', ''), options);
+  const { data, remarks, complete } = await fillTable(createFakeGradebook(learners), file);
+  return { text: Buffer.from(data).toString(), messages: remarks.join('\n'), complete };
 }
 
-describe('any table gets the grade, and every other byte stays', () => {
+describe('writes the grade and preserves every other byte', () => {
   it.each([
-    ['a title above', 'Week 1\n\nMatrikelnr.;Name;Week 1\r\n123;LEE Ann;§\r\n', '7,5', 10],
+    [
+      'a title above the header',
+      'Week 1\n\nMatrikelnr.;Name;Week 1\r\n123;LEE Ann;§\r\n',
+      '7,5',
+      10,
+    ],
     ['unknown headers', 'Course,Week 1\nNo.,Cand.,Week 01 /20\n1,="00123",§', '15', 20],
     ['names in two unknown columns', 'Week 1 (max. 5),Fam.,Giv.\n§,Lee,Ann', '3.75', 5],
     ['name and login in one cell', 'Who,Week 1 (%)\n"Lee, A. (alee)",§', '75', 100],
@@ -29,7 +38,7 @@ describe('any table gets the grade, and every other byte stays', () => {
     ['a column of points', 'id,Week 1,Out of\nalee,§,50', '37.5', 50],
     ['decimal points', 'id;Week 1;Week 2\nalee;§;1.5', '7.5', 10],
     ['percent signs', 'id,Week 1\nalee,§\nzed,20.00 %', '75 %', 100],
-    ['a week with a like number', 'id,Week 10,Week 1 (4),Week 1.1\nalee,,§,', '3', 4],
+    ['weeks with similar numbers', 'id,Week 10,Week 1 (4),Week 1.1\nalee,,§,', '3', 4],
     [
       'Brightspace',
       'OrgDefinedId,Username,Week 1 Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator\n#00123,#alee,§,#',
@@ -52,79 +61,83 @@ describe('any table gets the grade, and every other byte stays', () => {
   ])('%s', async (_, table, grade, outOf) => {
     expect(await fill(table)).toEqual({
       text: table.replace('§', grade),
-      told: expect.stringContaining(`out of ${outOf},`),
+      messages: expect.stringContaining(`out of ${outOf},`),
       complete: true,
     });
   });
 });
 
-it('takes column and scale from the teacher', async () => {
+it('uses the column and scale that the teacher specifies', async () => {
   const { text } = await fill('id,Lab (20),Lab (20)\nalee,,', [ann], { column: 'C', outOf: 2 });
   expect(text).toBe('id,Lab (20),Lab (20)\nalee,,1.5');
 });
 
-it("gives Canvas' gradebook its sign for excused learners", async () => {
+it('writes EX for an excused student in a Canvas gradebook', async () => {
   const table = 'Student,ID,SIS Login ID,Section,Week 1 (9)\nPoints Possible,,,,5\nAnn,1,alee,,';
   expect((await fill(table, [{ ...ann, excused: true }])).text).toBe(`${table}EX`);
 });
 
-it('tells what it replaced, and whose rows it left alone', async () => {
+it('reports the grades it replaced and the rows it left unchanged', async () => {
   const table = 'id,Week 1\nalee,4\nbott,-\ncem,2\ndan,3\nzed,1\nAverage,2.5';
   const [cem, dan] = [
     { id: 'cem', percent: 0, excused: true },
     { id: 'dan', percent: null },
   ];
-  const { text, told, complete } = await fill(table, [ann, ben, cem, dan]);
+  const { text, messages, complete } = await fill(table, [ann, ben, cem, dan]);
   expect(text).toBe(table.replace(',4', ',7.5').replace('-', '10'));
-  expect(told).toMatch(
+  expect(messages).toMatch(
     /4 is now 7\.5\nExcused.*\n {2}cem\nNot in the class.*: zed\.\nLeft out.*: dan/,
   );
   expect(complete).toBe(false);
 });
 
-describe('a grade is left out and named', () => {
+describe('skips and reports a grade', () => {
   it.each([
-    ['without a row', '', /Not in the table/],
-    ['in two rows', '123,Ann Lee,\n123,Ann Lee,', /several rows/],
-    ['for a namesake with another id', '999,Ann Lee,', /identify their row/],
-    ['for another person with the id', '123,Zed Quist,', /identify their row/],
-    ['for a longer name', ',Mary Ann Lee,', /Not in the table/],
-    ['for a formula', '123,Ann Lee,=A1', /formula/],
-    ['for a text', '123,Ann Lee,ill', /has "ill"/],
-  ])('%s', async (_, rows, why) => {
+    ['the student has no row', '', /Not in the table/],
+    ['the student has two rows', '123,Ann Lee,\n123,Ann Lee,', /several rows/],
+    ['the name matches but the id differs', '999,Ann Lee,', /identify their row/],
+    ['the id matches but the name differs', '123,Zed Quist,', /identify their row/],
+    ['only a longer name matches', ',Mary Ann Lee,', /Not in the table/],
+    ['the cell has a formula', '123,Ann Lee,=A1', /formula/],
+    ['the cell has text', '123,Ann Lee,ill', /has "ill"/],
+  ])('when %s', async (_, rows, reason) => {
     const table = `id,name,Week 1\n124,Ben Ott,10\n${rows}`;
-    const { text, told, complete } = await fill(table, [ann, ben]);
+    const { text, messages, complete } = await fill(table, [ann, ben]);
     expect({ text, complete }).toEqual({ text: table, complete: false });
-    expect(told).toMatch(why);
-    expect(told).toContain('Ann Lee (00123) gets 7.5');
+    expect(messages).toMatch(reason);
+    expect(messages).toContain('Ann Lee (00123) gets 7.5');
   });
 
-  it('for two learners of one name, unless the section tells them apart', async () => {
-    const two = [
+  it('when two students share a name, unless their sections differ', async () => {
+    const sameName = [
       { ...ann, section: 'A' },
       { ...ben, name: 'Ann Lee', section: 'B' },
     ];
     const table = 'name,section,Week 1\nAnn Lee,,\nAnn Lee,,';
-    expect(await fill(table, two)).toMatchObject({ text: table, complete: false });
-    const { text } = await fill('name,section,Week 1\nAnn Lee,B,\nAnn Lee,A,', two);
+    expect(await fill(table, sameName)).toMatchObject({ text: table, complete: false });
+    const { text } = await fill('name,section,Week 1\nAnn Lee,B,\nAnn Lee,A,', sameName);
     expect(text).toBe('name,section,Week 1\nAnn Lee,B,10\nAnn Lee,A,7.5');
   });
 });
 
 it.each([
-  ['no such column', 'id,Week 11\nalee,', /no column "Week 1".*\n {2}A {2}id\n {2}B {2}Week 11/],
-  ['two columns', 'id,Quiz: Week 1,Lab: Week 1\nalee,,', /2 columns for "Week 1"/],
   [
-    'two scales',
+    'no matching column',
+    'id,Week 11\nalee,',
+    /no column "Week 1".*\n {2}A {2}id\n {2}B {2}Week 11/,
+  ],
+  ['two matching columns', 'id,Quiz: Week 1,Lab: Week 1\nalee,,', /2 columns for "Week 1"/],
+  [
+    'conflicting scales',
     'id,Week 1 /20\nPoints,30\nalee,',
     /20 according to its name, but 30 according to the row/,
   ],
   ['a scale that is a formula', 'id,Week 1\nPoints,=4*5\nalee,', /Line 2 may specify it/],
-  ['a number without a label below the header', 'id,Week 1\n,5\nalee,', /Line 2 may specify it/],
-  ['a weight', 'id,Week 1 (15%)\nalee,', /scale .* unclear/],
-  ['letters', 'id,Week 1 [Total Pts: 20 Letter] |7\nalee,', /scale .* unclear/],
-  ['numbers above the points', 'id,Week 1\nalee,\nzed,85', /Line 3 has 85/],
-  ['another class', 'id,Week 1\nzed,', /No student from this class/],
-])('refuses %s', async (_, table, message) => {
+  ['an unlabeled number below the header', 'id,Week 1\n,5\nalee,', /Line 2 may specify it/],
+  ['a weight in the header', 'id,Week 1 (15%)\nalee,', /scale .* unclear/],
+  ['letter grades', 'id,Week 1 [Total Pts: 20 Letter] |7\nalee,', /scale .* unclear/],
+  ['existing grades above the maximum', 'id,Week 1\nalee,\nzed,85', /Line 3 has 85/],
+  ['students from another class', 'id,Week 1\nzed,', /No student from this class/],
+])('rejects a table with %s', async (_, table, message) => {
   await expect(fill(table)).rejects.toThrow(message);
 });

@@ -14,17 +14,17 @@ import { createExportResult, type ExportResult } from '../export-result.ts';
 import type { LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { fillCanvas } from './canvas.ts';
-import type { FilledFile } from './filled-file.ts';
-import { type FoundRows, findRows } from './find-rows.ts';
+import type { TableFile } from './filled-file.ts';
+import { findRows, type RowMatches } from './find-rows.ts';
 import {
   findGradeColumn,
   findScaleLabel,
-  isDoubtful,
+  isScaleAmbiguous,
   listScales,
   type Scale,
 } from './grade-column.ts';
 import { fillMoodle } from './moodle.ts';
-import { type OpenTable, openTable } from './open-table.ts';
+import { type EditableTable, openTable } from './open-table.ts';
 import { explainUncalculated } from './uncalculated.ts';
 
 /** The reasons why a grade can't be written, each with its fix. */
@@ -56,9 +56,9 @@ type Obstacle = keyof typeof obstacles;
 const noGradePattern = /^(?:[-–—]*|needs (?:grading|marking)(?:\(.*\))?|in progress)$/i;
 
 /** An open table, with the column that receives the grades and the students' rows. */
-interface FillTarget extends OpenTable {
+interface FillTarget extends EditableTable {
   readonly column: number;
-  readonly found: FoundRows;
+  readonly found: RowMatches;
 }
 
 /**
@@ -68,7 +68,7 @@ interface FillTarget extends OpenTable {
  */
 export async function fillTable(
   grades: Gradebook,
-  file: FilledFile,
+  file: TableFile,
   lineNotes?: LineNotes,
 ): Promise<ExportResult> {
   const name = file.column ?? grades.rules.title;
@@ -94,7 +94,7 @@ export async function fillTable(
 function fillForPlatform(
   header: readonly string[],
   grades: Gradebook,
-  file: FilledFile,
+  file: TableFile,
   lineNotes?: LineNotes,
 ): ExportResult | undefined {
   if (isXlsx(file.bytes) || file.outOf !== undefined) return undefined;
@@ -108,7 +108,7 @@ function fillForPlatform(
   return withRemark(fillMoodle(grades, file, lineNotes), 'a Moodle worksheet', 'maximum grade');
 }
 
-function fillColumn(target: FillTarget, grades: Gradebook, file: FilledFile): ExportResult {
+function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): ExportResult {
   const { table, column, found } = target;
   const { outOf, source } = chooseScale(target, grades, file);
   const written = new Map<number, number>();
@@ -132,7 +132,7 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: FilledFile): Ex
   }
   const rowsWithOutcome = (outcome: string) =>
     grades.rows.filter((row) => getOutcome(row, file.zeros) === outcome);
-  const unknownRows = [...found.strangers].filter(([rowIndex]) => !isMetadataRow(target, rowIndex));
+  const unknownRows = [...found.unknown].filter(([rowIndex]) => !isMetadataRow(target, rowIndex));
   const filled = createExportResult(target.write(column, written), rowsWithOutcome('ungraded'), [
     `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + unchangedCount, 'grade')} from this class.`,
     `They are out of ${outOf}, ${source}`,
@@ -161,7 +161,7 @@ function findGradeCell(
 ): { rowIndex: number; before: number } | { obstacle: Obstacle; detail?: string } {
   const { table, column, found } = target;
   const rowIndexes = found.rows.get(learner.id) ?? [];
-  const [rowIndex, ...others] = rowIndexes.filter((candidate) => !found.unsure.has(candidate));
+  const [rowIndex, ...others] = rowIndexes.filter((candidate) => !found.ambiguous.has(candidate));
   const detail = rowIndexes.map((candidate) => `line ${table.rows[candidate]!.line}`).join(', ');
   if (
     rowIndexes.length === 0 &&
@@ -200,7 +200,7 @@ function isMetadataRow({ table, found }: FillTarget, rowIndex: number): boolean 
  * Determines the column's maximum points. `source` completes the sentence that reports them. Throws
  * ClassInputError if the table is contradictory or ambiguous.
  */
-function chooseScale(target: FillTarget, grades: Gradebook, { outOf }: FilledFile): Scale {
+function chooseScale(target: FillTarget, grades: Gradebook, { outOf }: TableFile): Scale {
   const { table, column, found } = target;
   const [header, { title }] = [table.header[column]!, grades.rules];
   const rowIndexes = new Set([...found.rows.values()].flat());
@@ -220,19 +220,19 @@ function chooseScale(target: FillTarget, grades: Gradebook, { outOf }: FilledFil
     throw scaleError(
       `It's ${first.outOf} according to ${first.source}, but ${other.outOf} according to ${other.source}.`,
     );
-  if (isDoubtful(header, title) && scales.every(({ source }) => source === 'its name'))
+  if (isScaleAmbiguous(header, title) && scales.every(({ source }) => source === 'its name'))
     throw scaleError('Its name may refer to something other than points.');
   if (first) return { outOf: first.outOf, source: `according to ${first.source}.` };
   const firstRow = Math.min(...rowIndexes);
   const ambiguousRow = table.rows.find(({ cells }, rowIndex) => {
     const isNameless =
-      rowIndex < firstRow && !found.strangers.has(rowIndex) && !isMetadataRow(target, rowIndex);
+      rowIndex < firstRow && !found.unknown.has(rowIndex) && !isMetadataRow(target, rowIndex);
     const isFilled = /\d/.test(cells[column]!) || target.describe(rowIndex, column).isFormula;
     return isFilled && !rowIndexes.has(rowIndex) && (isNameless || findScaleLabel(cells));
   });
   if (ambiguousRow) throw scaleError(`Line ${ambiguousRow.line} may specify it, but is ambiguous.`);
   const maxGrade = Math.max(grades.of, ...grades.rows.map(({ total }) => total));
-  const rowOverMax = [...rowIndexes, ...found.strangers.keys()].find(
+  const rowOverMax = [...rowIndexes, ...found.unknown.keys()].find(
     (rowIndex) => !isMetadataRow(target, rowIndex) && getCellNumber(target, rowIndex) > maxGrade,
   );
   if (rowOverMax !== undefined)

@@ -9,15 +9,18 @@ import {
 } from '../../tables/testing/build-workbook.ts';
 import { readSheets } from '../../tables/workbook.ts';
 import { fillTable } from './fill-table.ts';
-import { madeFile, madeGrades } from './testing/made-grades.ts';
+import { createFakeGradebook, createFakeTableFile } from './testing/made-grades.ts';
 
 const header = textCell('B3', 'id') + textCell('C3', 'Week 1') + textCell('D3', 'Sum');
 
-/** The table begins at B3. `ann` and `ben` are the cells behind their ids, in rows 4 and 6. */
-function sheet(ann = '', ben = '', more = ''): string {
+/**
+ * Builds a sheet whose table starts at B3. `ann` and `ben` are the cells after those ids, in rows 4
+ * and 6.
+ */
+function sheet(ann = '', ben = '', extraXml = ''): string {
   return worksheet(
     ['', '', header, textCell('B4', 'ann') + ann, '', textCell('B6', 'ben') + ben],
-    more,
+    extraXml,
   );
 }
 
@@ -30,8 +33,8 @@ async function fill(
     { id: 'ben', percent: 100 },
   ];
   const { data, remarks } = await fillTable(
-    madeGrades(learners),
-    madeFile(learners, bytes, { sheet: name }),
+    createFakeGradebook(learners),
+    createFakeTableFile(learners, bytes, { sheet: name }),
   );
   const filled = data as Uint8Array;
   const part = (path: string) => strFromU8(unzipSync(filled)[`xl/${path}`]!);
@@ -42,7 +45,7 @@ async function readTexts(bytes: Uint8Array): Promise<string[]> {
   return (await readSheets(bytes, 'g.xlsx')).map(({ text }) => text.replaceAll('"', ''));
 }
 
-it('a workbook gets numbers in the style of their cells, and its other parts stay the same', async () => {
+it("writes numbers in each cell's style, and leaves the rest of the workbook unchanged", async () => {
   const others = { Notes: worksheet([textCell('A1', 'Notes')]), Chart: '<chartsheet/>' };
   const Grades = sheet(textCell('D4', 'x'), `<c r="C6" ${style.decimal}/>`);
   const { part } = await fill(buildWorkbook({ ...others, Grades }, { 'vbaProject.bin': 'macros' }));
@@ -60,7 +63,7 @@ it('a workbook gets numbers in the style of their cells, and its other parts sta
   expect(part('workbook.xml')).toContain('</sheets><calcPr fullCalcOnLoad="1"/>');
 });
 
-it('cells that show percent get fractions', async () => {
+it('writes fractions to cells formatted as percentages', async () => {
   const cell = (address: string, value: number) =>
     `<c r="${address}" ${style.percent}><v>${value}</v></c>`;
   const { part } = await fill(
@@ -69,7 +72,7 @@ it('cells that show percent get fractions', async () => {
   expect(part('s0.xml')).toBe(sheet(cell('C4', 0.75), cell('C6', 1)));
 });
 
-it('formulas and merged cells stay', async () => {
+it('leaves formulas and merged cells unchanged', async () => {
   const merged = '<mergeCells><mergeCell ref="C6:D6"/></mergeCells>';
   const A = sheet('<c r="C4"><f>1+1</f><v>2</v></c>', '', merged);
   const { part, remarks } = await fill(buildWorkbook({ A }));
@@ -77,7 +80,7 @@ it('formulas and merged cells stay', async () => {
   expect(remarks).toMatch(/formula:\n {2}ann gets 7\.5 \(line 4\).*merged.*ben gets 10/s);
 });
 
-it('of two sheets with the column, the teacher chooses one', async () => {
+it('requires --sheet if two sheets have the column', async () => {
   const bytes = buildWorkbook({ A: sheet(), 'A&amp;B': sheet() });
   await expect(fill(bytes)).rejects.toThrow(/several sheets/);
   const { part } = await fill(bytes, { name: 'A&B' });
@@ -87,7 +90,7 @@ it('of two sheets with the column, the teacher chooses one', async () => {
   ]);
 });
 
-it('a hidden copy of the sheet is left alone', async () => {
+it('ignores a hidden copy of the sheet', async () => {
   const workbook = `<workbook><sheets><sheet name="Old" state="hidden" r:id="s0.xml"/><sheet name="New" r:id="s1.xml"/></sheets></workbook>`;
   const { part } = await fill(
     buildWorkbook({ Old: sheet(), New: sheet() }, { 'workbook.xml': workbook }),
@@ -98,7 +101,7 @@ it('a hidden copy of the sheet is left alone', async () => {
   ]);
 });
 
-it('grades land in the right cells of a sheet with prefixes and without addresses', async () => {
+it('fills the right cells in a sheet with namespace prefixes and no cell addresses', async () => {
   const text = (value: string) => `<x:c t="inlineStr"><x:is><x:t>${value}</x:t></x:is></x:c>`;
   const rows = [
     text('id') + text('Week 1') + text('Room'),
@@ -111,8 +114,11 @@ it('grades land in the right cells of a sheet with prefixes and without addresse
   expect(part('s0.xml')).toContain('<x:c r="B3"><x:v>10</x:v></x:c></x:row>');
 });
 
-describe('cached results', () => {
-  /** Whether another program still finds a result for this formula in A1 of a second sheet. The grades go into C4 and C6. */
+describe('cached formula results', () => {
+  /**
+   * Returns whether a formula in A1 of a second sheet keeps its cached result. The grades go into
+   * C4 and C6.
+   */
   async function keepsResult(formula: string): Promise<boolean> {
     const names = `<definedNames><definedName name="Scores">'Lab A'!$C$4:$C$6</definedName>
       <definedName name="Ids">'Lab A'!$B$4:$B$6</definedName><definedName name="Moving">'Lab A'!B4</definedName></definedNames>`;
@@ -138,7 +144,7 @@ describe('cached results', () => {
     'COUNTA(Ids)',
     'Class[[#This Row],[id]]',
     'TODAY()',
-  ])('stay for =%s, which reads no grade', async (formula) => {
+  ])('are kept for =%s, which reads no grade', async (formula) => {
     expect(await keepsResult(formula)).toBe(true);
   });
 
@@ -159,7 +165,7 @@ describe('cached results', () => {
     expect(await keepsResult(formula)).toBe(false);
   });
 
-  it('are cleared in every cell of a shared or an array formula that reads a grade', async () => {
+  it('are cleared in every cell of a shared or array formula that reads a grade', async () => {
     const A = sheet(
       '<c r="D4"><f t="shared" si="0" ref="D4:D6">C2</f><v>41</v></c><c r="E4"><f t="array" ref="E4:E6">C4:C6</f><v>42</v></c>',
       '<c r="D6"><f t="shared" si="0"/><v>43</v></c><c r="E6"><v>44</v></c>',
@@ -176,7 +182,7 @@ describe('cached results', () => {
     expect(part('workbook.xml')).toContain('<calcPr calcId="124519" fullCalcOnLoad="1"/>');
   });
 
-  it('read the same to the course, however often the workbook is filled in', async () => {
+  it('are still readable by this tool after repeated fills', async () => {
     const computed = (address: string, text: string) =>
       `<c r="${address}" t="str"><f>INDIRECT("Z1")</f><v>${text}</v></c>`;
     const A = worksheet([
@@ -195,7 +201,7 @@ describe('cached results', () => {
   });
 });
 
-describe('formulas without results', () => {
+describe('formulas without cached results', () => {
   const formula = (address: string) => `<c r="${address}"><f>Z1</f></c>`;
   const names = textCell('A1', 'id') + textCell('B1', 'Week 1');
 
@@ -203,14 +209,14 @@ describe('formulas without results', () => {
     ['ids', [names, formula('A2'), formula('A3')], 'A2, A3'],
     ['headers', [textCell('A1', 'id') + formula('B1'), textCell('A2', 'ann')], 'B1'],
     ['all cells', [formula('A1'), formula('A2')], 'A1, A2'],
-  ])('are named as the cause when they hide the %s', async (_, rows, addresses) => {
+  ])('are reported as the cause when they hide the %s', async (_, rows, addresses) => {
     await expect(fill(buildWorkbook({ A: worksheet(rows) }))).rejects.toMatchObject({
       message: expect.stringContaining(`no saved results for their formulas: ${addresses}.`),
       fix: expect.stringMatching(/^Open the workbook in your spreadsheet program, recalculate it/),
     });
   });
 
-  it('are named as the cause when they hide one learner', async () => {
+  it('are reported as the cause when they hide one student', async () => {
     const { remarks } = await fill(
       buildWorkbook({ A: worksheet([names, textCell('A2', 'ann'), formula('A3')]) }),
     );

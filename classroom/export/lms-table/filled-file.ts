@@ -1,21 +1,24 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { KnownNames } from './known-names.ts';
 
-/** What a teacher can say about the table that is to be filled in. */
+/** The teacher's options for filling grades into an existing table. */
 export interface FillOptions {
-  /** The header of the assignment's column, where the title does not decide it. */
+  /** The header of the grade column, if the assignment's title doesn't identify it. */
   readonly column?: string | undefined;
   readonly sheet?: string | undefined;
-  /** The full points in that column. */
+  /** The maximum points in that column. */
   readonly outOf?: number | undefined;
 }
 
-/** The table that is to be filled in. */
-export interface FilledFile extends FillOptions {
+/** The file to fill grades into, with its options. */
+export interface TableFile extends FillOptions {
   readonly bytes: Uint8Array;
   readonly path: string;
   readonly zeros?: boolean | undefined;
-  /** Learners of the class who get nothing written. Their rows must not be taken for a namesake's. */
+  /**
+   * Students who get no grade written. They're still matched, so that their rows aren't mistaken
+   * for those of students with the same name.
+   */
   readonly others?: readonly GradebookRow[];
-  namesOf(learner: GradebookRow['learner']): KnownNames;
+  getNames(learner: GradebookRow['learner']): KnownNames;
 }

@@ -8,162 +8,190 @@ import { normalizeId } from '../../matching/normalize.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
 import { findColumn, identities, kindOfColumn } from '../../tables/column-kinds.ts';
 import type { Table } from '../../tables/table.ts';
-import type { FilledFile } from './filled-file.ts';
+import type { TableFile } from './filled-file.ts';
 
-/** Who of the class stands where in a table. Rows are given by their places. */
-export interface FoundRows {
-  /** The rows that can be a learner's, by the learner's id. */
+/** The result of matching a class to a table's rows. Rows are identified by index. */
+export interface RowMatches {
+  /** The candidate rows for each student id. */
   readonly rows: ReadonlyMap<string, readonly number[]>;
-  /** Rows whose clues contradict each other, or fit several learners. */
-  readonly unsure: ReadonlySet<number>;
-  /** Rows of people who are not in the class, with what they are called. */
-  readonly strangers: ReadonlyMap<number, string>;
-  /** The columns that tell learners apart. */
+  /** Rows whose identifiers contradict each other or match several students. */
+  readonly ambiguous: ReadonlySet<number>;
+  /** Rows for people who aren't in the class, with their names. */
+  readonly unknown: ReadonlyMap<number, string>;
+  /** The columns used to identify students. */
   readonly columns: readonly number[];
 }
 
-/** One kind of clue: what it says in each row, and whom that means. */
-interface Clue {
+/**
+ * A column, or a pair of columns, that may identify students. Has each row's text and the students
+ * it matches.
+ */
+interface IdentifierSource {
   readonly kind: 'id' | 'name';
   readonly columns: readonly number[];
-  /** The header says that these are ids or names. */
-  readonly isTold: boolean;
+  /** True if the header labels it as ids or names. */
+  readonly isLabeled: boolean;
   readonly texts: readonly string[];
   readonly people: readonly (readonly RosterLearner[])[];
 }
 
 /**
- * Finds the class in any table, by the rule for entries: ids, logins, addresses and whole names count, and all clues of a row must
- * agree. Throws ClassInputError when nobody is found.
+ * Finds the class's students in any table, using the same rules as for submissions: ids, logins,
+ * email addresses and full names count, and all identifiers in a row must agree. Throws
+ * ClassInputError if no one is found.
  */
 export function findRows(
-  class_: readonly GradebookRow[],
+  gradebookRows: readonly GradebookRow[],
   table: Table,
-  { namesOf }: FilledFile,
-  grades: number,
-): FoundRows {
+  { getNames }: TableFile,
+  gradeColumn: number,
+): RowMatches {
   const index = new RosterIndex(
-    class_.map(({ learner }) => {
+    gradebookRows.map(({ learner }) => {
       const { id, name, email, group } = learner;
       const rest = { entry: id, extension: null, submittedMs: null };
-      return { id, name, email, group, ...namesOf(learner), ...rest };
+      return { id, name, email, group, ...getNames(learner), ...rest };
     }),
   );
-  const clues = chooseClues([...listIds(index, table, grades), ...listNames(index, table)]);
-  if (!clues.some(countHits))
+  const sources = chooseSources([
+    ...listIdSources(index, table, gradeColumn),
+    ...listNameSources(index, table),
+  ]);
+  if (!sources.some(countHits))
     throw new ClassInputError(
       `No student from this class appears in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
-      `Is this table from the same course? It needs a column of ids (such as "${class_[0]?.learner.id}"), email addresses or full names.`,
+      `Is this table from the same course? It needs a column of ids (such as "${gradebookRows[0]?.learner.id}"), email addresses or full names.`,
     );
   const rows = new Map<string, number[]>();
-  const [unsure, strangers] = [new Set<number>(), new Map<number, string>()];
+  const [ambiguous, unknown] = [new Set<number>(), new Map<number, string>()];
   const sections = findColumn(table.header, 'section');
-  for (const [place, { cells }] of table.rows.entries()) {
-    const { people, isSure } = readRow(clues, place, cells[sections] ?? '');
-    for (const { id } of people) addTo(rows, id, place);
-    const called = clues.findLast(({ texts }) => texts[place])?.texts[place];
-    if (people.length === 0 && called) strangers.set(place, called);
-    if (people.length > 0 && !isSure) unsure.add(place);
+  for (const [rowIndex, { cells }] of table.rows.entries()) {
+    const { people, isSure } = matchRow(sources, rowIndex, cells[sections] ?? '');
+    for (const { id } of people) addTo(rows, id, rowIndex);
+    const label = sources.findLast(({ texts }) => texts[rowIndex])?.texts[rowIndex];
+    if (people.length === 0 && label) unknown.set(rowIndex, label);
+    if (people.length > 0 && !isSure) ambiguous.add(rowIndex);
   }
-  return { rows, unsure, strangers, columns: clues.flatMap(({ columns }) => columns) };
+  return { rows, ambiguous, unknown, columns: sources.flatMap(({ columns }) => columns) };
 }
 
-function readRow(clues: readonly Clue[], place: number, section: string) {
-  const filled = clues.filter(({ texts }) => texts[place]);
-  const found = filled.filter(({ people }) => people[place]!.length > 0);
-  const all = [...new Set(found.flatMap(({ people }) => people[place]!))];
-  const agreed = all.filter((one) => found.every(({ people }) => people[place]!.includes(one)));
-  const inSection = agreed.filter(
-    (one) => section && normalizeId(one.section!) === normalizeId(section),
+function matchRow(sources: readonly IdentifierSource[], rowIndex: number, section: string) {
+  const filled = sources.filter(({ texts }) => texts[rowIndex]);
+  const matching = filled.filter(({ people }) => people[rowIndex]!.length > 0);
+  const candidates = [...new Set(matching.flatMap(({ people }) => people[rowIndex]!))];
+  const agreed = candidates.filter((person) =>
+    matching.every(({ people }) => people[rowIndex]!.includes(person)),
   );
-  const people = [inSection, agreed].find(({ length }) => length > 0) ?? all;
-  // A name beside a foreign id can be a namesake's, and an id beside a foreign name can be another system's number.
+  const inSection = agreed.filter(
+    (person) => section && normalizeId(person.section!) === normalizeId(section),
+  );
+  const people = [inSection, agreed].find(({ length }) => length > 0) ?? candidates;
+  // A matching name next to an unknown id may be someone else with that name. A matching id next to
+  // a different name may come from another system.
   const isContradicted = filled.some(({ kind, texts }) =>
     kind === 'id'
-      ? found.every((clue) => clue.kind === 'name')
-      : people.some(({ id, name }) => name !== id && !couldBeSamePerson(texts[place]!, name)),
+      ? matching.every((source) => source.kind === 'name')
+      : people.some(({ id, name }) => name !== id && !couldBeSamePerson(texts[rowIndex]!, name)),
   );
   return { people, isSure: agreed.length > 0 && people.length === 1 && !isContradicted };
 }
 
-/** A column in which few are found has another system's numbers. One with an unknown header can be "Partner", so it comes last. */
-function chooseClues(all: readonly Clue[]): Clue[] {
-  const most = Math.max(1, ...all.map(countHits));
-  const good = all.filter((clue) => {
-    const hits = countHits(clue);
-    const filled = clue.isTold ? clue.texts.filter(Boolean).length : most;
-    return hits > 0 && hits * 2 >= Math.min(most, filled);
+/**
+ * Picks the identifier columns to trust. One with few matches probably has another system's ids.
+ * One with an unknown header might be "Partner", so it's a last resort.
+ */
+function chooseSources(candidates: readonly IdentifierSource[]): IdentifierSource[] {
+  const maxHits = Math.max(1, ...candidates.map(countHits));
+  const usable = candidates.filter((source) => {
+    const hits = countHits(source);
+    const filled = source.isLabeled ? source.texts.filter(Boolean).length : maxHits;
+    return hits > 0 && hits * 2 >= Math.min(maxHits, filled);
   });
   return (['id', 'name'] as const).flatMap((kind) => {
-    const ofKind = good.filter((clue) => clue.kind === kind);
-    const told = ofKind.filter(({ isTold }) => isTold);
-    const best = ofKind.filter((one) => ofKind.every((two) => countHits(one) >= countHits(two)));
-    // Names that find nobody can still show that an id is another person's.
-    const names = all.filter((clue) => kind === 'name' && clue.kind === kind && clue.isTold);
-    return [told, best].find(({ length }) => length > 0) ?? names.slice(0, 1);
+    const ofKind = usable.filter((source) => source.kind === kind);
+    const labeled = ofKind.filter(({ isLabeled }) => isLabeled);
+    const best = ofKind.filter((source) =>
+      ofKind.every((other) => countHits(source) >= countHits(other)),
+    );
+    // Names that match no one can still show that an id belongs to someone else.
+    const names = candidates.filter(
+      (source) => kind === 'name' && source.kind === kind && source.isLabeled,
+    );
+    return [labeled, best].find(({ length }) => length > 0) ?? names.slice(0, 1);
   });
 }
 
-function countHits({ people }: Clue): number {
+function countHits({ people }: IdentifierSource): number {
   return new Set(people.flat()).size;
 }
 
-/** The whole text, or else its parts, as in `Abel, Ada (aabel)` and `1025 - Ada Abel`. */
+/**
+ * Searches for the whole text, or else for its parts, as in `Abel, Ada (aabel)` and
+ * `1025 - Ada Abel`.
+ */
 function findInParts(text: string, find: (part: string) => RosterLearner[]): RosterLearner[] {
-  const whole = find(text);
+  const fullMatches = find(text);
   const parts = text.split(/[()<>[\]]| [-–/] /).map((part) => part.trim());
-  return whole.length > 0 ? whole : [...new Set(parts.flatMap(find))];
+  return fullMatches.length > 0 ? fullMatches : [...new Set(parts.flatMap(find))];
 }
 
-function listIds(index: RosterIndex, { header, rows, path }: Table, grades: number): Clue[] {
-  return header.flatMap((name, column): Clue[] => {
+function listIdSources(
+  index: RosterIndex,
+  { header, rows, path }: Table,
+  gradeColumn: number,
+): IdentifierSource[] {
+  return header.flatMap((name, column): IdentifierSource[] => {
     const kind = kindOfColumn(name);
-    const isTold = identities.includes(kind!);
-    if (column === grades || (kind && kind !== 'name' && !isTold)) return [];
+    const isLabeled = identities.includes(kind!);
+    if (column === gradeColumn || (kind && kind !== 'name' && !isLabeled)) return [];
     const find = (part: string) => {
-      // A small number is a score or counts the rows.
-      if (!isTold && /^\d(?:[.,]\d+)?e\+?\d+$|^(?:\d\d?|100)(?:[.,]0)?$/i.test(part)) return [];
+      // A small number is a score or a row number.
+      if (!isLabeled && /^\d(?:[.,]\d+)?e\+?\d+$|^(?:\d\d?|100)(?:[.,]0)?$/i.test(part)) return [];
       return findId(index, stripParticipantPrefix(parseId(part, `${path}, column "${name}"`)));
     };
     const texts = rows.map(({ cells }) => cells[column]!);
     const people = texts.map((text) => findInParts(text, find));
-    return [{ kind: 'id', columns: [column], isTold, texts, people }];
+    return [{ kind: 'id', columns: [column], isLabeled, texts, people }];
   });
 }
 
 function findId(index: RosterIndex, id: string): RosterLearner[] {
   const asLogin = [...index.fuzzyIds.find(id.replace(/@.*/, ''))].filter(({ email }) => !email);
-  const ways = [index.ids.find(id), index.fuzzyIds.find(id), index.mailboxes.find(id), asLogin];
-  return ways.map((people) => [...people]).find(({ length }) => length > 0) ?? [];
+  const lookups = [index.ids.find(id), index.fuzzyIds.find(id), index.mailboxes.find(id), asLogin];
+  return lookups.map((people) => [...people]).find(({ length }) => length > 0) ?? [];
 }
 
-/** A name stands in one column, or in two: first and last name. */
-function listNames(index: RosterIndex, { header, rows }: Table): Clue[] {
+/** Lists the possible name columns. A name is either in one column or split across two. */
+function listNameSources(index: RosterIndex, { header, rows }: Table): IdentifierSource[] {
   const kinds = header.map(kindOfColumn);
   const isName = (column: number) => /name$/i.test(kinds[column] ?? '');
-  const free = [...header.keys()].filter((column) => isName(column) || !kinds[column]);
-  const pairs = free.flatMap((one) =>
-    free
-      .filter((two) => two === one + 1 || (two > one && isName(one) && isName(two)))
-      .map((two) => [one, two]),
+  const candidateColumns = [...header.keys()].filter((column) => isName(column) || !kinds[column]);
+  const pairs = candidateColumns.flatMap((first) =>
+    candidateColumns
+      .filter((other) => other === first + 1 || (other > first && isName(first) && isName(other)))
+      .map((other) => [first, other]),
   );
-  const whole = free.filter((column) => !/Name$/.test(kinds[column] ?? '')).map((one) => [one]);
-  const clues = [...pairs, ...whole].map((columns): Clue => {
+  const singles = candidateColumns
+    .filter((column) => !/Name$/.test(kinds[column] ?? ''))
+    .map((first) => [first]);
+  const sources = [...pairs, ...singles].map((columns): IdentifierSource => {
     const texts = rows.map(({ cells }) => columns.map((column) => cells[column]).join(' '));
     const find = (name: string) => (/\p{L}/u.test(name) ? [...index.findName(name)] : []);
     return {
-      ...{ kind: 'name', columns, isTold: columns.every(isName) },
+      ...{ kind: 'name', columns, isLabeled: columns.every(isName) },
       texts: texts.map((text) => text.trim()),
       people: texts.map((text) => findInParts(text, find)),
     };
   });
-  // A whole name beside an empty cell is no pair.
-  const isWhole = (column: number, pair: Clue) =>
-    clues.some((one) => `${one.columns}` === `${column}` && countHits(one) >= countHits(pair));
-  return clues.filter(
-    (clue) =>
-      clue.columns.length === 1 ||
-      countHits(clue) === 0 ||
-      !clue.columns.some((column) => isWhole(column, clue)),
+  // A full name next to an empty cell isn't a first and last name pair.
+  const hasFullNames = (column: number, pair: IdentifierSource) =>
+    sources.some(
+      (first) => `${first.columns}` === `${column}` && countHits(first) >= countHits(pair),
+    );
+  return sources.filter(
+    (source) =>
+      source.columns.length === 1 ||
+      countHits(source) === 0 ||
+      !source.columns.some((column) => hasFullNames(column, source)),
   );
 }

@@ -8,10 +8,11 @@ import type { Table } from '../../tables/table.ts';
 
 const number = String.raw`(\d+(?:[.,]\d+)?)`;
 const unit = String.raw`(?:points?|pts?|p|marks|punkte|pkt|puntos|punti|punten|分|点)\.?`;
-// Not `due 30/11`, and not `part 1 of 2`.
+// Matches the text before a maximum, such as `/` or `out of`, but not in `due 30/11` or
+// `part 1 of 2`.
 const outOf = String.raw`(?:(?<!\d)/|\b(?:out of|(?<!\d )of|von|sur|max[a-z]*\.?(?: points)?|total pts))[: ]*`;
 
-/** What systems and people write around a title, in a folded header. */
+/** The text that platforms and people add around a title, matched against a normalized header. */
 const decorations = [
   // Blackboard: `Week 1 [Total Pts: 20 Score] |4711`. Brightspace: `Week 1 Points Grade <Numeric MaxPoints:20>`.
   /\[.*?\]|<.*?>|\|\d+$|points grade/g,
@@ -21,25 +22,28 @@ const decorations = [
   /^[^:]+:/,
 ];
 
-/** Ways in which a header tells the full points. The first that fits counts. */
-const scales = [
+/** The ways a header can state the maximum points. The first match wins. */
+const scalePatterns = [
   new RegExp(`${outOf}(?:up to )?${number}(?![\\d.,]*\\s*[%/])`),
   new RegExp(`[([]\\s*${number}\\s*${unit}\\s*[)\\]]`),
-  // A longer number is a year, or a system's own.
+  // A longer number is a year or an internal id.
   /[([](?:0 ?[-–] ?)?(\d\d?(?:[.,]\d+)?|100)[)\]]/,
 ];
 const onlyPoints = new RegExp(`^(?:${outOf})?${number} ?(?:${unit})?$`);
 const percent =
   /(?:^|[^\d\s])\s*%|\b100 ?%|\b(?:percent(?:age)?|prozent|pourcentage|porcentaje)\b(?!.*\|\d+$)/;
-/** A weight or a scale? Points or letters? A date? */
-const doubtful =
+/**
+ * Matches ambiguous headers: a weight rather than a scale, letters rather than points, or a date.
+ */
+const ambiguousPattern =
   /\d ?%|\b(?:letter|feedback|text|note|stufe|complete\/incomplete|percentage)[)\]>]|\(\d+\/\d+\)/;
-const fullPoints =
+const maxPointsLabel =
   /^(?:points possible|possible points|(?:max(?:imum|\.)? ?|total )?(?:points|score|marks)|max(?:imum|\.)?|out of|(?:max(?:\.|imale)? |mogliche )?punkt(?:e|zahl)|bareme|puntos|满分)\s*:?$/;
 
-const plain = (text: string) => normalizeId(text).replace(/[^\p{L}\p{N}]+|(?<!\d)0+(?=\d)/gu, '');
+const normalize = (text: string) =>
+  normalizeId(text).replace(/[^\p{L}\p{N}]+|(?<!\d)0+(?=\d)/gu, '');
 
-/** The header without each of its decorations in turn. */
+/** Strips the decorations from a header one by one, and returns the result of each step. */
 function undecorate(header: string): string[] {
   let rest = normalizeId(header);
   return decorations.map((decoration) => {
@@ -49,100 +53,130 @@ function undecorate(header: string): string[] {
 }
 
 /**
- * The columns that have a name. The first rule that any column meets decides: the exact name; the name except for case and
- * punctuation; the name with decorations or a topic; one part of a name such as `Week 5: Where a Pod fits`.
+ * Lists the columns that match a name, using the first rule that any column satisfies: the exact
+ * name, the name ignoring case and punctuation, the name with decorations or a topic, or one part
+ * of a name such as `Week 5: Where a Pod fits`.
  */
-export function listColumns(header: readonly string[], name: string): number[] {
-  const isBare = (text: string) => undecorate(text).some((rest) => plain(rest) === plain(name));
+export function listMatchingColumns(header: readonly string[], name: string): number[] {
+  const matchesUndecorated = (text: string) =>
+    undecorate(text).some((rest) => normalize(rest) === normalize(name));
   // "Week 1.1" is not "Week 11".
   const numbers = (text: string) => `${text.match(/\d+/g)?.map(Number) ?? ''}`;
   const hasNumbers = (text: string) => `,${numbers(text)},`.includes(`,${numbers(name)},`);
-  const isLike = (text: string) => plain(name) !== '' && (!numbers(name) || hasNumbers(text));
-  const isDecorated = (text: string) => isLike(text) && isBare(text);
-  // "Week 4: Where a Pod fits" has the same topic, but is another week.
+  const hasMatchingNumbers = (text: string) =>
+    normalize(name) !== '' && (!numbers(name) || hasNumbers(text));
+  const isDecorated = (text: string) => hasMatchingNumbers(text) && matchesUndecorated(text);
+  // "Week 4: Where a Pod fits" has the same topic, but is a different week.
   const isPart = (text: string) => {
-    const forms = undecorate(text);
-    const hasOwnLabel = /\d[^:]*:/.test(forms.at(-2)!);
-    return (hasOwnLabel ? forms.slice(0, -1) : forms).some((form) => isPartOfTitle(form, name));
+    const variants = undecorate(text);
+    const hasOwnLabel = /\d[^:]*:/.test(variants.at(-2)!);
+    return (hasOwnLabel ? variants.slice(0, -1) : variants).some((form) =>
+      isPartOfTitle(form, name),
+    );
   };
-  const ways = [
+  const rules = [
     (text: string) => text === name,
-    (text: string) => isLike(text) && plain(text) === plain(name),
+    (text: string) => hasMatchingNumbers(text) && normalize(text) === normalize(name),
     (text: string) => isDecorated(text) || undecorate(text).some((rest) => addsTopic(rest, name)),
     isPart,
   ];
-  const found = ways.map((fits) => [...header.keys()].filter((index) => fits(header[index]!)));
-  const columns = found.find(({ length }) => length > 0) ?? [];
+  const matchesByRule = rules.map((rule) =>
+    [...header.keys()].filter((index) => rule(header[index]!)),
+  );
+  const columns = matchesByRule.find(({ length }) => length > 0) ?? [];
   const isOther = (index: number) =>
     !isDecorated(header[index]!) && isOtherWork(header[index]!, name);
   return columns.every(isOther) ? [] : columns;
 }
 
-/** The column for the grades, by its name, or by its letter if the teacher gave one. Throws ClassInputError rather than guess. */
-export function findGradeColumn({ header, path }: Table, name: string, isGiven: boolean): number {
+/**
+ * Finds the grade column by name, or by letter if the teacher specified it. Throws ClassInputError
+ * rather than guess.
+ */
+export function findGradeColumn(
+  { header, path }: Table,
+  name: string,
+  isExplicit: boolean,
+): number {
   const letters = header.map((_, index) => columnLetters(index + 1));
-  const fits = listColumns(header, name);
-  if (fits.length === 1) return fits[0]!;
-  if (fits.length === 0 && isGiven && letters.includes(name)) return letters.indexOf(name);
+  const matches = listMatchingColumns(header, name);
+  if (matches.length === 1) return matches[0]!;
+  if (matches.length === 0 && isExplicit && letters.includes(name)) return letters.indexOf(name);
   const list = (columns: number[]) =>
     columns.map((index) => `\n  ${letters[index]}  ${header[index]}`);
   const named = [...header.keys()].filter((index) => header[index]);
   throw new ClassInputError(
-    fits.length > 0
-      ? `${path} has ${fits.length} columns for "${name}":${list(fits).join('')}`
+    matches.length > 0
+      ? `${path} has ${matches.length} columns for "${name}":${list(matches).join('')}`
       : `${path} has no column "${name}". Its columns are:${list(named).join('')}`,
-    `Choose one by passing its name or letter to --column${fits.length > 0 ? '' : ', or add the column to the table'}.`,
+    `Choose one by passing its name or letter to --column${matches.length > 0 ? '' : ', or add the column to the table'}.`,
   );
 }
 
-/** The full points of a column, and where the table says so. */
+/** A column's maximum points, and where in the table they're stated. */
 export interface Scale {
   readonly outOf: number;
   readonly source: string;
 }
 
-/** The label of a row that tells the full points of the columns; undefined for other rows. */
+/**
+ * Returns the label of a row that lists the columns' maximum points, or undefined for any other
+ * row.
+ */
 export function findScaleLabel(cells: readonly string[]): string | undefined {
-  return cells.find((cell) => fullPoints.test(normalizeId(cell)));
+  return cells.find((cell) => maxPointsLabel.test(normalizeId(cell)));
 }
 
-/** All that a table says about the scale of a column. `places`: the rows of the class's learners. */
+/**
+ * Lists every scale that the table states for a column. `learnerRows` are the indexes of the
+ * students' rows.
+ */
 export function listScales(
   { header, rows }: Table,
   column: number,
-  places: ReadonlySet<number>,
+  learnerRows: ReadonlySet<number>,
   title: string,
 ): Scale[] {
-  const below = rows
-    .filter(({ cells }, place) => !places.has(place) && findScaleLabel(cells))
+  const fromRows = rows
+    .filter(({ cells }, rowIndex) => !learnerRows.has(rowIndex) && findScaleLabel(cells))
     .map(({ cells }) => ({ text: cells[column]!, source: `the row "${findScaleLabel(cells)}"` }));
-  // Gradescope has such a column for each assignment. Others have it behind the grades.
-  const own = header.findIndex((name) => plain(name) === `${plain(header[column]!)}maxpoints`);
+  // Gradescope has a "Max Points" column for each assignment. Other platforms put it right after
+  // the grades.
+  const gradescopeColumn = header.findIndex(
+    (name) => normalize(name) === `${normalize(header[column]!)}maxpoints`,
+  );
   const isGrade = findColumn(header, 'grade') === column;
   const isNext = /^(?:max(?:imum)?(?:points|score|marks)?|outof|pointspossible)$/.test(
-    plain(header[column + 1] ?? ''),
+    normalize(header[column + 1] ?? ''),
   );
-  const highest =
-    [own, isNext ? column + 1 : -1, isGrade ? findColumn(header, 'highestGrade') : -1].find(
-      (index) => index >= 0,
-    ) ?? -1;
-  const beside = [...places].map((place) => {
-    return { text: rows[place]!.cells[highest] ?? '', source: `the column "${header[highest]}"` };
+  const maxColumn =
+    [
+      gradescopeColumn,
+      isNext ? column + 1 : -1,
+      isGrade ? findColumn(header, 'highestGrade') : -1,
+    ].find((index) => index >= 0) ?? -1;
+  const fromColumn = [...learnerRows].map((rowIndex) => {
+    return {
+      text: rows[rowIndex]!.cells[maxColumn] ?? '',
+      source: `the column "${header[maxColumn]}"`,
+    };
   });
-  const told = [...below, ...beside]
+  const stated = [...fromRows, ...fromColumn]
     .map(({ text, source }) => ({
       outOf: parseNumber(onlyPoints.exec(normalizeId(text))?.[1] ?? ''),
       source,
     }))
     .filter(({ outOf }) => outOf > 0);
   const name = normalizeId(header[column]!).replace(normalizeId(title), '');
-  const found = (told.length > 0 ? scales.slice(0, -1) : scales).map((one) => one.exec(name)?.[1]);
-  const outOf = percent.test(name) ? 100 : parseNumber(found.find(Boolean) ?? '');
-  return outOf > 0 ? [{ outOf, source: 'its name' }, ...told] : told;
+  const captures = (stated.length > 0 ? scalePatterns.slice(0, -1) : scalePatterns).map(
+    (pattern) => pattern.exec(name)?.[1],
+  );
+  const outOf = percent.test(name) ? 100 : parseNumber(captures.find(Boolean) ?? '');
+  return outOf > 0 ? [{ outOf, source: 'its name' }, ...stated] : stated;
 }
 
 /** Whether a header speaks of something that can be a scale, and can be something else. */
-export function isDoubtful(header: string, title: string): boolean {
+export function isScaleAmbiguous(header: string, title: string): boolean {
   const name = normalizeId(header).replace(normalizeId(title), '');
-  return doubtful.test(name) && !percent.test(name);
+  return ambiguousPattern.test(name) && !percent.test(name);
 }

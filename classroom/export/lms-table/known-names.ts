@@ -1,26 +1,29 @@
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
 import type { StoredLearner } from '../../store/read-rows.ts';
 
-/** By which names and in which section the roster knew a learner when the class was graded. */
+/** A student's logins and section, as the roster listed them when the class was graded. */
 export interface KnownNames {
   readonly logins: readonly string[];
   readonly section: string;
-  /** The roster's group, also where its members work alone. */
+  /** The roster's group, even if its members work alone. */
   readonly group?: string;
 }
 
-/** What the store keeps of a roster for exports, as text. */
-export function writeKnownNames(roster: readonly RosterLearner[]): string {
+/** Serializes the parts of a roster that exports need, for storing with the class. */
+export function serializeKnownNames(roster: readonly RosterLearner[]): string {
   return JSON.stringify(
     roster.map(({ id, logins, section, group }) => [id, { logins, section, group }]),
   );
 }
 
-/** Reads that again; a class of an older version has none, and its learners are known by id and e-mail address. */
-export function readKnownNames(text: string | null): (learner: StoredLearner) => KnownNames {
-  const known = new Map<string, Partial<KnownNames>>(JSON.parse(text ?? '[]'));
+/**
+ * Parses the stored names into a lookup function. Classes saved by older versions have none, so
+ * their students are only known by id and email address.
+ */
+export function parseKnownNames(text: string | null): (learner: StoredLearner) => KnownNames {
+  const namesById = new Map<string, Partial<KnownNames>>(JSON.parse(text ?? '[]'));
   return ({ id, email, group: team }) => {
-    const { logins = [], section = '', group = team } = known.get(id) ?? {};
+    const { logins = [], section = '', group = team } = namesById.get(id) ?? {};
     return { logins: [...new Set([id, email, ...logins])].filter(Boolean), section, group };
   };
 }

@@ -8,54 +8,54 @@ import { isSameName, nameFinder } from '../../tables/name-finder.ts';
 import type { Table } from '../../tables/table.ts';
 import type { KnownNames } from './known-names.ts';
 
-/** A learner of the class with the names that the roster gave them. */
+/** A gradebook row with the student's identifiers from the roster. */
 export interface NamedRow {
   readonly row: GradebookRow;
   readonly names: KnownNames;
 }
 
-/** Who of the class stands in which row of another system's table. */
-export interface Match {
-  /** By the row's place in the table. */
+/** The result of matching a class to the rows of an LMS table. */
+export interface LearnerMatches {
+  /** Students by table row index. */
   readonly learners: ReadonlyMap<number, GradebookRow>;
   readonly remarks: readonly string[];
 }
 
 /**
- * Finds the class's learners in another system's table. The column in which most are found decides, and another only where that
- * one is empty, so that a number of one system is not taken for another's. Names count only when the two have no id in common.
- * Throws ClassInputError when nobody is found.
+ * Finds the class's students in an LMS table. Uses the id column with the most matches, and falls
+ * back to another only for empty cells, so that ids from different systems aren't confused. Names
+ * are only used if no ids match. Throws ClassInputError if no one is found.
  */
 export function matchLearners(
-  class_: readonly NamedRow[],
+  namedRows: readonly NamedRow[],
   table: Table,
-  places: readonly number[],
-): Match {
-  const byId = matchIds(class_, table, places);
-  const others = byId.filter(([place, row]) => isNamedOtherwise(row, table, place));
-  const found =
+  rowIndexes: readonly number[],
+): LearnerMatches {
+  const byId = matchIds(namedRows, table, rowIndexes);
+  const nameMismatches = byId.filter(([rowIndex, row]) => hasDifferentName(row, table, rowIndex));
+  const matches =
     byId.length > 0
-      ? byId.filter((one) => !others.includes(one))
-      : matchNames(class_, table, places);
-  if (found.length === 0) throw nobodyFound(class_, table, places);
-  const times = new Map<GradebookRow, number>();
-  for (const [, row] of found) times.set(row, (times.get(row) ?? 0) + 1);
-  const doubled = [...times].filter(([, count]) => count > 1).map(([row]) => row.learner.id);
-  const misnamed = others.map(([, row]) => row);
-  const missing = class_
-    .filter(({ row }) => !times.has(row) && !misnamed.includes(row))
+      ? byId.filter((match) => !nameMismatches.includes(match))
+      : matchNames(namedRows, table, rowIndexes);
+  if (matches.length === 0) throw noMatchError(namedRows, table, rowIndexes);
+  const rowCounts = new Map<GradebookRow, number>();
+  for (const [, row] of matches) rowCounts.set(row, (rowCounts.get(row) ?? 0) + 1);
+  const duplicated = [...rowCounts].filter(([, count]) => count > 1).map(([row]) => row.learner.id);
+  const misnamed = nameMismatches.map(([, row]) => row);
+  const missing = namedRows
+    .filter(({ row }) => !rowCounts.has(row) && !misnamed.includes(row))
     .map(({ row }) => row.learner.id);
   return {
-    learners: new Map(found.filter(([, row]) => times.get(row) === 1)),
+    learners: new Map(matches.filter(([, row]) => rowCounts.get(row) === 1)),
     remarks: [
       ...(byId.length > 0
         ? []
         : [
             `Students were matched by name only, because ${table.path} and the class have no ids in common.`,
           ]),
-      ...(doubled.length > 0
+      ...(duplicated.length > 0
         ? [
-            `Left unchanged because they appear in several rows of ${table.path}: ${formatNameList(doubled)}.`,
+            `Left unchanged because they appear in several rows of ${table.path}: ${formatNameList(duplicated)}.`,
           ]
         : []),
       ...(misnamed.length > 0
@@ -68,26 +68,30 @@ export function matchLearners(
   };
 }
 
-type Found = (readonly [place: number, row: GradebookRow])[];
+type RowPairs = (readonly [place: number, row: GradebookRow])[];
 
-function matchIds(class_: readonly NamedRow[], table: Table, places: readonly number[]): Found {
-  const find = nameFinder(class_, ({ names }) => names.logins);
-  const cellOf = (place: number, column: number) => table.rows[place]!.cells[column]!;
+function matchIds(
+  namedRows: readonly NamedRow[],
+  table: Table,
+  rowIndexes: readonly number[],
+): RowPairs {
+  const find = nameFinder(namedRows, ({ names }) => names.logins);
+  const getCell = (rowIndex: number, column: number) => table.rows[rowIndex]!.cells[column]!;
   const columns = table.header
     .flatMap((name, column) => (identities.includes(kindOfColumn(name)!) ? [column] : []))
     .map((column) => {
-      const found = places.map((place) => {
-        const meant = find(stripParticipantPrefix(cellOf(place, column)));
-        return meant.length === 1 ? meant[0]!.row : null;
+      const found = rowIndexes.map((rowIndex) => {
+        const candidates = find(stripParticipantPrefix(getCell(rowIndex, column)));
+        return candidates.length === 1 ? candidates[0]!.row : null;
       });
       return { column, found, hits: found.filter(Boolean).length };
     })
     .filter(({ hits }) => hits > 0)
     .sort((a, b) => b.hits - a.hits);
-  refuseTie(table, columns);
-  return places.flatMap((place, index) => {
-    const row = columns.find(({ column }) => cellOf(place, column) !== '')?.found[index];
-    return row ? [[place, row] as const] : [];
+  rejectTie(table, columns);
+  return rowIndexes.flatMap((rowIndex, index) => {
+    const row = columns.find(({ column }) => getCell(rowIndex, column) !== '')?.found[index];
+    return row ? [[rowIndex, row] as const] : [];
   });
 }
 
@@ -97,8 +101,10 @@ interface IdColumn {
   readonly hits: number;
 }
 
-/** Two columns that find as many learners, but not the same ones in the same rows, decide nothing. */
-function refuseTie({ header, path }: Table, [first, second]: readonly IdColumn[]): void {
+/**
+ * Throws if the two best id columns match equally many students but disagree about who is in a row.
+ */
+function rejectTie({ header, path }: Table, [first, second]: readonly IdColumn[]): void {
   if (!first || !second || first.hits > second.hits) return;
   const disagree = first.found.some((row, index) => {
     const other = second.found[index];
@@ -111,54 +117,70 @@ function refuseTie({ header, path }: Table, [first, second]: readonly IdColumn[]
     );
 }
 
-/** A name finds a learner when nobody else has it, in the same section where both know one. */
-function matchNames(class_: readonly NamedRow[], table: Table, places: readonly number[]): Found {
-  const ours = class_.map(({ row, names }) => {
-    return { row, name: plainName(row.learner.name), section: names.section };
+/** Matches by name, if the name is unique. Sections must also match if both sides have one. */
+function matchNames(
+  namedRows: readonly NamedRow[],
+  table: Table,
+  rowIndexes: readonly number[],
+): RowPairs {
+  const learners = namedRows.map(({ row, names }) => {
+    return { row, name: toFirstLast(row.learner.name), section: names.section };
   });
-  const theirs = places.map((place) => ({ place, ...nameAndSection(table, place) }));
+  const tableRows = rowIndexes.map((rowIndex) => ({
+    place: rowIndex,
+    ...getNameAndSection(table, rowIndex),
+  }));
   const isSame = (a: { name: string; section: string }, b: { name: string; section: string }) =>
     a.name !== '' &&
     isSameName(a.name, b.name) &&
     (a.section === '' || b.section === '' || isSameName(a.section, b.section));
-  return theirs.flatMap((their) => {
-    const [our, ...more] = ours.filter((one) => isSame(one, their));
-    const isAlone =
-      our && more.length === 0 && theirs.filter((one) => isSame(our, one)).length === 1;
-    return isAlone ? [[their.place, our.row] as const] : [];
+  return tableRows.flatMap((tableRow) => {
+    const [learner, ...others] = learners.filter((candidate) => isSame(candidate, tableRow));
+    const isUnique =
+      learner &&
+      others.length === 0 &&
+      tableRows.filter((candidate) => isSame(learner, candidate)).length === 1;
+    return isUnique ? [[tableRow.place, learner.row] as const] : [];
   });
 }
 
-/** An id can be the same by accident, such as a number of another system's. */
-function isNamedOtherwise({ learner }: GradebookRow, table: Table, place: number): boolean {
-  const { name } = nameAndSection(table, place);
+/**
+ * Returns whether the row has someone else's name. Ids can match by coincidence, for example across
+ * systems.
+ */
+function hasDifferentName({ learner }: GradebookRow, table: Table, rowIndex: number): boolean {
+  const { name } = getNameAndSection(table, rowIndex);
   return learner.name !== learner.id && !couldBeSamePerson(name, learner.name);
 }
 
-function nameAndSection({ header, rows }: Table, place: number) {
+function getNameAndSection({ header, rows }: Table, rowIndex: number) {
   const cell = (kind: ColumnKind) =>
-    rows[place]!.cells[header.findIndex((name) => kindOfColumn(name) === kind)] ?? '';
+    rows[rowIndex]!.cells[header.findIndex((name) => kindOfColumn(name) === kind)] ?? '';
   const name = cell('name') || `${cell('firstName')} ${cell('lastName')}`;
-  return { name: plainName(name), section: cell('section') };
+  return { name: toFirstLast(name), section: cell('section') };
 }
 
-/** `Lee, Ann` is Ann Lee. */
-function plainName(name: string): string {
-  const [last, first, ...more] = name.split(',').map((part) => part.trim());
-  return first && more.length === 0 ? `${first} ${last}` : name;
+/** Converts `Lee, Ann` to `Ann Lee`. */
+function toFirstLast(name: string): string {
+  const [last, first, ...others] = name.split(',').map((part) => part.trim());
+  return first && others.length === 0 ? `${first} ${last}` : name;
 }
 
-function nobodyFound(
-  class_: readonly NamedRow[],
+function noMatchError(
+  namedRows: readonly NamedRow[],
   { path, header, rows }: Table,
-  places: readonly number[],
+  rowIndexes: readonly number[],
 ): ClassInputError {
-  const first = rows[places[0] ?? -1];
+  const first = rows[rowIndexes[0] ?? -1];
   const column = header.findIndex((name) => identities.includes(kindOfColumn(name)!));
-  const theirs = first ? `, whose first student is "${first.cells[Math.max(0, column)]}"` : '';
-  const ours = class_[0] ? ` The first student in the class is "${class_[0].row.learner.id}".` : '';
+  const tableExample = first
+    ? `, whose first student is "${first.cells[Math.max(0, column)]}"`
+    : '';
+  const classExample = namedRows[0]
+    ? ` The first student in the class is "${namedRows[0].row.learner.id}".`
+    : '';
   return new ClassInputError(
-    `No student from this class appears in ${path}${theirs}.${ours}`,
+    `No student from this class appears in ${path}${tableExample}.${classExample}`,
     'Is this export from the same course? If so, add a "login" or "number" column to the roster with the identifiers that the file uses, then run class grade again.',
   );
 }

@@ -1,10 +1,10 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { fillMoodle, moodleImport } from './moodle.ts';
-import { madeFile, madeGrades } from './testing/made-grades.ts';
+import { exportMoodleCsv, fillMoodle } from './moodle.ts';
+import { createFakeGradebook, createFakeTableFile } from './testing/made-grades.ts';
 import { importIntoMoodle } from './testing/moodle-import.ts';
 
-const class_ = [
+const defaultLearners = [
   { id: 'ann@x.org', percent: 75 },
   { id: 'ben@x.org', percent: null },
 ];
@@ -29,11 +29,11 @@ const worksheet = [
   '"Participant 7","Ann Lee",ann@x.org,"Submitted for grading",,100.00,Yes,-,',
   '"Participant 8","Ben Lee",ben@x.org,"Submitted for grading",40.00,100.00,Yes,-,"Well done"',
 ].join('\n');
-const fill = (text: string, learners = class_) =>
-  fillMoodle(madeGrades(learners), madeFile(learners, text));
+const fill = (text: string, learners = defaultLearners) =>
+  fillMoodle(createFakeGradebook(learners), createFakeTableFile(learners, text));
 
-describe('a grading worksheet of Moodle', () => {
-  it("gets grades on Moodle's scale and comments; what is not graded stays", () => {
+describe('fillMoodle', () => {
+  it("writes comments and grades on Moodle's scale, and leaves ungraded rows unchanged", () => {
     const { data, complete } = fill(worksheet);
     expect(importIntoMoodle(data, english, 100)).toEqual({
       7: { grade: 75, comment: 'Watch: 7.5 of 10 (not passed)' },
@@ -43,7 +43,7 @@ describe('a grading worksheet of Moodle', () => {
     expect(Buffer.from(data).toString().split('\n')[2]).toBe(worksheet.split('\n')[2]);
   });
 
-  it('may be in another language, with its numbers', () => {
+  it('handles another language and its number format', () => {
     const text = [
       'ID,"Vollständiger Name",E-Mail-Adresse,Status,Bewertung,Bestwertung,"Bewertung kann geändert werden","Zuletzt geändert (Bewertung)","Feedback als Kommentar"',
       'Teilnehmer/in4711,"Ann Lee",,,,"5,00",Ja,-,',
@@ -52,7 +52,7 @@ describe('a grading worksheet of Moodle', () => {
     expect(importIntoMoodle(data, german, 5)).toMatchObject({ 4711: { grade: 3.75 } });
   });
 
-  it('keeps comments of the teacher, and renews its own', () => {
+  it("keeps the teacher's comments and replaces generated ones", () => {
     const graded = [{ id: 'ben@x.org', percent: 100 }];
     const kept = fill(worksheet, graded);
     expect(importIntoMoodle(kept.data, english, 100)[8]).toEqual({
@@ -68,16 +68,24 @@ describe('a grading worksheet of Moodle', () => {
   });
 
   it.each([
-    ['something else', 'a,b\n1,2', /not an offline grading worksheet/],
-    ['grades in words', worksheet.replace('Maximum Grade', 'Scale'), /graded on a scale of words/],
-    ['another class', worksheet.replaceAll('x.org', 'y.org'), /No student from this class/],
-  ])('is refused: %s', (_, text, message) => {
+    ["a file that isn't a worksheet", 'a,b\n1,2', /not an offline grading worksheet/],
+    [
+      'a non-numeric scale',
+      worksheet.replace('Maximum Grade', 'Scale'),
+      /graded on a scale of words/,
+    ],
+    [
+      "another class's worksheet",
+      worksheet.replaceAll('x.org', 'y.org'),
+      /No student from this class/,
+    ],
+  ])('rejects %s', (_, text, message) => {
     expect(() => fill(text)).toThrow(message);
   });
 });
 
-it("a file for Moodle's grade import leaves out who has no grade", () => {
-  const { data, complete } = moodleImport(madeGrades(class_));
+it("the CSV for Moodle's grade import leaves out ungraded students", () => {
+  const { data, complete } = exportMoodleCsv(createFakeGradebook(defaultLearners));
   const rows: string[][] = parse(data as string);
   expect(rows.map(([id, , , total]) => [id, total])).toEqual([
     ['ID number', 'Week 1'],

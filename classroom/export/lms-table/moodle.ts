@@ -11,43 +11,52 @@ import { createExportResult, type ExportResult } from '../export-result.ts';
 import { formatCsv } from '../format-csv.ts';
 import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
-import type { FilledFile } from './filled-file.ts';
+import type { TableFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
 
 /**
- * Moodle's offline grading worksheet, in any language, with grades on Moodle's scale and comments. Every other byte stays as it was.
- * What Moodle reads of it is settled by its mod/assign/feedback/offline/importgradeslib.php. Throws ClassInputError for other files.
+ * Fills a Moodle offline grading worksheet, in any language, with comments and with grades on
+ * Moodle's scale. Every other byte is preserved. Throws ClassInputError for any other file.
+ * Upstream: mod/assign/feedback/offline/importgradeslib.php.
  */
 export function fillMoodle(
   gradebook: Gradebook,
-  file: FilledFile,
+  file: TableFile,
   lineNotes?: LineNotes,
 ): ExportResult {
   const table = readTable(file.bytes, file.path, countColumnNames);
   const columns = findColumns(table);
-  const named = gradebook.rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
+  const named = gradebook.rows.map((row) => ({ row, names: file.getNames(row.learner) }));
   const match = matchLearners(named, table, [...table.rows.keys()]);
-  const comma = hasDecimalCommas(table.rows.map(({ cells }) => cells[columns.highest]!));
+  const usesDecimalComma = hasDecimalCommas(table.rows.map(({ cells }) => cells[columns.highest]!));
   const ungraded: GradebookRow[] = [];
   const excused: string[] = [];
-  const ownComments: string[] = [];
-  const changes = [...match.learners].flatMap(([place, row]): CellChange[] => {
-    const { cells, line } = table.rows[place]!;
+  const keptCommentIds: string[] = [];
+  const changes = [...match.learners].flatMap(([rowIndex, row]): CellChange[] => {
+    const { cells, line } = table.rows[rowIndex]!;
     const outcome = getOutcome(row, file.zeros);
     if (outcome === 'ungraded') ungraded.push(row);
     if (outcome === 'excused') excused.push(row.learner.id);
     if (typeof outcome === 'string') return [];
-    const highest = readHighest(cells[columns.highest]!, `${file.path}, line ${line}`);
-    const scale = gradebook.of === 0 ? 1 : highest / gradebook.of;
-    const grade = { row: place, column: columns.grade, text: writeNumber(outcome * scale, comma) };
+    const maxGrade = parseMaxGrade(cells[columns.highest]!, `${file.path}, line ${line}`);
+    const scale = gradebook.of === 0 ? 1 : maxGrade / gradebook.of;
+    const grade = {
+      row: rowIndex,
+      column: columns.grade,
+      text: writeNumber(outcome * scale, usesDecimalComma),
+    };
     if (columns.comments < 0) return [grade];
     const comment = cells[columns.comments]!;
-    if (comment === '' || isFeedbackLine(comment))
+    if (comment === '' || isGeneratedComment(comment))
       return [
         grade,
-        { row: place, column: columns.comments, text: feedbackLine(gradebook, row, lineNotes) },
+        {
+          row: rowIndex,
+          column: columns.comments,
+          text: formatFeedbackComment(gradebook, row, lineNotes),
+        },
       ];
-    ownComments.push(row.learner.id);
+    keptCommentIds.push(row.learner.id);
     return [grade];
   });
   return createExportResult(changeCells(table, changes), ungraded, [
@@ -57,14 +66,17 @@ export function fillMoodle(
           `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${formatNameList(excused)}.`,
         ]
       : []),
-    ...(ownComments.length > 0
-      ? [`Your existing comments were kept for: ${formatNameList(ownComments)}.`]
+    ...(keptCommentIds.length > 0
+      ? [`Your existing comments were kept for: ${formatNameList(keptCommentIds)}.`]
       : []),
   ]);
 }
 
-/** For Moodle's grade import, which finds learners by ID number or e-mail address. Who is excused or not graded is left out. */
-export function moodleImport(
+/**
+ * Exports a CSV for Moodle's grade import, which matches students by ID number or email address.
+ * Excused and ungraded students are left out.
+ */
+export function exportMoodleCsv(
   gradebook: Gradebook,
   zeros?: boolean,
   lineNotes?: LineNotes,
@@ -76,7 +88,7 @@ export function moodleImport(
     const { id, email, name } = row.learner;
     return typeof outcome === 'string'
       ? []
-      : [[id, email, name, outcome, feedbackLine(gradebook, row, lineNotes)]];
+      : [[id, email, name, outcome, formatFeedbackComment(gradebook, row, lineNotes)]];
   });
   return createExportResult(formatCsv([header, ...lines]), ungraded);
 }
@@ -96,7 +108,7 @@ function findColumns({ header, path }: Table) {
   );
 }
 
-function readHighest(text: string, where: string): number {
+function parseMaxGrade(text: string, where: string): number {
   const points = parseNumber(text);
   if (points > 0) return points;
   throw new ClassInputError(
@@ -105,8 +117,15 @@ function readHighest(text: string, where: string): number {
   );
 }
 
-/** Moodle shows a comment as HTML. The points come last, because `isFeedbackLine` knows a comment of ours by its end. */
-function feedbackLine({ rules }: Gradebook, row: GradebookRow, lineNotes?: LineNotes): string {
+/**
+ * Formats a feedback comment as HTML. The points come last, because `isGeneratedComment` recognizes
+ * our comments by their ending.
+ */
+function formatFeedbackComment(
+  { rules }: Gradebook,
+  row: GradebookRow,
+  lineNotes?: LineNotes,
+): string {
   const points = row.cells
     .map((cell, index) => {
       const { title } = rules.exercises[index]!;
@@ -119,7 +138,7 @@ function feedbackLine({ rules }: Gradebook, row: GradebookRow, lineNotes?: LineN
     .join(' <br>');
 }
 
-/** A comment of an earlier export, which Moodle may have put into a paragraph. */
-function isFeedbackLine(text: string): boolean {
+/** Detects a comment from an earlier export, which Moodle may have wrapped in a paragraph. */
+function isGeneratedComment(text: string): boolean {
   return /^(?:<[^>]+>)?.+: [\d.]+ of [\d.]+ \([a-z ]+\)(?:<[^>]+>)?$/s.test(text);
 }

@@ -8,41 +8,46 @@ import { readTable, type Table } from '../../tables/table.ts';
 import { type CellAnnotation, type Sheet, toSheets } from '../../tables/workbook.ts';
 import { unpackWorkbook } from '../../tables/workbook-parts.ts';
 import { readWorksheets } from '../../tables/worksheets.ts';
-import type { FilledFile } from './filled-file.ts';
-import { listColumns } from './grade-column.ts';
+import type { TableFile } from './filled-file.ts';
+import { listMatchingColumns } from './grade-column.ts';
 import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 
-/** A text table or a sheet, into which grades can be written. Rows are given by their places. */
-export interface OpenTable {
+/** A text table or a workbook sheet that grades can be written to. Rows are identified by index. */
+export interface EditableTable {
   readonly table: Table;
-  /** The formulas that look empty in `table`, because the file has no results for them. */
+  /** The formulas that look empty in `table`, because the file has no cached results for them. */
   readonly uncalculated: readonly CellAnnotation[];
-  describe(place: number, column: number): CellFacts;
-  /** The whole file, with these grades in a column. */
+  describe(rowIndex: number, column: number): CellFacts;
+  /** Returns the whole file with these grades written to a column. */
   write(column: number, grades: ReadonlyMap<number, number>): Uint8Array;
 }
 
-/** Opens the file, and of a workbook the sheet that has the column `name`. Throws ClassInputError rather than guess. */
-export async function openTable(file: FilledFile, name: string): Promise<OpenTable> {
+/**
+ * Opens a table file. In a workbook, picks the sheet that has the column `name`. Throws
+ * ClassInputError rather than guess.
+ */
+export async function openTable(file: TableFile, name: string): Promise<EditableTable> {
   const { bytes, path } = file;
-  const countKnown = (cells: readonly string[]) => {
+  const scoreHeaderRow = (cells: readonly string[]) => {
     const filled = cells.filter(Boolean).length;
-    const hasColumn = filled > 1 && listColumns(cells, name).length > 0;
+    const hasColumn = filled > 1 && listMatchingColumns(cells, name).length > 0;
     // A title above the table has fewer cells than the header.
     return countColumnNames(cells) + (hasColumn ? 1 + filled / 100_000 : 0);
   };
   if (!isXlsx(bytes)) {
-    if (file.sheet === undefined) return openText(readTable(bytes, path, countKnown));
+    if (file.sheet === undefined) return openText(readTable(bytes, path, scoreHeaderRow));
     throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Remove --sheet.');
   }
-  const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, countKnown);
+  const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, scoreHeaderRow);
   const workbook = await unpackWorkbook(bytes, path);
   const worksheets = readWorksheets(workbook);
   const sheets = toSheets(workbook, worksheets);
-  // A sheet with the column beats one that only lists people. Between equals, a visible sheet beats a hidden one.
+  // Prefer a sheet that has the column over one that only lists people. In a tie, prefer a visible
+  // sheet.
   const rank = (sheet: Sheet) => {
     const { header } = read(sheet);
-    const fit = listColumns(header, name).length > 0 ? 2 : Math.min(1, countColumnNames(header));
+    const fit =
+      listMatchingColumns(header, name).length > 0 ? 2 : Math.min(1, countColumnNames(header));
     return fit - (sheet.isHidden ? 0.5 : 0);
   };
   const sheet = explainUncalculated(sheets.flatMap(listUncalculated), () =>
@@ -55,61 +60,69 @@ export async function openTable(file: FilledFile, name: string): Promise<OpenTab
 /** Returns the sheet that `--sheet` names, or else the one with the highest rank. */
 function chooseSheet(
   sheets: readonly Sheet[],
-  { path, sheet }: FilledFile,
+  { path, sheet }: TableFile,
   rank: (sheet: Sheet) => number,
 ): Sheet {
   const used = sheets.filter(({ text }) => /[^",\s]/.test(text));
   if (used.length === 0) throw new ClassInputError(`${path} is empty.`, 'Add your students to it.');
-  const ranks = used.map((one) => (sheet === undefined ? rank(one) : 0));
-  const fits = used.filter(({ name }, index) =>
+  const ranks = used.map((candidate) => (sheet === undefined ? rank(candidate) : 0));
+  const matches = used.filter(({ name }, index) =>
     sheet === undefined ? ranks[index] === Math.max(...ranks) : name.trim() === sheet.trim(),
   );
-  if (fits.length === 1) return fits[0]!;
-  const names = (fits.length > 0 ? fits : used).map(({ name }) => `"${name}"`).join(', ');
+  if (matches.length === 1) return matches[0]!;
+  const names = (matches.length > 0 ? matches : used).map(({ name }) => `"${name}"`).join(', ');
   throw new ClassInputError(
-    fits.length > 0
+    matches.length > 0
       ? `${path} has several sheets that could take the grades.`
       : `${path} has no table on a sheet named "${sheet}".`,
     `Choose one with --sheet: ${names}.`,
   );
 }
 
-function openText(table: Table): OpenTable {
+function openText(table: Table): EditableTable {
   const texts = table.rows.flatMap(({ cells }) => cells.map((text) => text.replace(/ ?%$/, '')));
-  const hasPoints = texts.some((text) => /^\d+\.\d+$/.test(text));
-  // Spreadsheets put semicolons between cells where the comma is in numbers.
-  const comma = hasDecimalCommas(texts) || (!hasPoints && table.separator === ';');
-  const signOf = (column: number) =>
+  const hasDecimalPoints = texts.some((text) => /^\d+\.\d+$/.test(text));
+  // Spreadsheet programs separate cells with semicolons in locales that use a decimal comma.
+  const usesDecimalComma =
+    hasDecimalCommas(texts) || (!hasDecimalPoints && table.separator === ';');
+  const getPercentSuffix = (column: number) =>
     table.rows.map(({ cells }) => /\d( ?%)$/.exec(cells[column]!)?.[1]).find(Boolean) ?? '';
-  const signs = table.header.map((_, column) => signOf(column));
+  const percentSuffixes = table.header.map((_, column) => getPercentSuffix(column));
   return {
     table,
     uncalculated: [],
-    describe: (place, column) => ({
-      isFormula: table.rows[place]!.cells[column]!.startsWith('='),
+    describe: (rowIndex, column) => ({
+      isFormula: table.rows[rowIndex]!.cells[column]!.startsWith('='),
       isMerged: false,
-      isPercent: signs[column] !== '',
+      isPercent: percentSuffixes[column] !== '',
     }),
     write: (column, grades) =>
       changeCells(
         table,
         [...grades].map(([row, grade]) => {
-          return { row, column, text: writeNumber(grade, comma) + signs[column] };
+          return {
+            row,
+            column,
+            text: writeNumber(grade, usesDecimalComma) + percentSuffixes[column],
+          };
         }),
       ),
   };
 }
 
-function openSheet(table: Table, editor: SheetEditor): Omit<OpenTable, 'uncalculated'> {
-  const lineOf = (place: number) => table.rows[place]!.line;
-  const describe = (place: number, column: number) => editor.describe(lineOf(place), column + 1);
+function openSheet(table: Table, editor: SheetEditor): Omit<EditableTable, 'uncalculated'> {
+  const getLine = (rowIndex: number) => table.rows[rowIndex]!.line;
+  const describe = (rowIndex: number, column: number) =>
+    editor.describe(getLine(rowIndex), column + 1);
   return {
     table,
     describe,
     write: (column, grades) => {
-      const numbers = [...grades].map(([place, grade]): [number, number] => {
-        const stored = describe(place, column).isPercent ? Math.round(grade * 100) / 10_000 : grade;
-        return [lineOf(place), stored];
+      const numbers = [...grades].map(([rowIndex, grade]): [number, number] => {
+        const stored = describe(rowIndex, column).isPercent
+          ? Math.round(grade * 100) / 10_000
+          : grade;
+        return [getLine(rowIndex), stored];
       });
       return editor.write(column + 1, new Map(numbers));
     },

@@ -2,11 +2,15 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { formatNameList } from '../../pages/format-name-list.ts';
 import { type CellAnnotation, calculateAdvice, type Sheet } from '../../tables/workbook.ts';
 
+/** Lists the formula cells that have no cached result. */
 export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {
   return annotations.filter(({ kind }) => kind === 'uncalculated');
 }
 
-/** Runs `search`. If it fails, the error also names the formulas without results that may hide what it was looking for. */
+/**
+ * Runs `search`. If it fails, extends the error with the uncalculated formulas that may be hiding
+ * what it was looking for.
+ */
 export function explainUncalculated<T>(cells: readonly CellAnnotation[], search: () => T): T {
   try {
     return search();

@@ -1,9 +1,11 @@
 import { parse } from 'csv-parse/sync';
 
-/** What Canvas would store: by assignment, the score of each learner, by Canvas' own ID. */
+/**
+ * The result of a simulated Canvas import. `scores` is keyed by assignment, then by Canvas user ID.
+ */
 export interface CanvasImport {
   readonly scores: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Points of assignments that Canvas makes anew. */
+  /** The maximum points of the assignments that Canvas would create. */
   readonly newAssignments: Readonly<Record<string, string>>;
 }
 
@@ -11,7 +13,10 @@ const studentColumns =
   /^(?:Student|LastName|FirstName|ID|SIS User ID|SIS Login ID|Integration ID|Root Account|Section)$/;
 const computed = /(?:Current|Final|Override) (?:Score|Points|Grade)/;
 
-/** Reads a gradebook by the rules of Canvas' lib/gradebook_importer.rb. Throws where Canvas refuses it. */
+/**
+ * Simulates a Canvas gradebook import. Throws if Canvas would reject the file.
+ * Upstream: lib/gradebook_importer.rb.
+ */
 export function importIntoCanvas(data: string | Uint8Array): CanvasImport {
   const text = Buffer.from(data).toString('utf8');
   const rows: string[][] = parse(text, {
@@ -20,9 +25,10 @@ export function importIntoCanvas(data: string | Uint8Array): CanvasImport {
     skip_records_with_empty_values: true,
   });
   const [header, ...lines] = rows as [string[], ...string[][]];
-  const names = header[0] === 'LastName' && header[1] === 'FirstName' ? 2 : 1;
+  const nameColumnCount = header[0] === 'LastName' && header[1] === 'FirstName' ? 2 : 1;
   const isHeader =
-    header[0]!.includes(names === 2 ? 'LastName' : 'Student') && header[names] === 'ID';
+    header[0]!.includes(nameColumnCount === 2 ? 'LastName' : 'Student') &&
+    header[nameColumnCount] === 'ID';
   if (!isHeader || !header.includes('Section')) throw new Error('Invalid header row');
   const assignments = header.filter((name) => !studentColumns.test(name) && !computed.test(name));
   const points = lines.find(([first]) => first!.includes('Points Possible'));
@@ -30,21 +36,21 @@ export function importIntoCanvas(data: string | Uint8Array): CanvasImport {
     (line) =>
       line !== points && !line.every((cell) => /^\s*(?:muted|manual posting.*)?\s*$/i.test(cell)),
   );
-  const scoresOf = (name: string) =>
-    students.map((line) => [line[names], plainNumber(line[header.indexOf(name)]!)]);
+  const listScores = (name: string) =>
+    students.map((line) => [line[nameColumnCount], normalizeNumber(line[header.indexOf(name)]!)]);
   return {
     scores: Object.fromEntries(
-      assignments.map((name) => [name, Object.fromEntries(scoresOf(name))]),
+      assignments.map((name) => [name, Object.fromEntries(listScores(name))]),
     ),
     newAssignments: Object.fromEntries(
       assignments
         .filter((name) => !/ \(\d+\)$/.test(name))
-        .map((name) => [name, plainNumber(points?.[header.indexOf(name)] ?? '')]),
+        .map((name) => [name, normalizeNumber(points?.[header.indexOf(name)] ?? '')]),
     ),
   };
 }
 
-/** The one that gives the first three lines the same number of fields, and more of them. */
+/** Picks the separator that splits the first three lines consistently, and into more fields. */
 function chooseSeparator(text: string): string {
   const lines = text.split(/\r?\n/).slice(0, 3).join('\n');
   const [semicolons, commas] = [';', ','].map((delimiter) => {
@@ -57,8 +63,8 @@ function chooseSeparator(text: string): string {
   return semicolons! > commas! ? ';' : ',';
 }
 
-/** Whatever stands between digits is taken for the decimal sign. */
-function plainNumber(cell: string): string {
+/** Normalizes a number, treating the last `.` or `,` as the decimal separator. */
+function normalizeNumber(cell: string): string {
   if (!/^-?[0-9.,]+%?$/.test(cell)) return cell.trim();
   const parts = cell.split(/[,.]/);
   const last = parts.pop()!;

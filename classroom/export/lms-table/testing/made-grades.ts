@@ -1,17 +1,19 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
 import { type Gradebook, gradebook } from '../../../gradebook/gradebook.ts';
 import type { JobSummary, StoredLearner } from '../../../store/read-rows.ts';
-import type { FilledFile } from '../filled-file.ts';
-import { readKnownNames, writeKnownNames } from '../known-names.ts';
+import type { TableFile } from '../filled-file.ts';
+import { parseKnownNames, serializeKnownNames } from '../known-names.ts';
 
-/** A learner of a made class: `percent` of the points, null when the work could not be graded. */
-export interface MadeLearner extends Partial<RosterLearner> {
+/**
+ * A student in a fake class. `percent` is their score, or null if their work couldn't be graded.
+ */
+export interface FakeLearner extends Partial<RosterLearner> {
   readonly id: string;
   readonly percent: number | null;
 }
 
-/** The grades of a class with one exercise of 10 points in the assignment "Week 1". */
-export function madeGrades(learners: readonly MadeLearner[]): Gradebook {
+/** Creates a gradebook for the assignment "Week 1", which has one exercise worth 10 points. */
+export function createFakeGradebook(learners: readonly FakeLearner[]): Gradebook {
   const rules = {
     title: 'Week 1',
     exercises: [{ id: 'etcd/watch', title: 'Watch', points: 10 }],
@@ -19,32 +21,32 @@ export function madeGrades(learners: readonly MadeLearner[]): Gradebook {
     late: null,
     feedback: 'class' as const,
   };
-  const made = gradebook(rules, {
-    learners: learners.map(storedLearner),
+  const grades = gradebook(rules, {
+    learners: learners.map(toStoredLearner),
     works: learners.map(({ id }) => {
       return { learner: id, exercise: 'etcd/watch', job: id, missing: null };
     }),
-    jobs: learners.map(jobOf),
+    jobs: learners.map(toJobSummary),
     overrides: [],
   });
-  const rows = made.rows.map((row, index) => {
+  const rows = grades.rows.map((row, index) => {
     return { ...row, excused: learners[index]!.excused ?? false };
   });
-  return { ...made, rows };
+  return { ...grades, rows };
 }
 
-/** A file to be filled in for such a class. */
-export function madeFile(
-  learners: readonly MadeLearner[],
+/** Creates a table file to fill in for a fake class. */
+export function createFakeTableFile(
+  learners: readonly FakeLearner[],
   text: string | Uint8Array,
-  options: Partial<FilledFile> = {},
-): FilledFile {
-  const known = writeKnownNames(learners as unknown as readonly RosterLearner[]);
+  options: Partial<TableFile> = {},
+): TableFile {
+  const namesJson = serializeKnownNames(learners as unknown as readonly RosterLearner[]);
   const bytes = typeof text === 'string' ? Buffer.from(text) : text;
-  return { bytes, path: 'g.csv', namesOf: readKnownNames(known), ...options };
+  return { bytes, path: 'g.csv', getNames: parseKnownNames(namesJson), ...options };
 }
 
-function storedLearner({ id, name, excused }: MadeLearner): StoredLearner {
+function toStoredLearner({ id, name, excused }: FakeLearner): StoredLearner {
   return {
     id,
     name: name ?? id,
@@ -62,7 +64,7 @@ function storedLearner({ id, name, excused }: MadeLearner): StoredLearner {
   };
 }
 
-function jobOf({ id, percent }: MadeLearner): JobSummary {
+function toJobSummary({ id, percent }: FakeLearner): JobSummary {
   return {
     id,
     exercise: 'etcd/watch',

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 
-/** The words of one of Moodle's languages that its import looks for. */
-export interface MoodleWords {
+/** The localized strings that Moodle's import looks for. */
+export interface MoodleStrings {
   readonly identifier: string;
   readonly participant: string;
   readonly grade: string;
@@ -10,39 +10,43 @@ export interface MoodleWords {
   readonly decimalSign: string;
 }
 
-/** What Moodle would store for a learner, by the number of the participant. */
+/** The grade and comment that Moodle would store for a participant. */
 export interface MoodleGrade {
   readonly grade: number | null;
   readonly comment: string;
 }
 
-/** Reads a worksheet by the rules of Moodle's mod/assign/feedback/offline. Throws where Moodle refuses it. */
+/**
+ * Simulates Moodle's worksheet import and returns the grades by participant number. Throws if
+ * Moodle would reject the file.
+ * Upstream: mod/assign/feedback/offline.
+ */
 export function importIntoMoodle(
   data: string | Uint8Array,
-  words: MoodleWords,
+  strings: MoodleStrings,
   maximum: number,
 ): Readonly<Record<string, MoodleGrade>> {
   const [header, ...lines] = parse(Buffer.from(data), { bom: true }) as [string[], ...string[][]];
-  const [id, grade, graded] = [words.identifier, words.grade, words.graded].map((name) =>
+  const [id, grade, graded] = [strings.identifier, strings.grade, strings.graded].map((name) =>
     header.indexOf(name),
   );
   if (Math.min(id!, grade!, graded!) < 0) throw new Error('invalidgradeimport');
-  const comments = header.indexOf(words.comments);
+  const comments = header.indexOf(strings.comments);
   return Object.fromEntries(
     lines.map((line) => {
-      const points = unformat(line[grade!]!, words.decimalSign);
-      const counts = points !== null && points >= 0 && points <= maximum;
+      const points = unformat(line[grade!]!, strings.decimalSign);
+      const isValid = points !== null && points >= 0 && points <= maximum;
       const comment = comments < 0 ? '' : line[comments]!;
       return [
-        line[id!]!.slice(words.participant.length),
-        { grade: counts ? points : null, comment },
+        line[id!]!.slice(strings.participant.length),
+        { grade: isValid ? points : null, comment },
       ];
     }),
   );
 }
 
-/** As PHP's `(float)` reads it: up to the first character that is no number's. */
+/** Parses a number like PHP's `(float)` cast, which stops at the first non-numeric character. */
 function unformat(text: string, decimalSign: string): number | null {
-  const plain = text.replaceAll(' ', '').replace(decimalSign, '.');
-  return plain === '' ? null : Number.parseFloat(plain) || 0;
+  const normalized = text.replaceAll(' ', '').replace(decimalSign, '.');
+  return normalized === '' ? null : Number.parseFloat(normalized) || 0;
 }
