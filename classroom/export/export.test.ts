@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { exportGradebookCsv } from './gradebook-csv.ts';
 import { exportGradebookJson } from './gradebook-json.ts';
 import { exportMoodleCsv } from './lms-table/moodle.ts';
-import { createFakeGradebook } from './lms-table/testing/made-grades.ts';
+import { createFakeGradebook } from './lms-table/testing/fake-gradebook.ts';
 
 const grades = createFakeGradebook([
   { id: 'ada', name: 'Ada, "L."', percent: 75 },

@@ -17,9 +17,9 @@ import { exportGradescope } from './gradescope.ts';
 import { listExerciseResults } from './list-exercise-results.ts';
 import { fillCanvas } from './lms-table/canvas.ts';
 import { fillTable } from './lms-table/fill-table.ts';
-import type { FillOptions, TableFile } from './lms-table/filled-file.ts';
 import { parseKnownNames } from './lms-table/known-names.ts';
 import { exportMoodleCsv, fillMoodle } from './lms-table/moodle.ts';
+import type { FillOptions, TableFile } from './lms-table/table-file.ts';
 import { readLineNotes } from './notes.ts';
 import { getExportedPoints, getOutcome } from './outcome.ts';
 

@@ -3,7 +3,7 @@ import { countNoun } from '../../text/words.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
-import type { FillOptions } from '../export/lms-table/filled-file.ts';
+import type { FillOptions } from '../export/lms-table/table-file.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { listBehind } from './behind.ts';
 import { exportTerm } from './export-term.ts';

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
-import { createFakeGradebook, type FakeLearner } from '../export/lms-table/testing/made-grades.ts';
+import {
+  createFakeGradebook,
+  type FakeLearner,
+} from '../export/lms-table/testing/fake-gradebook.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import { listBehind } from './behind.ts';
 import { exportTerm } from './export-term.ts';

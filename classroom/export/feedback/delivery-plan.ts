@@ -1,6 +1,6 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { Feedback } from '../../pages/feedback.ts';
-import type { TableFile } from '../lms-table/filled-file.ts';
+import type { TableFile } from '../lms-table/table-file.ts';
 import type { LineNotes } from '../notes.ts';
 import type { ArchiveFile } from './pack.ts';
 

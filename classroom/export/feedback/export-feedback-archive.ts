@@ -7,7 +7,7 @@ import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
 import type { ExportResult } from '../export-result.ts';
 import type { ArchiveFormat } from '../formats.ts';
-import type { TableFile } from '../lms-table/filled-file.ts';
+import type { TableFile } from '../lms-table/table-file.ts';
 import { readLineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { planCanvasFeedback } from './canvas.ts';

@@ -5,8 +5,8 @@ import { listNameVariants } from '../../matching/normalize.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
-import type { TableFile } from '../lms-table/filled-file.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';
+import type { TableFile } from '../lms-table/table-file.ts';
 import {
   type Delivery,
   type DeliveryPlan,

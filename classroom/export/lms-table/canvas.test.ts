@@ -6,7 +6,7 @@ import {
   createFakeGradebook,
   createFakeTableFile,
   type FakeLearner,
-} from './testing/made-grades.ts';
+} from './testing/fake-gradebook.ts';
 
 const ann = { id: 'alee', name: 'Ann Lee', percent: 75 };
 const fill = (

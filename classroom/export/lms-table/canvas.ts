@@ -13,8 +13,8 @@ import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome } from '../outcome.ts';
-import type { TableFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
+import type { TableFile } from './table-file.ts';
 
 /**
  * The column that receives the scores. `maxPoints` is its value in Canvas, or null for a new

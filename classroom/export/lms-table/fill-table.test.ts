@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { fillTable } from './fill-table.ts';
-import type { TableFile } from './filled-file.ts';
+import type { TableFile } from './table-file.ts';
 import {
   createFakeGradebook,
   createFakeTableFile,
   type FakeLearner,
-} from './testing/made-grades.ts';
+} from './testing/fake-gradebook.ts';
 
 const ann = { id: '00123', name: 'Ann Lee', logins: ['alee', 'ann@x.org'], percent: 75 };
 const ben = { id: '00124', name: 'Ben Ott', logins: ['bott'], percent: 100 };

@@ -14,7 +14,6 @@ import { createExportResult, type ExportResult } from '../export-result.ts';
 import type { LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
 import { fillCanvas } from './canvas.ts';
-import type { TableFile } from './filled-file.ts';
 import { findRows, type RowMatches } from './find-rows.ts';
 import {
   findGradeColumn,
@@ -25,6 +24,7 @@ import {
 } from './grade-column.ts';
 import { fillMoodle } from './moodle.ts';
 import { type EditableTable, openTable } from './open-table.ts';
+import type { TableFile } from './table-file.ts';
 import { explainUncalculated } from './uncalculated.ts';
 
 /** The reasons why a grade can't be written, each with its fix. */

@@ -9,7 +9,7 @@ import {
 } from '../../tables/testing/build-workbook.ts';
 import { readSheets } from '../../tables/workbook.ts';
 import { fillTable } from './fill-table.ts';
-import { createFakeGradebook, createFakeTableFile } from './testing/made-grades.ts';
+import { createFakeGradebook, createFakeTableFile } from './testing/fake-gradebook.ts';
 
 const header = textCell('B3', 'id') + textCell('C3', 'Week 1') + textCell('D3', 'Sum');
 

@@ -8,7 +8,7 @@ import { normalizeId } from '../../matching/normalize.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
 import { findColumn, identities, kindOfColumn } from '../../tables/column-kinds.ts';
 import type { Table } from '../../tables/table.ts';
-import type { TableFile } from './filled-file.ts';
+import type { TableFile } from './table-file.ts';
 
 /** The result of matching a class to a table's rows. Rows are identified by index. */
 export interface RowMatches {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fillCanvas } from './canvas.ts';
 import { listMatchingColumns } from './grade-column.ts';
-import { createFakeGradebook, createFakeTableFile } from './testing/made-grades.ts';
+import { createFakeGradebook, createFakeTableFile } from './testing/fake-gradebook.ts';
 
 const longTitle = 'Week 5: Where a Pod fits';
 

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { exportMoodleCsv, fillMoodle } from './moodle.ts';
-import { createFakeGradebook, createFakeTableFile } from './testing/made-grades.ts';
+import { createFakeGradebook, createFakeTableFile } from './testing/fake-gradebook.ts';
 import { importIntoMoodle } from './testing/moodle-import.ts';
 
 const defaultLearners = [

@@ -11,8 +11,8 @@ import { createExportResult, type ExportResult } from '../export-result.ts';
 import { formatCsv } from '../format-csv.ts';
 import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
 import { getOutcome } from '../outcome.ts';
-import type { TableFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
+import type { TableFile } from './table-file.ts';
 
 /**
  * Fills a Moodle offline grading worksheet, in any language, with comments and with grades on

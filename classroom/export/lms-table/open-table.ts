@@ -8,8 +8,8 @@ import { readTable, type Table } from '../../tables/table.ts';
 import { type CellAnnotation, type Sheet, toSheets } from '../../tables/workbook.ts';
 import { unpackWorkbook } from '../../tables/workbook-parts.ts';
 import { readWorksheets } from '../../tables/worksheets.ts';
-import type { TableFile } from './filled-file.ts';
 import { listMatchingColumns } from './grade-column.ts';
+import type { TableFile } from './table-file.ts';
 import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 
 /** A text table or a workbook sheet that grades can be written to. Rows are identified by index. */

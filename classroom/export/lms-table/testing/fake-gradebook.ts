@@ -1,8 +1,8 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
 import { type Gradebook, gradebook } from '../../../gradebook/gradebook.ts';
 import type { JobSummary, StoredLearner } from '../../../store/read-rows.ts';
-import type { TableFile } from '../filled-file.ts';
 import { parseKnownNames, serializeKnownNames } from '../known-names.ts';
+import type { TableFile } from '../table-file.ts';
 
 /**
  * A student in a fake class. `percent` is their score, or null if their work couldn't be graded.
