@@ -92,7 +92,7 @@ it('below a question nothing takes a click', async () => {
   openExercise();
   stage.press('tab', 'R');
   expect(await click('▾ ✗')).toContain('expected');
-  expect(front()).toMatchObject({ confirming: true });
+  expect(front()).toMatchObject({ isConfirmingReset: true });
 });
 
 it('the wheel scrolls the pane under the pointer by three lines', async () => {

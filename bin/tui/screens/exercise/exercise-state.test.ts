@@ -35,7 +35,7 @@ it('expands and selects the first failure', () => {
   const { folds } = stateAfter(verdict());
   expect(folds).toEqual({
     selected: 'Ranges > the end of a range is not part of it',
-    unfolded: ['group Ranges', 'Ranges > the end of a range is not part of it'],
+    expanded: ['group Ranges', 'Ranges > the end of a range is not part of it'],
     top: 0,
   });
 });
@@ -63,7 +63,7 @@ it("only marks a grading as slow while it's still running", () => {
 it('keeps the previous verdict after an internal error, and clears the error on the next verdict', () => {
   const internalError = dispatch({ type: 'grading-failed', exercise, error: 'no box' });
   expect(stateAfter(verdict(), internalError)).toMatchObject({
-    trouble: 'no box',
+    error: 'no box',
     record: failedRecord,
   });
   expect(stateAfter(verdict(), internalError, verdict()).error).toBeNull();
@@ -76,7 +76,7 @@ it('expands the first failure after each save, and keeps other entries expanded 
   const first = 'Ranges > the end of a range is not part of it';
   expect(verdict()(state).folds).toMatchObject({
     selected: first,
-    unfolded: ['group Ranges', first, id],
+    expanded: ['group Ranges', first, id],
   });
   expect(verdict(passedRecord)(state).folds.expanded).toEqual([]);
 });

@@ -30,11 +30,11 @@ it("keeps the warm-up's preview in sync with the last grading", async () => {
   await app.lastFrame();
   expect(await app.lastFrame()).toContain(previewText);
   save(warmUp);
-  expect(app.session.current().screens.at(-1)).toMatchObject({ picture: { isOld: true } });
+  expect(app.session.current().screens.at(-1)).toMatchObject({ preview: { isStale: true } });
   await app.lastFrame();
   expect(await app.lastFrame()).toContain(previewText);
   save(warmUp, brokenRecord);
-  expect(app.session.current().screens.at(-1)).toMatchObject({ picture: null });
+  expect(app.session.current().screens.at(-1)).toMatchObject({ preview: null });
 });
 
 it("shows no preview when the file can't be simulated", async () => {
