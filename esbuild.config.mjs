@@ -1,10 +1,14 @@
-// Builds dist/: the command with its lazily loaded parts, the suite thread, the box's program, the answer keys, the kit's types.
+// Builds dist/: the CLI and its lazily loaded chunks, the suite thread, the sandbox program, the
+// answer keys and the kit's types.
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';
 import { findClusterParts } from './scripts/find-cluster-parts.mjs';
 import { writeLicenses } from './scripts/licenses.mjs';
 
-/** Yoga would ask fetch for its own bytes: that loads Node's HTTP client, a tenth of the wait for the first picture. Without it, it decodes them. */
+/**
+ * Yoga fetches its own embedded WASM, which loads Node's HTTP client and costs a tenth of the time
+ * to first frame. Without `fetch`, it decodes the bytes directly.
+ */
 const yogaWithoutFetch = {
   name: 'yoga without fetch',
   setup: ({ onLoad }) =>
@@ -13,7 +17,10 @@ const yogaWithoutFetch = {
     })),
 };
 
-/** Many people set DEV=true for programs of their own. Ink would take it for a wish to develop with React's tools, which do not ship. */
+/**
+ * Many users set DEV=true for their own programs. Ink would then try to load React DevTools, which
+ * we don't ship.
+ */
 const inkWithoutDev = {
   name: 'ink without DEV',
   setup: ({ onLoad }) =>
@@ -22,13 +29,16 @@ const inkWithoutDev = {
     })),
 };
 
-/** What runs in a thread of its own in a box that lets debuggers in. The box can read no file but its own. */
-const relayProgram = {
+/**
+ * Inlines the debugger relay, which runs in its own thread inside a debuggable sandbox. The sandbox
+ * can't read any file except its own bundle.
+ */
+const inlineRelayProgram = {
   name: 'relay program',
   setup: ({ onLoad }) => {
     onLoad({ filter: /boundary[\\/]debug[\\/]relay-program\.ts$/ }, async () => {
       const { outputFiles } = await build({
-        ...shared,
+        ...sharedOptions,
         entryPoints: ['grader/boundary/debug/relay.ts'],
         format: 'cjs',
         write: false,
@@ -38,15 +48,18 @@ const relayProgram = {
   },
 };
 
-/** The box runs the text of the realm's program anew for each learner's file. */
-const realmProgram = {
+/**
+ * Inlines the realm's program as source text, because the sandbox evaluates it again for each
+ * learner file.
+ */
+const inlineRealmProgram = {
   name: 'realm program',
   setup: ({ onLoad }) => {
     onLoad({ filter: /boundary[\\/]realm[\\/]program\.ts$/ }, async () => {
       const { outputFiles } = await build({
-        ...shared,
+        ...sharedOptions,
         entryPoints: ['grader/boundary/realm/main.ts'],
-        alias: { ...shared.alias, 'node:crypto': './grader/boundary/realm/crypto.ts' },
+        alias: { ...sharedOptions.alias, 'node:crypto': './grader/boundary/realm/crypto.ts' },
         platform: 'neutral',
         format: 'iife',
         globalName: 'realm',
@@ -59,7 +72,7 @@ const realmProgram = {
   },
 };
 
-const shared = {
+const sharedOptions = {
   bundle: true,
   metafile: true,
   platform: 'node',
@@ -82,7 +95,7 @@ const shared = {
 findClusterParts('.');
 rmSync('dist', { recursive: true, force: true });
 const programs = await build({
-  ...shared,
+  ...sharedOptions,
   entryPoints: {
     course: 'bin/course.ts',
     'suite-thread': 'grader/engine/thread/main.ts',
@@ -103,7 +116,7 @@ const programs = await build({
     '@stryker-mutator/instrumenter',
   ],
   jsx: 'automatic',
-  // CommonJS dependencies inside the bundle call require for node's own modules and ask for __filename.
+  // Bundled CommonJS dependencies need `require` for Node's built-in modules, and `__filename`.
   banner: {
     js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url),__filename=import.meta.filename;",
   },
@@ -112,18 +125,18 @@ const programs = await build({
 const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: {
       box: 'grader/boundary/sandbox.ts',
       'debug-box': 'grader/boundary/debug/sandbox.ts',
     },
-    plugins: [realmProgram, relayProgram],
+    plugins: [inlineRealmProgram, inlineRelayProgram],
     format: 'cjs',
     outdir: 'dist',
     outExtension: { '.js': '.cjs' },
   }),
   build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: { 'marking-page': 'classroom/marking/page/main.ts' },
     platform: 'browser',
     target: 'es2022',
@@ -131,7 +144,7 @@ const bundles = await Promise.all([
     outdir: 'dist',
   }),
   build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: { pod: 'cluster/runtime/shim/main.ts' },
     format: 'cjs',
     outdir: 'dist',

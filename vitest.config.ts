@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { sortTests, type TestFile } from './test/support/sort-tests.ts';
 
-const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
+const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
 const folders = [
   'bench',
@@ -20,27 +20,35 @@ const folders = [
   'text',
   'web',
 ];
-const unit = [
+const unitGlobs = [
   `{${folders}}/**/*.test.{ts,tsx}`,
   'test/*.test.ts',
   'test/{oracle,possible-input,support}/**/*.test.ts',
 ];
-const sorted = sortTests(pathOf('.'), [...folders, 'test/oracle']);
-const listTests = (kind: TestFile['kind'], isLone: boolean) =>
-  sorted.filter((each) => each.kind === kind && each.isLone === isLone).map(({ path }) => path);
-const [lone, integration, loneIntegration] = [
+const testFiles = sortTests(resolvePath('.'), [...folders, 'test/oracle']);
+const listTests = (kind: TestFile['kind'], isolated: boolean) =>
+  testFiles
+    .filter((each) => each.kind === kind && each.isLone === isolated)
+    .map(({ path }) => path);
+const [isolatedUnit, integration, isolatedIntegration] = [
   listTests('unit', true),
   listTests('integration', false),
   listTests('integration', true),
 ];
-/** They need a real etcd, but an answer key is one folder, which a school can replace. */
-const besideAnswerKeys = 'grader/answer-keys/*/*/etcd.test.ts';
-const site = 'test/e2e/site/*.test.ts';
-const noTests = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
+/**
+ * These tests need a real etcd. They live in the answer keys anyway, because each key is a single
+ * directory that a school can replace.
+ */
+const answerKeyEtcdTests = 'grader/answer-keys/*/*/etcd.test.ts';
+const siteTests = 'test/e2e/site/*.test.ts';
+const alwaysExcluded = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
-/** Vite lists the files that an import with a variable can mean. From the cache, this list would lack a new exercise or goal. */
-const listImportsAnew: Plugin = {
-  name: 'list-imports-anew',
+/**
+ * Disables the module cache for files with template-literal imports. Vite expands such an import
+ * into a list of files, and a cached list would miss a new exercise or goal.
+ */
+const skipCacheForDynamicImports: Plugin = {
+  name: 'skip-cache-for-dynamic-imports',
   configureVitest({ experimental_defineCacheKeyGenerator }) {
     experimental_defineCacheKeyGenerator(({ sourceCode }) =>
       /import\(\s*`/.test(sourceCode) ? false : undefined,
@@ -55,32 +63,35 @@ function defineProject(
 ): TestProjectInlineConfiguration {
   return {
     extends: true,
-    test: { name, include, exclude: [...noTests, ...exclude], isolate, globalSetup },
+    test: { name, include, exclude: [...alwaysExcluded, ...exclude], isolate, globalSetup },
   };
 }
 
-// The course's own tests; CONTRIBUTING.md has their tiers. The hidden suites have vitest.suites.config.ts.
+// The project's own tests. See CONTRIBUTING.md for the tiers, and vitest.suites.config.ts for the
+// hidden suites.
 export default defineConfig({
-  plugins: [listImportsAnew],
+  plugins: [skipCacheForDynamicImports],
   oxc: { jsx: { development: false } },
   resolve: {
     alias: [
-      { find: 'course/kit', replacement: pathOf('./exercises/kit/index.ts') },
-      { find: /^\..*\/built-file\.ts$/, replacement: pathOf('./test/support/fresh-build.ts') },
+      { find: 'course/kit', replacement: resolvePath('./exercises/kit/index.ts') },
+      { find: /^\..*\/built-file\.ts$/, replacement: resolvePath('./test/support/fresh-build.ts') },
     ],
   },
   test: {
-    // Many tests wait for programs, so two cores serve three of them.
+    // Many tests mostly wait on child processes, so two cores can keep up with three workers.
     maxWorkers: 3,
-    // A busy machine takes many times as long as an idle one; more than this means that a test hangs.
+    // Generous, because a busy machine is many times slower than an idle one. A test that takes
+    // longer has hung.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 30_000 } },
-    // The workspaces of tests keep their second copies in that folder. React runs as it is shipped.
+    // Test workspaces store their backup copies in XDG_DATA_HOME. React runs in production mode, as
+    // it does when shipped.
     env: {
       XDG_DATA_HOME: join(tmpdir(), `course-tests-${process.getuid?.()}`),
       NODE_ENV: 'production',
-      // No test depends on the developer's language.
+      // Keeps tests independent of the developer's locale.
       LANG: 'C.UTF-8',
       LANGUAGE: '',
       LC_ALL: '',
@@ -92,15 +103,15 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     tags: [{ name: 'nightly', description: 'One more case of a slow subject: npm run test:all' }],
     projects: [
-      defineProject('unit', unit, {
-        exclude: [...lone, ...integration, ...loneIntegration, besideAnswerKeys],
+      defineProject('unit', unitGlobs, {
+        exclude: [...isolatedUnit, ...integration, ...isolatedIntegration, answerKeyEtcdTests],
         isolate: false,
       }),
-      defineProject('unit-isolated', lone),
+      defineProject('unit-isolated', isolatedUnit),
       defineProject('integration', integration, { isolate: false }),
-      defineProject('integration-isolated', loneIntegration),
-      defineProject('e2e', ['test/e2e/**/*.test.ts', besideAnswerKeys], { exclude: [site] }),
-      defineProject('e2e-site', [site], { globalSetup: ['test/e2e/site/build-site.ts'] }),
+      defineProject('integration-isolated', isolatedIntegration),
+      defineProject('e2e', ['test/e2e/**/*.test.ts', answerKeyEtcdTests], { exclude: [siteTests] }),
+      defineProject('e2e-site', [siteTests], { globalSetup: ['test/e2e/site/build-site.ts'] }),
       defineProject('soak', ['test/soak/*.test.ts']),
     ],
   },

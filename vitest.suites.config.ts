@@ -4,9 +4,11 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { declaredTypes } from './grader/engine/declared/declared-types.ts';
 
-// The hidden suites under plain vitest, as an author runs them: npx vitest run --config vitest.suites.config.ts <part of a path>
-// $COURSE_SUBMISSION names what they test: a file, or a folder of files `<component>/<exercise>.ts`. By default the references,
-// and then test/possible-input/ also checks what the suites give them.
+// Runs the hidden suites under plain vitest, for exercise authors:
+// npx vitest run --config vitest.suites.config.ts <part of a path>
+// $COURSE_SUBMISSION selects the code under test: a file, or a directory of
+// `<component>/<exercise>.ts` files. It defaults to the reference solutions, in which case
+// test/possible-input/ also validates the input that the suites pass to them.
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const fixture = join(root, 'grader/engine/testing/fixture');
@@ -14,26 +16,32 @@ const submission = process.env.COURSE_SUBMISSION;
 
 const answerKeys = [root, fixture].map((course) => join(course, 'grader/answer-keys'));
 
-const narrowed = '\0narrowed:';
+const narrowedPrefix = '\0narrowed:';
 
-/** Leads `#exercise/...` to the submission, with its results narrowed as in the box, and `#reference/...` to the reference. */
-const graded: Plugin = {
+/**
+ * Resolves `#exercise/...` to the submission, with its results narrowed to their declared types as
+ * in the sandbox, and `#reference/...` to the reference solution.
+ */
+const gradedFilePlugin: Plugin = {
   name: 'graded-file',
   enforce: 'pre',
   resolveId(source) {
-    const [, what, id] = /^#(exercise|reference)\/(.+)$/.exec(source) ?? [];
+    const [, kind, id] = /^#(exercise|reference)\/(.+)$/.exec(source) ?? [];
     if (!id) return null;
-    return what === 'exercise' ? narrowed + id : reference(id);
+    return kind === 'exercise' ? narrowedPrefix + id : findReferenceFile(id);
   },
-  load: (name) => (name.startsWith(narrowed) ? narrowedCode(name.slice(narrowed.length)) : null),
+  load: (name) =>
+    name.startsWith(narrowedPrefix)
+      ? generateNarrowedModule(name.slice(narrowedPrefix.length))
+      : null,
 };
 
-function narrowedCode(id: string): string {
-  const path = submitted(id) ?? reference(id);
+function generateNarrowedModule(id: string): string {
+  const path = findSubmittedFile(id) ?? findReferenceFile(id);
   const file = JSON.stringify(path);
   const dirs = [root, fixture].map((course) => join(course, 'exercises', id));
   const types = declaredTypes({ dir: dirs.find((dir) => existsSync(dir)) ?? dirs[0]! });
-  const watched = submission ? [] : listFunctions(readFileSync(path!, 'utf8'));
+  const watched = submission ? [] : listExportedFunctions(readFileSync(path!, 'utf8'));
   const names = new Set([...Object.keys(types), ...watched]);
   return `
     import { narrowExports } from '/grader/boundary/declared/narrow-exports.ts';
@@ -43,24 +51,24 @@ function narrowedCode(id: string): string {
     export const { ${[...names]} } = narrowExports(${submission ? 'file' : 'watchInput(file)'}, ${JSON.stringify(types)});`;
 }
 
-function listFunctions(code: string): string[] {
+function listExportedFunctions(code: string): string[] {
   return code.match(/(?<=^export (?:async )?(?:function\*?|class) )\w+/gm) ?? [];
 }
 
-function submitted(id: string): string | null {
+function findSubmittedFile(id: string): string | null {
   if (!submission) return null;
   if (statSync(submission).isFile()) return submission;
   const path = join(submission, `${id}.ts`);
   return existsSync(path) ? path : null;
 }
 
-function reference(id: string): string | null {
+function findReferenceFile(id: string): string | null {
   const paths = answerKeys.map((folder) => join(folder, id, 'reference.ts'));
   return paths.find((path) => existsSync(path)) ?? null;
 }
 
 export default defineConfig({
-  plugins: [graded],
+  plugins: [gradedFilePlugin],
   resolve: {
     alias: {
       'course/kit': join(root, 'exercises/kit/index.ts'),
@@ -71,7 +79,8 @@ export default defineConfig({
   },
   test: {
     include: ['**/answer-keys/*/*/suite.test.ts'],
-    // The engine runs them all in one thread, too; and a process for each would take three times as long.
+    // The engine also runs all suites in one thread. A process per suite would take three times as
+    // long.
     isolate: false,
     setupFiles: [
       join(root, 'grader/engine/testing/fixed-seed.ts'),

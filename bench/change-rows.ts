@@ -2,34 +2,40 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
 import { writeSolutions } from './learner-files.ts';
-import { measureInTurn, median, runToEnd } from './measure.ts';
-import { findCounters } from './processor-time.ts';
-import { processorRow, type Row, skipRow } from './row.ts';
+import { measureInterleaved, median, runSync } from './measure.ts';
+import { findCpuMeters } from './processor-time.ts';
+import { createCpuRow, type Row, skipRow } from './row.ts';
 
-const sizes = [120, 1200];
-const turns = 3;
-/** Learners share so many different solutions: the first grading is not what is measured. */
-const solutions = 40;
+const classSizes = [120, 1200];
+const rounds = 3;
+/**
+ * The learners share this many distinct solutions, which keeps the initial grading short. It isn't
+ * part of the measurement.
+ */
+const distinctSolutions = 40;
 
-/** A saved comment, and a `class grade` with one new file, each beside a report that writes all pages. */
-export async function* changeRows(
+/**
+ * Measures incremental updates (saving a comment, and `class grade` with one new file) against a
+ * report that rewrites every page.
+ */
+export async function* benchIncrementalChanges(
   course: string,
   folder: string,
   exercises: readonly Exercise[],
 ): AsyncGenerator<Row> {
-  const [count] = findCounters();
-  if (!count) return yield* skipRow('changes', 'a control group (Linux, as root) or perf');
-  for (const size of sizes) {
+  const [measureCpu] = findCpuMeters();
+  if (!measureCpu) return yield* skipRow('changes', 'a control group (Linux, as root) or perf');
+  for (const size of classSizes) {
     const [dir, out] = [join(folder, `in-${size}`), join(folder, `out-${size}`)];
-    const command = (...words: string[]) => [course, 'class', ...words, '--out', out];
-    const measure = (...words: string[]) => count(process.execPath, command(...words));
+    const command = (...args: string[]) => [course, 'class', ...args, '--out', out];
+    const measure = (...args: string[]) => measureCpu(process.execPath, command(...args));
     writeClass(dir, exercises, size);
-    runToEnd(process.execPath, command('grade', dir));
-    let turn = 0;
-    const { comment, grade, report } = await measureInTurn(turns, {
-      comment: () => measure('comment', 'learner-1', exercises[0]!.id, '1', `Turn ${++turn}`),
+    runSync(process.execPath, command('grade', dir));
+    let round = 0;
+    const { comment, grade, report } = await measureInterleaved(rounds, {
+      comment: () => measure('comment', 'learner-1', exercises[0]!.id, '1', `Turn ${++round}`),
       grade: () => {
-        writeSolutions(join(dir, 'learner-0'), exercises.slice(0, 1), `turn ${turn}`);
+        writeSolutions(join(dir, 'learner-0'), exercises.slice(0, 1), `turn ${round}`);
         return measure('grade', dir);
       },
       report: () => {
@@ -38,14 +44,14 @@ export async function* changeRows(
       },
     });
     const peer = ['class report, all pages', median(report)] as const;
-    yield processorRow(`class comment, ${size} learners`, median(comment), ...peer);
-    yield processorRow(`class grade, one new file, ${size} learners`, median(grade), ...peer);
+    yield createCpuRow(`class comment, ${size} learners`, median(comment), ...peer);
+    yield createCpuRow(`class grade, one new file, ${size} learners`, median(grade), ...peer);
   }
 }
 
 function writeClass(dir: string, exercises: readonly Exercise[], size: number): void {
   for (let i = 0; i < size; i++)
-    writeSolutions(join(dir, `learner-${i}`), exercises, `solution ${i % solutions}`);
+    writeSolutions(join(dir, `learner-${i}`), exercises, `solution ${i % distinctSolutions}`);
   const assignment = { exercises: exercises.map(({ id }) => id) };
   writeFileSync(join(dir, 'assignment.json'), JSON.stringify(assignment));
 }

@@ -6,67 +6,69 @@ import { HttpsBackend } from '../cluster/client/https-backend.ts';
 import { courseRoot } from '../grader/index.ts';
 import { LivingWorkspace } from '../test/support/living-workspace.ts';
 import { countNoun } from '../text/words.ts';
-import { countPerSecond, median, runToEnd, timeInTurn, timeRuns } from './measure.ts';
+import { measureThroughput, median, runSync, timeInterleaved, timeRuns } from './measure.ts';
 import type { Row } from './row.ts';
-import { nowWaitFor } from './waiting.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-const pods = '/api/v1/namespaces/default/pods';
+const podsPath = '/api/v1/namespaces/default/pods';
 const podCount = 10;
-const lists = 1000;
+const listRequests = 1000;
 
 /**
- * The live cluster: how fast it answers, starts a Pod, and starts itself. The goal of a real one is a Pod in five seconds:
- * kubernetes/community, sig-scalability/slos/pod_startup_latency.md.
+ * Measures the live cluster's startup time, Pod startup latency and list throughput. A real
+ * cluster's SLO is five seconds per Pod.
+ * Upstream: kubernetes/community, sig-scalability/slos/pod_startup_latency.md.
  */
-export async function* clusterRows(): AsyncGenerator<Row> {
+export async function* benchCluster(): AsyncGenerator<Row> {
   const workspace = new LivingWorkspace();
   try {
-    const bare = await timeRuns(10, () => runToEnd(process.execPath, ['-e', '0']));
-    nowWaitFor('a cluster that starts and stops');
+    const bareNodeTimes = await timeRuns(10, () => runSync(process.execPath, ['-e', '0']));
+    reportWaitingFor('a cluster that starts and stops');
     const starts = await timeRuns(1, () => workspace.up());
     for (let run = 0; run < 4; run++) {
       await workspace.down();
       starts.push(...(await timeRuns(1, () => workspace.up())));
     }
-    yield besideBareNode('cluster up until it answers', starts, bare, 25);
-    yield await podRow(workspace);
-    yield* listRows(workspace);
+    yield compareWithBareNode('cluster up until it answers', starts, bareNodeTimes, 25);
+    yield await benchPodStartup(workspace);
+    yield* benchPodLists(workspace);
   } finally {
     await workspace.remove();
   }
 }
 
-/** From the request that creates a Pod to its status `Running`. */
-async function podRow(workspace: LivingWorkspace): Promise<Row> {
+/** Measures the time from a Pod's create request until its phase is `Running`. */
+async function benchPodStartup(workspace: LivingWorkspace): Promise<Row> {
   const { api } = workspace;
-  let made = 0;
-  const { ours, bare } = await timeInTurn(podCount - 1, {
+  let created = 0;
+  const { ours, bare } = await timeInterleaved(podCount - 1, {
     async ours() {
-      const name = `p${++made}`;
-      nowWaitFor('a Pod to be Running');
+      const name = `p${++created}`;
+      reportWaitingFor('a Pod to be Running');
       const spec = { containers: [{ name: 'web', image: 'web' }] };
-      await api.do('POST', pods, { metadata: { name }, spec });
-      while ((await api.do('GET', `${pods}/${name}`)).status.phase !== 'Running')
+      await api.do('POST', podsPath, { metadata: { name }, spec });
+      while ((await api.do('GET', `${podsPath}/${name}`)).status.phase !== 'Running')
         await new Promise((resolve) => setTimeout(resolve, 5));
     },
-    bare: () => runToEnd(process.execPath, ['-e', '0']),
+    bare: () => runSync(process.execPath, ['-e', '0']),
   });
-  return besideBareNode('from a Pod to Running', ours, bare, 10);
+  return compareWithBareNode('from a Pod to Running', ours, bare, 10);
 }
 
-async function* listRows(workspace: LivingWorkspace): AsyncGenerator<Row> {
-  nowWaitFor('lists of Pods');
-  const body = JSON.stringify(await workspace.api.do('GET', pods));
-  const plain = fork(join(courseRoot, 'bench', 'plain-server.mjs'));
-  plain.send({ certificates: workspace.certificates, body });
-  const [port] = await once(plain, 'message');
+async function* benchPodLists(workspace: LivingWorkspace): AsyncGenerator<Row> {
+  reportWaitingFor('lists of Pods');
+  const body = JSON.stringify(await workspace.api.do('GET', podsPath));
+  const plainServer = fork(join(courseRoot, 'bench', 'plain-server.mjs'));
+  plainServer.send({ certificates: workspace.certificates, body });
+  const [port] = await once(plainServer, 'message');
   const peer = new ClusterClient(new HttpsBackend(port, workspace.certificates));
   for (const [clients, target] of [
     [1, 0.15],
     [8, 0.15],
   ] as const) {
-    const rate = (api: ClusterClient) => countPerSecond(lists, clients, () => api.do('GET', pods));
-    await countPerSecond(lists / 10, clients, () => peer.do('GET', pods));
+    const rate = (api: ClusterClient) =>
+      measureThroughput(listRequests, clients, () => api.do('GET', podsPath));
+    await measureThroughput(listRequests / 10, clients, () => peer.do('GET', podsPath));
     const [ours, theirs] = [await rate(workspace.api), await rate(peer)];
     yield {
       name: `lists of ${podCount} Pods, ${countNoun(clients, 'client')}`,
@@ -79,23 +81,23 @@ async function* listRows(workspace: LivingWorkspace): AsyncGenerator<Row> {
     };
   }
   peer.backend.close();
-  plain.disconnect();
+  plainServer.disconnect();
 }
 
-function besideBareNode(
+function compareWithBareNode(
   name: string,
   ours: readonly number[],
   bare: readonly number[],
   target: number,
 ): Row {
-  const [own, theirs] = [median(ours), median(bare)];
+  const [ourMedian, theirs] = [median(ours), median(bare)];
   return {
     name,
-    ours: own,
+    ours: ourMedian,
     theirs,
     peer: 'node -e 0',
     unit: 'ms',
     target: `<= ${target}`,
-    met: own / theirs <= target,
+    met: ourMedian / theirs <= target,
   };
 }

@@ -1,19 +1,20 @@
 import { listDescendants } from '../grader/sandbox/process-tree.ts';
-import { ProcessGroup, signal } from './processor-time.ts';
+import { Cgroup, sendSignal } from './processor-time.ts';
 
-/** Ends the leader of a process group with all that it has started, also what has left the group. */
-export function endTree(leader: number): void {
-  // Stopped first: what is killed one after the other could start more meanwhile.
+/** Kills a process group's leader and all its descendants, including those that left the group. */
+export function killProcessTree(leader: number): void {
+  // Stop them all first. Otherwise a process could spawn new children while the others are being
+  // killed.
   const stopped = new Set<number>();
-  for (let found = [leader]; found.length > 0; found = findOthers(leader, stopped))
-    for (const id of found) {
-      signal(id, 'SIGSTOP');
-      stopped.add(id);
+  for (let pids = [leader]; pids.length > 0; pids = findNewDescendants(leader, stopped))
+    for (const pid of pids) {
+      sendSignal(pid, 'SIGSTOP');
+      stopped.add(pid);
     }
-  for (const id of [-leader, ...stopped]) signal(id, 'SIGKILL');
-  ProcessGroup.closeAllOf(leader);
+  for (const pid of [-leader, ...stopped]) sendSignal(pid, 'SIGKILL');
+  Cgroup.closeAllOf(leader);
 }
 
-function findOthers(leader: number, known: ReadonlySet<number>): number[] {
-  return listDescendants(leader).filter((id) => !known.has(id));
+function findNewDescendants(leader: number, known: ReadonlySet<number>): number[] {
+  return listDescendants(leader).filter((pid) => !known.has(pid));
 }

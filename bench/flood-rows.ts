@@ -7,17 +7,17 @@ import { courseRoot } from '../grader/index.ts';
 import { findClients, newest } from '../test/support/clients/find-clients.ts';
 import { createAccount, Flood } from '../test/support/flood.ts';
 import { LivingWorkspace } from '../test/support/living-workspace.ts';
-import { countPerSecond, median } from './measure.ts';
+import { measureThroughput, median } from './measure.ts';
 import type { Row } from './row.ts';
-import { nowWaitFor } from './waiting.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-const part = 'apiserver/flow-control';
-const firstCome = join(courseRoot, 'cluster', 'kubernetes', 'testing', 'first-come.ts');
-const configMaps = '/api/v1/namespaces/default/configmaps';
-const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
-const [objects, connections, seconds] = [3000, 1500, 75];
+const flowControlPart = 'apiserver/flow-control';
+const firstComeSource = join(courseRoot, 'cluster', 'kubernetes', 'testing', 'first-come.ts');
+const configMapsPath = '/api/v1/namespaces/default/configmaps';
+const leasesPath = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
+const [configMapCount, connections, floodSeconds] = [3000, 1500, 75];
 
-const figures = {
+const metrics = {
   admin: ["the admin's request in a flood, median", 'ms'],
   quiet: ["a quiet client's kubectl in a flood, median", 'ms'],
   longest: ["a quiet client's longest wait", 'ms'],
@@ -26,58 +26,64 @@ const figures = {
   lists: ['lists that the flood got', '/s'],
 } as const;
 
-type Figures = Record<keyof typeof figures, number>;
+type Metrics = Record<keyof typeof metrics, number>;
 
-/** A flood against the live cluster: with the reference of flow control, and with a first-come queue in its place. */
-export async function floodRows(): Promise<Row[]> {
-  const [ours, theirs] = [await measure([]), await measure([part])];
-  return Object.entries(figures).map(([key, [name, unit]]) => ({
+/**
+ * Floods the live cluster with list requests twice: once with the reference solution for flow
+ * control, and once with a first-come, first-served queue.
+ */
+export async function benchFlood(): Promise<Row[]> {
+  const [ours, theirs] = [await measureFlood([]), await measureFlood([flowControlPart])];
+  return Object.entries(metrics).map(([key, [name, unit]]) => ({
     name,
     unit,
-    ours: ours[key as keyof Figures],
-    theirs: theirs[key as keyof Figures],
+    ours: ours[key as keyof Metrics],
+    theirs: theirs[key as keyof Metrics],
     peer: 'a first-come queue',
   }));
 }
 
-async function measure(own: readonly string[]): Promise<Figures> {
+async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
   const workspace = new LivingWorkspace();
   let flood: Flood | undefined;
   try {
-    nowWaitFor('a cluster with many ConfigMaps');
-    cpSync(firstCome, join(workspace.root, `${part}.ts`));
-    await workspace.up(own);
+    reportWaitingFor('a cluster with many ConfigMaps');
+    cpSync(firstComeSource, join(workspace.root, `${flowControlPart}.ts`));
+    await workspace.up(learnerParts);
     const { api } = workspace;
     const object = { metadata: { generateName: 'c-' }, data: { text: 'x' } };
-    await countPerSecond(objects, 32, () => api.do('POST', configMaps, object));
-    const [loud, quiet] = [await createAccount(api, 'loud'), await createAccount(api, 'quiet')];
-    const getQuietly = await prepareKubectl(workspace, quiet);
-    nowWaitFor('the end of a flood');
-    flood = new Flood(workspace, { path: configMaps, token: loud, connections });
-    // The connections need a moment.
+    await measureThroughput(configMapCount, 32, () => api.do('POST', configMapsPath, object));
+    const [floodToken, quiet] = [
+      await createAccount(api, 'loud'),
+      await createAccount(api, 'quiet'),
+    ];
+    const quietGet = await prepareKubectl(workspace, quiet);
+    reportWaitingFor('the end of a flood');
+    flood = new Flood(workspace, { path: configMapsPath, token: floodToken, connections });
+    // Give the connections time to open.
     await sleep(5000);
-    const [before, end] = [flood.served, Date.now() + seconds * 1000];
-    const one = `${configMaps}/kube-root-ca.crt`;
-    const lost = new Set<string | undefined>();
+    const [servedBefore, end] = [flood.served, Date.now() + floodSeconds * 1000];
+    const configMapPath = `${configMapsPath}/kube-root-ca.crt`;
+    const notReadyNodes = new Set<string | undefined>();
     let [lease, nodes] = [0, 0];
-    const [admin, waits] = await Promise.all([
-      timeUntil(end, () => api.do('GET', one)),
-      timeUntil(end, getQuietly),
-      timeUntil(end, async () => {
-        for (const { spec } of (await api.get(leases)).items as Lease[])
+    const [admin, quietLatencies] = await Promise.all([
+      sampleLatencies(end, () => api.do('GET', configMapPath)),
+      sampleLatencies(end, quietGet),
+      sampleLatencies(end, async () => {
+        for (const { spec } of (await api.get(leasesPath)).items as Lease[])
           lease = Math.max(lease, (Date.now() - Date.parse(spec!.renewTime!)) / 1000);
         const { items } = await api.get<{ items: Node[] }>('/api/v1/nodes');
         nodes = items.length;
-        for (const node of items) if (!isReady(node)) lost.add(node.metadata?.name);
+        for (const node of items) if (!isReady(node)) notReadyNodes.add(node.metadata?.name);
       }),
     ]);
     return {
       admin: median(admin),
-      quiet: median(waits),
-      longest: Math.max(...waits),
+      quiet: median(quietLatencies),
+      longest: Math.max(...quietLatencies),
       lease,
-      ready: nodes - lost.size,
-      lists: (flood.served - before) / seconds,
+      ready: nodes - notReadyNodes.size,
+      lists: (flood.served - servedBefore) / floodSeconds,
     };
   } finally {
     flood?.stop();
@@ -85,7 +91,10 @@ async function measure(own: readonly string[]): Promise<Figures> {
   }
 }
 
-/** Gives a call of the real kubectl that gets one ConfigMap. It has run once, so it knows the kinds. */
+/**
+ * Returns a function that gets one ConfigMap with the real kubectl. Runs it once first to warm
+ * kubectl's discovery cache.
+ */
 async function prepareKubectl(
   { root, cluster, certificates }: LivingWorkspace,
   token: string,
@@ -105,15 +114,18 @@ async function prepareKubectl(
   return get;
 }
 
-/** Milliseconds of each call, with a second between them. One that is unanswered at the end counts only if it is the longest. */
-async function timeUntil(end: number, call: () => Promise<unknown>): Promise<number[]> {
+/**
+ * Repeats `call` until `end`, one second apart, and returns the latencies in milliseconds. A call
+ * still pending at the end counts only if it's the slowest.
+ */
+async function sampleLatencies(end: number, call: () => Promise<unknown>): Promise<number[]> {
   const times: number[] = [];
-  const over = sleep(end - Date.now(), 'over');
+  const deadline = sleep(end - Date.now(), 'over');
   while (Date.now() < end) {
     const start = Date.now();
-    const isOver = (await Promise.race([call(), over])) === 'over';
+    const timedOut = (await Promise.race([call(), deadline])) === 'over';
     const ms = Date.now() - start;
-    if (!isOver || ms > Math.max(...times)) times.push(ms);
+    if (!timedOut || ms > Math.max(...times)) times.push(ms);
     await sleep(1000);
   }
   return times;

@@ -3,80 +3,90 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
 import { writeSolutions } from './learner-files.ts';
-import { measureInTurn, median, runToEnd } from './measure.ts';
-import { judging, plainVitest, plainVitestTogether } from './plain-vitest.ts';
-import { findCounters } from './processor-time.ts';
-import { processorRow, type Row, skipRow } from './row.ts';
+import { measureInterleaved, median, runSync } from './measure.ts';
+import { parallelVitestArgs, plainVitestArgs, submissionEnv } from './plain-vitest.ts';
+import { findCpuMeters } from './processor-time.ts';
+import { createCpuRow, type Row, skipRow } from './row.ts';
 
-const workspaceTurns = 3;
-const exerciseTurns = 7;
-const counters = 'a control group (Linux, as root) or perf';
+const workspaceRounds = 3;
+const exerciseRounds = 7;
+const cpuMeterRequirement = 'a control group (Linux, as root) or perf';
 
-/** All exercises of a workspace, beside one run of the same suites. */
-export async function workspaceRows(
+/** Compares grading all exercises in a workspace with one vitest run of the same suites. */
+export async function benchWorkspaceGrading(
   course: string,
   folder: string,
   catalog: readonly Exercise[],
 ): Promise<Row[]> {
-  const [count] = findCounters();
-  if (!count) return skipRow('workspace', counters);
-  const workspace = prepare(course, folder, catalog);
-  const { ours, theirs } = await measureInTurn(workspaceTurns, {
-    ours: () => count(process.execPath, [course, 'grade', '--all', ...boxedIn(workspace)]),
-    theirs: () => count('npx', plainVitest('run'), judging(workspace)),
+  const [measureCpu] = findCpuMeters();
+  if (!measureCpu) return skipRow('workspace', cpuMeterRequirement);
+  const workspace = createSolvedWorkspace(course, folder, catalog);
+  const { ours, theirs } = await measureInterleaved(workspaceRounds, {
+    ours: () => measureCpu(process.execPath, [course, 'grade', '--all', ...sandboxArgs(workspace)]),
+    theirs: () => measureCpu('npx', plainVitestArgs('run'), submissionEnv(workspace)),
   });
   const name = `grade --all, ${catalog.length} exercises`;
-  return [processorRow(name, median(ours), 'npx vitest run', median(theirs))];
+  return [createCpuRow(name, median(ours), 'npx vitest run', median(theirs))];
 }
 
-/** One exercise, the course started anew each time, beside a run of its suite. */
-export async function coldRows(course: string, folder: string, exercise: Exercise): Promise<Row[]> {
-  const [count] = findCounters();
-  if (!count) return skipRow('cold', counters);
-  const workspace = prepare(course, folder, [exercise]);
-  const { ours, theirs } = await measureInTurn(exerciseTurns, {
-    ours: () => count(process.execPath, [course, 'grade', exercise.id, ...boxedIn(workspace)]),
-    theirs: () => count('npx', plainVitest('run', exercise), judging(workspace)),
+/** Compares grading one exercise from a cold start with a vitest run of its suite. */
+export async function benchColdGrading(
+  course: string,
+  folder: string,
+  exercise: Exercise,
+): Promise<Row[]> {
+  const [measureCpu] = findCpuMeters();
+  if (!measureCpu) return skipRow('cold', cpuMeterRequirement);
+  const workspace = createSolvedWorkspace(course, folder, [exercise]);
+  const { ours, theirs } = await measureInterleaved(exerciseRounds, {
+    ours: () =>
+      measureCpu(process.execPath, [course, 'grade', exercise.id, ...sandboxArgs(workspace)]),
+    theirs: () => measureCpu('npx', plainVitestArgs('run', exercise), submissionEnv(workspace)),
   });
-  return [processorRow('grade one, cold', median(ours), 'npx vitest run', median(theirs), 0.2)];
+  return [createCpuRow('grade one, cold', median(ours), 'npx vitest run', median(theirs), 0.2)];
 }
 
 /**
- * A class in which each learner has solved all exercises, beside a run of all suites for each of them. Both keep every processor
- * busy, because two programs on the threads of one core slow each other down. Of the peer some runs are measured, before and after.
+ * Compares grading a class whose learners solved every exercise with one vitest run of all suites
+ * per learner. Both sides keep every CPU busy, because processes on sibling hyperthreads slow each
+ * other down. The vitest figure is extrapolated from a few runs before and after ours.
  */
-export async function classRows(
+export async function benchClassGrading(
   course: string,
   folder: string,
   catalog: readonly Exercise[],
   learners: number,
 ): Promise<Row[]> {
-  const [count] = findCounters();
-  if (!count) return skipRow('class', counters);
+  const [measureCpu] = findCpuMeters();
+  if (!measureCpu) return skipRow('class', cpuMeterRequirement);
   const submissions = join(folder, 'in');
-  const learner = (i: number) => join(submissions, `learner-${i}`);
-  for (let i = 0; i < learners; i++) writeSolutions(learner(i), catalog, `learner ${i}`);
+  const learnerDir = (i: number) => join(submissions, `learner-${i}`);
+  for (let i = 0; i < learners; i++) writeSolutions(learnerDir(i), catalog, `learner ${i}`);
   const assignment = join(folder, 'assignment.json');
   writeFileSync(assignment, JSON.stringify({ exercises: catalog.map(({ id }) => id) }));
-  const together = Math.min(availableParallelism(), learners);
-  const judged = Array.from({ length: together }, (_, i) => learner(i));
-  const judge = () => count('sh', plainVitestTogether(judged)) / together;
-  const grade = ['class', 'grade', submissions, '--out', join(folder, 'out')];
+  const concurrency = Math.min(availableParallelism(), learners);
+  const sampledDirs = Array.from({ length: concurrency }, (_, i) => learnerDir(i));
+  const measureVitest = () => measureCpu('sh', parallelVitestArgs(sampledDirs)) / concurrency;
+  const gradeArgs = ['class', 'grade', submissions, '--out', join(folder, 'out')];
 
-  const before = judge();
-  const ours = count(process.execPath, [course, ...grade, '--assignment', assignment]);
-  const theirs = (learners * (before + judge())) / 2;
-  return [processorRow(`class grade, ${learners} learners`, ours, 'npx vitest run each', theirs)];
+  const before = measureVitest();
+  const ours = measureCpu(process.execPath, [course, ...gradeArgs, '--assignment', assignment]);
+  const theirs = (learners * (before + measureVitest())) / 2;
+  return [createCpuRow(`class grade, ${learners} learners`, ours, 'npx vitest run each', theirs)];
 }
 
-/** A workspace with these exercises solved. */
-function prepare(course: string, folder: string, exercises: readonly Exercise[]): string {
+/** Creates a workspace with these exercises solved and returns its path. */
+function createSolvedWorkspace(
+  course: string,
+  folder: string,
+  exercises: readonly Exercise[],
+): string {
   const workspace = join(folder, 'my-cluster');
-  runToEnd(process.execPath, [course, 'init', workspace]);
+  runSync(process.execPath, [course, 'init', workspace]);
   writeSolutions(workspace, exercises, 'bench');
   return workspace;
 }
 
-function boxedIn(workspace: string): string[] {
+function sandboxArgs(workspace: string): string[] {
   return ['--sandbox', 'required', '--workspace', workspace];
 }

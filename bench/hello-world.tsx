@@ -1,4 +1,4 @@
-// The smallest Ink program: what a first frame costs before anybody writes a line of their own.
+// The smallest possible Ink app, used as the baseline for the time to first frame.
 import { render, Text } from 'ink';
 
 render(<Text>hello world</Text>);

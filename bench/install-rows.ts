@@ -3,40 +3,40 @@ import { join } from 'node:path';
 import type { InstalledCourse } from './installed-course.ts';
 import type { Row } from './row.ts';
 
-const packagesAllowed = 40;
+const maxPackages = 40;
 
-/** What a learner downloads. */
-export async function installRows({ modules, root }: InstalledCourse): Promise<Row[]> {
-  const packages = packagesIn(modules);
+/** Measures the size and package count of a production install. */
+export async function benchInstall({ modules, root }: InstalledCourse): Promise<Row[]> {
+  const packages = countPackages(modules);
   return [
     {
       name: 'production install, size',
-      ours: bytesBelow(modules) / 1e6,
+      ours: getDirectorySize(modules) / 1e6,
       peer: 'the course alone',
-      theirs: bytesBelow(root) / 1e6,
+      theirs: getDirectorySize(root) / 1e6,
       unit: 'MB',
     },
     {
       name: 'production install, packages',
       ours: packages,
       peer: 'allowed',
-      theirs: packagesAllowed,
+      theirs: maxPackages,
       unit: '',
-      target: `<= ${packagesAllowed}`,
-      met: packages <= packagesAllowed,
+      target: `<= ${maxPackages}`,
+      met: packages <= maxPackages,
     },
   ];
 }
 
-function packagesIn(modules: string): number {
+function countPackages(modules: string): number {
   const lock = JSON.parse(readFileSync(join(modules, '.package-lock.json'), 'utf8'));
   return Object.keys(lock.packages).length;
 }
 
-function bytesBelow(folder: string): number {
+function getDirectorySize(folder: string): number {
   return readdirSync(folder, { withFileTypes: true }).reduce((sum, entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return sum + bytesBelow(path);
+    if (entry.isDirectory()) return sum + getDirectorySize(path);
     return sum + (entry.isFile() ? statSync(path).size : 0);
   }, 0);
 }

@@ -3,48 +3,54 @@ import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import { findOnPath } from '../grader/sandbox/host.ts';
 import { readPacked } from '../test/support/packed.ts';
-import { nowWaitFor } from './waiting.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-const quiet = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
+const npmFlags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
 
-/** The course as a learner has it: in a node_modules, with its dependencies beside it. */
+/** The course as installed on a learner's machine: in node_modules, next to its dependencies. */
 export interface InstalledCourse {
   readonly modules: string;
-  /** The package's own folder. */
+  /** The package's root directory. */
   readonly root: string;
   readonly program: string;
 }
 
-/** Packs the course and installs the tarball in a folder, without install scripts, unless it is there already. */
+/**
+ * Packs the course and installs the tarball into `folder` without running install scripts. Reuses
+ * an existing installation.
+ */
 export function installCourse(folder: string): InstalledCourse {
-  const course = courseIn(join(folder, 'node_modules'));
+  const course = locateCourse(join(folder, 'node_modules'));
   if (existsSync(course.program)) return course;
   mkdirSync(folder, { recursive: true });
-  const [tarball] = readPacked(npm(['pack', '--json', ...quiet, '--pack-destination', folder]));
+  const [tarball] = readPacked(npm(['pack', '--json', ...npmFlags, '--pack-destination', folder]));
   writeFileSync(join(folder, 'package.json'), '{ "private": true }');
-  npm(['install', '--omit=dev', ...quiet, `./${tarball.filename}`], folder);
+  npm(['install', '--omit=dev', ...npmFlags, `./${tarball.filename}`], folder);
   return course;
 }
 
-/** A copy that finds no TypeScript. It would check types beside each grading otherwise, which plain vitest does not do. */
-export function copyWithoutTypes(installed: InstalledCourse, folder: string): InstalledCourse {
+/**
+ * Copies the installation to a place where it can't resolve TypeScript. Otherwise it would
+ * type-check during each grading, which plain vitest doesn't do.
+ */
+export function copyWithoutTypeScript(installed: InstalledCourse, folder: string): InstalledCourse {
   if (findOnPath('tsc'))
     console.error(
       '*** tsc is on the PATH: the course also checks types, and plain vitest does not ***',
     );
-  const copy = courseIn(join(folder, 'course', 'node_modules'));
+  const copy = locateCourse(join(folder, 'course', 'node_modules'));
   cpSync(installed.root, copy.root, { recursive: true });
   for (const name of ['esbuild', 'libsql'])
     symlinkSync(join(installed.modules, name), join(copy.modules, name));
   return copy;
 }
 
-function courseIn(modules: string): InstalledCourse {
+function locateCourse(modules: string): InstalledCourse {
   const root = join(modules, 'my-cluster-course');
   return { modules, root, program: join(root, 'dist', 'course.js') };
 }
 
 function npm(args: readonly string[], cwd = '.'): string {
-  nowWaitFor(`npm ${args[0]}`);
+  reportWaitingFor(`npm ${args[0]}`);
   return execFileSync('npm', args, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 }

@@ -1,3 +1,5 @@
+// The entry point of `npm run bench`, which compares the course with baselines such as plain
+// vitest.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir, totalmem } from 'node:os';
@@ -5,29 +7,29 @@ import { delimiter, dirname, join } from 'node:path';
 import { CommanderError } from 'commander';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/index.ts';
-import { findMissing } from './find-missing.ts';
+import { findMissingPrerequisite } from './find-missing.ts';
 import { findNode, nodeMajor } from './find-node.ts';
 import { measureGroups } from './measure-groups.ts';
-import { type BenchOptions, benchOptions } from './options.ts';
-import { tellRow } from './table.ts';
+import { type BenchOptions, parseBenchOptions } from './options.ts';
+import { formatBenchRow } from './table.ts';
 
 const options = readOptions();
-const missing = await findMissing(options.rows);
-if (missing) refuse(missing);
+const missing = await findMissingPrerequisite(options.rows);
+if (missing) exitWithMissing(missing);
 
 const folder = mkdtempSync(join(tmpdir(), 'course-bench-'));
-// Servers and boxes run as other users, with the Node that lies below it.
+// Servers and sandboxes run as other users and need access to the Node binary in this directory.
 chmodSync(folder, 0o755);
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.once(signal, () => process.exit(1));
 
-// The size of an installation is the same with each Node.
+// The install size doesn't depend on the Node version.
 const node = options.rows.every((row) => row === 'install')
   ? process.execPath
   : (findNode(join(folder, 'node')) ??
-    refuse(`Node ${nodeMajor}, and cannot fetch it. Run it with that one.`));
-// The peers are started by npx, which takes the first node that it finds.
+    exitWithMissing(`Node ${nodeMajor}, and cannot fetch it. Run it with that one.`));
+// The baselines are started with npx, which uses the first `node` on the PATH.
 if (node !== process.execPath) process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
 
 const machine = {
@@ -44,7 +46,7 @@ if (!options.json)
 const { rows, unmeasured } = await measureGroups(
   join(import.meta.dirname, 'measure-rows.js'),
   { ...options, folder, node },
-  (row) => options.json || console.log(tellRow(row)),
+  (row) => options.json || console.log(formatBenchRow(row)),
 );
 if (options.json) {
   const withRatios = rows.map((row) => ({ ...row, ratio: row.ours / row.theirs }));
@@ -52,15 +54,15 @@ if (options.json) {
 }
 process.exitCode = unmeasured.length > 0 ? 1 : 0;
 
-function refuse(missing: string): never {
+function exitWithMissing(missing: string): never {
   console.error(`npm run bench needs ${missing}`);
   process.exit(2);
 }
 
-/** What the command line says; ends the bench where that is not to measure. */
+/** Parses the command line. Exits after `--help` or a usage error. */
 function readOptions(): BenchOptions {
   try {
-    return benchOptions(
+    return parseBenchOptions(
       process.argv.slice(2),
       readCatalog(courseRoot).map(({ id }) => id),
     );

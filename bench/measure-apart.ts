@@ -1,52 +1,52 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { endTree } from './end-tree.ts';
+import { killProcessTree } from './end-tree.ts';
 import type { Row } from './row.ts';
 
-/** What a process that measures tells the bench. */
-type Told = { readonly row: Row } | { readonly waitsFor: string };
+/** A message from the measuring process to its parent. */
+type ChildMessage = { readonly row: Row } | { readonly waitsFor: string };
 
-/** How to measure some rows. */
-interface Measuring {
-  /** The program that tells rows, and its arguments. */
+interface ChildOptions {
+  /** The script that reports the rows. */
   readonly program: string;
   readonly args: readonly string[];
-  /** What runs it; by default this Node. */
+  /** The Node binary to run it with. Defaults to the current one. */
   readonly node?: string;
-  /** Its temporary files go there. */
+  /** The child's temporary directory. */
   readonly folder: string;
-  /** How long each row can take. */
+  /** The timeout for each row. */
   readonly minutes: number;
 }
 
 /**
- * Measures rows in a process of their own and gives each of them to `take` at once. A row that takes too long is ended with all
- * that it has started. Gives null when all rows were measured, else a sentence that says why not.
+ * Measures rows in a child process and calls `onRow` for each as it arrives. If a row times out,
+ * kills the child and its descendants. Returns null if every row was measured, or else an error
+ * message.
  */
-export async function measureApart(
-  { program, args, node = process.execPath, folder, minutes }: Measuring,
-  take: (row: Row) => void,
+export async function measureInChild(
+  { program, args, node = process.execPath, folder, minutes }: ChildOptions,
+  onRow: (row: Row) => void,
 ): Promise<string | null> {
   const env = { ...process.env, TMPDIR: folder };
   const child = fork(program, args, { env, execPath: node, detached: true });
-  const end = () => endTree(child.pid!);
-  process.once('exit', end);
+  const kill = () => killProcessTree(child.pid!);
+  process.once('exit', kill);
   let waitsFor = 'its start';
-  let trouble: string | null = null;
+  let timeoutMessage: string | null = null;
   const timer = setTimeout(() => {
-    trouble = `It took more than ${minutes} minutes and was ended. It waited for ${waitsFor}.`;
-    end();
+    timeoutMessage = `It took more than ${minutes} minutes and was ended. It waited for ${waitsFor}.`;
+    kill();
   }, minutes * 60_000);
-  child.on('message', (told: Told) => {
-    if ('waitsFor' in told) {
-      waitsFor = told.waitsFor;
+  child.on('message', (message: ChildMessage) => {
+    if ('waitsFor' in message) {
+      waitsFor = message.waitsFor;
       return;
     }
-    take(told.row);
+    onRow(message.row);
     timer.refresh();
   });
   const [code, signal] = await once(child, 'close');
   clearTimeout(timer);
-  process.off('exit', end);
-  return trouble ?? (code === 0 ? null : `Its process ended with ${signal ?? code}.`);
+  process.off('exit', kill);
+  return timeoutMessage ?? (code === 0 ? null : `Its process ended with ${signal ?? code}.`);
 }

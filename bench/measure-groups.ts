@@ -1,27 +1,30 @@
-import { measureApart } from './measure-apart.ts';
+import { measureInChild } from './measure-apart.ts';
 import { type BenchOptions, type RowGroup, rowGroups } from './options.ts';
 import type { Row } from './row.ts';
 
-/** What the bench found out. */
-interface Measured {
+/** The measured rows, and the groups that couldn't be finished. */
+interface BenchResult {
   readonly rows: readonly Row[];
   readonly unmeasured: readonly { readonly name: RowGroup; readonly why: string }[];
 }
 
-/** Measures the wanted groups of rows one after the other; `program` measures one. A group that fails does not end the others. */
+/**
+ * Measures the selected row groups in sequence, running `program` once per group. A failing group
+ * doesn't stop the others.
+ */
 export async function measureGroups(
   program: string,
   options: BenchOptions & { readonly folder: string; readonly node?: string },
-  tell: (row: Row) => void,
-): Promise<Measured> {
+  onRow: (row: Row) => void,
+): Promise<BenchResult> {
   const rows: Row[] = [];
   const unmeasured: { name: RowGroup; why: string }[] = [];
   for (const name of Object.keys(rowGroups) as RowGroup[]) {
     if (!options.rows.includes(name)) continue;
     const args = [name, JSON.stringify(options)];
-    const why = await measureApart({ ...options, program, args }, (row) => {
+    const why = await measureInChild({ ...options, program, args }, (row) => {
       rows.push(row);
-      tell(row);
+      onRow(row);
     });
     if (why === null) continue;
     unmeasured.push({ name, why });

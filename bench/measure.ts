@@ -1,42 +1,45 @@
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
-import { nowWaitFor } from './waiting.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-/** Milliseconds that some work took, run after run. */
+/** Runs `work` repeatedly and returns the duration of each run in milliseconds. */
 export async function timeRuns(runs: number, work: () => unknown): Promise<number[]> {
-  const taken: number[] = [];
+  const durations: number[] = [];
   for (let run = 0; run < runs; run++) {
     const started = performance.now();
     await work();
-    taken.push(performance.now() - started);
+    durations.push(performance.now() - started);
   }
-  return taken;
+  return durations;
 }
 
-/** Asks peers in turn, A B A B, so that both meet the same noise; gives what each of them answered. */
-export async function measureInTurn<K extends string>(
-  turns: number,
-  peers: Record<K, () => number | Promise<number>>,
+/**
+ * Runs the measurements interleaved (A B A B), so that they see the same noise, and returns the
+ * samples of each.
+ */
+export async function measureInterleaved<K extends string>(
+  rounds: number,
+  contenders: Record<K, () => number | Promise<number>>,
 ): Promise<Record<K, number[]>> {
-  const names = Object.keys(peers) as K[];
-  const measured = Object.fromEntries(names.map((name) => [name, [] as number[]])) as Record<
+  const names = Object.keys(contenders) as K[];
+  const samples = Object.fromEntries(names.map((name) => [name, [] as number[]])) as Record<
     K,
     number[]
   >;
-  for (let turn = 0; turn < turns; turn++)
-    for (const name of names) measured[name].push(await peers[name]());
-  return measured;
+  for (let round = 0; round < rounds; round++)
+    for (const name of names) samples[name].push(await contenders[name]());
+  return samples;
 }
 
-/** Milliseconds of peers in turn, after a first one that does not count. */
-export async function timeInTurn<K extends string>(
-  turns: number,
-  peers: Record<K, () => unknown>,
+/** Times the contenders interleaved, in milliseconds, after one warm-up run each. */
+export async function timeInterleaved<K extends string>(
+  rounds: number,
+  contenders: Record<K, () => unknown>,
 ): Promise<Record<K, number[]>> {
-  const names = Object.keys(peers) as K[];
-  const timed = names.map((name) => [name, async () => (await timeRuns(1, peers[name]))[0]!]);
-  for (const name of names) await peers[name]();
-  return measureInTurn(turns, Object.fromEntries(timed) as Record<K, () => Promise<number>>);
+  const names = Object.keys(contenders) as K[];
+  const timed = names.map((name) => [name, async () => (await timeRuns(1, contenders[name]))[0]!]);
+  for (const name of names) await contenders[name]();
+  return measureInterleaved(rounds, Object.fromEntries(timed) as Record<K, () => Promise<number>>);
 }
 
 export function median(values: readonly number[]): number {
@@ -45,34 +48,34 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-/** Runs a program to its end and throws when its exit code is another than the one expected. */
-export function runToEnd(
+/** Runs a program synchronously and throws if it exits with an unexpected code. */
+export function runSync(
   program: string,
   args: readonly string[],
-  expected = 0,
+  expectedCode = 0,
   env = process.env,
 ): void {
-  nowWaitFor(`the end of ${[program, ...args].map((word) => basename(word)).join(' ')}`);
+  reportWaitingFor(`the end of ${[program, ...args].map((word) => basename(word)).join(' ')}`);
   const { status, stderr } = spawnSync(program, args, {
     stdio: ['ignore', 'ignore', 'pipe'],
     env,
     encoding: 'utf8',
   });
-  if (status !== expected)
+  if (status !== expectedCode)
     throw new Error(`${program} ${args.join(' ')} ended with ${status}: ${stderr}`);
 }
 
-/** Runs a program `count` times, `lanes` at once; gives runs per second. */
-export async function countPerSecond(
+/** Calls `task` `count` times with the given concurrency and returns the calls per second. */
+export async function measureThroughput(
   count: number,
-  lanes: number,
-  once: () => Promise<unknown>,
+  concurrency: number,
+  task: () => Promise<unknown>,
 ): Promise<number> {
-  let left = count;
+  let remaining = count;
   const started = performance.now();
   await Promise.all(
-    Array.from({ length: lanes }, async () => {
-      while (left-- > 0) await once();
+    Array.from({ length: concurrency }, async () => {
+      while (remaining-- > 0) await task();
     }),
   );
   return count / ((performance.now() - started) / 1000);

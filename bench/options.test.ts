@@ -1,16 +1,17 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it, vi } from 'vitest';
-import { benchOptions, rowGroups } from './options.ts';
+import { parseBenchOptions, rowGroups } from './options.ts';
 
-const readOptions = (...words: string[]) => benchOptions(words, ['etcd/mvcc-store', 'etcd/watch']);
+const readOptions = (...args: string[]) =>
+  parseBenchOptions(args, ['etcd/mvcc-store', 'etcd/watch']);
 
-/** The command as a shell runs it. */
-function bench(...words: string[]) {
-  return spawnSync(process.execPath, ['scripts/bench.mjs', ...words], { encoding: 'utf8' });
+/** Runs the real command in a child process. */
+function runBench(...args: string[]) {
+  return spawnSync(process.execPath, ['scripts/bench.mjs', ...args], { encoding: 'utf8' });
 }
 
-describe('the bench', () => {
-  it('measures everything unless told otherwise', () => {
+describe('benchmark options', () => {
+  it('selects every row by default', () => {
     expect(readOptions()).toEqual({
       rows: Object.keys(rowGroups),
       exercise: 'etcd/mvcc-store',
@@ -21,7 +22,7 @@ describe('the bench', () => {
     });
   });
 
-  it('takes a value after = and after a space', () => {
+  it('accepts both --flag=value and --flag value', () => {
     expect(
       readOptions('--rows=list,install', '--exercise', 'etcd/watch', '--idle=5', '--json'),
     ).toEqual({
@@ -43,23 +44,23 @@ describe('the bench', () => {
       /no row "clas". Rows: memory, workspace, class, workers/,
     ],
     ['an unknown exercise', ['--exercise=etcd/nothing'], /'etcd\/nothing' is invalid/],
-    ['no number', ['--learners=many'], /'many' is invalid. Give a whole number/],
-    ['a stray word', ['list'], /too many arguments/],
-  ])('refuses %s by its name', (_, words, said) => {
-    const error = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    expect(() => readOptions(...words)).toThrow(said);
-    error.mockRestore();
+    ['a non-numeric count', ['--learners=many'], /'many' is invalid. Give a whole number/],
+    ['an extra argument', ['list'], /too many arguments/],
+  ])('rejects %s and names it in the error', (_, args, message) => {
+    const stderrWrite = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    expect(() => readOptions(...args)).toThrow(message);
+    stderrWrite.mockRestore();
   });
 
-  it('says so on standard error, measures nothing, and ends as for every wrong use', () => {
-    const { status, stdout, stderr } = bench('--nonsense', '--rows=list');
+  it('prints a usage error to stderr, measures nothing and exits with 2', () => {
+    const { status, stdout, stderr } = runBench('--nonsense', '--rows=list');
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toContain("unknown option '--nonsense'");
     expect(stderr).toContain('npm run bench -- --help');
   });
 
-  it('lists its rows and options when asked, and measures nothing', () => {
-    const { status, stdout } = bench('--help');
+  it('lists the rows and options for --help without measuring anything', () => {
+    const { status, stdout } = runBench('--help');
     expect(status).toBe(0);
     for (const row of Object.keys(rowGroups)) expect(stdout).toMatch(new RegExp(`^  ${row} `, 'm'));
     for (const option of ['rows', 'exercise', 'gradings', 'learners', 'idle', 'minutes', 'json'])

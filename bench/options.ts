@@ -1,6 +1,6 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 
-/** What can be measured, in the order in which it is. */
+/** The groups of benchmark rows, in the order they run, with their help text. */
 export const rowGroups = {
   memory: 'memory of a grader after many gradings, beside after few',
   workspace: 'all exercises of a workspace, beside npx vitest run of all suites',
@@ -17,86 +17,98 @@ export const rowGroups = {
   install: 'size and number of packages of a production install',
 } as const;
 
-/** The name of a group of rows. */
 export type RowGroup = keyof typeof rowGroups;
 
-/** What `npm run bench` was told. */
+/** The command-line options of `npm run bench`. */
 export interface BenchOptions {
   readonly rows: readonly RowGroup[];
   readonly exercise: string;
   readonly gradings: number;
   readonly learners: number;
-  /** Seconds. */
+  /** How long to leave the terminal UI idle, in seconds. */
   readonly idle: number;
-  /** How long each row can take. */
+  /** The timeout for each row. */
   readonly minutes: number;
   readonly json?: boolean;
 }
 
 /**
- * Reads the words after the command's name; `exercises` are the ids that it may be asked for.
- * Throws CommanderError, having said what is wrong or what was asked for: its `exitCode` is 0 after the help.
+ * Parses the command-line arguments. `exercises` lists the ids that `--exercise` accepts. Throws a
+ * CommanderError after printing a usage error or the help (for which `exitCode` is 0).
  */
-export function benchOptions(words: readonly string[], exercises: readonly string[]): BenchOptions {
-  return benchCommand(exercises).parse(words, { from: 'user' }).opts<BenchOptions>();
+export function parseBenchOptions(
+  args: readonly string[],
+  exercises: readonly string[],
+): BenchOptions {
+  return createBenchCommand(exercises).parse(args, { from: 'user' }).opts<BenchOptions>();
 }
 
-function benchCommand(exercises: readonly string[]): Command {
+function createBenchCommand(exercises: readonly string[]): Command {
   return new Command('npm run bench --')
     .description('Measures the course beside its peers, in turn, on this machine.')
-    .addOption(rowsOption())
+    .addOption(createRowsOption())
     .option(
       '--exercise <id>',
       'the exercise of the rows memory, cold and warm',
-      oneOf(exercises),
+      createExerciseParser(exercises),
       'etcd/mvcc-store',
     )
-    .option('--gradings <count>', 'gradings of the row memory', wholeNumber, 5000)
-    .option('--learners <count>', 'learners of the rows class and workers', wholeNumber, 10)
-    .option('--idle <seconds>', 'how long the terminal UI does nothing', wholeNumber, 60)
-    .option('--minutes <count>', 'how long each row can take before it is ended', wholeNumber, 30)
+    .option('--gradings <count>', 'gradings of the row memory', parsePositiveInteger, 5000)
+    .option(
+      '--learners <count>',
+      'learners of the rows class and workers',
+      parsePositiveInteger,
+      10,
+    )
+    .option('--idle <seconds>', 'how long the terminal UI does nothing', parsePositiveInteger, 60)
+    .option(
+      '--minutes <count>',
+      'how long each row can take before it is ended',
+      parsePositiveInteger,
+      30,
+    )
     .option('--json', 'print the figures as JSON')
     .helpOption('-h, --help', 'print this and measure nothing')
     .showHelpAfterError('npm run bench -- --help lists rows and options.')
     .allowExcessArguments(false)
-    .addHelpText('after', `\nRows:\n${rowLines()}`)
+    .addHelpText('after', `\nRows:\n${formatRowGroups()}`)
     .exitOverride();
 }
 
-function rowsOption(): Option {
+function createRowsOption(): Option {
   return new Option('--rows <names>', 'only these rows, with commas between')
-    .argParser(rowNames)
-    .default(allRows(), 'all');
+    .argParser(parseRowGroups)
+    .default(listRowGroups(), 'all');
 }
 
-function allRows(): RowGroup[] {
+function listRowGroups(): RowGroup[] {
   return Object.keys(rowGroups) as RowGroup[];
 }
 
-function rowLines(): string {
+function formatRowGroups(): string {
   return Object.entries(rowGroups)
-    .map(([name, what]) => `  ${name.padEnd(20)} ${what}`)
+    .map(([name, description]) => `  ${name.padEnd(20)} ${description}`)
     .join('\n');
 }
 
-function rowNames(text: string): RowGroup[] {
+function parseRowGroups(text: string): RowGroup[] {
   const names = text.split(',').map((name) => name.trim());
   const unknown = names.filter((name) => !Object.hasOwn(rowGroups, name));
   if (unknown.length > 0)
     throw new InvalidArgumentError(
-      `There is no row "${unknown.join('", "')}". Rows: ${allRows().join(', ')}.`,
+      `There is no row "${unknown.join('", "')}". Rows: ${listRowGroups().join(', ')}.`,
     );
   return names as RowGroup[];
 }
 
-function oneOf(known: readonly string[]): (text: string) => string {
+function createExerciseParser(known: readonly string[]): (text: string) => string {
   return (text) => {
     if (known.includes(text)) return text;
     throw new InvalidArgumentError('There is no such exercise; course list names all.');
   };
 }
 
-function wholeNumber(text: string): number {
+function parsePositiveInteger(text: string): number {
   const number = Number(text);
   if (Number.isSafeInteger(number) && number > 0) return number;
   throw new InvalidArgumentError('Give a whole number from 1 on.');

@@ -1,4 +1,5 @@
-// The peer of the cluster's apiserver: an HTTPS server that answers every request with the same bytes.
+// The baseline for the cluster's apiserver: an HTTPS server that responds to every request with the
+// same body.
 import { createServer } from 'node:https';
 
 process.once('message', ({ certificates, body }) => {
@@ -8,7 +9,9 @@ process.once('message', ({ certificates, body }) => {
     ...{ cert: server.certificate, key: server.key },
     ...{ ca: authority, requestCert: true },
   };
-  const plain = createServer(options, (_, response) => response.writeHead(200, headers).end(body));
-  plain.listen(0, '127.0.0.1', () => process.send(plain.address().port));
+  const httpsServer = createServer(options, (_, response) =>
+    response.writeHead(200, headers).end(body),
+  );
+  httpsServer.listen(0, '127.0.0.1', () => process.send(httpsServer.address().port));
 });
 process.once('disconnect', () => process.exit());

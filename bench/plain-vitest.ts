@@ -1,19 +1,24 @@
 import type { Exercise } from '../exercises/catalog.ts';
 import { quoteWord } from '../platform/shell-quote.ts';
 
-/** The arguments of npx for the hidden suites under plain vitest, without a box: of one exercise, or of all. */
-export function plainVitest(how: 'run' | 'watch', exercise?: Exercise): string[] {
+/**
+ * Returns the npx arguments that run one exercise's hidden suite, or all suites, under plain vitest
+ * without a sandbox.
+ */
+export function plainVitestArgs(mode: 'run' | 'watch', exercise?: Exercise): string[] {
   const suites = exercise ? [`answer-keys/${exercise.id}/`] : ['--exclude', '**/fixture/**'];
-  return ['vitest', how, '--config', 'vitest.suites.config.ts', ...suites];
+  return ['vitest', mode, '--config', 'vitest.suites.config.ts', ...suites];
 }
 
-/** The arguments of sh for one run of all hidden suites for each of these folders, all at the same time. */
-export function plainVitestTogether(submissions: readonly string[]): string[] {
-  const run = ['npx', ...plainVitest('run')].map(quoteWord).join(' ');
+/**
+ * Returns the sh arguments that run all hidden suites once per submission directory, in parallel.
+ */
+export function parallelVitestArgs(submissions: readonly string[]): string[] {
+  const run = ['npx', ...plainVitestArgs('run')].map(quoteWord).join(' ');
   return ['-c', `for dir; do COURSE_SUBMISSION="$dir" ${run} & done; wait`, 'sh', ...submissions];
 }
 
-/** The environment in which the suites judge a file, or a folder of files. */
-export function judging(submission: string): NodeJS.ProcessEnv {
+/** Returns an environment that points the suites at a submitted file or directory. */
+export function submissionEnv(submission: string): NodeJS.ProcessEnv {
   return { ...process.env, COURSE_SUBMISSION: submission };
 }

@@ -1,24 +1,30 @@
 import { describe, expect, it } from 'vitest';
-import { findCounters } from './processor-time.ts';
+import { findCpuMeters } from './processor-time.ts';
 
-const burnt = 0.6;
+const burnSeconds = 0.6;
 
-/** Uses that much processor time, says so, and goes on until it is killed. */
-const burner = `while (process.cpuUsage().user < ${burnt * 1e6}); console.log(process.pid); for (;;);`;
-/** Starts the burner and never gets to wait for it. */
-const box = `require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(burner)}], { stdio: 'inherit' })`;
-/** Kills the box first, then the burner, which has no parent any more that could tell what it used. */
+/** Burns `burnSeconds` of CPU time, prints its pid, then spins until it's killed. */
+const burner = `while (process.cpuUsage().user < ${burnSeconds * 1e6}); console.log(process.pid); for (;;);`;
+/** Plays the sandbox: starts the burner and is killed before it can reap it. */
+const fakeSandbox = `require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(burner)}], { stdio: 'inherit' })`;
+/**
+ * Kills the fake sandbox first, then the burner, which by then has no parent to report its CPU
+ * usage.
+ */
 const command = `
-  const box = require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(box)}]);
+  const box = require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(fakeSandbox)}]);
   box.stdout.once('data', (id) => {
     box.once('exit', () => process.kill(Number(id), 'SIGKILL'));
     box.kill('SIGKILL');
   });`;
 
-const counters = findCounters();
+const meters = findCpuMeters();
 
-describe.skipIf(counters.length === 0)('the processor time of a command', () => {
-  it.each(counters)('holds that of a child that is killed while it burns time, by %o', (count) => {
-    expect(count(process.execPath, ['-e', command])).toBeGreaterThan(burnt);
-  });
+describe.skipIf(meters.length === 0)('the CPU time of a command', () => {
+  it.each(meters)(
+    'includes an orphaned child that is killed while busy, using %o',
+    (measureCpu) => {
+      expect(measureCpu(process.execPath, ['-e', command])).toBeGreaterThan(burnSeconds);
+    },
+  );
 });

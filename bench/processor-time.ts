@@ -12,69 +12,69 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sleep } from '../platform/sleep.ts';
-import { runToEnd } from './measure.ts';
+import { runSync } from './measure.ts';
 
-// getrusage, and so node's resourceUsage and /usr/bin/time, miss a child whose parent was killed before it waited for it.
-// That is how a box ends.
+// CPU time comes from cgroups because getrusage (and so Node's resourceUsage and /usr/bin/time)
+// misses a child whose parent was killed before reaping it, which is how a sandbox exits.
 
-const controlGroups = '/sys/fs/cgroup';
-const version = existsSync(join(controlGroups, 'cgroup.controllers')) ? 2 : 1;
-const parent = version === 2 ? controlGroups : join(controlGroups, 'cpuacct');
-const patience = 5000;
-let opened = 0;
+const cgroupRoot = '/sys/fs/cgroup';
+const cgroupVersion = existsSync(join(cgroupRoot, 'cgroup.controllers')) ? 2 : 1;
+const parentCgroup = cgroupVersion === 2 ? cgroupRoot : join(cgroupRoot, 'cpuacct');
+const drainTimeoutMs = 5000;
+let cgroupCount = 0;
 
-/** A control group of Linux: it counts the processor time of all that was ever started in it. */
-export class ProcessGroup {
+/** A Linux control group, which accounts for the CPU time of every process ever started in it. */
+export class Cgroup {
   private constructor(private readonly folder: string) {}
 
-  /** A new, empty group; null where none can be made. */
-  static open(): ProcessGroup | null {
-    const folder = join(parent, `${namesOf(process.pid)}${++opened}`);
-    const group = new ProcessGroup(folder);
+  /** Creates an empty cgroup, or returns null if that isn't possible here. */
+  static open(): Cgroup | null {
+    const folder = join(parentCgroup, `${cgroupPrefix(process.pid)}${++cgroupCount}`);
+    const group = new Cgroup(folder);
     try {
       mkdirSync(folder);
     } catch {
       return null;
     }
-    const [program, args] = group.enter('true', []);
+    const [program, args] = group.wrapCommand('true', []);
     if (spawnSync(program, args).status === 0) return group;
     rmdirSync(folder);
     return null;
   }
 
-  /** Closes what a process that was killed has left open. */
+  /** Removes the cgroups left behind by a killed process. */
   static closeAllOf(pid: number): void {
-    const left = existsSync(parent) ? readdirSync(parent) : [];
-    for (const name of left.filter((each) => each.startsWith(namesOf(pid))))
-      new ProcessGroup(join(parent, name)).close();
+    const names = existsSync(parentCgroup) ? readdirSync(parentCgroup) : [];
+    for (const name of names.filter((each) => each.startsWith(cgroupPrefix(pid))))
+      new Cgroup(join(parentCgroup, name)).close();
   }
 
-  /** The command that runs another one in this group. */
-  enter(program: string, args: readonly string[]): [program: string, args: string[]] {
+  /** Wraps a command so that it runs in this cgroup. */
+  wrapCommand(program: string, args: readonly string[]): [program: string, args: string[]] {
     const line = 'echo $$ >"$0/cgroup.procs" && exec "$@"';
     return ['sh', ['-c', line, this.folder, program, ...args]];
   }
 
-  /** The processor time used so far. */
-  seconds(): number {
-    if (version === 1) return Number(this.read('cpuacct.usage')) / 1e9;
+  /** Returns the CPU time used so far. */
+  cpuSeconds(): number {
+    if (cgroupVersion === 1) return Number(this.read('cpuacct.usage')) / 1e9;
     return Number(/^usage_usec (\d+)/m.exec(this.read('cpu.stat'))![1]) / 1e6;
   }
 
-  /** Waits for what a command left behind: a killed process takes a moment to go. */
+  /** Waits for leftover processes, because a killed process takes a moment to exit. */
   waitUntilEmpty(): void {
-    const end = performance.now() + patience;
-    while (this.processes().length > 0 && performance.now() < end) sleep(5);
+    const deadline = performance.now() + drainTimeoutMs;
+    while (this.listPids().length > 0 && performance.now() < deadline) sleep(5);
   }
 
-  /** Kills what still runs in the group, and removes it. */
+  /** Kills the remaining processes and removes the cgroup. */
   close(): void {
-    for (const id of this.processes()) signal(id, 'SIGKILL');
+    for (const pid of this.listPids()) sendSignal(pid, 'SIGKILL');
     this.waitUntilEmpty();
     rmdirSync(this.folder);
   }
 
-  private processes(): number[] {
+  private listPids(): number[] {
     return this.read('cgroup.procs').split('\n').filter(Boolean).map(Number);
   }
 
@@ -83,50 +83,50 @@ export class ProcessGroup {
   }
 }
 
-function namesOf(pid: number): string {
+function cgroupPrefix(pid: number): string {
   return `course-bench-${pid}-`;
 }
 
-/** Runs a command to its end; gives seconds of processor time. */
-type Count = (program: string, args: readonly string[], env?: NodeJS.ProcessEnv) => number;
+/** Runs a command to completion and returns the CPU seconds used by it and all its descendants. */
+type CpuMeter = (program: string, args: readonly string[], env?: NodeJS.ProcessEnv) => number;
 
-/** What can tell the seconds of processor time of a command and of all that it starts here, the best first. */
-export function findCounters(): Count[] {
-  const group = ProcessGroup.open();
+/** Returns the CPU meters that work on this machine, best first. */
+export function findCpuMeters(): CpuMeter[] {
+  const group = Cgroup.open();
   group?.close();
-  const perf = spawnSync('perf', ['stat', '-e', 'task-clock', 'true']).status === 0;
-  return [...(group ? [countInGroup] : []), ...(perf ? [countByPerf] : [])];
+  const hasPerf = spawnSync('perf', ['stat', '-e', 'task-clock', 'true']).status === 0;
+  return [...(group ? [measureWithCgroup] : []), ...(hasPerf ? [measureWithPerf] : [])];
 }
 
-const countInGroup: Count = (program, args, env) => {
-  const group = ProcessGroup.open()!;
+const measureWithCgroup: CpuMeter = (program, args, env) => {
+  const group = Cgroup.open()!;
   try {
-    runToEnd(...group.enter(program, args), 0, env);
+    runSync(...group.wrapCommand(program, args), 0, env);
     group.waitUntilEmpty();
-    return group.seconds();
+    return group.cpuSeconds();
   } finally {
     group.close();
   }
 };
 
-/** The kernel adds a child's count to that of the command when the child ends, however it ends. */
-const countByPerf: Count = (program, args, env) => {
+/** With perf, the kernel adds a child's CPU time to the command's total however the child exits. */
+const measureWithPerf: CpuMeter = (program, args, env) => {
   const folder = mkdtempSync(join(tmpdir(), 'course bench '));
   const output = join(folder, 'count');
   try {
     writeFileSync(output, '');
-    const counted = ['stat', '-x', ',', '-o', output, '-e', 'task-clock', program, ...args];
-    runToEnd('perf', counted, 0, env);
+    const perfArgs = ['stat', '-x', ',', '-o', output, '-e', 'task-clock', program, ...args];
+    runSync('perf', perfArgs, 0, env);
     return Number(/^([\d.]+),msec,task-clock/m.exec(readFileSync(output, 'utf8'))![1]) / 1000;
   } finally {
     rmSync(folder, { recursive: true });
   }
 };
 
-export function signal(id: number, name: 'SIGSTOP' | 'SIGKILL'): void {
+export function sendSignal(pid: number, name: 'SIGSTOP' | 'SIGKILL'): void {
   try {
-    process.kill(id, name);
+    process.kill(pid, name);
   } catch {
-    // It has just ended.
+    // The process has already exited.
   }
 }

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { nowWaitFor } from './waiting.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-/** A program in a pseudo-terminal of its own, made by `script`, which every Linux and macOS has. */
+/** Runs a command in a pseudo-terminal created by `script`, which ships with Linux and macOS. */
 export class PseudoTerminal {
   private output = '';
   private readonly child: ChildProcess;
@@ -31,23 +31,22 @@ export class PseudoTerminal {
     this.child.stdin!.write(keys);
   }
 
-  /** Resolves when the program has written this since the last key. */
-  async writes(wanted: string): Promise<void> {
-    nowWaitFor(`${JSON.stringify(wanted)} from ${this.command}`);
-    while (!this.output.includes(wanted)) await once(this.child.stdout!, 'data');
+  /** Resolves once the program has written this text since the last `send`. */
+  async waitForOutput(text: string): Promise<void> {
+    reportWaitingFor(`${JSON.stringify(text)} from ${this.command}`);
+    while (!this.output.includes(text)) await once(this.child.stdout!, 'data');
   }
 
-  /** The program's process id. */
   get pid(): number {
     return Number(/pid (\d+) /.exec(this.output)?.[1]);
   }
 
-  /** Sends a key that ends the program, and waits for that. */
-  async end(key: string): Promise<void> {
-    nowWaitFor(`the end of ${this.command} after the key ${key}`);
-    const ended = once(this.child, 'exit');
+  /** Sends a key that quits the program and waits for it to exit. */
+  async quit(key: string): Promise<void> {
+    reportWaitingFor(`the end of ${this.command} after the key ${key}`);
+    const exited = once(this.child, 'exit');
     this.child.stdin!.write(key);
-    await ended;
+    await exited;
   }
 
   kill(): void {

@@ -1,4 +1,7 @@
-/** One line of the table: a figure, what it is compared with, and the target if it has one. */
+/**
+ * One line of the results table: our measurement, the baseline it's compared with (`peer`, whose
+ * value is `theirs`), and an optional target.
+ */
 export interface Row {
   readonly name: string;
   readonly ours: number;
@@ -9,19 +12,27 @@ export interface Row {
   readonly met?: boolean;
 }
 
-/** Seconds of processor time, of which ours should be at `most` so many times the peer's, if that is given. */
-export function processorRow(
+/**
+ * Creates a row of CPU seconds. If `maxRatio` is set, the target is to use at most that multiple of
+ * the baseline.
+ */
+export function createCpuRow(
   name: string,
   ours: number,
   peer: string,
   theirs: number,
-  most?: number,
+  maxRatio?: number,
 ): Row {
   const row = { name, ours, peer, theirs, unit: 's cpu' };
-  return most === undefined ? row : { ...row, target: `<= ${most}`, met: ours / theirs <= most };
+  return maxRatio === undefined
+    ? row
+    : { ...row, target: `<= ${maxRatio}`, met: ours / theirs <= maxRatio };
 }
 
-/** Says loudly that a row is left out, because its processor time cannot be measured honestly here. */
+/**
+ * Prints a prominent warning that a row is skipped because its CPU time can't be measured
+ * accurately here.
+ */
 export function skipRow(row: string, missing: string): Row[] {
   console.error(
     `*** SKIPPED: the row ${row}. Its processor time cannot be measured honestly without ${missing} ***`,

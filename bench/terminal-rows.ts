@@ -5,45 +5,45 @@ import { build } from 'esbuild';
 import type { Exercise } from '../exercises/catalog.ts';
 import { quoteWord } from '../platform/shell-quote.ts';
 import { leaveFromHome } from '../test/e2e/terminal/leave-from-home.ts';
-import { median, runToEnd, timeInTurn } from './measure.ts';
+import { median, runSync, timeInterleaved } from './measure.ts';
 import { PseudoTerminal } from './pseudo-terminal.ts';
 import type { Row } from './row.ts';
 
 const columns = 120;
 const rows = 40;
-/** The course marks the end of each picture. */
-const pictureEnd = '\u001b[?2026l';
-/** Home, a lesson and the help: keys that all change the picture. */
-const walk = [
-  ...keys('jk', 100),
+/** The terminal UI ends each frame with this sequence (end of synchronized output). */
+const frameEnd = '\u001b[?2026l';
+/** Keys that move through the home screen, a lesson and the help. Each one changes the frame. */
+const keySequence = [
+  ...repeatKeys('jk', 100),
   '\r',
-  ...keys('jk', 60),
-  ...keys('Gg', 40),
+  ...repeatKeys('jk', 60),
+  ...repeatKeys('Gg', 40),
   '?',
-  ...keys('jk', 20),
+  ...repeatKeys('jk', 20),
 ];
 
-/** Answers each key with the end of a picture. */
-const echo = `const end = '\\u001b[?2026l'; const { stdin, stdout } = process; stdin.setRawMode(true).on('data', (key) => String(key) === 'q' ? process.exit() : stdout.write(end)); stdout.write(end)`;
+/** The baseline: a script that responds to each key with an end-of-frame marker. */
+const echoScript = `const end = '\\u001b[?2026l'; const { stdin, stdout } = process; stdin.setRawMode(true).on('data', (key) => String(key) === 'q' ? process.exit() : stdout.write(end)); stdout.write(end)`;
 
-/** What the terminal UI costs: its first picture, a key, doing nothing. */
-export async function* terminalRows(
+/** Measures the terminal UI's time to first frame, key latency and idle CPU usage. */
+export async function* benchTerminal(
   program: string,
   folder: string,
   { lesson }: Exercise,
   idleSeconds: number,
 ): AsyncGenerator<Row> {
-  runToEnd(process.execPath, [program, 'init', join(folder, 'my-cluster')]);
+  runSync(process.execPath, [program, 'init', join(folder, 'my-cluster')]);
   leaveFromHome(folder, lesson);
-  yield await firstPictureRow(program, folder);
-  yield* await keyRows(program, folder);
-  yield* await idleRow(program, folder, idleSeconds);
+  yield await benchFirstFrame(program, folder);
+  yield* await benchKeyLatency(program, folder);
+  yield* await benchIdle(program, folder, idleSeconds);
 }
 
-async function firstPictureRow(program: string, folder: string): Promise<Row> {
+async function benchFirstFrame(program: string, folder: string): Promise<Row> {
   const hello = await bundleHello(folder);
-  const times = await timeInTurn(25, {
-    ours: () => runUntilShown(folder, `${quoteWord(program)} launch`, pictureEnd),
+  const times = await timeInterleaved(25, {
+    ours: () => runUntilShown(folder, `${quoteWord(program)} launch`, frameEnd),
     hello: () => runUntilShown(folder, quoteWord(hello), 'hello world'),
   });
   const [ours, theirs] = [median(times.ours), median(times.hello)];
@@ -58,7 +58,9 @@ async function firstPictureRow(program: string, folder: string): Promise<Row> {
   };
 }
 
-/** As small as ours: the same bundler, the same settings. */
+/**
+ * Bundles the Ink baseline with the same bundler and settings as the course, for a fair comparison.
+ */
 async function bundleHello(folder: string): Promise<string> {
   const outfile = join(folder, 'hello.mjs');
   await build({
@@ -80,27 +82,30 @@ async function bundleHello(folder: string): Promise<string> {
   return outfile;
 }
 
-async function runUntilShown(folder: string, args: string, wanted: string): Promise<void> {
-  const terminal = open(folder, args);
-  await terminal.writes(wanted);
+async function runUntilShown(folder: string, args: string, expectedOutput: string): Promise<void> {
+  const terminal = openTerminal(folder, args);
+  await terminal.waitForOutput(expectedOutput);
   terminal.kill();
 }
 
 /**
- * The peer is what the pseudo-terminal and the machine's other work cost by themselves. The second row is what the key
- * costs where nobody else wants the processor: the time that the program's own thread ran.
+ * Measures key-to-frame latency. The baseline shows the overhead of the pseudo-terminal and of
+ * other load on the machine. The second row uses the main thread's CPU time, which is the latency
+ * on an otherwise idle machine.
  */
-async function keyRows(program: string, folder: string): Promise<Row[]> {
-  const ours = await keyTimes(folder, `${quoteWord(program)} launch`);
-  const theirs = await keyTimes(folder, `-e "${echo}"`);
-  const name = `key to picture, p99 of ${walk.length}`;
+async function benchKeyLatency(program: string, folder: string): Promise<Row[]> {
+  const ours = await timeKeys(folder, `${quoteWord(program)} launch`);
+  const theirs = await timeKeys(folder, `-e "${echoScript}"`);
+  const name = `key to picture, p99 of ${keySequence.length}`;
   return [
-    keyRow(name, ours.waited, theirs.waited),
-    ...(ours.ran.length > 0 ? [keyRow('the same, thread time', ours.ran, theirs.ran)] : []),
+    createLatencyRow(name, ours.waited, theirs.waited),
+    ...(ours.ran.length > 0
+      ? [createLatencyRow('the same, thread time', ours.ran, theirs.ran)]
+      : []),
   ];
 }
 
-function keyRow(name: string, ours: readonly number[], theirs: readonly number[]): Row {
+function createLatencyRow(name: string, ours: readonly number[], theirs: readonly number[]): Row {
   return {
     name,
     ours: p99(ours),
@@ -112,70 +117,72 @@ function keyRow(name: string, ours: readonly number[], theirs: readonly number[]
   };
 }
 
-async function keyTimes(folder: string, args: string) {
-  const terminal = open(folder, args);
-  await terminal.writes(pictureEnd);
+async function timeKeys(folder: string, args: string) {
+  const terminal = openTerminal(folder, args);
+  await terminal.waitForOutput(frameEnd);
   const { pid } = terminal;
   const [waited, ran]: [number[], number[]] = [[], []];
-  for (const key of walk) {
-    const [pressed, before] = [performance.now(), threadMs(pid)];
+  for (const key of keySequence) {
+    const [pressed, before] = [performance.now(), readThreadCpuMs(pid)];
     terminal.send(key);
-    await terminal.writes(pictureEnd);
+    await terminal.waitForOutput(frameEnd);
     waited.push(performance.now() - pressed);
-    if (before !== null) ran.push(threadMs(pid)! - before);
+    if (before !== null) ran.push(readThreadCpuMs(pid)! - before);
   }
-  await terminal.end('q');
+  await terminal.quit('q');
   return { waited, ran };
 }
 
-/** How long a program's main thread has run, as Linux counts it; null elsewhere. */
-function threadMs(pid: number): number | null {
+/** Returns the CPU time of a process's main thread, or null if this isn't Linux. */
+function readThreadCpuMs(pid: number): number | null {
   if (process.platform !== 'linux') return null;
   return Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
 }
 
-function p99(taken: readonly number[]): number {
-  return [...taken].sort((a, b) => a - b)[Math.ceil(taken.length * 0.99) - 1]!;
+function p99(samples: readonly number[]): number {
+  return [...samples].sort((a, b) => a - b)[Math.ceil(samples.length * 0.99) - 1]!;
 }
 
-/** Linux counts a process's time in hundredths of a second. */
-async function idleRow(program: string, folder: string, seconds: number): Promise<Row[]> {
+/**
+ * Measures CPU usage while the UI is idle. Linux reports process time in hundredths of a second.
+ */
+async function benchIdle(program: string, folder: string, seconds: number): Promise<Row[]> {
   if (process.platform !== 'linux') {
     console.error('*** SKIPPED: the idle row reads /proc, which only Linux has ***');
     return [];
   }
-  const terminal = open(folder, `${quoteWord(program)} launch`);
-  await terminal.writes(pictureEnd);
+  const terminal = openTerminal(folder, `${quoteWord(program)} launch`);
+  await terminal.waitForOutput(frameEnd);
   const { pid } = terminal;
   await setTimeout(3000);
-  const before = cpuSeconds(pid);
+  const before = readCpuSeconds(pid);
   await setTimeout(1000 * seconds);
-  const share = (100 * (cpuSeconds(pid) - before)) / seconds;
-  await terminal.end('q');
+  const cpuPercent = (100 * (readCpuSeconds(pid) - before)) / seconds;
+  await terminal.quit('q');
   return [
     {
       name: `open and idle for ${seconds} s`,
-      ours: share,
+      ours: cpuPercent,
       peer: 'of one core',
       theirs: 100,
       unit: '%',
       target: '< 0.5 %',
-      met: share < 0.5,
+      met: cpuPercent < 0.5,
     },
   ];
 }
 
-function cpuSeconds(pid: number): number {
+function readCpuSeconds(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /, '')
     .split(' ');
   return (Number(fields[11]) + Number(fields[12])) / 100;
 }
 
-function open(folder: string, args: string): PseudoTerminal {
+function openTerminal(folder: string, args: string): PseudoTerminal {
   return new PseudoTerminal(`${quoteWord(process.execPath)} ${args}`, columns, rows, folder);
 }
 
-function keys(pair: string, times: number): string[] {
+function repeatKeys(pair: string, times: number): string[] {
   return Array.from({ length: times }, () => pair.split('')).flat();
 }

@@ -1,8 +1,11 @@
-let told: string | undefined;
+let lastReported: string | undefined;
 
-/** Tells the bench what comes next in this row, so that it can say so when the row never gets past it. */
-export function nowWaitFor(what: string): void {
-  if (what === told) return;
-  told = what;
-  process.send?.({ waitsFor: what });
+/**
+ * Reports what this row is about to wait for, so that the parent process can name it if the row
+ * times out.
+ */
+export function reportWaitingFor(description: string): void {
+  if (description === lastReported) return;
+  lastReported = description;
+  process.send?.({ waitsFor: description });
 }

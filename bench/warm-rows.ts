@@ -1,42 +1,56 @@
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
 import { writeSolutions } from './learner-files.ts';
-import { measureInTurn, median, runToEnd } from './measure.ts';
-import { judging, plainVitest } from './plain-vitest.ts';
-import { ProcessGroup } from './processor-time.ts';
-import { processorRow, type Row, skipRow } from './row.ts';
+import { measureInterleaved, median, runSync } from './measure.ts';
+import { plainVitestArgs, submissionEnv } from './plain-vitest.ts';
+import { Cgroup } from './processor-time.ts';
+import { createCpuRow, type Row, skipRow } from './row.ts';
 import { WatchingCommand } from './watching-command.ts';
 
-const saves = 15;
+const saveCount = 15;
 
-/** From a save to the verdict, where the course and vitest both watch a file of their own. */
-export async function warmRows(course: string, folder: string, exercise: Exercise): Promise<Row[]> {
-  const groups = [ProcessGroup.open(), ProcessGroup.open()] as const;
+/**
+ * Compares the CPU time from save to verdict in the course's watch mode and in vitest's. Each
+ * watches its own copy of the file.
+ */
+export async function benchWarmGrading(
+  course: string,
+  folder: string,
+  exercise: Exercise,
+): Promise<Row[]> {
+  const groups = [Cgroup.open(), Cgroup.open()] as const;
   const [ourGroup, theirGroup] = groups;
   try {
     if (!ourGroup || !theirGroup) return skipRow('warm', 'a control group (Linux, as root)');
-    const [workspace, plain] = [join(folder, 'my-cluster'), join(folder, 'plain')];
-    runToEnd(process.execPath, [course, 'init', workspace]);
-    for (const dir of [workspace, plain]) writeSolutions(dir, [exercise], 'bench');
+    const [workspace, vitestDir] = [join(folder, 'my-cluster'), join(folder, 'plain')];
+    runSync(process.execPath, [course, 'init', workspace]);
+    for (const dir of [workspace, vitestDir]) writeSolutions(dir, [exercise], 'bench');
 
-    const grade = ['grade', exercise.id, '--sandbox', 'required', '--workspace', workspace];
-    // A watch would go on after a grading that could not be done, and that would be quick.
-    runToEnd(process.execPath, [course, ...grade]);
+    const gradeArgs = ['grade', exercise.id, '--sandbox', 'required', '--workspace', workspace];
+    // Fail early if grading doesn't work. Watch mode would keep going and look deceptively fast.
+    runSync(process.execPath, [course, ...gradeArgs]);
     const ours = new WatchingCommand(ourGroup, 'Ctrl+C to stop', [
       process.execPath,
       course,
-      ...grade,
+      ...gradeArgs,
       '--watch',
     ]);
-    const watch = ['npx', ...plainVitest('watch', exercise)];
-    const theirs = new WatchingCommand(theirGroup, 'for file changes', watch, judging(plain));
+    const vitestCommand = ['npx', ...plainVitestArgs('watch', exercise)];
+    const theirs = new WatchingCommand(
+      theirGroup,
+      'for file changes',
+      vitestCommand,
+      submissionEnv(vitestDir),
+    );
     await Promise.all([ours.settle(), theirs.settle()]);
-    const seconds = await measureInTurn(saves, {
-      ours: () => ours.judgeSave(join(workspace, exercise.file)),
-      theirs: () => theirs.judgeSave(join(plain, exercise.file)),
+    const seconds = await measureInterleaved(saveCount, {
+      ours: () => ours.measureSave(join(workspace, exercise.file)),
+      theirs: () => theirs.measureSave(join(vitestDir, exercise.file)),
     });
-    const [own, other] = [median(seconds.ours), median(seconds.theirs)];
-    return [processorRow('save to verdict, warm', own, "vitest's warm re-run", other, 0.2)];
+    const [ourMedian, theirMedian] = [median(seconds.ours), median(seconds.theirs)];
+    return [
+      createCpuRow('save to verdict, warm', ourMedian, "vitest's warm re-run", theirMedian, 0.2),
+    ];
   } finally {
     for (const group of groups) group?.close();
   }

@@ -2,61 +2,76 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ProcessGroup } from './processor-time.ts';
-import { nowWaitFor } from './waiting.ts';
+import type { Cgroup } from './processor-time.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-/** Less processor time than this in a look means that a command only waits. */
-const idleSeconds = 0.002;
-const lookEveryMs = 200;
+/** A command that uses less CPU time than this between two polls counts as idle. */
+const idleCpuSeconds = 0.002;
+const pollIntervalMs = 200;
 
-/** A command that judges a file again on each save, in a group of its own. */
+/**
+ * A watch-mode command that regrades a file on every save. It runs in its own cgroup, so its CPU
+ * time can be measured.
+ */
 export class WatchingCommand {
   private output = '';
   private readonly child: ChildProcess;
 
   constructor(
-    private readonly group: ProcessGroup,
-    /** What the command writes when it has judged the file. */
-    private readonly judged: string,
+    private readonly group: Cgroup,
+    /** The output that marks the end of a grading. */
+    private readonly verdictMarker: string,
     [program, ...args]: readonly string[],
     env = process.env,
   ) {
     const stdio = ['pipe', 'pipe', 'ignore'] as const;
-    this.child = spawn(...group.enter(program!, args), { env, stdio: [...stdio] });
+    this.child = spawn(...group.wrapCommand(program!, args), { env, stdio: [...stdio] });
     this.child.stdout!.setEncoding('utf8').on('data', (text: string) => {
       this.output += text;
     });
   }
 
-  /** Waits for the verdict, and until all that follows it is done too, such as a new box for the next one. */
+  /**
+   * Waits for the verdict and for any follow-up work, such as starting a sandbox for the next
+   * grading.
+   */
   async settle(): Promise<void> {
     await this.awaitVerdict();
-    for (let last = -1; this.group.seconds() - last > idleSeconds; await pause(lookEveryMs))
-      last = this.group.seconds();
+    for (
+      let last = -1;
+      this.group.cpuSeconds() - last > idleCpuSeconds;
+      await pause(pollIntervalMs)
+    )
+      last = this.group.cpuSeconds();
   }
 
-  /** Saves the file with a change; gives the processor time until the command only waits again. */
-  async judgeSave(file: string): Promise<number> {
-    const before = this.group.seconds();
+  /**
+   * Appends a change to the file and returns the CPU seconds used until the command is idle again.
+   */
+  async measureSave(file: string): Promise<number> {
+    const before = this.group.cpuSeconds();
     this.output = '';
     appendFileSync(file, '// saved\n');
     await this.settle();
-    return this.group.seconds() - before;
+    return this.group.cpuSeconds() - before;
   }
 
-  /** Saves the file with this text; gives the processor time until the first verdict, which can be an early one. */
-  async hearFirstOf(file: string, text: string): Promise<number> {
-    const before = this.group.seconds();
+  /**
+   * Overwrites the file and returns the CPU seconds used until the first verdict, which may be an
+   * early, partial one.
+   */
+  async measureFirstVerdict(file: string, text: string): Promise<number> {
+    const before = this.group.cpuSeconds();
     this.output = '';
     writeFileSync(file, text);
     await this.awaitVerdict();
-    const seconds = this.group.seconds() - before;
+    const seconds = this.group.cpuSeconds() - before;
     await this.settle();
     return seconds;
   }
 
   private async awaitVerdict(): Promise<void> {
-    nowWaitFor(`"${this.judged}" from a command that watches a file`);
-    while (!this.output.includes(this.judged)) await once(this.child.stdout!, 'data');
+    reportWaitingFor(`"${this.verdictMarker}" from a command that watches a file`);
+    while (!this.output.includes(this.verdictMarker)) await once(this.child.stdout!, 'data');
   }
 }

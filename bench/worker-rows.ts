@@ -11,15 +11,18 @@ import type { Exercise } from '../exercises/catalog.ts';
 import { writeSolutions } from './learner-files.ts';
 import { median } from './measure.ts';
 import type { Row } from './row.ts';
-import { nowWaitFor } from './waiting.ts';
+import { reportWaitingFor } from './waiting.ts';
 
-const turns = 3;
-/** Of all exercises, one in so many: enough work for a steady pace. */
-const oneIn = 3;
-const leastShare = 0.9;
+const rounds = 3;
+/** Only every nth exercise is graded, which is enough work to reach a steady rate. */
+const exerciseStride = 3;
+const minRatio = 0.9;
 
-/** Two workers with a database between them, beside two lanes of one process: gradings a second, from the first to the last. */
-export async function workerRows(
+/**
+ * Compares two worker processes that share a database with one process running two jobs, in
+ * gradings per second from the first result to the last.
+ */
+export async function benchWorkers(
   program: string,
   folder: string,
   catalog: readonly Exercise[],
@@ -29,28 +32,30 @@ export async function workerRows(
     console.error('*** SKIPPED: the row workers, because PostgreSQL is not installed ***');
     return [];
   }
-  const exercises = catalog.filter((_, index) => index % oneIn === 0);
+  const exercises = catalog.filter((_, index) => index % exerciseStride === 0);
   const submissions = join(folder, 'in');
   for (let i = 0; i < learners; i++)
     writeSolutions(join(submissions, `learner-${i}`), exercises, `learner ${i}`);
   const text = JSON.stringify({ title: 'Bench', exercises: exercises.map(({ id }) => id) });
   const path = join(folder, 'assignment.json');
   writeFileSync(path, text);
-  nowWaitFor('a server of PostgreSQL');
+  reportWaitingFor('a server of PostgreSQL');
   const server = await TestPostgres.start();
   const [ours, theirs]: number[][] = [[], []];
   try {
-    for (let turn = 0; turn < turns; turn++) {
-      theirs!.push(await gradeInLanes(program, join(folder, `lanes-${turn}`), submissions, path));
-      nowWaitFor('a new class in the database');
-      const out = join(folder, `workers-${turn}`);
+    for (let round = 0; round < rounds; round++) {
+      theirs!.push(
+        await gradeInOneProcess(program, join(folder, `lanes-${round}`), submissions, path),
+      );
+      reportWaitingFor('a new class in the database');
+      const out = join(folder, `workers-${round}`);
       const course = await beginClass(out, catalog, {
         database: server.address,
         title: 'Bench',
       });
       const assignment = await readAssignment({ text, path }, catalog);
       await course.enroll(submissions, assignment, null);
-      // Only the workers grade.
+      // With no local jobs, this only queues the work for the workers.
       await course.grade(assignment, { lanes: 0, sandbox: 'required' });
       await course.close();
       ours!.push(await gradeWithWorkers(program, server.address));
@@ -60,7 +65,7 @@ export async function workerRows(
   }
   const [rate, peer] = [median(ours!), median(theirs!)];
   const name = `two workers, ${learners * exercises.length} gradings`;
-  const target = `>= ${leastShare}`;
+  const target = `>= ${minRatio}`;
   return [
     {
       name,
@@ -69,19 +74,19 @@ export async function workerRows(
       theirs: peer,
       unit: '/s',
       target,
-      met: rate / peer >= leastShare,
+      met: rate / peer >= minRatio,
     },
   ];
 }
 
-async function gradeInLanes(
+async function gradeInOneProcess(
   program: string,
   out: string,
   submissions: string,
   assignment: string,
 ): Promise<number> {
-  const files = ['--out', out, '--assignment', assignment, '--jobs', '2'];
-  await run(program, 'class', 'grade', submissions, ...files);
+  const flags = ['--out', out, '--assignment', assignment, '--jobs', '2'];
+  await runCourse(program, 'class', 'grade', submissions, ...flags);
   let rate = 0;
   await readFileTables(out, async (tables) => {
     rate = await readRate(tables);
@@ -89,17 +94,17 @@ async function gradeInLanes(
   return rate;
 }
 
-/** In the class that was begun last. */
+/** Grades the most recently created class with two workers and returns the gradings per second. */
 async function gradeWithWorkers(program: string, address: string): Promise<number> {
-  const work = ['class', 'work', '--database', address, '--jobs', '1'];
-  await Promise.all([run(program, ...work), run(program, ...work)]);
+  const workerArgs = ['class', 'work', '--database', address, '--jobs', '1'];
+  await Promise.all([runCourse(program, ...workerArgs), runCourse(program, ...workerArgs)]);
   const connection = await Connection.open(address, { schema: 'course' });
   const database = new PostgresDatabase(connection);
-  const last = await database.one('select id from classes order by begun_ms desc limit 1');
+  const latestClass = await database.one('select id from classes order by begun_ms desc limit 1');
   await connection.close();
-  const own = await Connection.open(address, { schema: `"class_${last!.id}"` });
-  const rate = await readRate(new PostgresDatabase(own));
-  await own.close();
+  const classConnection = await Connection.open(address, { schema: `"class_${latestClass!.id}"` });
+  const rate = await readRate(new PostgresDatabase(classConnection));
+  await classConnection.close();
   return rate;
 }
 
@@ -110,15 +115,15 @@ async function readRate(tables: Database): Promise<number> {
   return ((Number(row.n) - 1) / (Number(row.last) - Number(row.first))) * 1000;
 }
 
-function run(program: string, ...words: readonly string[]): Promise<void> {
-  nowWaitFor(`the end of course ${words.slice(0, 2).join(' ')}`);
+function runCourse(program: string, ...args: readonly string[]): Promise<void> {
+  reportWaitingFor(`the end of course ${args.slice(0, 2).join(' ')}`);
   const { PATH, HOME } = process.env;
   return new Promise((resolve, reject) => {
-    spawn(process.execPath, [program, ...words], {
+    spawn(process.execPath, [program, ...args], {
       env: { PATH, HOME },
       stdio: ['ignore', 'ignore', 'inherit'],
     }).once('exit', (code) =>
-      code === 0 ? resolve() : reject(new Error(`course ${words.join(' ')} ended with ${code}`)),
+      code === 0 ? resolve() : reject(new Error(`course ${args.join(' ')} ended with ${code}`)),
     );
   });
 }

@@ -1,10 +1,13 @@
-// Stands in for the program that measures a group of rows: each tells one at once, and then `terminal` hangs as badly as it can.
+// A fake measure-rows.ts. Every group reports one row immediately. `terminal` then hangs in the
+// worst way: blocked synchronously, with a detached child.
 import { spawn, spawnSync } from 'node:child_process';
 
 const group = process.argv[2];
-const waiter = ['-e', 'setInterval(() => {}, 1000)'];
+const hangArgs = ['-e', 'setInterval(() => {}, 1000)'];
 const hangs = group === 'terminal';
-const away = hangs ? spawn(process.execPath, waiter, { detached: true, stdio: 'ignore' }) : null;
+const detachedChild = hangs
+  ? spawn(process.execPath, hangArgs, { detached: true, stdio: 'ignore' })
+  : null;
 if (hangs) process.send({ waitsFor: 'a word that no screen shows' });
-process.send({ row: { name: group, pids: [process.pid, away?.pid] } });
-if (hangs) spawnSync(process.execPath, waiter);
+process.send({ row: { name: group, pids: [process.pid, detachedChild?.pid] } });
+if (hangs) spawnSync(process.execPath, hangArgs);
