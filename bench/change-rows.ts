@@ -1,10 +1,10 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
-import { writeSolutions } from './learner-files.ts';
+import { findCpuMeters } from './cpu-time.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
-import { findCpuMeters } from './processor-time.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';
+import { writeSolutions } from './write-solutions.ts';
 
 const classSizes = [120, 1200];
 const rounds = 3;

@@ -7,8 +7,8 @@ import { courseRoot } from '../grader/index.ts';
 import { LivingWorkspace } from '../test/support/living-workspace.ts';
 import { countNoun } from '../text/words.ts';
 import { measureThroughput, median, runSync, timeInterleaved, timeRuns } from './measure.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
-import { reportWaitingFor } from './waiting.ts';
 
 const podsPath = '/api/v1/namespaces/default/pods';
 const podCount = 10;

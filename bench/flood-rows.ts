@@ -8,8 +8,8 @@ import { findClients, newest } from '../test/support/clients/find-clients.ts';
 import { createAccount, Flood } from '../test/support/flood.ts';
 import { LivingWorkspace } from '../test/support/living-workspace.ts';
 import { measureThroughput, median } from './measure.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
-import { reportWaitingFor } from './waiting.ts';
 
 const flowControlPart = 'apiserver/flow-control';
 const firstComeSource = join(courseRoot, 'cluster', 'kubernetes', 'testing', 'first-come.ts');

@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
-import { writeSolutions } from './learner-files.ts';
+import { findCpuMeters } from './cpu-time.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
 import { parallelVitestArgs, plainVitestArgs, submissionEnv } from './plain-vitest.ts';
-import { findCpuMeters } from './processor-time.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';
+import { writeSolutions } from './write-solutions.ts';
 
 const workspaceRounds = 3;
 const exerciseRounds = 7;

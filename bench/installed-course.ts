@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import { findOnPath } from '../grader/sandbox/host.ts';
 import { readPacked } from '../test/support/packed.ts';
-import { reportWaitingFor } from './waiting.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 
 const npmFlags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
 

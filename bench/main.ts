@@ -7,11 +7,11 @@ import { delimiter, dirname, join } from 'node:path';
 import { CommanderError } from 'commander';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/index.ts';
-import { findMissingPrerequisite } from './find-missing.ts';
+import { findMissingPrerequisite } from './find-missing-prerequisite.ts';
 import { findNode, nodeMajor } from './find-node.ts';
+import { formatBenchRow } from './format-bench-row.ts';
 import { measureGroups } from './measure-groups.ts';
 import { type BenchOptions, parseBenchOptions } from './options.ts';
-import { formatBenchRow } from './table.ts';
 
 const options = readOptions();
 const missing = await findMissingPrerequisite(options.rows);

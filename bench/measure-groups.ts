@@ -1,4 +1,4 @@
-import { measureInChild } from './measure-apart.ts';
+import { measureInChild } from './measure-in-child.ts';
 import { type BenchOptions, type RowGroup, rowGroups } from './options.ts';
 import type { Row } from './row.ts';
 

@@ -11,15 +11,15 @@ import { benchFlood } from './flood-rows.ts';
 import { benchClassGrading, benchColdGrading, benchWorkspaceGrading } from './grading-rows.ts';
 import { benchInstall } from './install-rows.ts';
 import { copyWithoutTypeScript, installCourse } from './installed-course.ts';
-import { writeSolutions } from './learner-files.ts';
 import { median, runSync, timeInterleaved, timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
 import { benchSaves } from './save-rows.ts';
 import { benchTerminal } from './terminal-rows.ts';
-import { reportWaitingFor } from './waiting.ts';
 import { benchWarmGrading } from './warm-rows.ts';
 import { benchWorkers } from './worker-rows.ts';
+import { writeSolutions } from './write-solutions.ts';
 
 type Benchmark = () => AsyncIterable<Row> | Promise<Iterable<Row>>;
 

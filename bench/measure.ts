@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
-import { reportWaitingFor } from './waiting.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 
 /** Runs `work` repeatedly and returns the duration of each run in milliseconds. */
 export async function timeRuns(runs: number, work: () => unknown): Promise<number[]> {

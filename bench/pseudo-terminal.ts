@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { reportWaitingFor } from './waiting.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 
 /** Runs a command in a pseudo-terminal created by `script`, which ships with Linux and macOS. */
 export class PseudoTerminal {

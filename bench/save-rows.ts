@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../exercises/catalog.ts';
 import { readMutants } from '../grader/author/read-mutants.ts';
-import { writeSolutions } from './learner-files.ts';
+import { Cgroup } from './cpu-time.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
-import { Cgroup } from './processor-time.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';
 import { WatchingCommand } from './watching-command.ts';
+import { writeSolutions } from './write-solutions.ts';
 
 const saveCount = 3;
 

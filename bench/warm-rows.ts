@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
-import { writeSolutions } from './learner-files.ts';
+import { Cgroup } from './cpu-time.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
 import { plainVitestArgs, submissionEnv } from './plain-vitest.ts';
-import { Cgroup } from './processor-time.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';
 import { WatchingCommand } from './watching-command.ts';
+import { writeSolutions } from './write-solutions.ts';
 
 const saveCount = 15;
 

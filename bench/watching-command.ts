@@ -2,8 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Cgroup } from './processor-time.ts';
-import { reportWaitingFor } from './waiting.ts';
+import type { Cgroup } from './cpu-time.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 
 /** A command that uses less CPU time than this between two polls counts as idle. */
 const idleCpuSeconds = 0.002;

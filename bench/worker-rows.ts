@@ -8,10 +8,10 @@ import { Connection } from '../classroom/store/postgres/connection.ts';
 import { PostgresDatabase } from '../classroom/store/postgres/postgres-database.ts';
 import { findPostgres, TestPostgres } from '../classroom/store/postgres/testing/start-postgres.ts';
 import type { Exercise } from '../exercises/catalog.ts';
-import { writeSolutions } from './learner-files.ts';
 import { median } from './measure.ts';
+import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
-import { reportWaitingFor } from './waiting.ts';
+import { writeSolutions } from './write-solutions.ts';
 
 const rounds = 3;
 /** Only every nth exercise is graded, which is enough work to reach a steady rate. */

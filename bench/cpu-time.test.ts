@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findCpuMeters } from './processor-time.ts';
+import { findCpuMeters } from './cpu-time.ts';
 
 const burnSeconds = 0.6;
 

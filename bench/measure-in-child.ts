@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { killProcessTree } from './end-tree.ts';
+import { killProcessTree } from './kill-process-tree.ts';
 import type { Row } from './row.ts';
 
 /** A message from the measuring process to its parent. */
