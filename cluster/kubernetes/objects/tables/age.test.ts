@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { tellAge, tellDuration } from './age.ts';
+import { formatAge, formatHumanDuration } from './age.ts';
 
-// Rows of apimachinery pkg/util/duration/duration_test.go, TestHumanDuration, and the limits between them.
+// Cases from apimachinery pkg/util/duration/duration_test.go, TestHumanDuration, plus the
+// boundaries between them.
 it.each([
   [0, '0s'],
   [1, '1s'],
@@ -22,16 +23,16 @@ it.each([
   [730 * 86400, '2y'],
   [731 * 86400, '2y1d'],
   [8 * 365 * 86400, '8y'],
-])('%d seconds are told as %s', (seconds, text) => {
-  expect(tellDuration(seconds * 1000)).toBe(text);
+])('formats %d seconds as %s', (seconds, text) => {
+  expect(formatHumanDuration(seconds * 1000)).toBe(text);
 });
 
-it('a time that is just ahead is now, one far ahead makes no sense', () => {
-  expect(tellDuration(-1999)).toBe('0s');
-  expect(tellDuration(-2000)).toBe('<invalid>');
+it('formats a slightly negative duration as 0s, and a more negative one as invalid', () => {
+  expect(formatHumanDuration(-1999)).toBe('0s');
+  expect(formatHumanDuration(-2000)).toBe('<invalid>');
 });
 
-it('an object without a time has no age', () => {
-  expect(tellAge(undefined, 0)).toBe('<unknown>');
-  expect(tellAge('2025-01-01T00:00:00Z', Date.UTC(2025, 0, 1, 0, 5))).toBe('5m');
+it('formats an age, or <unknown> if there is no timestamp', () => {
+  expect(formatAge(undefined, 0)).toBe('<unknown>');
+  expect(formatAge('2025-01-01T00:00:00Z', Date.UTC(2025, 0, 1, 0, 5))).toBe('5m');
 });

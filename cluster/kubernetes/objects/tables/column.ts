@@ -1,24 +1,25 @@
 import type { KubernetesObject } from 'course/kit';
-import { tellAge } from './age.ts';
+import { formatAge } from './age.ts';
 
-/** What a table shows of one object in one column. */
 export type Cell = string | number | boolean | null;
 
-/** A column of a resource's table, and how its cells are made. `now` is in milliseconds. */
+/**
+ * A column of a resource's table. `cell` computes an object's value, with `now` in milliseconds.
+ */
 export interface Column<T extends KubernetesObject = KubernetesObject> {
   readonly name: string;
-  /** As in OpenAPI: `string`, `integer`, `boolean`, `date`. */
+  /** An OpenAPI type: `string`, `integer`, `boolean` or `date`. */
   readonly type: string;
   readonly format?: string;
   readonly description?: string;
-  /** 0 is always shown, 1 only with `-o wide`. */
+  /** Priority 0 is always shown, and priority 1 only with `-o wide`. */
   readonly priority?: number;
   cell(object: T, now: number): Cell;
 }
 
 type ToCell<T extends KubernetesObject> = (object: T, now: number) => Cell | undefined;
 
-/** The object's name, by which clients know the row. */
+/** The object's name, which clients use to identify the row. */
 export const nameColumn: Column = {
   name: 'Name',
   type: 'string',
@@ -26,17 +27,17 @@ export const nameColumn: Column = {
   cell: ({ metadata }) => metadata?.name ?? '',
 };
 
-/** How long ago the object was made. */
+/** The time since the object was created. */
 export const ageColumn: Column = textColumn('Age', ({ metadata }, now) =>
-  tellAge(metadata?.creationTimestamp, now),
+  formatAge(metadata?.creationTimestamp, now),
 );
 
-/** A column of texts; what is missing is shown as an empty one. */
+/** Creates a string column. Missing values are shown as ''. */
 export function textColumn<T extends KubernetesObject>(name: string, toCell: ToCell<T>): Column<T> {
   return { name, type: 'string', cell: (object, now) => toCell(object, now) ?? '' };
 }
 
-/** A column of whole numbers; what is missing is 0. */
+/** Creates an integer column. Missing values are shown as 0. */
 export function countColumn<T extends KubernetesObject>(
   name: string,
   toCell: ToCell<T>,
@@ -44,12 +45,12 @@ export function countColumn<T extends KubernetesObject>(
   return { name, type: 'integer', cell: (object, now) => toCell(object, now) ?? 0 };
 }
 
-/** A column of true and false; what is missing is false. */
+/** Creates a boolean column. Missing values are shown as false. */
 export function flagColumn<T extends KubernetesObject>(name: string, toCell: ToCell<T>): Column<T> {
   return { name, type: 'boolean', cell: (object, now) => toCell(object, now) ?? false };
 }
 
-/** The columns that are shown only with `-o wide`. */
+/** Marks columns to be shown only with `-o wide`. */
 export function wideColumns<T extends KubernetesObject>(
   ...columns: readonly Column<T>[]
 ): Column<T>[] {

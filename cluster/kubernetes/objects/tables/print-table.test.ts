@@ -6,7 +6,7 @@ import { toTable } from './to-table.ts';
 const now = Date.UTC(2025, 0, 1, 12);
 
 describe('kubectl get', () => {
-  it('shows Pods with their state', () => {
+  it('shows Pods with their status', () => {
     const running = {
       restartCount: 0,
       ready: true,
@@ -29,33 +29,36 @@ describe('kubectl get', () => {
     ]);
   });
 
-  it('shows more of a Pod with -o wide', () => {
-    const one = pod('web', '2025-01-01T11:00:00Z', 'Pending');
-    expect(print('pods', [one], { wide: true })).toEqual([
+  it('shows extra Pod columns with -o wide', () => {
+    const pending = pod('web', '2025-01-01T11:00:00Z', 'Pending');
+    expect(print('pods', [pending], { wide: true })).toEqual([
       'NAME   READY   STATUS    RESTARTS   AGE   IP       NODE     NOMINATED NODE   READINESS GATES',
       'web    0/1     Pending   0          60m   <none>   <none>   <none>           <none>',
     ]);
   });
 
-  it('shows namespaces, labels and columns of labels', () => {
+  it('shows namespaces, labels and label columns', () => {
     const labels = { 'example.com/tier': 'front', app: 'web' };
-    const map = { ...stored('settings', { labels, namespace: 'shop' }), data: { a: '1', b: '2' } };
+    const configMap = {
+      ...stored('settings', { labels, namespace: 'shop' }),
+      data: { a: '1', b: '2' },
+    };
     const options = { namespaceColumn: true, showLabels: true, labelColumns: ['example.com/tier'] };
-    expect(print('configmaps', [map, stored('no-labels')], options)).toEqual([
+    expect(print('configmaps', [configMap, stored('no-labels')], options)).toEqual([
       'NAMESPACE   NAME        DATA   AGE   TIER    LABELS',
       'shop        settings    2      12h   front   app=web,example.com/tier=front',
       'default     no-labels   0      12h           <none>',
     ]);
   });
 
-  it('shows no headers when asked so, and nothing at all without objects', () => {
+  it('omits headers with --no-headers, and prints nothing for an empty list', () => {
     expect(print('serviceaccounts', [stored('default')], { noHeaders: true })).toEqual([
       'default   12h',
     ]);
     expect(print('serviceaccounts', [])).toEqual([]);
   });
 
-  it('shows only the first line of a text, and nothing that a terminal would obey', () => {
+  it('truncates a cell to its first line and escapes control sequences', () => {
     const event = {
       ...stored('web.1'),
       type: 'Normal',
@@ -70,7 +73,7 @@ describe('kubectl get', () => {
     ]);
   });
 
-  it('makes no column narrower than six', () => {
+  it('pads columns to at least six characters', () => {
     const custom = { group: 'example.com', resource: 'cups', kind: 'Cup', version: 'v1' };
     const resource = { ...custom, apiVersion: 'example.com/v1', namespaced: true };
     const printerColumns = [{ name: 'A', type: 'string', jsonPath: '.spec.a' }];
@@ -96,6 +99,6 @@ function pod(name: string, creationTimestamp: string, phase: string, container?:
 }
 
 function stored(name: string, metadata: object = {}): Stored {
-  const known = { uid: name, resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
-  return { metadata: { namespace: 'default', ...known, name, ...metadata } };
+  const defaults = { uid: name, resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
+  return { metadata: { namespace: 'default', ...defaults, name, ...metadata } };
 }

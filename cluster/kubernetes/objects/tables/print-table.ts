@@ -2,7 +2,7 @@ import type { Cell } from './column.ts';
 import { tellLabels } from './resources/selector-text.ts';
 import type { Table, TableRow } from './to-table.ts';
 
-/** What `kubectl get` can be asked for. */
+/** The output flags of `kubectl get`. */
 export interface PrintOptions {
   /** `-o wide` */
   readonly wide?: boolean;
@@ -17,17 +17,18 @@ export interface PrintOptions {
 }
 
 /**
- * The lines that kubectl prints for a table, each with its line end; nothing for a table without rows. Labels and namespaces
- * come from the objects in the rows. Upstream: cli-runtime pkg/printers/tableprinter.go and tabwriter.go.
+ * Formats a table as kubectl prints it, with a newline after each row. Returns '' if there are no
+ * rows. Labels and namespaces come from the rows' objects.
+ * Upstream: cli-runtime pkg/printers/tableprinter.go and tabwriter.go.
  */
 export function printTable(table: Table, options: PrintOptions = {}): string {
   if (table.rows.length === 0) return '';
   const shown = table.columnDefinitions.map(({ priority }) => options.wide || priority === 0);
   const pick = <T>(entries: readonly T[]) => entries.filter((_, i) => shown[i]);
   const names = pick(table.columnDefinitions).map(({ name }) => name);
-  const header = decorate(names, 'Namespace', listLabelHeaders(options), options);
+  const header = addExtraColumns(names, 'Namespace', listLabelHeaders(options), options);
   const rows = table.rows.map((row) =>
-    decorate(
+    addExtraColumns(
       pick(row.cells).map(toText),
       row.object?.metadata?.namespace ?? '',
       listLabelCells(row, options),
@@ -39,7 +40,7 @@ export function printTable(table: Table, options: PrintOptions = {}): string {
   );
 }
 
-function decorate(
+function addExtraColumns(
   cells: readonly string[],
   namespace: string,
   labels: readonly string[],
@@ -62,21 +63,24 @@ function listLabelCells(
   return showLabels ? [...values, tellLabels(labels)] : values;
 }
 
-/** Only the first line is shown, and nothing that a terminal would obey. */
+/** Truncates a cell to its first line and escapes terminal control sequences. */
 function toText(cell: Cell): string {
   const text = String(cell ?? '');
   const [line = ''] = text.split(/[\f\n\r]/, 1);
   return `${line.replaceAll('\x1b', '^[')}${line.length < text.length ? '...' : ''}`;
 }
 
-/** At least three blanks stand between columns, and a column is at least six wide. The last one is not filled up. */
+/**
+ * Pads columns to a width of at least six, with at least three spaces between them. The last column
+ * isn't padded.
+ */
 function alignColumns(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, i) =>
     Math.max(6, ...rows.map((row) => countCharacters(row[i] ?? '') + 3)),
   );
-  const fill = (cell: string, i: number, row: readonly string[]) =>
+  const pad = (cell: string, i: number, row: readonly string[]) =>
     i === row.length - 1 ? cell : cell + ' '.repeat(widths[i]! - countCharacters(cell));
-  return rows.map((row) => `${row.map(fill).join('')}\n`).join('');
+  return rows.map((row) => `${row.map(pad).join('')}\n`).join('');
 }
 
 function countCharacters(text: string): number {

@@ -218,19 +218,19 @@ it.each([
   },
 );
 
-it('every resource of the built-in API has a table, even of an object with no more than it must have', () => {
+it('prints a table for every built-in resource, even for a minimal object', () => {
   const spec = {
     source: {},
     template: {},
     jobTemplate: { spec: { template: {} } },
     scaleTargetRef: {},
   };
-  const bare = { spec, roleRef: {}, involvedObject: {} };
+  const minimal = { spec, roleRef: {}, involvedObject: {} };
   for (const resource of Object.keys(apiResources) as ResourceName[])
-    expect(print(resource, bare), resource).toMatch(/^NAME|^LAST SEEN/);
+    expect(print(resource, minimal), resource).toMatch(/^NAME|^LAST SEEN/);
 });
 
-it('definitions show when they were made, and not their age', () => {
+it('shows the creation time of CRDs rather than their age', () => {
   expect(findColumns(crdResource)?.map(({ name }) => name)).toEqual(['Name', 'Created At']);
 });
 

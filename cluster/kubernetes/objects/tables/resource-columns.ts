@@ -1,6 +1,6 @@
 import { type ApiResource, apiResources, type ResourceName, type ResourceTypes } from 'course/kit';
 import type { Column } from './column.ts';
-import { bindingColumns, plainColumns } from './resources/access.ts';
+import { bindingColumns, defaultColumns } from './resources/access.ts';
 import { apiServiceColumns } from './resources/api-services.ts';
 import { certificateRequestColumns } from './resources/certificates.ts';
 import * as core from './resources/core.ts';
@@ -14,12 +14,15 @@ import { autoscalerColumns, disruptionBudgetColumns, scaleColumns } from './reso
 import * as storage from './resources/storage.ts';
 import * as workloads from './resources/workloads.ts';
 
-/** The columns of each resource, as in Kubernetes 1.32. Upstream: pkg/printers/internalversion/printers.go. */
+/**
+ * Each resource's columns, as in Kubernetes 1.32.
+ * Upstream: pkg/printers/internalversion/printers.go.
+ */
 const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceTypes[R]>[] } = {
   configmaps: core.configMapColumns,
   endpoints: network.endpointsColumns,
   events: core.eventColumns,
-  limitranges: plainColumns,
+  limitranges: defaultColumns,
   namespaces: core.namespaceColumns,
   nodes: nodeColumns,
   persistentvolumeclaims: storage.claimColumns,
@@ -50,9 +53,9 @@ const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceT
   networkpolicies: network.networkPolicyColumns,
   poddisruptionbudgets: disruptionBudgetColumns,
   clusterrolebindings: bindingColumns,
-  clusterroles: plainColumns,
+  clusterroles: defaultColumns,
   rolebindings: bindingColumns,
-  roles: plainColumns,
+  roles: defaultColumns,
   mutatingwebhookconfigurations: core.webhookColumns,
   validatingadmissionpolicies: policyColumns,
   validatingadmissionpolicybindings: policyBindingColumns,
@@ -66,17 +69,17 @@ const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceT
   volumeattachments: storage.attachmentColumns,
 };
 
-/** The columns of other kinds. */
-const others: Readonly<Record<string, readonly Column[]>> = {
+/** Columns for the kinds that aren't in `resourceColumns`. */
+const columnsByKind: Readonly<Record<string, readonly Column[]>> = {
   ComponentStatus: core.componentStatusColumns,
-  CustomResourceDefinition: plainColumns,
+  CustomResourceDefinition: defaultColumns,
   Scale: scaleColumns,
 };
 
-/** The columns of a resource of the built-in API; undefined for a custom one. */
+/** Returns a built-in resource's columns, or undefined for a custom resource. */
 export function findColumns({ group, resource, kind }: ApiResource): readonly Column[] | undefined {
-  if (Object.hasOwn(others, kind)) return others[kind];
+  if (Object.hasOwn(columnsByKind, kind)) return columnsByKind[kind];
   if (!Object.hasOwn(resourceColumns, resource)) return undefined;
-  const known = resource as ResourceName;
-  return apiResources[known].group === group ? resourceColumns[known] : undefined;
+  const resourceName = resource as ResourceName;
+  return apiResources[resourceName].group === group ? resourceColumns[resourceName] : undefined;
 }

@@ -10,8 +10,8 @@ const metadata = {
   creationTimestamp: '2025-01-01T00:00:00Z',
 };
 
-describe('a table', () => {
-  it('has the columns, cells and objects as a client of the API expects them', () => {
+describe('toTable', () => {
+  it("returns columns, cells and objects in the API's format", () => {
     const account = { metadata, secrets: [] };
     const table = toTable(apiResources.serviceaccounts, [account], {
       now,
@@ -36,7 +36,7 @@ describe('a table', () => {
     });
   });
 
-  it('of a size tells how many are wanted, and how many there are', () => {
+  it('shows the desired and available replicas of a Scale', () => {
     const scale = { metadata, spec: { replicas: 3 }, status: { replicas: 2 } };
     const type = { ...apiResources.deployments, kind: 'Scale' };
     const { columnDefinitions, rows } = toTable(type, [scale], { now, includeObject: 'None' });
@@ -47,22 +47,22 @@ describe('a table', () => {
     ]);
   });
 
-  it('brings the whole object, or none, when asked so', () => {
-    const map = { metadata, data: {} };
+  it('embeds the full object or nothing, depending on includeObject', () => {
+    const configMap = { metadata, data: {} };
     const show = (includeObject: 'None' | 'Object') =>
-      toTable(apiResources.configmaps, [map], { now, includeObject }).rows[0]?.object;
-    expect(show('Object')).toEqual({ apiVersion: 'v1', kind: 'ConfigMap', ...map });
+      toTable(apiResources.configmaps, [configMap], { now, includeObject }).rows[0]?.object;
+    expect(show('Object')).toEqual({ apiVersion: 'v1', kind: 'ConfigMap', ...configMap });
     expect(show('None')).toBeNull();
   });
 
-  it('says of a Pod that it has ended', () => {
+  it("marks a finished Pod's row as Completed", () => {
     const pod = { metadata, status: { phase: 'Succeeded' } };
     const { rows } = toTable(apiResources.pods, [pod], { now, includeObject: 'None' });
     expect(rows[0]?.conditions).toMatchObject([{ type: 'Completed', reason: 'Succeeded' }]);
   });
 });
 
-describe('the table of a custom resource', () => {
+describe('toTable with a custom resource', () => {
   const cups = {
     resource: 'cups',
     kind: 'Cup',
@@ -96,11 +96,11 @@ describe('the table of a custom resource', () => {
     ['boolean', '.spec.full', true],
     ['date', '.spec.washed', '3m'],
     ['date', '.spec.tags[0]', '<invalid>'],
-  ])('shows as a %s what stands at %s', (type, jsonPath, cell) => {
+  ])('evaluates a %s column at %s', (type, jsonPath, cell) => {
     expect(show(type, jsonPath)).toBe(cell);
   });
 
-  it('has its name and age when its definition names no columns', () => {
+  it('shows the name and age if the CRD defines no columns', () => {
     expect(toTable(cups, [cup], { now, includeObject: 'None' }).rows[0]?.cells).toEqual([
       'a',
       '5m',

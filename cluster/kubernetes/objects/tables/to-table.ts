@@ -4,22 +4,22 @@ import type { Cell, Column } from './column.ts';
 import { type PrinterColumn, readPrinterColumns } from './custom-columns.ts';
 import { findColumns } from './resource-columns.ts';
 
-/** What comes with each row: nothing, the object's metadata, or the object. */
+/** What each row embeds: nothing, the object's metadata or the full object. */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
-/** How a table is made. `now` is in milliseconds. */
+/** `now` is in milliseconds. */
 export interface TableOptions {
   readonly now: number;
   readonly includeObject: IncludeObject;
-  /** Of the list that is shown. */
+  /** The list's metadata. */
   readonly resourceVersion?: string;
   readonly continue?: string;
   readonly remainingItemCount?: number;
-  /** Of a custom resource: what its definition wants to be shown. */
+  /** For a custom resource, the columns from its CRD. */
   readonly printerColumns?: readonly PrinterColumn[];
 }
 
-/** Objects as a table for people, `meta.k8s.io/v1`. */
+/** A `meta.k8s.io/v1` Table. */
 export interface Table {
   readonly kind: 'Table';
   readonly apiVersion: 'meta.k8s.io/v1';
@@ -28,13 +28,12 @@ export interface Table {
   readonly rows: readonly TableRow[];
 }
 
-/** A column as the clients see it. Those with priority 1 are shown only with `-o wide`. */
+/** A column as it's sent to clients. Priority 1 is shown only with `-o wide`. */
 export type ColumnDefinition = Required<Omit<Column, 'cell'>>;
 
-/** A resource whose objects are shown. Those of another version look like the stored ones. */
-type ShownResource = ApiResource & Pick<ServedResource, 'otherVersion'>;
+/** A resource to display. An alternate version uses the columns of the stored version. */
+type TableResource = ApiResource & Pick<ServedResource, 'otherVersion'>;
 
-/** An object in a table. */
 export interface TableRow {
   readonly cells: readonly Cell[];
   readonly conditions?: readonly object[];
@@ -42,35 +41,37 @@ export interface TableRow {
 }
 
 /**
- * The table that `kubectl get` asks for. Upstream: apiserver pkg/endpoints/handlers/response.go, asTable, and
- * kubernetes pkg/printers/tablegenerator.go.
+ * Builds the Table that `kubectl get` requests.
+ * Upstream: apiserver pkg/endpoints/handlers/response.go, asTable, and kubernetes
+ * pkg/printers/tablegenerator.go.
  */
 export function toTable(
-  resource: ShownResource,
+  resource: TableResource,
   items: readonly Stored[],
   { now, includeObject, printerColumns, ...metadata }: TableOptions,
 ): Table {
   const { otherVersion } = resource;
   const columns =
     findColumns(otherVersion?.storageResource ?? resource) ?? readPrinterColumns(printerColumns);
-  const show = (item: Stored) => (otherVersion ? otherVersion.write({ ...item }) : item) as Stored;
+  const toStoredVersion = (item: Stored) =>
+    (otherVersion ? otherVersion.write({ ...item }) : item) as Stored;
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
     metadata,
-    columnDefinitions: columns.map(defineColumn),
+    columnDefinitions: columns.map(toColumnDefinition),
     rows: items.map((item) => {
-      const shown = show(item);
+      const stored = toStoredVersion(item);
       return {
-        cells: columns.map((column) => column.cell(shown, now)),
-        ...(resource.kind === 'Pod' && tellEnd(item as Pod)),
-        object: include(resource, item, includeObject),
+        cells: columns.map((column) => column.cell(stored, now)),
+        ...(resource.kind === 'Pod' && getRowConditions(item as Pod)),
+        object: getRowObject(resource, item, includeObject),
       };
     }),
   };
 }
 
-/** How far a watch is, in the form of its other events: the cells of the one row are empty. */
+/** Formats a watch bookmark as a Table with one row of empty cells. */
 export function toBookmarkTable(
   resource: ApiResource,
   bookmark: Stored,
@@ -80,29 +81,33 @@ export function toBookmarkTable(
   const cells = table.columnDefinitions.map(() => '');
   return {
     ...table,
-    rows: [{ cells, object: include(resource, bookmark, options.includeObject) }],
+    rows: [{ cells, object: getRowObject(resource, bookmark, options.includeObject) }],
   };
 }
 
-function defineColumn({ cell: _, ...column }: Column): ColumnDefinition {
+function toColumnDefinition({ cell: _, ...column }: Column): ColumnDefinition {
   return { format: '', description: '', priority: 0, ...column };
 }
 
-function include({ apiVersion, kind }: ApiResource, item: Stored, what: IncludeObject) {
-  if (what === 'None') return null;
-  if (what === 'Object') return { ...item, apiVersion, kind };
+function getRowObject(
+  { apiVersion, kind }: ApiResource,
+  item: Stored,
+  includeObject: IncludeObject,
+) {
+  if (includeObject === 'None') return null;
+  if (includeObject === 'Object') return { ...item, apiVersion, kind };
   const { metadata } = item;
   return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
 }
 
-const ends: Readonly<Record<string, string>> = {
+const completionMessages: Readonly<Record<string, string>> = {
   Succeeded: 'The pod has completed successfully.',
   Failed: 'The pod failed.',
 };
 
-/** A Pod that has ended matters less to people, and clients may show that. */
-function tellEnd({ status }: Pod): Pick<TableRow, 'conditions'> {
+/** Adds a Completed condition to a finished Pod's row, so that clients can de-emphasize it. */
+function getRowConditions({ status }: Pod): Pick<TableRow, 'conditions'> {
   const reason = status?.phase ?? '';
-  const message = ends[reason];
+  const message = completionMessages[reason];
   return message ? { conditions: [{ type: 'Completed', status: 'True', reason, message }] } : {};
 }

@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about objects of the core group. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for the core group. See `../explain.ts` for the format. */
 export const coreExplanations = {
   'v1.ConfigMap': {
     '': 'Keeps configuration out of images. Containers read it as environment variables or files.',

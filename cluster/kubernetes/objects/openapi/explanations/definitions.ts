@@ -1,5 +1,5 @@
-/** Texts for `kubectl explain` about resources that people define. `../explain.ts` says how to read this. */
-export const definitionExplanations = {
+/** `kubectl explain` descriptions for CRDs. See `../explain.ts` for the format. */
+export const crdExplanations = {
   'apiextensions.k8s.io/v1.CustomResourceDefinition': {
     '': 'Defines a custom resource. Clients can then create, watch and delete its objects just like those of any other resource.',
     spec: 'What the resource is called, and what its objects look like.',

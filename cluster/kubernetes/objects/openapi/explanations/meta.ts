@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about metadata. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for metadata types. See `../explain.ts` for the format. */
 export const metaExplanations = {
   'meta/v1.ObjectMeta': {
     '': 'The metadata that every object has: its name, and everything else the cluster needs to find it and clean it up.',

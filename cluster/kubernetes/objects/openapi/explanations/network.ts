@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about how clients reach Pods. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for networking resources. See `../explain.ts` for the format. */
 export const networkExplanations = {
   'v1.Service': {
     '': 'A stable address and name for a group of Pods. Pods come and go, but the Service stays. Each connection goes to one of the ready Pods.',

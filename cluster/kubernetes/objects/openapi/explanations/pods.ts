@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about Pods. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for Pods. See `../explain.ts` for the format. */
 export const podExplanations = {
   'v1.Pod': {
     '': 'One or more containers that run together on one node. They share an IP address and can share files. You rarely create Pods directly, because nothing replaces them if their node fails. Use a Deployment instead.',

@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about files that stay. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for volumes and storage. See `../explain.ts` for the format. */
 export const storageExplanations = {
   'v1.Volume': {
     '': "A directory that a Pod's containers can mount. Specify a name and exactly one source.",

@@ -1,4 +1,4 @@
-/** Texts for `kubectl explain` about what keeps Pods running. `../explain.ts` says how to read this. */
+/** `kubectl explain` descriptions for workloads. See `../explain.ts` for the format. */
 const selector =
   "Selects the Pods that belong to this object. It must match the labels in `template`, and it can't be changed.";
 const template = 'The template for the Pods.';

@@ -3,9 +3,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** What kubectl prints, errors too. It finds nothing on its disk that an earlier run has learnt. */
+/**
+ * Runs kubectl and returns its stdout and stderr. Each run gets an empty home directory, so nothing
+ * is cached between runs.
+ */
 export async function runKubectl(
-  program: string,
+  binary: string,
   port: number,
   args: readonly string[],
   input = '',
@@ -14,8 +17,10 @@ export async function runKubectl(
   const env = { HOME: home, KUBECACHEDIR: home };
   try {
     return await new Promise((resolve) => {
-      const all = [`--server=http://127.0.0.1:${port}`, ...args];
-      const child = execFile(program, all, { env }, (_, out, errors) => resolve(out + errors));
+      const allArgs = [`--server=http://127.0.0.1:${port}`, ...args];
+      const child = execFile(binary, allArgs, { env }, (_, stdout, stderr) =>
+        resolve(stdout + stderr),
+      );
       child.stdin!.end(input);
     });
   } finally {

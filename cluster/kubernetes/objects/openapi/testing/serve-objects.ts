@@ -20,40 +20,45 @@ const patchTypes: Readonly<Record<string, Patch['type']>> = {
   'application/merge-patch+json': 'merge',
 };
 
-/** Just enough of an apiserver for kubectl to explain, create and apply. */
+/** Creates a minimal apiserver that supports kubectl's explain, create and apply. */
 export function serveObjects(client: Client): Server {
   return createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk) => chunks.push(chunk));
-    request.on('end', () => answer(request, response, Buffer.concat(chunks), client));
+    request.on('end', () => handleRequest(request, response, Buffer.concat(chunks), client));
   });
 }
 
-function answer(request: IncomingMessage, response: ServerResponse, body: Buffer, client: Client) {
+function handleRequest(
+  request: IncomingMessage,
+  response: ServerResponse,
+  body: Buffer,
+  client: Client,
+) {
   const send = (status: number, object: unknown) => {
     response.writeHead(status, { 'content-type': 'application/json' });
     response.end(JSON.stringify(object));
   };
   try {
     const path = request.url!.replace(/\?.*/, '');
-    send(200, readFacts(path) ?? writeObject(request, path, body, client));
+    send(200, getDiscoveryDocument(path) ?? handleObjectRequest(request, path, body, client));
   } catch (error) {
     if (error instanceof ApiError) send(error.code, error.status);
     else send(500, { message: String(error) });
   }
 }
 
-/** Discovery and OpenAPI. */
-function readFacts(path: string): unknown {
+/** Serves the discovery and OpenAPI paths. Returns undefined for other paths. */
+function getDiscoveryDocument(path: string): unknown {
   const apiVersion = path.replace(/^\/(openapi\/v3\/)?(api|apis)\//, '');
-  const own = resources.filter((resource) => resource.apiVersion === apiVersion);
+  const groupResources = resources.filter((resource) => resource.apiVersion === apiVersion);
   if (path === '/openapi/v3') return openApiIndex(groupVersions);
-  if (path.startsWith('/openapi/v3/')) return openApiDocument(apiVersion, own);
+  if (path.startsWith('/openapi/v3/')) return openApiDocument(apiVersion, groupResources);
   if (path === '/api') return { kind: 'APIVersions', versions: ['v1'] };
   if (path === '/apis') return { kind: 'APIGroupList', groups: groupVersions.flatMap(listGroup) };
-  if (own.length === 0) return undefined;
+  if (groupResources.length === 0) return undefined;
   const verbs = ['get', 'list', 'create', 'patch'];
-  const listed = own.map(({ resource: name, kind, namespaced }) => ({
+  const listed = groupResources.map(({ resource: name, kind, namespaced }) => ({
     name,
     kind,
     namespaced,
@@ -68,20 +73,25 @@ function listGroup(groupVersion: string) {
   return version ? [{ name, versions: [{ groupVersion, version }] }] : [];
 }
 
-function writeObject(request: IncomingMessage, path: string, bytes: Buffer, client: Client) {
+function handleObjectRequest(
+  request: IncomingMessage,
+  path: string,
+  bytes: Buffer,
+  client: Client,
+) {
   const [, namespace = '', resource = '', name = ''] =
     /^\/apis?\/(?:[^/]+\/)?v\w+(?:\/namespaces\/([^/]+)(?=\/))?\/([^/]+)(?:\/(.+))?$/.exec(path) ??
     [];
   if (!Object.hasOwn(apiResources, resource)) throw notFound({ group: '', resource }, name);
-  const known = resource as ResourceName;
-  if (request.method === 'GET') return client.get(known, namespace, name);
+  const resourceName = resource as ResourceName;
+  if (request.method === 'GET') return client.get(resourceName, namespace, name);
   const { 'content-type': contentType = '' } = request.headers;
   const type = patchTypes[contentType];
   if (type) {
     const patch = { type, patch: JSON.parse(bytes.toString()) } as Patch;
-    return client.patch(known, namespace, name, patch);
+    return client.patch(resourceName, namespace, name, patch);
   }
   const sent = { contentType, body: bytes.toString('latin1'), validation: 'Strict' } as const;
-  const { object } = decodeObject(sent, findResourceType(known));
-  return client.create(known, object as never);
+  const { object } = decodeObject(sent, findResourceType(resourceName));
+  return client.create(resourceName, object as never);
 }

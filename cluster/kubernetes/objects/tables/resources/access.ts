@@ -14,8 +14,11 @@ export const bindingColumns: readonly Column<Binding>[] = [
   ),
 ];
 
-/** Kinds for which the apiserver has no table of their own. Upstream: apiserver pkg/registry/rest/table.go. */
-export const plainColumns: readonly Column<KubernetesObject>[] = [
+/**
+ * The fallback for kinds that have no columns of their own.
+ * Upstream: apiserver pkg/registry/rest/table.go.
+ */
+export const defaultColumns: readonly Column<KubernetesObject>[] = [
   nameColumn,
   {
     name: 'Created At',

@@ -8,9 +8,9 @@ export const apiServiceColumns: readonly Column<APIService>[] = [
     return service ? `${service.namespace}/${service.name}` : 'Local';
   }),
   textColumn('Available', ({ status }) => {
-    const found = status?.conditions?.find(({ type }) => type === 'Available');
-    if (!found) return 'Unknown';
-    return found.status === 'True' ? 'True' : `${found.status} (${found.reason})`;
+    const available = status?.conditions?.find(({ type }) => type === 'Available');
+    if (!available) return 'Unknown';
+    return available.status === 'True' ? 'True' : `${available.status} (${available.reason})`;
   }),
   ageColumn,
 ];

@@ -1,5 +1,5 @@
 import type { CertificateSigningRequest } from 'course/kit';
-import { tellDuration } from '../age.ts';
+import { formatHumanDuration } from '../age.ts';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
 
 export const certificateRequestColumns: readonly Column<CertificateSigningRequest>[] = [
@@ -8,14 +8,19 @@ export const certificateRequestColumns: readonly Column<CertificateSigningReques
   textColumn('SignerName', ({ spec }) => spec.signerName),
   textColumn('Requestor', ({ spec }) => spec.username),
   textColumn('RequestedDuration', ({ spec: { expirationSeconds } }) =>
-    expirationSeconds === undefined ? '<none>' : tellDuration(expirationSeconds * 1000),
+    expirationSeconds === undefined ? '<none>' : formatHumanDuration(expirationSeconds * 1000),
   ),
-  textColumn('Condition', tellCondition),
+  textColumn('Condition', formatCondition),
 ];
 
-/** `Approved,Issued`. Upstream: extractCSRStatus. */
-function tellCondition({ status = {} }: CertificateSigningRequest): string {
+/**
+ * Formats a request's state, such as `Approved,Issued`.
+ * Upstream: extractCSRStatus.
+ */
+function formatCondition({ status = {} }: CertificateSigningRequest): string {
   const has = (type: string) => (status.conditions ?? []).some((each) => each.type === type);
-  const judged = has('Denied') ? 'Denied' : has('Approved') ? 'Approved' : 'Pending';
-  return [judged, has('Failed') && 'Failed', status.certificate && 'Issued'].filter(Boolean).join();
+  const decision = has('Denied') ? 'Denied' : has('Approved') ? 'Approved' : 'Pending';
+  return [decision, has('Failed') && 'Failed', status.certificate && 'Issued']
+    .filter(Boolean)
+    .join();
 }

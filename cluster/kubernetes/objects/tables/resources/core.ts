@@ -9,7 +9,7 @@ import type {
   RuntimeClass,
   Secret,
 } from 'course/kit';
-import { tellAge } from '../age.ts';
+import { formatAge } from '../age.ts';
 import {
   ageColumn,
   type Column,
@@ -19,7 +19,6 @@ import {
   textColumn,
 } from '../column.ts';
 
-/** For kinds of which only the name and the age are shown. */
 export const nameAndAge: readonly Column[] = [nameColumn, ageColumn];
 
 export const namespaceColumns: readonly Column<Namespace>[] = [
@@ -61,7 +60,7 @@ export const runtimeClassColumns: readonly Column<RuntimeClass>[] = [
   ageColumn,
 ];
 
-/** A program of the control plane. */
+/** The health of a control plane component. */
 interface ComponentStatus extends KubernetesObject {
   readonly conditions?: readonly {
     readonly status: string;
@@ -79,7 +78,7 @@ export const componentStatusColumns: readonly Column<ComponentStatus>[] = [
   textColumn('Error', (component) => component.conditions?.[0]?.error),
 ];
 
-/** Of webhooks that change objects, or check them. */
+/** A mutating or validating webhook configuration. */
 interface WebhookConfiguration extends KubernetesObject {
   readonly webhooks?: readonly unknown[];
 }
@@ -92,22 +91,22 @@ export const webhookColumns: readonly Column<WebhookConfiguration>[] = [
 
 export const quotaColumns: readonly Column<ResourceQuota>[] = [
   nameColumn,
-  textColumn('Request', (quota) => listUse(quota, false)),
-  textColumn('Limit', (quota) => listUse(quota, true)),
+  textColumn('Request', (quota) => formatQuotaUsage(quota, false)),
+  textColumn('Limit', (quota) => formatQuotaUsage(quota, true)),
   ageColumn,
 ];
 
 export const eventColumns: readonly Column<Event>[] = [
-  textColumn('Last Seen', tellLastSeen),
+  textColumn('Last Seen', formatLastSeen),
   textColumn('Type', ({ type }) => type),
   textColumn('Reason', ({ reason }) => reason),
   textColumn('Object', ({ involvedObject: { kind = '', name } }) =>
     name ? `${kind.toLowerCase()}/${name}` : kind.toLowerCase(),
   ),
   { ...textColumn('Subobject', ({ involvedObject }) => involvedObject.fieldPath), priority: 1 },
-  { ...textColumn('Source', tellSource), priority: 1 },
+  { ...textColumn('Source', formatSource), priority: 1 },
   textColumn('Message', ({ message }) => message?.trim()),
-  { ...textColumn('First Seen', tellFirstSeen), priority: 1 },
+  { ...textColumn('First Seen', formatFirstSeen), priority: 1 },
   { ...textColumn('Count', ({ series, count }) => series?.count ?? (count || 1)), priority: 1 },
   { ...nameColumn, priority: 1 },
 ];
@@ -116,7 +115,7 @@ function countEntries(map: object = {}): number {
   return Object.keys(map).length;
 }
 
-function listUse({ status }: ResourceQuota, limits: boolean): string {
+function formatQuotaUsage({ status }: ResourceQuota, limits: boolean): string {
   return Object.entries(status?.hard ?? {})
     .filter(([name]) => name.startsWith('limits.') === limits)
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -124,16 +123,16 @@ function listUse({ status }: ResourceQuota, limits: boolean): string {
     .join(', ');
 }
 
-function tellFirstSeen({ firstTimestamp, eventTime }: Event, now: number): string {
-  return tellAge(firstTimestamp || eventTime, now);
+function formatFirstSeen({ firstTimestamp, eventTime }: Event, now: number): string {
+  return formatAge(firstTimestamp || eventTime, now);
 }
 
-function tellLastSeen(event: Event, now: number): string {
-  if (event.series) return tellAge(event.series.lastObservedTime, now);
-  return event.lastTimestamp ? tellAge(event.lastTimestamp, now) : tellFirstSeen(event, now);
+function formatLastSeen(event: Event, now: number): string {
+  if (event.series) return formatAge(event.series.lastObservedTime, now);
+  return event.lastTimestamp ? formatAge(event.lastTimestamp, now) : formatFirstSeen(event, now);
 }
 
-function tellSource({ source, reportingComponent, reportingInstance }: Event): string {
+function formatSource({ source, reportingComponent, reportingInstance }: Event): string {
   const host = source?.host || reportingInstance;
   return `${source?.component || reportingComponent || ''}${host ? `, ${host}` : ''}`;
 }

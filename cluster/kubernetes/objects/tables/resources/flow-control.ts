@@ -1,7 +1,7 @@
 import type { KubernetesObject } from 'course/kit';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
 
-/** Which requests belong together. */
+/** Classifies requests into flows. */
 interface FlowSchema extends KubernetesObject {
   readonly spec?: {
     readonly priorityLevelConfiguration?: { readonly name: string };
@@ -13,7 +13,7 @@ interface FlowSchema extends KubernetesObject {
   };
 }
 
-/** How many requests are carried out at once. */
+/** Limits how many requests run concurrently. */
 interface PriorityLevel extends KubernetesObject {
   readonly spec?: {
     readonly type?: string;
@@ -42,7 +42,7 @@ export const priorityLevelColumns: readonly Column<PriorityLevel>[] = [
   nameColumn,
   textColumn('Type', ({ spec }) => spec?.type),
   textColumn('NominalConcurrencyShares', ({ spec }) =>
-    tell(spec?.limited?.nominalConcurrencyShares),
+    formatOptional(spec?.limited?.nominalConcurrencyShares),
   ),
   ...(
     [
@@ -52,12 +52,12 @@ export const priorityLevelColumns: readonly Column<PriorityLevel>[] = [
     ] as const
   ).map(([name, field]) =>
     textColumn<PriorityLevel>(name, ({ spec }) =>
-      tell(spec?.limited?.limitResponse?.queuing?.[field]),
+      formatOptional(spec?.limited?.limitResponse?.queuing?.[field]),
     ),
   ),
   ageColumn,
 ];
 
-function tell(number: number | undefined): string {
-  return String(number ?? '<none>');
+function formatOptional(value: number | undefined): string {
+  return String(value ?? '<none>');
 }

@@ -1,5 +1,9 @@
-/** The first texts of a list, and how many more there are: `10.0.0.1,10.0.0.2 + 3 more...`. */
-export function listSome(texts: readonly string[], most: number, separator = ','): string {
-  const shown = texts.slice(0, most).join(separator);
-  return texts.length > most ? `${shown} + ${texts.length - most} more...` : shown;
+/** Joins up to `max` items and counts the rest, as in `10.0.0.1,10.0.0.2 + 3 more...`. */
+export function formatTruncatedList(
+  items: readonly string[],
+  max: number,
+  separator = ',',
+): string {
+  const shown = items.slice(0, max).join(separator);
+  return items.length > max ? `${shown} + ${items.length - max} more...` : shown;
 }

@@ -7,7 +7,7 @@ import type {
   Service,
 } from 'course/kit';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
-import { listSome } from './list-some.ts';
+import { formatTruncatedList } from './list-some.ts';
 import { tellLabels, tellSelector } from './selector-text.ts';
 
 export const serviceColumns: readonly Column<Service>[] = [
@@ -23,7 +23,7 @@ export const serviceColumns: readonly Column<Service>[] = [
 export const endpointsColumns: readonly Column<Endpoints>[] = [
   nameColumn,
   textColumn('Endpoints', ({ subsets = [] }) =>
-    subsets.length === 0 ? '<none>' : listSome(subsets.flatMap(listAddresses), 3),
+    subsets.length === 0 ? '<none>' : formatTruncatedList(subsets.flatMap(listAddresses), 3),
   ),
   ageColumn,
 ];
@@ -33,12 +33,12 @@ export const endpointSliceColumns: readonly Column<EndpointSlice>[] = [
   textColumn('AddressType', ({ addressType }) => addressType),
   textColumn('Ports', ({ ports = [] }) => {
     const texts = ports.map(({ port, name }) => String(port ?? name ?? '*'));
-    return listSome(texts, 3) || '<unset>';
+    return formatTruncatedList(texts, 3) || '<unset>';
   }),
   textColumn(
     'Endpoints',
     ({ endpoints }) =>
-      listSome(
+      formatTruncatedList(
         (endpoints ?? []).flatMap(({ addresses }) => addresses),
         3,
       ) || '<unset>',

@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import { tellAge } from '../age.ts';
+import { formatAge } from '../age.ts';
 import { ageColumn, type Column, nameColumn, textColumn, wideColumns } from '../column.ts';
 import { hasCondition, summarizePod } from './pod-status.ts';
 
@@ -24,7 +24,7 @@ export const podColumns: readonly Column<Pod>[] = [
 function tellRestarts(pod: Pod, now: number): string {
   const { restarts, restartedAt } = summarizePod(pod);
   return restarts > 0 && restartedAt
-    ? `${restarts} (${tellAge(restartedAt, now)} ago)`
+    ? `${restarts} (${formatAge(restartedAt, now)} ago)`
     : String(restarts);
 }
 

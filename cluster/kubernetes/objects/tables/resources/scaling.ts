@@ -6,7 +6,7 @@ import type {
   PodDisruptionBudget,
 } from 'course/kit';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
-import { listSome } from './list-some.ts';
+import { formatTruncatedList } from './list-some.ts';
 
 export const autoscalerColumns: readonly Column<HorizontalPodAutoscaler>[] = [
   nameColumn,
@@ -18,7 +18,7 @@ export const autoscalerColumns: readonly Column<HorizontalPodAutoscaler>[] = [
     const texts = spec?.metrics?.map((metric, i) =>
       tellMetric(metric, status?.currentMetrics?.[i]),
     );
-    return listSome(texts ?? [], 2, ', ') || '<none>';
+    return formatTruncatedList(texts ?? [], 2, ', ') || '<none>';
   }),
   textColumn('MinPods', ({ spec }) => String(spec?.minReplicas ?? '<unset>')),
   textColumn('MaxPods', ({ spec }) => spec?.maxReplicas),
