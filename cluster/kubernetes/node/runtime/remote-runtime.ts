@@ -18,10 +18,9 @@ import type {
   Mounts,
 } from '#small-cluster';
 import { NotAnsweredYet, type ProbeResponse } from '#small-cluster';
-import { PendingProbes } from '../ordering/pending-probes.ts';
-import { getSandboxConfig } from '../ordering/sandbox-config.ts';
 import { nextAddress } from './address-pool.ts';
 import { getRemainingGraceSeconds, isSleepHook, startHook } from './hooks.ts';
+import { PendingProbes } from './pending-probes.ts';
 import {
   afterReboot,
   closeSandboxes,
@@ -35,6 +34,7 @@ import {
   toImageRequest,
 } from './pod-record.ts';
 import { RuntimeState } from './runtime-state.ts';
+import { getSandboxConfig } from './sandbox-config.ts';
 
 export interface RemoteRuntimeOptions {
   readonly clock: Clock;

@@ -2,7 +2,7 @@ import type { ApiField, ApiType } from '#apimachinery';
 import { accessExplanations } from './explanations/access.ts';
 import { containerExplanations } from './explanations/containers.ts';
 import { coreExplanations } from './explanations/core.ts';
-import { crdExplanations } from './explanations/definitions.ts';
+import { crdExplanations } from './explanations/crds.ts';
 import { metaExplanations } from './explanations/meta.ts';
 import { networkExplanations } from './explanations/network.ts';
 import { podExplanations } from './explanations/pods.ts';

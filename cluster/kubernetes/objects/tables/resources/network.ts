@@ -7,7 +7,7 @@ import type {
   Service,
 } from 'course/kit';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
-import { formatTruncatedList } from './list-some.ts';
+import { formatTruncatedList } from './format-truncated-list.ts';
 import { tellLabels, tellSelector } from './selector-text.ts';
 
 export const serviceColumns: readonly Column<Service>[] = [

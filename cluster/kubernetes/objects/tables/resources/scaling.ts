@@ -6,7 +6,7 @@ import type {
   PodDisruptionBudget,
 } from 'course/kit';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
-import { formatTruncatedList } from './list-some.ts';
+import { formatTruncatedList } from './format-truncated-list.ts';
 
 export const autoscalerColumns: readonly Column<HorizontalPodAutoscaler>[] = [
   nameColumn,
