@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Peer, PolicyAnswer } from '../kubernetes/components/network-policy/question.ts';
+import type { Peer, PolicyQueryResult } from '../kubernetes/components/network-policy/question.ts';
 import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
@@ -64,7 +64,7 @@ export class ClusterMachines {
     this.addresses = addresses;
     const places = nodes.map((_, index) => addresses.nodeOf(index + 1));
     this.#firewall = new Firewall(
-      (question) => askComponent(core(), 'network plugin', question) as Promise<PolicyAnswer>,
+      (question) => askComponent(core(), 'network plugin', question) as Promise<PolicyQueryResult>,
     );
     const dialService: DialService = (uid, address, port, client) =>
       this.dialService(address, port, client, uid);

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { LogAnswer } from '../../kubernetes/components/log-collector/question.ts';
+import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/question.ts';
 import type { Addon } from '../addon.ts';
 import { Collector } from './collector.ts';
 
@@ -15,7 +15,7 @@ export const logCollector: Addon = {
     const collector = new Collector({
       folder,
       logs: machines.logs,
-      ask: async (question) => (await ask('log collector', question)) as LogAnswer,
+      ask: async (question) => (await ask('log collector', question)) as CollectLogsResponse,
     });
     const closing = new AbortController();
     const { signal } = closing;

@@ -6,7 +6,7 @@ import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { collectLogs } from '../../kubernetes/components/log-collector/collect-logs.ts';
-import type { LogQuestion } from '../../kubernetes/components/log-collector/question.ts';
+import type { CollectLogsRequest } from '../../kubernetes/components/log-collector/question.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { LogFolder } from '../../runtime/log/log-folder.ts';
 import { LogWriter } from '../../runtime/log/log-writer.ts';
@@ -47,7 +47,7 @@ function openLog(restartCount: number): LogWriter {
 }
 
 function openCollector(): Collector {
-  const ask = async (question: LogQuestion) => {
+  const ask = async (question: CollectLogsRequest) => {
     await meanwhile();
     return collectLogs(references['addons/log-collector'], question, () => owner);
   };

@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type {
-  FileText,
-  LogAnswer,
-  LogDeed,
+  CollectLogsRequest,
+  CollectLogsResponse,
+  CollectorAction,
+  FileChunk,
   LogOwner,
-  LogQuestion,
 } from '../../kubernetes/components/log-collector/question.ts';
 import type { LogFolder } from '../../runtime/log/log-folder.ts';
 import { KnownLogs } from './known-logs.ts';
@@ -14,7 +14,7 @@ import { findNodeLogs, type NodeLog, readPlace } from './node-logs.ts';
 
 /** What the collector needs. */
 export interface CollectorOptions {
-  ask(question: LogQuestion): Promise<LogAnswer>;
+  ask(question: CollectLogsRequest): Promise<CollectLogsResponse>;
   /** By node. */
   readonly logs: ReadonlyMap<string, LogFolder>;
   readonly folder: string;
@@ -23,7 +23,7 @@ export interface CollectorOptions {
   readonly patienceMs?: number;
 }
 
-type Lines = Extract<LogDeed, { do: 'send' }>['lines'];
+type Lines = Extract<CollectorAction, { do: 'send' }>['lines'];
 
 /** So many texts go along with a question. */
 const mostTexts = 8;
@@ -43,7 +43,7 @@ export class Collector {
   /** Brings all that is new into the store. Rejects if something fails: then the next call does the rest. */
   async collect(): Promise<void> {
     const fresh = findNodeLogs(this.#options.logs).filter((log) => this.#hasNews(log));
-    let texts: readonly FileText[] = [];
+    let texts: readonly FileChunk[] = [];
     while (fresh.length > 0) {
       const logs = fresh.map((log) => this.#show(log));
       const answer = await this.#options.ask({ logs, texts });
@@ -68,14 +68,14 @@ export class Collector {
     );
   }
 
-  #show({ path, files }: NodeLog): LogQuestion['logs'][number] {
+  #show({ path, files }: NodeLog): CollectLogsRequest['logs'][number] {
     const checkpoint = this.#known.get(path)?.checkpoint;
     const shown = files.map(({ id, size }) => ({ id, size }));
     return { path, files: shown, ...(checkpoint && { checkpoint }) };
   }
 
   /** While the other half was thinking, files can have got other names, and more text. Only their names are looked up again. */
-  #read(wants: LogAnswer['wants'], shown: readonly NodeLog[]): FileText[] {
+  #read(wants: CollectLogsResponse['wants'], shown: readonly NodeLog[]): FileChunk[] {
     const now = wants.length > 0 ? findNodeLogs(this.#options.logs) : [];
     const files = shown.flatMap((log) => log.files);
     return wants.slice(0, mostTexts).map((place) => {
@@ -85,7 +85,7 @@ export class Collector {
   }
 
   /** In their order: a checkpoint counts only if all that came before it is in the store. */
-  #carryOut({ deeds, gaps }: LogAnswer, logs: readonly NodeLog[]): void {
+  #carryOut({ deeds, gaps }: CollectLogsResponse, logs: readonly NodeLog[]): void {
     try {
       for (const deed of deeds) {
         const { path } = deed;

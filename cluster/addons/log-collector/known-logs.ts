@@ -1,10 +1,13 @@
-import type { LogDeed, LogOwner } from '../../kubernetes/components/log-collector/question.ts';
+import type {
+  CollectorAction,
+  LogOwner,
+} from '../../kubernetes/components/log-collector/question.ts';
 import { readJson } from '../../supervisor/store/read-json.ts';
 import { replaceFile } from '../../supervisor/store/replace-file.ts';
 
 /** What is remembered of a log. */
 export interface KnownLog {
-  readonly checkpoint: Extract<LogDeed, { do: 'save' }>['checkpoint'];
+  readonly checkpoint: Extract<CollectorAction, { do: 'save' }>['checkpoint'];
   /** Whose it is, with the labels of its Pod, which can be gone by now. */
   readonly owner: LogOwner;
 }

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import type { FileText } from '../../kubernetes/components/log-collector/question.ts';
+import type { FileChunk } from '../../kubernetes/components/log-collector/question.ts';
 import type { ContainerLogInfo, LogFolder } from '../../runtime/log/log-folder.ts';
 
 /** A log, and the node on which it lies. */
@@ -23,9 +23,9 @@ export function findNodeLogs(folders: ReadonlyMap<string, LogFolder>): NodeLog[]
 /** What lies in a file up to a size, with one character for each byte. A file that is gone has nothing. */
 export function readPlace(
   logs: readonly NodeLog[],
-  { file, position }: Pick<FileText, 'file' | 'position'>,
+  { file, position }: Pick<FileChunk, 'file' | 'position'>,
   size: number,
-): FileText {
+): FileChunk {
   const found = logs.flatMap(({ files }) => files).find(({ id }) => id === file);
   const chunk = Buffer.alloc(Math.max(0, Math.min(mostBytes, size - position)));
   const length = found ? readChunk(found.path, chunk, position) : 0;

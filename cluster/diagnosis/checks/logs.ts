@@ -1,4 +1,4 @@
-import type { LogAnswer } from '../../kubernetes/components/log-collector/question.ts';
+import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/question.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const path = '/var/log/pods/default_bell_1/bell/0.log';
@@ -18,7 +18,7 @@ export const logChecks: readonly DiagnosisCheck[] = [
 
 /** Shows the collector a log with a line and a half, and tells what it wants to be done. */
 async function collect(cluster: DiagnosisCluster): Promise<string[]> {
-  const { deeds } = await cluster.question<LogAnswer>('log collector', {
+  const { deeds } = await cluster.question<CollectLogsResponse>('log collector', {
     logs: [{ path, files: [{ id: '1', size: text.length }] }],
     texts: [{ file: '1', position: 0, text }],
   });

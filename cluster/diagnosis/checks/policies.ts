@@ -1,4 +1,4 @@
-import type { PolicyAnswer } from '../../kubernetes/components/network-policy/question.ts';
+import type { PolicyQueryResult } from '../../kubernetes/components/network-policy/question.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { makePod } from '../objects.ts';
 
@@ -60,7 +60,7 @@ function makePolicy(cluster: DiagnosisCluster, name: string, spec: object) {
 async function listReached(cluster: DiagnosisCluster, port: number): Promise<string[]> {
   const [vault, ...from] = pods;
   const to = [{ ...vault, port, protocol: 'TCP' }];
-  const denied = await cluster.question<PolicyAnswer>('network plugin', { from, to });
+  const denied = await cluster.question<PolicyQueryResult>('network plugin', { from, to });
   return from
     .filter((_, index) => denied?.[index]?.length === 0)
     .map(({ pod }) => `${pod.namespace}/${pod.name}`);

@@ -1,5 +1,5 @@
 import { ApiError, type Pod, seededRandom } from 'course/kit';
-import { schedulerPlugins } from '../components/scheduler/scheduler-plugins.ts';
+import { createSchedulerPlugins } from '../components/scheduler/scheduler-plugins.ts';
 import type { ClusterParts } from '../parts.ts';
 import { ScoreSheet } from './score-sheet.ts';
 import type {
@@ -37,7 +37,7 @@ export function makeStage(parts: ClusterParts) {
       scheduler = new parts['scheduler/scheduling-cycle'].Scheduler({
         schedulerName,
         random: seededRandom(seed),
-        plugins: schedulerPlugins(parts).map((plugin) => sheet.wrap(plugin)),
+        plugins: createSchedulerPlugins(parts).map((plugin) => sheet.wrap(plugin)),
         bind: (pod, nodeName) => bind(callHost, pod, nodeName),
       });
       return reply(null);

@@ -1,8 +1,8 @@
 import type {
   Destination,
   Peer,
-  PolicyAnswer,
-  PolicyQuestion,
+  PolicyQuery,
+  PolicyQueryResult,
 } from '../../kubernetes/components/network-policy/question.ts';
 import { findIsolation } from '../isolation/find-isolation.ts';
 import type { PeerPort } from '../shim/messages.ts';
@@ -33,11 +33,11 @@ export interface Route {
 export class Firewall {
   /** True while the cluster has at least one NetworkPolicy. */
   isEnabled = false;
-  readonly #queryPlugin: (query: PolicyQuestion) => Promise<PolicyAnswer>;
+  readonly #queryPlugin: (query: PolicyQuery) => Promise<PolicyQueryResult>;
   /** The blocked `address:port` pairs of each Pod, by UID. */
   #dropped = new Map<string, readonly string[]>();
 
-  constructor(queryPlugin: (query: PolicyQuestion) => Promise<PolicyAnswer>) {
+  constructor(queryPlugin: (query: PolicyQuery) => Promise<PolicyQueryResult>) {
     this.#queryPlugin = queryPlugin;
   }
 

@@ -3,8 +3,8 @@ import type { Pod, Stored } from 'course/kit';
 import type {
   Destination,
   Peer,
-  PolicyAnswer,
-  PolicyQuestion,
+  PolicyQuery,
+  PolicyQueryResult,
 } from '../../../kubernetes/components/network-policy/question.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { CannotTry } from '../trials/cannot-try.ts';
@@ -84,10 +84,10 @@ export async function selectsNextPod(cluster: GoalCluster, name: string): Promis
   return wanted.length > 0 && wanted.every(([key, value]) => labels[key] === value);
 }
 
-async function askPlugin(cluster: GoalCluster, question: PolicyQuestion) {
+async function askPlugin(cluster: GoalCluster, question: PolicyQuery) {
   const hasMadeUp = [...question.from, ...question.to].some(({ madeUp }) => madeUp);
-  const about: PolicyQuestion = hasMadeUp ? { from: [], to: [], whatIf: question } : question;
-  const denied = await cluster.ask<PolicyAnswer>({ to: 'network plugin', about });
+  const about: PolicyQuery = hasMadeUp ? { from: [], to: [], whatIf: question } : question;
+  const denied = await cluster.ask<PolicyQueryResult>({ to: 'network plugin', about });
   if (!denied) throw new CannotTry("test a connection, because the network plugin isn't ready.");
   if (denied.length === question.from.length) return denied;
   throw new CannotTry(

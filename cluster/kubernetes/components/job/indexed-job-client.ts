@@ -115,9 +115,9 @@ function formatRanges(numbers: readonly number[]): string {
 function parseRanges(text: string): number[] {
   return text
     .split(',')
-    .filter((each) => each !== '')
-    .flatMap((each) => {
-      const [from = 0, to = from] = each.split('-').map(Number);
+    .filter((range) => range !== '')
+    .flatMap((range) => {
+      const [from = 0, to = from] = range.split('-').map(Number);
       return Array.from({ length: to - from + 1 }, (_, offset) => from + offset);
     });
 }

@@ -1,7 +1,7 @@
 import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
 import { allow, groupSubject, readVerbs } from '../roles.ts';
-import { tellLease } from './tell-lease.ts';
+import { summarizeLeaseWrite } from './tell-lease.ts';
 
 /**
  * Each node runs one kubelet. None of them uses this name: each acts under its node's name, such as
@@ -38,5 +38,5 @@ export const component: ComponentFacts = {
       allow([...readVerbs, 'create', 'update'], 'coordination.k8s.io', 'leases'),
     ],
   },
-  tells: { leases: tellLease, nodes: summarizeNodeWrite, pods: summarizePodWrite },
+  tells: { leases: summarizeLeaseWrite, nodes: summarizeNodeWrite, pods: summarizePodWrite },
 };

@@ -17,7 +17,7 @@ const description = {
   osImage: 'Debian GNU/Linux 12',
 };
 
-/** A whole cluster with one node, whose containers are started by a PaperMachine. */
+/** Starts a complete cluster with one node, whose containers run on a FakeMachine. */
 async function startCluster() {
   const [clock, parts] = [manualClock(), await loadReferences()];
   let uids = 0;
@@ -46,7 +46,7 @@ async function startCluster() {
     description: () => description,
   });
   cluster.join([kubelet]);
-  const pass = (seconds: number) => {
+  const advanceSeconds = (seconds: number) => {
     for (let second = 0; second < seconds; second++) {
       runtime.handleEvents(machine.takeEvents());
       expect(cluster.round()).toEqual([]);
@@ -54,11 +54,11 @@ async function startCluster() {
       clock.advance(1000);
     }
   };
-  return { clock, machine, pass, you: cluster.clientOf('you') };
+  return { clock, machine, advanceSeconds, you: cluster.clientOf('you') };
 }
 
-it('a Pod gets its ConfigMap, Secret and Services, and people see what it uses', async () => {
-  const { you, pass, machine, clock } = await startCluster();
+it('passes a Pod its ConfigMap, Secret and Service variables, and reports its usage', async () => {
+  const { you, advanceSeconds, machine, clock } = await startCluster();
   you.create('configmaps', { metadata: { name: 'settings' }, data: { COLOR: 'red' } });
   you.create('secrets', { metadata: { name: 'login' }, data: { user: 'YW5u' } });
   you.create('services', { metadata: { name: 'db' }, spec: { ports: [{ port: 5432 }] } });
@@ -74,31 +74,31 @@ it('a Pod gets its ConfigMap, Secret and Services, and people see what it uses',
       ],
     },
   });
-  pass(15);
+  advanceSeconds(15);
   const web = you.get('pods', 'default', 'web');
   expect(web.status).toMatchObject({ phase: 'Running', hostIP: '127.0.0.1' });
-  const [order] = machine.commandsOfType('start-container');
-  const env = Object.fromEntries(order!.container.env!.map(({ name, value }) => [name, value]));
+  const [command] = machine.commandsOfType('start-container');
+  const env = Object.fromEntries(command!.container.env!.map(({ name, value }) => [name, value]));
   expect(env).toMatchObject({ COLOR: 'red', user: 'ann', DB_SERVICE_HOST: '10.96.1.1' });
 
   const sources = { nodes: () => you.list('nodes').items, pods: () => you.list('pods').items };
   const metrics = new MetricsServer(sources);
-  const containers = { [order!.id]: { cpuSeconds: 1, memoryBytes: 2 ** 20 } };
+  const containers = { [command!.id]: { cpuSeconds: 1, memoryBytes: 2 ** 20 } };
   metrics.record({ node, at: clock.now(), containers });
   expect(metrics.pods('default').items).toMatchObject([
     { metadata: { name: 'web' }, containers: [{ name: 'app', usage: { memory: '1024Ki' } }] },
   ]);
 });
 
-it('a Node tells what its machine is, and goes on telling it', async () => {
-  const { you, pass } = await startCluster();
-  pass(30);
+it('reports machine details in the Node and keeps them across heartbeats', async () => {
+  const { you, advanceSeconds } = await startCluster();
+  advanceSeconds(30);
   const { metadata, status } = you.get('nodes', '', node);
   expect(metadata.labels).toMatchObject({ 'kubernetes.io/os': 'linux' });
   expect(status).toMatchObject({
     capacity,
     nodeInfo: { osImage: 'Debian GNU/Linux 12', kubeletVersion: 'v1.32.0-course' },
   });
-  pass(30);
+  advanceSeconds(30);
   expect(you.get('nodes', '', node).status).toMatchObject({ nodeInfo: status!.nodeInfo });
 });

@@ -1,7 +1,9 @@
 import type { Write, WriteSummary } from '#small-cluster';
 
-/** A Lease is renewed every 10 seconds: only its beginning is told. */
-export function tellLease({ key, before }: Write): WriteSummary | undefined {
+/**
+ * Summarizes the creation of a Lease. Renewals happen every 10 seconds, so they aren't reported.
+ */
+export function summarizeLeaseWrite({ key, before }: Write): WriteSummary | undefined {
   if (before) return undefined;
   const subject = key.split('/').at(-1)!;
   return {

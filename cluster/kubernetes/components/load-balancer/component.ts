@@ -4,8 +4,8 @@ import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 /**
- * Gives Services of the type LoadBalancer an address outside. In a real cluster, the cloud does it. Here people can call the
- * Service's own address, so that is the one.
+ * Assigns an external address to LoadBalancer Services, as a cloud provider would. Here users can
+ * reach a Service's cluster IP directly, so that is the address.
  */
 export const component = defineController({
   name: 'load balancer controller',
@@ -19,15 +19,16 @@ export const component = defineController({
   tells: {},
   start({ client, queue, informer }) {
     onAnyChange(informer('services'), (service) => {
-      if (wantedAddress(service) !== shownAddress(service)) queue.add(keyOf(service));
+      if (getDesiredAddress(service) !== getCurrentAddress(service)) queue.add(keyOf(service));
     });
     return {
       controller: {
         sync(key) {
           const { namespace, name } = splitKey(key);
           const service = findObject(client, 'services', namespace, name);
-          if (!service || wantedAddress(service) === shownAddress(service)) return undefined;
-          const ip = wantedAddress(service);
+          if (!service || getDesiredAddress(service) === getCurrentAddress(service))
+            return undefined;
+          const ip = getDesiredAddress(service);
           const loadBalancer = ip ? { ingress: [{ ip, ipMode: 'VIP' }] } : {};
           client.updateStatus('services', { ...service, status: { loadBalancer } });
           return undefined;
@@ -37,11 +38,11 @@ export const component = defineController({
   },
 });
 
-function wantedAddress({ spec }: Stored<Service>): string | undefined {
-  // Whoever names a class wants another program to do it.
+function getDesiredAddress({ spec }: Stored<Service>): string | undefined {
+  // A Service with a `loadBalancerClass` is handled by another controller.
   return spec?.type === 'LoadBalancer' && !spec.loadBalancerClass ? spec.clusterIP : undefined;
 }
 
-function shownAddress({ status }: Stored<Service>): string | undefined {
+function getCurrentAddress({ status }: Stored<Service>): string | undefined {
   return status?.loadBalancer?.ingress?.[0]?.ip;
 }

@@ -1,33 +1,39 @@
 import type { Checkpoint } from '#exercise/addons/log-collector';
 import type { ClusterParts } from '../../parts.ts';
-import type { LogAnswer, LogDeed, LogOwner, LogQuestion } from './question.ts';
+import type {
+  CollectLogsRequest,
+  CollectLogsResponse,
+  CollectorAction,
+  LogOwner,
+} from './question.ts';
 
-type Part = Pick<ClusterParts['addons/log-collector'], 'LogCollector'>;
+type CollectorPart = Pick<ClusterParts['addons/log-collector'], 'LogCollector'>;
 
 /**
- * Lets a collector work on files that it cannot reach. It gets the texts that came with the question. For others it gets
- * nothing yet, and its wish is noted. What it sends and saves is done outside, in the same order.
+ * Runs the exercise's collector, which has no file access. Reads are served from the chunks in the
+ * request. Any other read returns nothing and is recorded, so that the caller can supply it next
+ * time. Sends and saves are recorded for the caller to perform in order.
  */
 export function collectLogs(
-  { LogCollector }: Part,
-  { logs, texts }: LogQuestion,
-  ownerOf: (path: string) => LogOwner,
-): LogAnswer {
-  const deeds: LogDeed[] = [];
-  const wants: { file: string; position: number }[] = [];
+  { LogCollector }: CollectorPart,
+  { logs, texts }: CollectLogsRequest,
+  getOwner: (path: string) => LogOwner,
+): CollectLogsResponse {
+  const actions: CollectorAction[] = [];
+  const pendingReads: { file: string; position: number }[] = [];
   const checkpoints = new Map<string, Checkpoint | undefined>();
   for (const { path, checkpoint } of logs) checkpoints.set(path, checkpoint);
   const collector = new LogCollector({
     disk: {
       read(file, position) {
-        const known = texts.find((each) => each.file === file && each.position === position);
-        if (!known) wants.push({ file, position });
-        return known?.text ?? '';
+        const chunk = texts.find((each) => each.file === file && each.position === position);
+        if (!chunk) pendingReads.push({ file, position });
+        return chunk?.text ?? '';
       },
     },
     store: {
       send(path, lines) {
-        deeds.push({ do: 'send', path, owner: ownerOf(path), lines });
+        actions.push({ do: 'send', path, owner: getOwner(path), lines });
         return true;
       },
     },
@@ -35,10 +41,10 @@ export function collectLogs(
       get: (path) => checkpoints.get(path),
       save(path, checkpoint) {
         checkpoints.set(path, checkpoint);
-        deeds.push({ do: 'save', path, owner: ownerOf(path), checkpoint });
+        actions.push({ do: 'save', path, owner: getOwner(path), checkpoint });
       },
     },
   });
   collector.collect(logs.map(({ path, files }) => ({ path, files })));
-  return { deeds, wants, gaps: collector.gaps };
+  return { deeds: actions, wants: pendingReads, gaps: collector.gaps };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readLogPath } from './log-owner.ts';
+import { parseLogPath } from './log-owner.ts';
 
 const uid = '49cc7c1fd3702c40b2686ea7486091d3';
 
@@ -18,10 +18,10 @@ it.each([
     '/var/log/containers/apache-logs-annotated_default_apache-aeeccc7a9f00f6e4e066aeff0434cf80621215071f1b20a51e8340aa7c35eac6.log',
     ['default', 'apache-logs-annotated', '', 'apache'],
   ],
-])('whose log is %s?', (path, [namespace, pod, id, container]) => {
-  expect(readLogPath(path)).toEqual({ namespace, pod, uid: id, container });
+])('parses the owner of %s', (path, [namespace, pod, id, container]) => {
+  expect(parseLogPath(path)).toEqual({ namespace, pod, uid: id, container });
 });
 
-it('another file is the log of no container', () => {
-  expect(readLogPath('/var/log/syslog')).toBeUndefined();
+it("returns undefined for a file that isn't a container log", () => {
+  expect(parseLogPath('/var/log/syslog')).toBeUndefined();
 });

@@ -1,12 +1,13 @@
 import type { LogOwner } from './question.ts';
 
 /**
- * Reads whose log a path is: `/var/log/pods/NAMESPACE_POD_UID/CONTAINER/0.log`, or the link to it,
- * `/var/log/containers/POD_NAMESPACE_CONTAINER-ID.log`, which has no uid. Names cannot contain `_`.
+ * Parses the owner from a log path: either
+ * `/var/log/pods/NAMESPACE_POD_UID/CONTAINER/0.log`, or its symlink `/var/log/containers/POD_NAMESPACE_CONTAINER-ID.log`, which has no uid. Names can't contain `_`.
  *
- * Upstream: kubernetes pkg/kubelet/kuberuntime/helpers.go (BuildPodLogsDirectory) and legacy.go (logSymlink).
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/helpers.go (BuildPodLogsDirectory) and legacy.go
+ * (logSymlink).
  */
-export function readLogPath(path: string): LogOwner | undefined {
+export function parseLogPath(path: string): LogOwner | undefined {
   const file = /([^/_]+)_([^/_]+)_([^/_]+)\/([^/]+)\/\d+\.log[^/]*$/.exec(path);
   if (file) {
     const [, namespace, pod, uid, container] = file;

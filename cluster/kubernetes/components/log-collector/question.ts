@@ -1,42 +1,42 @@
 import type { Checkpoint, ContainerLog, LogLine, Place } from '#exercise/addons/log-collector';
 
-/** What lies in a file from a place on. One character is one byte. */
-export interface FileText extends Place {
+/** A file's contents from a given position on, with one character per byte. */
+export interface FileChunk extends Place {
   readonly text: string;
 }
 
-/** The logs of the nodes that have something new, as the world outside shows them to the collector. */
-export interface LogQuestion {
+/** A request to run the collector on the logs that have new data. */
+export interface CollectLogsRequest {
   readonly logs: readonly (ContainerLog & {
-    /** Absent: it was never read. */
+    /** Undefined if the log has never been read. */
     readonly checkpoint?: Checkpoint;
   })[];
-  /** What the collector has asked for in its last answer. */
-  readonly texts: readonly FileText[];
+  /** The chunks that the collector asked for in its previous response. */
+  readonly texts: readonly FileChunk[];
 }
 
-/** Whose log it is. */
+/** The container that a log belongs to. */
 export interface LogOwner {
   readonly namespace: string;
   readonly pod: string;
   readonly uid: string;
   readonly container: string;
-  /** Of the Pod; absent if it is gone. */
+  /** The Pod's labels, if it still exists. */
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** What the collector wants to be done. */
-export type LogDeed = { readonly path: string; readonly owner: LogOwner } & (
+/** A side effect that the caller performs for the collector. */
+export type CollectorAction = { readonly path: string; readonly owner: LogOwner } & (
   | { readonly do: 'send'; readonly lines: readonly LogLine[] }
   | { readonly do: 'save'; readonly checkpoint: Checkpoint }
 );
 
-/** What came of it. */
-export interface LogAnswer {
-  /** To be done in this order. If one of them fails, the others must not be done. */
-  readonly deeds: readonly LogDeed[];
-  /** Places that it wants to read. Ask again with their texts. */
+/** The result of one collector run. */
+export interface CollectLogsResponse {
+  /** The actions to perform, in order. Stop at the first one that fails. */
+  readonly deeds: readonly CollectorAction[];
+  /** The file positions that the collector needs to read. Call it again with those chunks. */
   readonly wants: readonly Place[];
-  /** How many files were gone before they were read. */
+  /** The number of files that disappeared before they were read. */
   readonly gaps: number;
 }

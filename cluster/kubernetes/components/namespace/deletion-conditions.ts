@@ -2,11 +2,14 @@ import { formatTime, type Namespace, type Stored } from 'course/kit';
 
 type Conditions = NonNullable<NonNullable<Namespace['status']>['conditions']>;
 
-/** What is still in a namespace that is being deleted, by resource: `pods.`, `deployments.apps`. */
-export type Remaining = ReadonlyMap<string, readonly Stored[]>;
+/**
+ * The objects left in a terminating namespace, keyed by resource, such as `pods.` or
+ * `deployments.apps`.
+ */
+export type RemainingObjects = ReadonlyMap<string, readonly Stored[]>;
 
-/** What each condition says when all is well: its reason, and a text. */
-const wellDone = {
+/** Each condition's reason and message when nothing is wrong. */
+const okConditions = {
   NamespaceDeletionDiscoveryFailure: [
     'ResourcesDiscovered',
     'All resources successfully discovered',
@@ -27,28 +30,28 @@ const wellDone = {
 } as const;
 
 /**
- * Tells people for what a namespace waits that is being deleted.
+ * Builds the conditions that show what a terminating namespace is waiting for.
  * Upstream: kubernetes pkg/controller/namespace/deletion/status_condition_utils.go.
  */
-export function describeDeletion(
-  remaining: Remaining,
-  before: Conditions,
+export function getDeletionConditions(
+  remaining: RemainingObjects,
+  oldConditions: Conditions,
   now: number,
 ): Conditions {
-  const trouble: Readonly<Record<string, readonly [string, string] | undefined>> = {
+  const problems: Readonly<Record<string, readonly [string, string] | undefined>> = {
     NamespaceContentRemaining: describeObjects(remaining),
     NamespaceFinalizersRemaining: describeFinalizers(remaining),
   };
-  return Object.entries(wellDone).map(([type, well]) => {
-    const [reason, message] = trouble[type] ?? well;
-    const status = trouble[type] ? 'True' : 'False';
-    const old = before.find((each) => each.type === type);
+  return Object.entries(okConditions).map(([type, ok]) => {
+    const [reason, message] = problems[type] ?? ok;
+    const status = problems[type] ? 'True' : 'False';
+    const old = oldConditions.find((each) => each.type === type);
     const since = old?.status === status ? old.lastTransitionTime : undefined;
     return { type, status, lastTransitionTime: since ?? formatTime(now), reason, message };
   });
 }
 
-function describeObjects(remaining: Remaining) {
+function describeObjects(remaining: RemainingObjects) {
   const counts = Array.from(
     remaining,
     ([resource, { length }]) => `${resource} has ${length} resource instances`,
@@ -58,11 +61,13 @@ function describeObjects(remaining: Remaining) {
   return ['SomeResourcesRemain', message] as const;
 }
 
-function describeFinalizers(remaining: Remaining) {
-  const found = [...remaining.values()].flat().flatMap(({ metadata }) => metadata.finalizers ?? []);
-  if (found.length === 0) return undefined;
-  const counts = [...new Set(found)].map(
-    (name) => `${name} in ${found.filter((each) => each === name).length} resource instances`,
+function describeFinalizers(remaining: RemainingObjects) {
+  const finalizers = [...remaining.values()]
+    .flat()
+    .flatMap(({ metadata }) => metadata.finalizers ?? []);
+  if (finalizers.length === 0) return undefined;
+  const counts = [...new Set(finalizers)].map(
+    (name) => `${name} in ${finalizers.filter((each) => each === name).length} resource instances`,
   );
   const message = `Some content in the namespace has finalizers remaining: ${counts.sort().join(', ')}`;
   return ['SomeFinalizersRemain', message] as const;

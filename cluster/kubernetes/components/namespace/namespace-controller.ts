@@ -12,17 +12,19 @@ import {
 } from 'course/kit';
 import { contentHold } from '../../apiserver/defaults-and-validation/namespaces.ts';
 import type { Discovery } from '../../manager/discovery.ts';
-import { describeDeletion, type Remaining } from './deletion-conditions.ts';
+import { getDeletionConditions, type RemainingObjects } from './deletion-conditions.ts';
 
-/** So many objects in one turn, or others would wait too long for theirs. */
-const mostDeletions = 500;
+/** Limits the deletions in one sync, so that other components don't wait too long to run. */
+const maxDeletionsPerSync = 500;
 
-/** Everything built-in that can be in a namespace. Events come last, for they tell what becomes of the others. */
-const contents = (Object.keys(apiResources) as ResourceName[])
+/**
+ * All built-in namespaced resources. Events come last, because they report what happens to the
+ * others.
+ */
+const builtInNamespacedResources = (Object.keys(apiResources) as ResourceName[])
   .filter((name) => apiResources[name].namespaced)
   .sort((a, b) => Number(a === 'events') - Number(b === 'events'));
 
-/** What a NamespaceController works with. */
 export interface NamespaceControllerOptions {
   readonly client: Client;
   readonly clock: Clock;
@@ -32,7 +34,8 @@ export interface NamespaceControllerOptions {
 }
 
 /**
- * Empties a namespace that is being deleted, and then lets it go, unless others hold it in its `spec.finalizers`.
+ * Deletes the contents of a terminating namespace and then removes its own finalizer. The namespace
+ * remains while `spec.finalizers` has other entries.
  * Upstream: kubernetes pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
  */
 export class NamespaceController implements Controller {
@@ -46,37 +49,40 @@ export class NamespaceController implements Controller {
     this.#clock = clock;
     this.#discovery = discovery;
     this.#namespaces = namespaces;
-    const look = ({ metadata }: Stored) => queue.add(metadata.name);
+    const enqueue = ({ metadata }: Stored) => queue.add(metadata.name);
     namespaces.addEventHandler({
-      onAdd: look,
-      onUpdate: (_, after) => look(after),
-      onDelete: (gone) => look('lastKnown' in gone ? gone.lastKnown : gone),
+      onAdd: enqueue,
+      onUpdate: (_, after) => enqueue(after),
+      onDelete: (removed) => enqueue('lastKnown' in removed ? removed.lastKnown : removed),
     });
   }
 
   sync(name: string): SyncResult {
     const namespace = this.#namespaces.get('', name);
     if (namespace && !namespace.metadata.deletionTimestamp) return undefined;
-    // One that somebody has finalized by hand can have left something behind.
-    const holds = namespace ? (namespace.spec?.finalizers ?? []) : [contentHold];
-    if (!holds.includes(contentHold)) return undefined;
-    const hasMore = !this.#empty(name);
+    // A namespace that was finalized manually may have left objects behind.
+    const specFinalizers = namespace ? (namespace.spec?.finalizers ?? []) : [contentHold];
+    if (!specFinalizers.includes(contentHold)) return undefined;
+    const hasMore = !this.#deleteContent(name);
     const remaining = this.#listRemaining(name);
-    if (namespace) this.#tell(namespace, remaining);
+    if (namespace) this.#updateStatus(namespace, remaining);
     if (remaining.size > 0) return { requeueAfterMs: hasMore ? 1 : 1000 };
-    if (namespace) this.#release(namespace, holds);
+    if (namespace) this.#finalize(namespace, specFinalizers);
     return undefined;
   }
 
-  get #contents(): readonly ResourceName[] {
-    const defined = this.#discovery.list().filter(({ namespaced }) => namespaced);
-    return [...defined.map(({ resource }) => resource), ...contents];
+  get #namespacedResources(): readonly ResourceName[] {
+    const customResources = this.#discovery.list().filter(({ namespaced }) => namespaced);
+    return [...customResources.map(({ resource }) => resource), ...builtInNamespacedResources];
   }
 
-  /** Deletes the Pods, and when they are gone what they may have used. False if there is more than fits into one turn. */
-  #empty(namespace: string): boolean {
+  /**
+   * Deletes the Pods first and, once they're gone, everything they may have used. Returns false if
+   * it reached the limit for one sync.
+   */
+  #deleteContent(namespace: string): boolean {
     if (!this.#deleteAll(namespace, ['pods'])) return false;
-    return this.#hasPods(namespace) || this.#deleteAll(namespace, this.#contents);
+    return this.#hasPods(namespace) || this.#deleteAll(namespace, this.#namespacedResources);
   }
 
   #hasPods(namespace: string): boolean {
@@ -88,50 +94,60 @@ export class NamespaceController implements Controller {
     for (const resource of resources)
       for (const { metadata } of this.#list(resource, namespace)) {
         if (metadata.deletionTimestamp) continue;
-        if (deleted === mostDeletions) return false;
+        if (deleted === maxDeletionsPerSync) return false;
         this.#client.delete(resource, namespace, metadata.name);
         deleted += 1;
       }
     return true;
   }
 
-  /** Reads no more than somebody looks at. */
+  /** Lists objects lazily, one page at a time. */
   *#list(resource: ResourceName, namespace: string): Generator<Stored> {
-    let more: string | undefined;
+    let continueToken: string | undefined;
     do {
-      const page = { limit: mostDeletions, ...(more && { continue: more }) };
+      const page = {
+        limit: maxDeletionsPerSync,
+        ...(continueToken && { continue: continueToken }),
+      };
       const { items, metadata } = this.#client.list(resource, namespace, page);
       yield* items as readonly Stored[];
-      more = metadata.continue;
-    } while (more);
+      continueToken = metadata.continue;
+    } while (continueToken);
   }
 
-  /** What should be gone: of each resource as much as a page holds. */
-  #listRemaining(namespace: string): Remaining {
-    const resources = this.#hasPods(namespace) ? (['pods'] as const) : this.#contents;
+  /** Lists the objects that are still waiting to be removed, up to one page per resource. */
+  #listRemaining(namespace: string): RemainingObjects {
+    const resources = this.#hasPods(namespace) ? (['pods'] as const) : this.#namespacedResources;
     const pages = resources.map((resource) => {
-      const { items } = this.#client.list(resource, namespace, { limit: mostDeletions });
-      return [nameResource(resource), items as readonly Stored[]] as const;
+      const { items } = this.#client.list(resource, namespace, { limit: maxDeletionsPerSync });
+      return [formatGroupResource(resource), items as readonly Stored[]] as const;
     });
     return new Map(pages.filter(([, { length }]) => length > 0));
   }
 
-  #tell({ metadata, status }: Stored<Namespace>, remaining: Remaining): void {
-    const conditions = describeDeletion(remaining, status?.conditions ?? [], this.#clock.now());
+  #updateStatus({ metadata, status }: Stored<Namespace>, remaining: RemainingObjects): void {
+    const conditions = getDeletionConditions(
+      remaining,
+      status?.conditions ?? [],
+      this.#clock.now(),
+    );
     const patch = { status: { phase: 'Terminating', conditions } };
     this.#client.patch('namespaces', '', metadata.name, { type: 'merge', patch }, 'status');
   }
 
-  /** A namespace goes when nobody else holds it. */
-  #release({ metadata: { name, uid } }: Stored<Namespace>, holds: readonly string[]): void {
-    const finalizers = holds.filter((each) => each !== contentHold);
+  /** Removes this controller's finalizer. The namespace is deleted once no others remain. */
+  #finalize(
+    { metadata: { name, uid } }: Stored<Namespace>,
+    specFinalizers: readonly string[],
+  ): void {
+    const finalizers = specFinalizers.filter((each) => each !== contentHold);
     const patch = { metadata: { uid }, spec: { finalizers } };
     this.#client.patch('namespaces', '', name, { type: 'merge', patch });
   }
 }
 
-/** `pods.`, `deployments.apps`, `widgets.example.com` */
-function nameResource(resource: ResourceName): string {
+/** Formats a resource as `pods.`, `deployments.apps` or `widgets.example.com`. */
+function formatGroupResource(resource: ResourceName): string {
   return Object.hasOwn(apiResources, resource)
     ? `${resource}.${apiResources[resource].group}`
     : resource;

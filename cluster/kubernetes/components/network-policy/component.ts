@@ -1,9 +1,12 @@
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { PolicyJudge } from './policy-judge.ts';
-import type { PolicyAnswer, PolicyQuestion } from './question.ts';
+import { NetworkPolicyEvaluator } from './policy-judge.ts';
+import type { PolicyQuery, PolicyQueryResult } from './question.ts';
 
-/** The half of a network plugin that decides. It writes nothing. The `Firewall` of the runtime asks it, and drops the packets. */
+/**
+ * The decision-making half of a network plugin. It never writes to the API. The runtime's
+ * `Firewall` queries it and drops the packets.
+ */
 export const component = defineController({
   name: 'network plugin',
   parts: ['proxy/network-policy'],
@@ -23,11 +26,11 @@ export const component = defineController({
       services: informer('services'),
       endpointSlices: informer('endpointslices'),
     };
-    const judge = new PolicyJudge(parts['proxy/network-policy'], listers);
-    const answer = (question: unknown): PolicyAnswer => {
+    const evaluator = new NetworkPolicyEvaluator(parts['proxy/network-policy'], listers);
+    const answer = (query: unknown): PolicyQueryResult => {
       catchUp();
       return Object.values(listers).every((each) => each.hasSynced())
-        ? judge.listDenied(question as PolicyQuestion)
+        ? evaluator.listDenied(query as PolicyQuery)
         : null;
     };
     return { answer };

@@ -3,21 +3,24 @@ import type { ClusterParts } from '../../parts.ts';
 import type { Destination, Peer } from './question.ts';
 
 type Connection = Parameters<ClusterParts['proxy/network-policy']['decide']>[1];
-/** One end of a connection, as the exercise has it. */
-export type End = Connection['from'];
-/** Where a connection arrives. */
-export type Arrival = Omit<Connection, 'from'>;
+/** One end of a connection, in the form that the exercise expects. */
+export type ConnectionEnd = Connection['from'];
+/** The receiving end of a connection, with its port and protocol. */
+export type ConnectionTarget = Omit<Connection, 'from'>;
 
-/** What stands behind addresses. */
-export interface EndListers {
+/** The caches used to resolve addresses to Pods and Services. */
+export interface PeerListers {
   readonly namespaces: Lister<Namespace>;
   readonly pods: Lister<Pod>;
   readonly services: Lister<Service>;
   readonly endpointSlices: Lister<EndpointSlice>;
 }
 
-/** The name server is no Pod here. Policies see it as the Pod that it is in other clusters. */
-const nameServerPod: Pod = {
+/**
+ * The DNS server isn't a Pod in this cluster, so policies are evaluated against the Pod it would be
+ * in a real one.
+ */
+const coreDnsPod: Pod = {
   metadata: { namespace: 'kube-system', name: 'coredns', labels: { 'k8s-app': 'kube-dns' } },
   spec: {
     containers: [
@@ -32,20 +35,28 @@ const nameServerPod: Pod = {
   },
 };
 
-/** A peer with its Pod and the labels of its namespace. */
-export function findEnd(listers: EndListers, { ip, pod, madeUp }: Peer): End {
-  return describeEnd(listers, ip, madeUp ?? (pod && listers.pods.get(pod.namespace, pod.name)));
+/** Resolves a peer to its Pod and its namespace's labels. */
+export function resolvePeer(
+  listers: PeerListers,
+  { ip, pod, madeUp: hypotheticalPod }: Peer,
+): ConnectionEnd {
+  return toConnectionEnd(
+    listers,
+    ip,
+    hypotheticalPod ?? (pod && listers.pods.get(pod.namespace, pod.name)),
+  );
 }
 
-/** Where a call can arrive: for a Service, at each of its ready endpoints. */
-export function listArrivals(listers: EndListers, called: Destination): Arrival[] {
-  const { ip, port, protocol } = called;
-  const found = called.pod || called.madeUp ? undefined : findServicePort(listers, called);
-  if (!found || found.key === 'default/kubernetes')
-    return [{ to: findEnd(listers, called), port, protocol }];
-  if (found.key === 'kube-system/kube-dns')
-    return [{ to: describeEnd(listers, ip, nameServerPod), port, protocol }];
-  return listEndpoints(listers, found).map((each) => ({ ...each, protocol }));
+/** Lists the targets that a connection may reach. For a Service, those are its ready endpoints. */
+export function resolveTargets(listers: PeerListers, destination: Destination): ConnectionTarget[] {
+  const { ip, port, protocol } = destination;
+  const servicePort =
+    destination.pod || destination.madeUp ? undefined : findServicePort(listers, destination);
+  if (!servicePort || servicePort.key === 'default/kubernetes')
+    return [{ to: resolvePeer(listers, destination), port, protocol }];
+  if (servicePort.key === 'kube-system/kube-dns')
+    return [{ to: toConnectionEnd(listers, ip, coreDnsPod), port, protocol }];
+  return listEndpoints(listers, servicePort).map((each) => ({ ...each, protocol }));
 }
 
 interface ServicePortName {
@@ -56,23 +67,28 @@ interface ServicePortName {
 }
 
 function findServicePort(
-  { services }: EndListers,
+  { services }: PeerListers,
   { ip, port, protocol }: Destination,
 ): ServicePortName | undefined {
-  const all = services.list();
-  const owner = all.find(({ spec }) => spec?.clusterIP === ip);
-  for (const { metadata, spec } of owner ? [owner] : all) {
+  const allServices = services.list();
+  const owner = allServices.find(({ spec }) => spec?.clusterIP === ip);
+  for (const { metadata, spec } of owner ? [owner] : allServices) {
     const { namespace = '', name: service } = metadata;
-    const found = spec?.ports?.find(
+    const servicePort = spec?.ports?.find(
       (each) => (owner ? each.port : each.nodePort) === port && each.protocol === protocol,
     );
-    if (found)
-      return { key: `${namespace}/${service}`, namespace, service, portName: found.name ?? '' };
+    if (servicePort)
+      return {
+        key: `${namespace}/${service}`,
+        namespace,
+        service,
+        portName: servicePort.name ?? '',
+      };
   }
   return undefined;
 }
 
-function listEndpoints(listers: EndListers, { namespace, service, portName }: ServicePortName) {
+function listEndpoints(listers: PeerListers, { namespace, service, portName }: ServicePortName) {
   return listers.endpointSlices
     .list(namespace)
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service)
@@ -81,18 +97,22 @@ function listEndpoints(listers: EndListers, { namespace, service, portName }: Se
       if (port === undefined) return [];
       return (endpoints ?? [])
         .filter(({ conditions }) => conditions?.ready !== false)
-        .map(({ addresses: [ip = ''] }) => ({ to: findByAddress(listers, ip), port }));
+        .map(({ addresses: [ip = ''] }) => ({ to: resolveAddress(listers, ip), port }));
     });
 }
 
-function findByAddress(listers: EndListers, ip: string): End {
+function resolveAddress(listers: PeerListers, ip: string): ConnectionEnd {
   const pod = listers.pods
     .list()
     .find(({ status }) => status?.podIP === ip && status.phase === 'Running');
-  return describeEnd(listers, ip, pod);
+  return toConnectionEnd(listers, ip, pod);
 }
 
-function describeEnd({ namespaces }: EndListers, ip: string, pod: Pod | undefined): End {
+function toConnectionEnd(
+  { namespaces }: PeerListers,
+  ip: string,
+  pod: Pod | undefined,
+): ConnectionEnd {
   if (!pod) return { ip };
   const name = pod.metadata!.namespace!;
   const namespaceLabels = namespaces.get('', name)?.metadata.labels ?? {

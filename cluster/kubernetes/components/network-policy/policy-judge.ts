@@ -1,57 +1,69 @@
 import type { Lister, NetworkPolicy } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import { type Arrival, type End, type EndListers, findEnd, listArrivals } from './find-ends.ts';
-import type { PolicyQuestion } from './question.ts';
+import {
+  type ConnectionEnd,
+  type ConnectionTarget,
+  type PeerListers,
+  resolvePeer,
+  resolveTargets,
+} from './find-ends.ts';
+import type { PolicyQuery } from './question.ts';
 
-type Part = ClusterParts['proxy/network-policy'];
-type Listers = EndListers & { readonly policies: Lister<NetworkPolicy> };
-type Allows = (from: End, arrival: Arrival) => boolean;
+type PolicyPart = ClusterParts['proxy/network-policy'];
+type Listers = PeerListers & { readonly policies: Lister<NetworkPolicy> };
+type IsAllowed = (from: ConnectionEnd, target: ConnectionTarget) => boolean;
 
-/** Asks the learner's file about connections. */
-export class PolicyJudge {
-  readonly #part: Part;
+/** Evaluates connections against NetworkPolicies with the exercise's module. */
+export class NetworkPolicyEvaluator {
+  readonly #part: PolicyPart;
   readonly #listers: Listers;
-  /** The verdicts of the last forecast, and the policies and namespaces for which they hold. */
-  #forecast = { versions: '', verdicts: new Map<string, boolean>() };
+  /**
+   * The decisions from the last forecast, and the resource versions of the policies and namespaces
+   * that they're valid for.
+   */
+  #forecast = { versions: '', decisions: new Map<string, boolean>() };
 
-  constructor(part: Part, listers: Listers) {
+  constructor(part: PolicyPart, listers: Listers) {
     this.#part = part;
     this.#listers = listers;
   }
 
-  /** For each of `from`, the indexes in `to` that it cannot reach. */
-  listDenied({ from, to, isForecast, whatIf }: PolicyQuestion): number[][] {
+  /** Returns, for each peer in `from`, the indexes in `to` that it can't reach. */
+  listDenied({ from, to, isForecast, whatIf }: PolicyQuery): number[][] {
     if (whatIf) return this.listDenied(whatIf);
     const policies = this.#listers.policies.list();
-    const decide: Allows = (source, arrival) =>
-      this.#part.decide(policies, { from: source, ...arrival }).allowed;
-    const allows = isForecast ? this.#remember(decide) : decide;
-    const destinations = to.map((each) => listArrivals(this.#listers, each));
+    const decide: IsAllowed = (source, target) =>
+      this.#part.decide(policies, { from: source, ...target }).allowed;
+    const isAllowed = isForecast ? this.#memoize(decide) : decide;
+    const destinations = to.map((each) => resolveTargets(this.#listers, each));
     return from.map((peer) => {
-      const source = findEnd(this.#listers, peer);
-      return destinations.flatMap((arrivals, index) =>
-        arrivals.length === 0 || arrivals.some((each) => allows(source, each)) ? [] : [index],
+      const source = resolvePeer(this.#listers, peer);
+      return destinations.flatMap((targets, index) =>
+        targets.length === 0 || targets.some((each) => isAllowed(source, each)) ? [] : [index],
       );
     });
   }
 
-  /** A forecast is about all pairs of Pods. Only the pairs that have changed since the last one are decided again. */
-  #remember(decide: Allows): Allows {
+  /**
+   * Memoizes `decide`. A forecast covers every pair of Pods, so only pairs that changed since the
+   * last one are evaluated again.
+   */
+  #memoize(decide: IsAllowed): IsAllowed {
     const { policies, namespaces } = this.#listers;
     const objects = [...policies.list(), ...namespaces.list()];
     const versions = objects.map(({ metadata }) => metadata.resourceVersion).join();
-    const before = versions === this.#forecast.versions ? this.#forecast.verdicts : undefined;
-    const verdicts = new Map<string, boolean>();
-    this.#forecast = { versions, verdicts };
-    return (from, arrival) => {
-      const key = `${nameEnd(from)} ${nameEnd(arrival.to)} ${arrival.port} ${arrival.protocol}`;
-      const verdict = verdicts.get(key) ?? before?.get(key) ?? decide(from, arrival);
-      verdicts.set(key, verdict);
-      return verdict;
+    const previous = versions === this.#forecast.versions ? this.#forecast.decisions : undefined;
+    const decisions = new Map<string, boolean>();
+    this.#forecast = { versions, decisions };
+    return (from, target) => {
+      const key = `${getCacheKey(from)} ${getCacheKey(target.to)} ${target.port} ${target.protocol}`;
+      const decision = decisions.get(key) ?? previous?.get(key) ?? decide(from, target);
+      decisions.set(key, decision);
+      return decision;
     };
   }
 }
 
-function nameEnd({ ip, pod }: End): string {
+function getCacheKey({ ip, pod }: ConnectionEnd): string {
   return `${ip}@${pod?.metadata?.resourceVersion}`;
 }

@@ -1,32 +1,38 @@
 import type { Pod } from 'course/kit';
 
-/** Who opens a connection, or is called. */
+/** The source or destination of a connection. */
 export interface Peer {
   readonly ip: string;
-  /** By name, because a Pod can connect before its status shows its address. */
+  /** Identified by name, because a Pod can connect before its status shows its address. */
   readonly pod?: { readonly namespace: string; readonly name: string };
-  /** A Pod that need not exist, and neither need its namespace. */
+  /** A hypothetical Pod. Neither it nor its namespace has to exist. */
   readonly madeUp?: Pod;
 }
 
-/** A port of a Pod, of a Service or of a node. */
+/** A port on a Pod, a Service or a node. */
 export interface Destination extends Peer {
   readonly port: number;
   readonly protocol: 'TCP' | 'UDP';
 }
 
-/** Which of these destinations can these peers not reach? */
-export interface PolicyQuestion {
+/** Asks which of the destinations in `to` the peers in `from` can't reach. */
+export interface PolicyQuery {
   readonly from: readonly Peer[];
   readonly to: readonly Destination[];
-  /** Nobody connects yet. Such questions come again and again, so their verdicts are remembered. */
+  /**
+   * True if the query is made ahead of any real connection. Such queries repeat often, so their
+   * decisions are cached.
+   */
   readonly isForecast?: boolean;
-  /** Answer this one instead. A plugin that knows no made-up Pods does not, and so cannot take them for mere addresses. */
-  readonly whatIf?: PolicyQuestion;
+  /**
+   * A query to evaluate instead of this one. A plugin that doesn't support `madeUp` ignores it, and
+   * so can't mistake hypothetical Pods for plain addresses.
+   */
+  readonly whatIf?: PolicyQuery;
 }
 
 /**
- * For each of `from`, the indexes in `to` that it cannot reach. A Service is among them if each of its endpoints is denied. Null: the
- * component does not know the cluster yet.
+ * For each peer in `from`, the indexes in `to` that it can't reach. A Service is included if all of
+ * its endpoints are denied. Null if the component's caches haven't synced yet.
  */
-export type PolicyAnswer = readonly (readonly number[])[] | null;
+export type PolicyQueryResult = readonly (readonly number[])[] | null;

@@ -2,7 +2,7 @@ import { keyOf } from 'course/kit';
 import { onAnyChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { isOutOfService, LostPods, unscheduledKey } from './lost-pods.ts';
+import { isOutOfService, PodGcController, unscheduledKey } from './lost-pods.ts';
 
 export const component = defineController({
   name: 'pod garbage collector',
@@ -24,6 +24,6 @@ export const component = defineController({
       const node = nodes.get('', spec.nodeName);
       if (!node || isOutOfService(node)) queue.add(spec.nodeName);
     });
-    return { controller: new LostPods({ client, clock, nodes, pods }) };
+    return { controller: new PodGcController({ client, clock, nodes, pods }) };
   },
 });

@@ -5,13 +5,16 @@ import {
   replaceCondition,
 } from '../disruption/disruption-target.ts';
 
-/** A node that is made again within this time keeps its Pods. */
-const patienceMs = 40_000;
+/** A node that is recreated within this time keeps its Pods. */
+const quarantineMs = 40_000;
 
-/** The key for Pods that have no node yet. No node can have this name. */
+/** The queue key for unscheduled Pods. It isn't a valid node name. */
 export const unscheduledKey = '<none>';
 
-/** Whether a node is not ready, and a person has said that its machine is off. */
+/**
+ * Returns true if a node isn't ready and an operator has tainted it as out of service, meaning that
+ * its machine is off.
+ */
 export function isOutOfService({ spec, status }: Node): boolean {
   return (
     (spec?.taints ?? []).some(({ key }) => key === 'node.kubernetes.io/out-of-service') &&
@@ -19,8 +22,7 @@ export function isOutOfService({ spec, status }: Node): boolean {
   );
 }
 
-/** What LostPods work with. */
-export interface LostPodsParts {
+export interface PodGcControllerOptions {
   readonly client: Client;
   readonly clock: Clock;
   readonly nodes: Lister<Node>;
@@ -28,49 +30,53 @@ export interface LostPodsParts {
 }
 
 /**
- * Fails and deletes the Pods whose end no kubelet will report: those on a node that doesn't exist, and terminating Pods that are
- * unscheduled or on a node that is out of service. A key is the name of a node, or `unscheduledKey`.
- * Upstream: kubernetes pkg/controller/podgc/gc_controller.go, gcOrphaned, gcTerminating and gcUnscheduledTerminating.
+ * Fails and deletes Pods that no kubelet will clean up: those on a node that doesn't exist, and
+ * terminating Pods that are unscheduled or on an out-of-service node. A queue key is a node name or
+ * `unscheduledKey`.
+ * Upstream: kubernetes pkg/controller/podgc/gc_controller.go, gcOrphaned, gcTerminating and
+ * gcUnscheduledTerminating.
  */
-export class LostPods implements Controller {
-  readonly #parts: LostPodsParts;
-  /** Since when each node is missing. */
-  readonly #missing = new Map<string, number>();
+export class PodGcController implements Controller {
+  readonly #options: PodGcControllerOptions;
+  /** When each node was first seen to be missing. */
+  readonly #missingSince = new Map<string, number>();
 
-  constructor(parts: LostPodsParts) {
-    this.#parts = parts;
+  constructor(options: PodGcControllerOptions) {
+    this.#options = options;
   }
 
-  sync(node: string): SyncResult {
-    const { clock, nodes, pods } = this.#parts;
-    const lost = pods.list().filter(({ spec }) => (spec?.nodeName || unscheduledKey) === node);
-    const found = nodes.get('', node);
-    const isUnscheduled = node === unscheduledKey;
-    if (isUnscheduled || (found && isOutOfService(found)))
-      for (const pod of lost) if (pod.metadata.deletionTimestamp) this.#delete(pod);
-    if (lost.length === 0 || found || isUnscheduled) {
-      this.#missing.delete(node);
+  sync(nodeName: string): SyncResult {
+    const { clock, nodes, pods } = this.#options;
+    const nodePods = pods
+      .list()
+      .filter(({ spec }) => (spec?.nodeName || unscheduledKey) === nodeName);
+    const existingNode = nodes.get('', nodeName);
+    const isUnscheduled = nodeName === unscheduledKey;
+    if (isUnscheduled || (existingNode && isOutOfService(existingNode)))
+      for (const pod of nodePods) if (pod.metadata.deletionTimestamp) this.#delete(pod);
+    if (nodePods.length === 0 || existingNode || isUnscheduled) {
+      this.#missingSince.delete(nodeName);
       return undefined;
     }
-    const since = this.#missing.get(node) ?? clock.now();
-    this.#missing.set(node, since);
-    const left = since + patienceMs - clock.now();
-    if (left > 0) return { requeueAfterMs: left };
-    const why = createDisruptionTarget(
+    const since = this.#missingSince.get(nodeName) ?? clock.now();
+    this.#missingSince.set(nodeName, since);
+    const remainingMs = since + quarantineMs - clock.now();
+    if (remainingMs > 0) return { requeueAfterMs: remainingMs };
+    const condition = createDisruptionTarget(
       'DeletionByPodGC',
       'PodGC: node no longer exists',
       clock.now(),
     );
-    for (const pod of lost) this.#delete(pod, why);
+    for (const pod of nodePods) this.#delete(pod, condition);
     return undefined;
   }
 
-  #delete(pod: Stored<Pod>, why?: PodCondition): void {
-    const { client } = this.#parts;
+  #delete(pod: Stored<Pod>, condition?: PodCondition): void {
+    const { client } = this.#options;
     const { namespace = '', name } = pod.metadata;
     const { status } = pod;
     if (status?.phase !== 'Succeeded' && status?.phase !== 'Failed') {
-      const conditions = why ? replaceCondition(status, why) : status?.conditions;
+      const conditions = condition ? replaceCondition(status, condition) : status?.conditions;
       client.updateStatus('pods', { ...pod, status: { ...status, phase: 'Failed', conditions } });
     }
     client.delete('pods', namespace, name, { gracePeriodSeconds: 0 });

@@ -8,8 +8,8 @@ import { setFinalizer } from '../set-finalizer.ts';
 const resource = 'persistentvolumes';
 
 /**
- * A volume that is deleted stays until its claim is gone. The real controller asks for its phase instead, which the volume
- * controller of this course does not write before it deletes a volume.
+ * Keeps a deleted volume until its claim is gone. The real controller checks the volume's phase
+ * instead, but this course's volume controller doesn't update the phase before deleting a volume.
  * Upstream: kubernetes pkg/controller/volume/pvprotection/pv_protection_controller.go.
  */
 export const component = defineController({
@@ -36,8 +36,8 @@ export const component = defineController({
         if (!uid) return false;
         return findObject(client, 'persistentvolumeclaims', namespace, name)?.metadata.uid === uid;
       },
-      setProtected: (volume, stays) =>
-        setFinalizer(client, resource, volume, 'kubernetes.io/pv-protection', stays),
+      setProtected: (volume, isProtected) =>
+        setFinalizer(client, resource, volume, 'kubernetes.io/pv-protection', isProtected),
     });
     return { controller };
   },

@@ -8,9 +8,9 @@ beforeAll(async () => {
   parts = await loadReferences();
 });
 
-it('a claim that is deleted stays until its Pod is gone, and a volume until its claim is gone', () => {
-  const test = new TestCluster(parts);
-  const { you } = test;
+it('keeps a deleted claim until its Pod is gone, and a deleted volume until its claim is gone', () => {
+  const cluster = new TestCluster(parts);
+  const { you } = cluster;
   const common = { accessModes: ['ReadWriteOnce'], storageClassName: 'manual' };
   const source = { capacity: { storage: '1Gi' }, hostPath: { path: '/data' } };
   you.create('persistentvolumes', { metadata: { name: 'disk' }, spec: { ...common, ...source } });
@@ -22,16 +22,19 @@ it('a claim that is deleted stays until its Pod is gone, and a volume until its 
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
   const spec = { containers: [{ name: 'web', image: 'nginx' }], volumes };
   you.create('pods', { metadata: { name: 'web' }, spec });
-  test.pass(5);
+  cluster.pass(5);
   you.delete('persistentvolumes', '', 'disk');
   you.delete('persistentvolumeclaims', 'default', 'data');
-  test.pass(5);
-  const left = () =>
+  cluster.pass(5);
+  const remainingFinalizers = () =>
     (['persistentvolumeclaims', 'persistentvolumes'] as const).flatMap((resource) =>
       you.list(resource).items.flatMap(({ metadata }) => metadata.finalizers),
     );
-  expect(left()).toEqual(['kubernetes.io/pvc-protection', 'kubernetes.io/pv-protection']);
+  expect(remainingFinalizers()).toEqual([
+    'kubernetes.io/pvc-protection',
+    'kubernetes.io/pv-protection',
+  ]);
   you.delete('pods', 'default', 'web');
-  test.pass(60);
-  expect(left()).toEqual([]);
+  cluster.pass(60);
+  expect(remainingFinalizers()).toEqual([]);
 });

@@ -8,13 +8,13 @@ import { setFinalizer } from '../set-finalizer.ts';
 const resource = 'persistentvolumeclaims';
 
 /**
- * A claim that is deleted stays until no Pod uses it, also none that has ended.
+ * Keeps a deleted claim until no Pod uses it, including finished Pods.
  * Upstream: kubernetes pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
  */
 export const component = defineController({
   name: 'claim protection',
   parts: [],
-  // Before the StatefulSets, which make claims anew that are gone.
+  // Runs before the StatefulSet controller, which recreates missing claims.
   rank: 23,
   queueName: 'pvcprotection',
   role: controllerRole(
@@ -36,8 +36,8 @@ export const component = defineController({
         client
           .list('pods', namespace)
           .items.some((pod) => pod.spec?.nodeName && claimsOf(pod).includes(name)),
-      setProtected: (claim, stays) =>
-        setFinalizer(client, resource, claim, 'kubernetes.io/pvc-protection', stays),
+      setProtected: (claim, isProtected) =>
+        setFinalizer(client, resource, claim, 'kubernetes.io/pvc-protection', isProtected),
     });
     return { controller };
   },

@@ -14,9 +14,9 @@ export const component = defineController({
     allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
   tells: { pods: summarizePodWrite },
-  start({ parts, informer, expectations, ...given }) {
+  start({ parts, informer, expectations, ...context }) {
     const controller = new parts['controllers/replicaset'].ReplicaSetController({
-      ...given,
+      ...context,
       burstReplicas: 500,
       expectations: expectations(),
       replicaSets: informer('replicasets'),

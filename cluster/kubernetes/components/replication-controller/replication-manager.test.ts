@@ -5,79 +5,91 @@ import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 let parts: ClusterParts;
-let test: TestCluster;
+let cluster: TestCluster;
 beforeAll(async () => {
   parts = await loadReferences();
 });
 beforeEach(() => {
-  test = new TestCluster(parts, testAccess);
-  test.pass(1);
+  cluster = new TestCluster(parts, testAccess);
+  cluster.pass(1);
   const containers = [{ name: 'web', image: 'web' }];
-  test.you.create('replicationcontrollers', {
+  cluster.you.create('replicationcontrollers', {
     metadata: { name: 'web' },
     spec: { replicas: 2, template: { metadata: { labels: { app: 'web' } }, spec: { containers } } },
   });
-  test.pass(5);
+  cluster.pass(5);
 });
 
-const owner = () => test.you.get('replicationcontrollers', 'default', 'web');
-const ownNames = () =>
-  test.pods
+const owner = () => cluster.you.get('replicationcontrollers', 'default', 'web');
+const ownedPodNames = () =>
+  cluster.pods
     .filter(({ metadata }) => metadata.ownerReferences?.some((each) => each.name === 'web'))
     .map(({ metadata }) => metadata.name);
 
-it('keeps as many Pods as it wants', () => {
-  expect(ownNames()).toHaveLength(2);
+it('maintains the desired number of Pods', () => {
+  expect(ownedPodNames()).toHaveLength(2);
   expect(owner()).toMatchObject({
     spec: { selector: { app: 'web' } },
     status: { replicas: 2, readyReplicas: 2, fullyLabeledReplicas: 2 },
   });
-  test.you.delete('pods', 'default', ownNames()[0]!);
-  test.pass(40);
-  expect(ownNames()).toHaveLength(2);
-  test.you.update('replicationcontrollers', { ...owner(), spec: { ...owner().spec, replicas: 1 } });
-  test.pass(40);
-  expect(ownNames()).toHaveLength(1);
+  cluster.you.delete('pods', 'default', ownedPodNames()[0]!);
+  cluster.pass(40);
+  expect(ownedPodNames()).toHaveLength(2);
+  cluster.you.update('replicationcontrollers', {
+    ...owner(),
+    spec: { ...owner().spec, replicas: 1 },
+  });
+  cluster.pass(40);
+  expect(ownedPodNames()).toHaveLength(1);
 });
 
-it('leaves its Pods behind if it is deleted so', () => {
-  test.you.delete('replicationcontrollers', 'default', 'web', { propagationPolicy: 'Orphan' });
-  test.pass(5);
-  expect(test.you.list('replicationcontrollers').items).toEqual([]);
-  expect([test.pods.length, ownNames()]).toEqual([2, []]);
+it('leaves the Pods running when deleted with the Orphan policy', () => {
+  cluster.you.delete('replicationcontrollers', 'default', 'web', { propagationPolicy: 'Orphan' });
+  cluster.pass(5);
+  expect(cluster.you.list('replicationcontrollers').items).toEqual([]);
+  expect([cluster.pods.length, ownedPodNames()]).toEqual([2, []]);
 });
 
-it('lets go of a Pod with other labels, and makes a new one', () => {
-  const [name = ''] = ownNames();
+it('releases a relabeled Pod and creates a replacement', () => {
+  const [name = ''] = ownedPodNames();
   const patch = { metadata: { labels: { app: 'other' } } };
-  test.you.patch('pods', 'default', name, { type: 'merge', patch });
-  test.pass(5);
-  expect(ownNames()).toHaveLength(2);
-  expect(ownNames()).not.toContain(name);
-  expect(test.pods).toHaveLength(3);
+  cluster.you.patch('pods', 'default', name, { type: 'merge', patch });
+  cluster.pass(5);
+  expect(ownedPodNames()).toHaveLength(2);
+  expect(ownedPodNames()).not.toContain(name);
+  expect(cluster.pods).toHaveLength(3);
 });
 
-it('says once that it may not make a Pod, and tries later and later', () => {
-  test.you.create('resourcequotas', { metadata: { name: 'two' }, spec: { hard: { pods: '2' } } });
-  test.pass(5);
-  test.you.update('replicationcontrollers', { ...owner(), spec: { ...owner().spec, replicas: 3 } });
-  test.pass(10);
+it('sets ReplicaFailure once while Pods are rejected, and clears it afterwards', () => {
+  cluster.you.create('resourcequotas', {
+    metadata: { name: 'two' },
+    spec: { hard: { pods: '2' } },
+  });
+  cluster.pass(5);
+  cluster.you.update('replicationcontrollers', {
+    ...owner(),
+    spec: { ...owner().spec, replicas: 3 },
+  });
+  cluster.pass(10);
   const { status, metadata } = owner();
   const [condition] = status!.conditions!;
   expect(condition).toMatchObject({ type: 'ReplicaFailure', reason: 'FailedCreate' });
   expect(condition!.lastTransitionTime).toBeDefined();
-  test.pass(60);
+  cluster.pass(60);
   expect(owner().metadata.resourceVersion).toBe(metadata.resourceVersion);
-  test.you.update('replicationcontrollers', { ...owner(), spec: { ...owner().spec, replicas: 2 } });
-  test.pass(5);
+  cluster.you.update('replicationcontrollers', {
+    ...owner(),
+    spec: { ...owner().spec, replicas: 2 },
+  });
+  cluster.pass(5);
   expect(owner().status!.conditions).toEqual([]);
 });
 
-it('its Pods are available when they have been ready for long enough', () => {
+it('counts Pods as available after minReadySeconds', () => {
   const spec = { ...owner().spec, minReadySeconds: 60 };
-  test.you.update('replicationcontrollers', { ...owner(), spec });
-  test.pass(5);
+  cluster.you.update('replicationcontrollers', { ...owner(), spec });
+  cluster.pass(5);
   expect(owner().status).toMatchObject({ readyReplicas: 2, availableReplicas: 0 });
-  test.pass(120);
+  cluster.pass(120);
   expect(owner().status).toMatchObject({ readyReplicas: 2, availableReplicas: 2 });
 });

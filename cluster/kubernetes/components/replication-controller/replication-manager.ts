@@ -16,37 +16,39 @@ import {
 } from 'course/kit';
 import { buildPod, claimObjects, findObject, isActive, listOwnedPods } from '#small-cluster';
 
-/** What the manager works with. */
-export interface ReplicationParts {
+export interface ReplicationManagerOptions {
   readonly client: Client;
   readonly clock: Clock;
   readonly events: EventRecorder;
 }
 
 /**
- * Keeps so many Pods as a ReplicationController wants. These came before ReplicaSets, and few people still make them, so it reads
- * the Pods from the apiserver and needs no memory of what it has ordered.
- * Upstream: kubernetes pkg/controller/replication, which is the controller of ReplicaSets with other names.
+ * Keeps the desired number of Pods running for each ReplicationController. These predate
+ * ReplicaSets and are rarely used, so it reads Pods straight from the apiserver and needs no
+ * expectations.
+ * Upstream: kubernetes pkg/controller/replication, a thin wrapper around the ReplicaSet controller.
  */
 export class ReplicationManager {
-  readonly #parts: ReplicationParts;
+  readonly #options: ReplicationManagerOptions;
 
-  constructor(parts: ReplicationParts) {
-    this.#parts = parts;
+  constructor(options: ReplicationManagerOptions) {
+    this.#options = options;
   }
 
   sync(key: string): SyncResult {
     const { namespace, name } = splitKey(key);
-    const owner = findObject(this.#parts.client, 'replicationcontrollers', namespace, name);
+    const owner = findObject(this.#options.client, 'replicationcontrollers', namespace, name);
     if (!owner?.spec) return undefined;
-    const pods = this.#claim(owner);
-    const failure = owner.metadata.deletionTimestamp ? undefined : this.#adjust(owner, pods);
-    return this.#report(owner, pods, failure);
+    const pods = this.#claimPods(owner);
+    const failure = owner.metadata.deletionTimestamp
+      ? undefined
+      : this.#manageReplicas(owner, pods);
+    return this.#updateStatus(owner, pods, failure);
   }
 
-  /** Its active Pods. It adopts those that fit and have no owner, and lets go of those that fit no more. */
-  #claim(owner: Stored<ReplicationController>): Stored<Pod>[] {
-    const { client } = this.#parts;
+  /** Adopts matching orphans, releases Pods that no longer match, and returns the active Pods. */
+  #claimPods(owner: Stored<ReplicationController>): Stored<Pod>[] {
+    const { client } = this.#options;
     claimObjects(
       client,
       'pods',
@@ -56,23 +58,23 @@ export class ReplicationManager {
     return listOwnedPods(client, owner).filter(isActive);
   }
 
-  #adjust(
+  #manageReplicas(
     owner: Stored<ReplicationController>,
     pods: readonly Stored<Pod>[],
   ): ApiError | undefined {
-    const { client, clock, events } = this.#parts;
+    const { client, clock, events } = this.#options;
     const { replicas = 1, template } = owner.spec!;
     try {
       for (let count = pods.length; count < replicas; count++) {
-        const made = buildPod(owner, template!, { generateName: `${owner.metadata.name}-` });
-        const { name } = client.create('pods', made).metadata;
+        const newPod = buildPod(owner, template!, { generateName: `${owner.metadata.name}-` });
+        const { name } = client.create('pods', newPod).metadata;
         events.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${name}`);
       }
       const ready = (pod: Pod) => Number(isPodReady(pod));
-      const leastFirst = pods.toSorted(
+      const deletionOrder = pods.toSorted(
         (a, b) => ready(a) - ready(b) || comparePodWorth(a, b, pods, clock.now()),
       );
-      for (const { metadata } of leastFirst.slice(0, Math.max(0, pods.length - replicas))) {
+      for (const { metadata } of deletionOrder.slice(0, Math.max(0, pods.length - replicas))) {
         client.delete('pods', metadata.namespace ?? '', metadata.name);
         events.event(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${metadata.name}`);
       }
@@ -84,16 +86,19 @@ export class ReplicationManager {
     return undefined;
   }
 
-  /** Writes the status if it says anything new. Then it throws the failure, so that it is tried again later and later. */
-  #report(
+  /**
+   * Updates the status if it changed, then throws `failure`, if any, so that the sync is retried
+   * with backoff.
+   */
+  #updateStatus(
     owner: Stored<ReplicationController>,
     pods: readonly Stored<Pod>[],
     failure: ApiError | undefined,
   ): SyncResult {
-    const { client, clock } = this.#parts;
+    const { client, clock } = this.#options;
     const { selector: matchLabels, ...spec } = owner.spec!;
-    const asSet = { ...owner, spec: { ...spec, selector: { matchLabels } } } as ReplicaSet;
-    const status = replicaSetStatus(asSet, pods, clock.now(), failure?.message);
+    const asReplicaSet = { ...owner, spec: { ...spec, selector: { matchLabels } } } as ReplicaSet;
+    const status = replicaSetStatus(asReplicaSet, pods, clock.now(), failure?.message);
     if (!deepEqual(status, owner.status))
       client.updateStatus('replicationcontrollers', { ...owner, status });
     if (failure) throw failure;

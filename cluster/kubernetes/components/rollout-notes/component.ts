@@ -11,12 +11,12 @@ import { enqueueOwnersOnChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 
-const revision = 'deployment.kubernetes.io/revision';
+const revisionAnnotation = 'deployment.kubernetes.io/revision';
 
-/** Of these, each ReplicaSet has its own, or none. */
-const notCopied = new Set([
+/** These annotations aren't copied from a Deployment to its ReplicaSet. */
+const annotationsToSkip = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
-  revision,
+  revisionAnnotation,
   'deployment.kubernetes.io/revision-history',
   'deprecated.deployment.rollback.to',
   'deployment.kubernetes.io/desired-replicas',
@@ -24,9 +24,11 @@ const notCopied = new Set([
 ]);
 
 /**
- * Writes on each Deployment which revision it has, and on that revision what people noted: `kubectl rollout history` shows it as
- * the cause of the change. The real deployment controller does it itself; the exercise leaves it out.
- * Upstream: kubernetes pkg/controller/deployment/util/deployment_util.go, SetNewReplicaSetAnnotations.
+ * Annotates each Deployment with its current revision, and copies the Deployment's annotations to
+ * that revision's ReplicaSet, where `kubectl rollout history` finds the change cause. The real
+ * Deployment controller does this itself, but the exercise leaves it out.
+ * Upstream: kubernetes pkg/controller/deployment/util/deployment_util.go,
+ * SetNewReplicaSetAnnotations.
  */
 export const component = defineController({
   name: 'rollout notes',
@@ -38,59 +40,79 @@ export const component = defineController({
   ),
   tells: {},
   start({ client, queue, informer }) {
-    const [deployments, sets] = [informer('deployments'), informer('replicasets')];
-    enqueueOwnersOnChange(queue, 'Deployment', deployments, sets);
+    const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
+    enqueueOwnersOnChange(queue, 'Deployment', deployments, replicaSets);
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const deployment = deployments.get(namespace, name);
-      const newest = deployment && findNewest(deployment, sets.list(namespace));
+      const newest = deployment && findNewReplicaSet(deployment, replicaSets.list(namespace));
       if (!newest || deployment.metadata.deletionTimestamp) return undefined;
-      const note = (resource: 'deployments' | 'replicasets', to: Stored, notes: object) => {
-        const old = to.metadata.annotations ?? {};
-        if (Object.entries(notes).every(([about, text]) => old[about] === text)) return;
-        const patch = { metadata: { annotations: notes } };
-        client.patch(resource, namespace, to.metadata.name, { type: 'merge', patch });
+      const annotate = (
+        resource: 'deployments' | 'replicasets',
+        target: Stored,
+        annotations: object,
+      ) => {
+        const old = target.metadata.annotations ?? {};
+        if (Object.entries(annotations).every(([annotation, value]) => old[annotation] === value))
+          return;
+        const patch = { metadata: { annotations } };
+        client.patch(resource, namespace, target.metadata.name, { type: 'merge', patch });
       };
-      const number = countExactly(newest, sets.list(namespace));
-      note('deployments', deployment, { [revision]: number });
-      const own = Object.entries(deployment.metadata.annotations ?? {});
-      const copied = own.filter(([about]) => !notCopied.has(about));
-      note('replicasets', newest, { ...Object.fromEntries(copied), [revision]: number });
+      const currentRevision = getExactRevision(newest, replicaSets.list(namespace));
+      annotate('deployments', deployment, { [revisionAnnotation]: currentRevision });
+      const deploymentAnnotations = Object.entries(deployment.metadata.annotations ?? {});
+      const copied = deploymentAnnotations.filter(
+        ([annotation]) => !annotationsToSkip.has(annotation),
+      );
+      annotate('replicasets', newest, {
+        ...Object.fromEntries(copied),
+        [revisionAnnotation]: currentRevision,
+      });
       return undefined;
     };
     return { controller: { sync } };
   },
 });
 
-/** The ReplicaSet with the Deployment's present template; undefined as long as there is none. */
-function findNewest(deployment: Stored<Deployment>, sets: readonly Stored<ReplicaSet>[]) {
-  const wanted = forgetHash(deployment.spec?.template);
-  return sets.find(
+/**
+ * Returns the ReplicaSet with the Deployment's current template, or undefined if there isn't one
+ * yet.
+ */
+function findNewReplicaSet(
+  deployment: Stored<Deployment>,
+  replicaSets: readonly Stored<ReplicaSet>[],
+) {
+  const template = omitHashLabel(deployment.spec?.template);
+  return replicaSets.find(
     (set) =>
       controllerOf(set)?.uid === deployment.metadata.uid &&
-      set.metadata.annotations?.[revision] !== undefined &&
-      deepEqual(forgetHash(set.spec?.template), wanted),
+      set.metadata.annotations?.[revisionAnnotation] !== undefined &&
+      deepEqual(omitHashLabel(set.spec?.template), template),
   );
 }
 
 /**
- * The revision of the newest ReplicaSet. An adopted one can bring along a number that is too large to count on from it as the
- * exercise does: its last digits would be lost.
+ * Returns the newest ReplicaSet's revision. An adopted ReplicaSet may have a revision so large that
+ * the exercise loses precision when incrementing it, so in that case it's recomputed with BigInt.
  */
-function countExactly(newest: Stored<ReplicaSet>, sets: readonly Stored<ReplicaSet>[]): string {
-  const readRevision = ({ metadata }: Stored<ReplicaSet>) => metadata.annotations?.[revision] ?? '';
-  const counted = readRevision(newest);
-  if (Number.isSafeInteger(Number(counted))) return counted;
+function getExactRevision(
+  newest: Stored<ReplicaSet>,
+  replicaSets: readonly Stored<ReplicaSet>[],
+): string {
+  const readRevision = ({ metadata }: Stored<ReplicaSet>) =>
+    metadata.annotations?.[revisionAnnotation] ?? '';
+  const storedRevision = readRevision(newest);
+  if (Number.isSafeInteger(Number(storedRevision))) return storedRevision;
   const owner = controllerOf(newest)?.uid;
-  const others = sets
+  const others = replicaSets
     .filter((set) => set !== newest && controllerOf(set)?.uid === owner)
     .map(readRevision)
-    .filter((text) => /^\d+$/.test(text))
+    .filter((value) => /^\d+$/.test(value))
     .map(BigInt);
   return String(others.reduce((highest, each) => (each > highest ? each : highest), 0n) + 1n);
 }
 
-function forgetHash({ metadata, spec }: PodTemplateSpec = {}): PodTemplateSpec {
+function omitHashLabel({ metadata, spec }: PodTemplateSpec = {}): PodTemplateSpec {
   const { 'pod-template-hash': _, ...labels } = metadata?.labels ?? {};
   return { metadata: { ...metadata, labels }, spec };
 }

@@ -4,28 +4,32 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 
-it('a Deployment says which revision it has, and each revision keeps why it was made', () => {
-  const test = new TestCluster(parts);
-  const cause = 'kubernetes.io/change-cause';
-  const change = (image: string, text: string) => {
+it('annotates a Deployment with its revision and each ReplicaSet with its change cause', () => {
+  const cluster = new TestCluster(parts);
+  const causeAnnotation = 'kubernetes.io/change-cause';
+  const updateImage = (image: string, cause: string) => {
     const spec = { template: { spec: { containers: [{ name: 'nginx', image }] } } };
-    const patch = { metadata: { annotations: { [cause]: text } }, spec };
-    test.you.patch('deployments', 'default', 'web', { type: 'strategic', patch });
-    test.pass(30);
+    const patch = { metadata: { annotations: { [causeAnnotation]: cause } }, spec };
+    cluster.you.patch('deployments', 'default', 'web', { type: 'strategic', patch });
+    cluster.pass(30);
   };
-  test.deploy('web', 1);
-  test.pass(10);
-  change('nginx:2', 'two');
-  change('nginx:3', 'three');
-  const causes = test.you.list('replicasets').items.map(({ metadata }) => {
-    const { [cause]: text, 'deployment.kubernetes.io/revision': revision } = metadata.annotations!;
-    return [revision, text];
+  cluster.deploy('web', 1);
+  cluster.pass(10);
+  updateImage('nginx:2', 'two');
+  updateImage('nginx:3', 'three');
+  const causes = cluster.you.list('replicasets').items.map(({ metadata }) => {
+    const { [causeAnnotation]: cause, 'deployment.kubernetes.io/revision': revision } =
+      metadata.annotations!;
+    return [revision, cause];
   });
   expect(causes.sort()).toEqual([
     ['1', undefined],
     ['2', 'two'],
     ['3', 'three'],
   ]);
-  const { annotations } = test.you.get('deployments', 'default', 'web').metadata;
-  expect(annotations).toEqual({ [cause]: 'three', 'deployment.kubernetes.io/revision': '3' });
+  const { annotations } = cluster.you.get('deployments', 'default', 'web').metadata;
+  expect(annotations).toEqual({
+    [causeAnnotation]: 'three',
+    'deployment.kubernetes.io/revision': '3',
+  });
 });

@@ -16,18 +16,17 @@ import type { ClusterParts } from '../../parts.ts';
 import { unlessRefused } from '../../unless-refused.ts';
 import { Nominations } from './nominations.ts';
 import { Preemptor } from './preemptor.ts';
-import { schedulerPlugins } from './scheduler-plugins.ts';
+import { createSchedulerPlugins } from './scheduler-plugins.ts';
 import { VolumeBinding } from './volume-binding.ts';
 
 type Scheduler = InstanceType<ClusterParts['scheduler/scheduling-cycle']['Scheduler']>;
 type Outcome = NonNullable<ReturnType<Scheduler['scheduleOne']>>;
-type Refusal = Extract<Outcome, { readonly message: string }>;
+type SchedulingFailure = Extract<Outcome, { readonly message: string }>;
 
-/** So many Pods in one turn, or others would wait too long for theirs. */
-const mostPods = 200;
+/** Limits the Pods scheduled in one turn, so that other components don't wait too long to run. */
+const maxPodsPerTurn = 200;
 
-/** What kube-scheduler is given. */
-export interface SchedulerSurroundings {
+export interface KubeSchedulerOptions {
   readonly parts: ClusterParts;
   readonly client: Client;
   readonly caches: Caches;
@@ -36,26 +35,29 @@ export interface SchedulerSurroundings {
   readonly events: EventRecorder;
 }
 
-/** kube-scheduler: hears of Pods and nodes, finds each Pod a node, and binds it. */
+/**
+ * kube-scheduler: watches Pods and nodes, picks a node for each Pod and binds it, using the
+ * exercises' modules.
+ */
 export class KubeScheduler implements Component {
   readonly name = 'scheduler';
-  readonly #given: SchedulerSurroundings;
+  readonly #options: KubeSchedulerOptions;
   readonly #scheduler: Scheduler;
   readonly #nominations = new Nominations();
   readonly #preemptor: Preemptor;
   readonly #volumes: VolumeBinding;
-  /** The Pods whose volumes are missing, and what people were told about it. */
-  readonly #withoutVolumes = new Map<string, string>();
+  /** The Pods that are waiting for volumes, with the message last reported for each. */
+  readonly #waitingForVolumes = new Map<string, string>();
 
-  constructor(given: SchedulerSurroundings) {
-    this.#given = given;
-    const { parts, client, caches, random } = given;
+  constructor(options: KubeSchedulerOptions) {
+    this.#options = options;
+    const { parts, client, caches, random } = options;
     const nominations = this.#nominations;
     this.#volumes = new VolumeBinding(parts, client);
-    const plugins = [...schedulerPlugins(parts), this.#volumes.plugin].map((each) =>
-      nominations.respectedBy(each),
+    const plugins = [...createSchedulerPlugins(parts), this.#volumes.plugin].map((each) =>
+      nominations.wrapPlugin(each),
     );
-    this.#preemptor = new Preemptor({ ...given, plugins });
+    this.#preemptor = new Preemptor({ ...options, plugins });
     const scheduler = new parts['scheduler/scheduling-cycle'].Scheduler({
       random,
       plugins,
@@ -66,70 +68,74 @@ export class KubeScheduler implements Component {
     caches.of('nodes').addEventHandler({
       onAdd: (node) => scheduler.nodeChanged(node),
       onUpdate: (_, node) => scheduler.nodeChanged(node),
-      onDelete: (gone) => scheduler.nodeDeleted('lastKnown' in gone ? gone.lastKnown : gone),
+      onDelete: (deleted) =>
+        scheduler.nodeDeleted('lastKnown' in deleted ? deleted.lastKnown : deleted),
     });
     caches.of('pods').addEventHandler({
-      onAdd: (pod) => this.#hearOfPod(pod),
-      onUpdate: (_, pod) => this.#hearOfPod(pod),
-      onDelete: (gone) => {
-        const pod = 'lastKnown' in gone ? gone.lastKnown : gone;
+      onAdd: (pod) => this.#handlePod(pod),
+      onUpdate: (_, pod) => this.#handlePod(pod),
+      onDelete: (deleted) => {
+        const pod = 'lastKnown' in deleted ? deleted.lastKnown : deleted;
         nominations.forget(keyOf(pod));
-        this.#withoutVolumes.delete(keyOf(pod));
+        this.#waitingForVolumes.delete(keyOf(pod));
         scheduler.podDeleted(pod);
       },
     });
   }
 
-  #hearOfPod(pod: Pod): void {
+  #handlePod(pod: Pod): void {
     if (pod.spec?.schedulingGates?.length) return;
-    this.#nominations.note(pod);
+    this.#nominations.update(pod);
     const key = keyOf(pod);
     const { nodeName, schedulerName } = pod.spec ?? {};
     if (nodeName || schedulerName !== 'default-scheduler' || claimsOf(pod).length === 0)
-      this.#scheduler.podChanged(pod, this.#given.clock.now());
-    else if (!this.#withoutVolumes.has(key)) this.#withoutVolumes.set(key, '');
+      this.#scheduler.podChanged(pod, this.#options.clock.now());
+    else if (!this.#waitingForVolumes.has(key)) this.#waitingForVolumes.set(key, '');
   }
 
-  /** Pods come into the queue when their volumes are there. */
-  #awaitVolumes(): void {
-    const { caches, clock } = this.#given;
-    for (const [key, told] of this.#withoutVolumes) {
+  /** Adds waiting Pods to the scheduling queue once their volumes are available. */
+  #checkWaitingPods(): void {
+    const { caches, clock } = this.#options;
+    for (const [key, lastMessage] of this.#waitingForVolumes) {
       const { namespace, name } = splitKey(key);
       const pod = caches.of('pods').get(namespace, name);
-      const why = pod && this.#volumes.explainWaiting(pod);
-      if (pod && why) {
-        const message = `0/${caches.of('nodes').list().length} nodes are available: ${why}.`;
-        if (message === told) continue;
-        this.#withoutVolumes.set(key, message);
-        this.#tellRefusal(pod, { pod: key, reason: 'Unschedulable', message });
+      const waitReason = pod && this.#volumes.getWaitReason(pod);
+      if (pod && waitReason) {
+        const message = `0/${caches.of('nodes').list().length} nodes are available: ${waitReason}.`;
+        if (message === lastMessage) continue;
+        this.#waitingForVolumes.set(key, message);
+        this.#reportFailure(pod, { pod: key, reason: 'Unschedulable', message });
       } else {
-        this.#withoutVolumes.delete(key);
+        this.#waitingForVolumes.delete(key);
         if (pod) this.#scheduler.podChanged(pod, clock.now());
       }
     }
   }
 
   turn(): void {
-    const { caches, clock } = this.#given;
+    const { caches, clock } = this.#options;
     caches.poll();
-    this.#awaitVolumes();
-    for (let tried = 0; tried < mostPods; tried++) {
-      const found = this.#scheduler.scheduleOne(clock.now());
-      if (!found) break;
-      const outcome = 'message' in found ? found : this.#scheduler.bindOne(clock.now());
-      if (outcome) this.#tellOutcome(outcome);
+    this.#checkWaitingPods();
+    for (let attempts = 0; attempts < maxPodsPerTurn; attempts++) {
+      const result = this.#scheduler.scheduleOne(clock.now());
+      if (!result) break;
+      const outcome = 'message' in result ? result : this.#scheduler.bindOne(clock.now());
+      if (outcome) this.#handleOutcome(outcome);
     }
   }
 
-  /** `kubectl describe pod` shows it. */
-  #tellOutcome(outcome: Outcome): void {
-    const { caches, events } = this.#given;
+  /**
+   * Reports an outcome so that `kubectl describe pod` shows it, and tries preemption for an
+   * unschedulable Pod.
+   */
+  #handleOutcome(outcome: Outcome): void {
+    const { caches, events } = this.#options;
     const { namespace, name } = splitKey(outcome.pod);
     const pod = caches.of('pods').get(namespace, name);
     if (!pod) return;
     if ('message' in outcome) {
-      this.#tellRefusal(pod, outcome);
-      if (outcome.reason === 'Unschedulable') this.#makeRoom(pod);
+      this.#reportFailure(pod, outcome);
+      if (outcome.reason === 'Unschedulable') this.#preempt(pod);
     } else {
       this.#nominations.forget(outcome.pod);
       const message = `Successfully assigned ${outcome.pod} to ${outcome.nodeName}`;
@@ -137,22 +143,23 @@ export class KubeScheduler implements Component {
     }
   }
 
-  #tellRefusal(pod: Stored<Pod>, refusal: Refusal): void {
-    this.#given.events.event(pod, 'Warning', 'FailedScheduling', refusal.message);
-    this.#markUnscheduled(pod, refusal);
+  #reportFailure(pod: Stored<Pod>, failure: SchedulingFailure): void {
+    this.#options.events.event(pod, 'Warning', 'FailedScheduling', failure.message);
+    this.#markUnscheduled(pod, failure);
   }
 
-  #makeRoom(pod: Stored<Pod>): void {
-    const waiting = this.#preemptor.makeRoom(pod, this.#scheduler.nodeInfos());
-    // The news of it comes in the next turn, and by then, others could have taken the room.
-    if (waiting) this.#nominations.note(waiting);
+  #preempt(pod: Stored<Pod>): void {
+    const nominated = this.#preemptor.preempt(pod, this.#scheduler.nodeInfos());
+    // Record the nomination now. The watch event only arrives next turn, and by then another Pod
+    // could have taken the space.
+    if (nominated) this.#nominations.update(nominated);
   }
 
-  #markUnscheduled(pod: Stored<Pod>, { reason, message }: Refusal): void {
-    const { client, clock } = this.#given;
+  #markUnscheduled(pod: Stored<Pod>, { reason, message }: SchedulingFailure): void {
+    const { client, clock } = this.#options;
     const others = (pod.status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
-    const before = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
-    if (before?.status === 'False' && before.message === message) return;
+    const oldCondition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
+    if (oldCondition?.status === 'False' && oldCondition.message === message) return;
     const lastTransitionTime = formatTime(clock.now());
     const condition = {
       type: 'PodScheduled',
@@ -162,7 +169,7 @@ export class KubeScheduler implements Component {
       lastTransitionTime,
     };
     const status = { ...pod.status, conditions: [...others, condition] };
-    // If somebody is faster, the next attempt tells again.
+    // On a conflict, the next scheduling attempt reports it again.
     unlessRefused(() => client.updateStatus('pods', { ...pod, status }));
   }
 }

@@ -1,8 +1,11 @@
 import type { SchedulerPlugin } from 'course/kit';
 import { areHostPortsTaken, noFreePorts } from '#small-cluster';
 
-/** A port of a node belongs to one Pod. Upstream: kubernetes pkg/scheduler/framework/plugins/nodeports/node_ports.go. */
-export const nodePorts: SchedulerPlugin = {
+/**
+ * Filters out nodes where one of the Pod's host ports is already in use. Upstream: kubernetes
+ * pkg/scheduler/framework/plugins/nodeports/node_ports.go.
+ */
+export const nodePortsPlugin: SchedulerPlugin = {
   name: 'NodePorts',
   filter: (pod, { pods }) =>
     areHostPortsTaken(pod, pods)

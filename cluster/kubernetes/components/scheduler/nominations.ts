@@ -1,14 +1,21 @@
 import { keyOf, type NodeInfo, type Pod, type SchedulerPlugin } from 'course/kit';
 
-/** The Pods for which others had to go, and the nodes on which their room is kept for them. */
+/**
+ * Tracks the Pods that have preempted others, so that the freed space on their nominated nodes is
+ * reserved for them.
+ */
 export class Nominations {
   readonly #pods = new Map<string, Pod>();
 
-  /** Something is new about a Pod. One that has a node, or is being deleted, needs no room any more. */
-  note(pod: Pod): void {
+  /**
+   * Records a Pod's latest state. A Pod that is bound or being deleted no longer needs a
+   * reservation.
+   */
+  update(pod: Pod): void {
     const { metadata, spec, status } = pod;
-    const waits = status?.nominatedNodeName && !spec?.nodeName && !metadata?.deletionTimestamp;
-    if (waits) this.#pods.set(keyOf(pod), pod);
+    const isNominated =
+      status?.nominatedNodeName && !spec?.nodeName && !metadata?.deletionTimestamp;
+    if (isNominated) this.#pods.set(keyOf(pod), pod);
     else this.#pods.delete(keyOf(pod));
   }
 
@@ -17,40 +24,45 @@ export class Nominations {
   }
 
   /**
-   * The same plugin, which keeps the room on a node for the Pods that are named for it: otherwise, a new Pod that takes the
-   * place of a victim could be faster than the Pod for which the victim had to go.
-   * Upstream: kubernetes pkg/scheduler/framework/runtime/framework.go, RunFilterPluginsWithNominatedPods.
+   * Wraps a plugin so that its filter also counts the Pods nominated for a node. Otherwise, a
+   * victim's replacement could take the space before the Pod that preempted it.
+   * Upstream: kubernetes pkg/scheduler/framework/runtime/framework.go,
+   * RunFilterPluginsWithNominatedPods.
    */
-  respectedBy({ filter, ...plugin }: SchedulerPlugin): SchedulerPlugin {
+  wrapPlugin({ filter, ...plugin }: SchedulerPlugin): SchedulerPlugin {
     if (!filter) return plugin;
     return {
       ...plugin,
-      filter: (pod, on, all) => {
-        const status = filter(pod, on, all);
-        const expected = status.code === 'Success' ? this.#findExpected(pod, keyOf(on.node)) : [];
-        if (expected.length === 0) return status;
-        const later = { ...on, pods: [...on.pods, ...expected] };
-        return filter(pod, later, replaceNode(all, later));
+      filter: (pod, nodeInfo, nodeInfos) => {
+        const status = filter(pod, nodeInfo, nodeInfos);
+        const nominated =
+          status.code === 'Success' ? this.#findNominatedPods(pod, keyOf(nodeInfo.node)) : [];
+        if (nominated.length === 0) return status;
+        const withNominated = { ...nodeInfo, pods: [...nodeInfo.pods, ...nominated] };
+        return filter(pod, withNominated, replaceNode(nodeInfos, withNominated));
       },
     };
   }
 
-  /** A more important Pod does not wait for one that is less important. */
-  #findExpected(pod: Pod, nodeName: string): Pod[] {
-    const [own, priority] = [keyOf(pod), priorityOf(pod)];
+  /**
+   * Returns the other Pods nominated for a node with at least this Pod's priority. A Pod never
+   * yields to a lower-priority one.
+   */
+  #findNominatedPods(pod: Pod, nodeName: string): Pod[] {
+    const [podKey, priority] = [keyOf(pod), getPodPriority(pod)];
     return [...this.#pods]
-      .filter(([key, each]) => key !== own && priorityOf(each) >= priority)
+      .filter(([key, each]) => key !== podKey && getPodPriority(each) >= priority)
       .map(([, each]) => each)
       .filter(({ status }) => status?.nominatedNodeName === nodeName);
   }
 }
 
-/** All nodes, with this state of one of them. */
-export function replaceNode(all: readonly NodeInfo[], one: NodeInfo): NodeInfo[] {
-  const name = keyOf(one.node);
-  return all.map((each) => (keyOf(each.node) === name ? one : each));
+/** Returns the nodes with one node's info replaced. */
+export function replaceNode(nodeInfos: readonly NodeInfo[], replacement: NodeInfo): NodeInfo[] {
+  const name = keyOf(replacement.node);
+  return nodeInfos.map((each) => (keyOf(each.node) === name ? replacement : each));
 }
 
-export function priorityOf({ spec }: Pod): number {
+export function getPodPriority({ spec }: Pod): number {
   return spec?.priority ?? 0;
 }

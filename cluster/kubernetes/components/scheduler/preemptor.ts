@@ -10,9 +10,8 @@ import {
 import type { ClusterParts } from '../../parts.ts';
 import { unlessRefused } from '../../unless-refused.ts';
 import { createDisruptionTarget } from '../disruption/disruption-target.ts';
-import { priorityOf, replaceNode } from './nominations.ts';
+import { getPodPriority, replaceNode } from './nominations.ts';
 
-/** What a Preemptor works with. */
 export interface PreemptorOptions {
   readonly parts: Pick<ClusterParts, 'scheduler/preemption' | 'scheduler/scheduling-cycle'>;
   readonly plugins: readonly SchedulerPlugin[];
@@ -21,43 +20,46 @@ export interface PreemptorOptions {
   readonly events: EventRecorder;
 }
 
-/** Makes room for Pods that fit nowhere: less important ones have to go. */
+/** Makes room for an unschedulable Pod by deleting lower-priority Pods. */
 export class Preemptor {
-  readonly #given: PreemptorOptions;
-  /** What `#fits` is asked about. */
-  #waiting: Pod = {};
+  readonly #options: PreemptorOptions;
+  /** The current Pod and nodes, which `#fits` reads. */
+  #pod: Pod = {};
   #nodeInfos: readonly NodeInfo[] = [];
 
-  constructor(given: PreemptorOptions) {
-    this.#given = given;
+  constructor(options: PreemptorOptions) {
+    this.#options = options;
   }
 
-  /** Gives the Pod as it waits for its room, undefined if there is none to be made. */
-  makeRoom(pod: Stored<Pod>, nodeInfos: readonly NodeInfo[]): Pod | undefined {
-    const { parts, client } = this.#given;
-    // Mostly, all Pods are equally important, and the part need not be asked.
-    const isLess = (each: Pod) => priorityOf(each) < priorityOf(pod);
-    if (!nodeInfos.some(({ pods }) => pods.some(isLess))) return undefined;
-    this.#waiting = pod;
+  /**
+   * Preempts victims and returns the Pod with its nominated node, or undefined if preemption can't
+   * help.
+   */
+  preempt(pod: Stored<Pod>, nodeInfos: readonly NodeInfo[]): Pod | undefined {
+    const { parts, client } = this.#options;
+    // Usually all Pods have the same priority, so there's no need to call the exercise's code.
+    const hasLowerPriority = (each: Pod) => getPodPriority(each) < getPodPriority(pod);
+    if (!nodeInfos.some(({ pods }) => pods.some(hasLowerPriority))) return undefined;
+    this.#pod = pod;
     this.#nodeInfos = nodeInfos;
-    const found = parts['scheduler/preemption'].preempt(
+    const candidate = parts['scheduler/preemption'].preempt(
       pod,
-      this.#findHelpful(),
-      // So seldom that a cache would cost more.
+      this.#findCandidateNodes(),
+      // Preemption is so rare that a cache would cost more than this list.
       client.list('poddisruptionbudgets').items,
       this.#fits,
     );
-    if (!found) return undefined;
-    for (const victim of found.victims) this.#delete(victim, found.nodeName);
-    return this.#nominate(pod, found.nodeName);
+    if (!candidate) return undefined;
+    for (const victim of candidate.victims) this.#deleteVictim(victim, candidate.nodeName);
+    return this.#nominate(pod, candidate.nodeName);
   }
 
-  /** The nodes that only lack room. A taint, for example, does not go with the Pods. */
-  #findHelpful(): NodeInfo[] {
-    const { parts, plugins } = this.#given;
+  /** Returns the nodes where removing Pods could help. It wouldn't remove a taint, for example. */
+  #findCandidateNodes(): NodeInfo[] {
+    const { parts, plugins } = this.#options;
     const { refusals } = parts['scheduler/scheduling-cycle'].filterNodes(
       plugins,
-      this.#waiting,
+      this.#pod,
       this.#nodeInfos,
     );
     const names = refusals
@@ -66,29 +68,36 @@ export class Preemptor {
     return this.#nodeInfos.filter(({ node }) => names.includes(keyOf(node)));
   }
 
-  /** One function for all calls: what a learner's box has been handed, it keeps. */
+  /**
+   * A single function is reused for all calls, because the learner's sandbox retains everything
+   * passed to it.
+   */
   readonly #fits = (nodeName: string, pods: readonly Pod[]): boolean => {
-    const before = this.#nodeInfos.find(({ node }) => keyOf(node) === nodeName);
-    if (!before) return false;
-    const on = { ...before, pods };
-    const all = replaceNode(this.#nodeInfos, on);
-    return this.#given.plugins.every(
-      ({ filter }) => !filter || filter(this.#waiting, on, all).code === 'Success',
+    const current = this.#nodeInfos.find(({ node }) => keyOf(node) === nodeName);
+    if (!current) return false;
+    const nodeInfo = { ...current, pods };
+    const allNodeInfos = replaceNode(this.#nodeInfos, nodeInfo);
+    return this.#options.plugins.every(
+      ({ filter }) => !filter || filter(this.#pod, nodeInfo, allNodeInfos).code === 'Success',
     );
   };
 
   /** Upstream: kubernetes pkg/scheduler/framework/preemption/preemption.go, prepareCandidate. */
-  #delete(victim: Pod, nodeName: string): void {
-    const { client, clock, events } = this.#given;
+  #deleteVictim(victim: Pod, nodeName: string): void {
+    const { client, clock, events } = this.#options;
     const { namespace = '', name = '', uid, deletionTimestamp } = victim.metadata ?? {};
     if (deletionTimestamp) return;
-    const why = 'default-scheduler: preempting to accommodate a higher priority pod';
-    const condition = createDisruptionTarget('PreemptionByScheduler', why, clock.now());
+    const conditionMessage = 'default-scheduler: preempting to accommodate a higher priority pod';
+    const condition = createDisruptionTarget(
+      'PreemptionByScheduler',
+      conditionMessage,
+      clock.now(),
+    );
     const patch = { status: { conditions: [condition] } };
     unlessRefused(() => {
       client.patch('pods', namespace, name, { type: 'strategic', patch }, 'status');
       client.delete('pods', namespace, name, uid ? { preconditions: { uid } } : {});
-      const message = `Preempted by pod ${this.#waiting.metadata?.uid} on node ${nodeName}`;
+      const message = `Preempted by pod ${this.#pod.metadata?.uid} on node ${nodeName}`;
       events.event(victim, 'Normal', 'Preempted', message);
     });
   }
@@ -97,7 +106,7 @@ export class Preemptor {
     const { namespace = '', name } = pod.metadata;
     const patch = { status: { nominatedNodeName } };
     unlessRefused(() =>
-      this.#given.client.patch('pods', namespace, name, { type: 'merge', patch }, 'status'),
+      this.#options.client.patch('pods', namespace, name, { type: 'merge', patch }, 'status'),
     );
     return { ...pod, status: { ...pod.status, nominatedNodeName } };
   }

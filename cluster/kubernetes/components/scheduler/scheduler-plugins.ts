@@ -1,13 +1,16 @@
 import type { NodeInfo, SchedulerPlugin } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import { nodePorts } from './node-ports.ts';
+import { nodePortsPlugin } from './node-ports.ts';
 
-/** The scheduler's rules under upstream's names, from the parts that were built for them. No exercise is about ports. */
-export function schedulerPlugins(parts: ClusterParts): SchedulerPlugin[] {
+/**
+ * Builds the scheduler's plugins from the exercises' modules, under upstream's names. NodePorts is
+ * built in, since no exercise covers it.
+ */
+export function createSchedulerPlugins(parts: ClusterParts): SchedulerPlugin[] {
   const taints = parts['scheduler/taints-tolerations'];
   const affinity = parts['scheduler/node-affinity'];
   const resources = parts['scheduler/node-resources-fit'];
-  const domains = parts['scheduler/pod-affinity-and-spread'];
+  const topology = parts['scheduler/pod-affinity-and-spread'];
   const nodes = (infos: readonly NodeInfo[]) => infos.map(({ node }) => node);
   const snapshot = (nodeInfos: readonly NodeInfo[]) => ({ nodeInfos, namespaceLabels: {} });
   return [
@@ -27,7 +30,7 @@ export function schedulerPlugins(parts: ClusterParts): SchedulerPlugin[] {
       score: (pod, feasible) => affinity.scoreNodeAffinity(pod, nodes(feasible)),
       weight: 2,
     },
-    nodePorts,
+    nodePortsPlugin,
     {
       name: 'NodeResourcesFit',
       filter: (pod, info) => resources.filterResources(pod, info),
@@ -35,11 +38,11 @@ export function schedulerPlugins(parts: ClusterParts): SchedulerPlugin[] {
     },
     {
       name: 'PodTopologySpread',
-      filter: (pod, { node }, all) => domains.filterTopologySpread(pod, node, snapshot(all)),
+      filter: (pod, { node }, all) => topology.filterTopologySpread(pod, node, snapshot(all)),
     },
     {
       name: 'InterPodAffinity',
-      filter: (pod, { node }, all) => domains.filterPodAffinity(pod, node, snapshot(all)),
+      filter: (pod, { node }, all) => topology.filterPodAffinity(pod, node, snapshot(all)),
     },
   ];
 }

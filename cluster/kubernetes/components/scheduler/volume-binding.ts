@@ -9,12 +9,12 @@ import { findObject } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 
 /**
- * What the scheduler knows of volumes. No exercise is about them.
+ * The scheduler's volume checks. They're built in, since no exercise covers them.
  * Upstream: kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go.
  */
 export class VolumeBinding {
   readonly #affinity: ClusterParts['scheduler/node-affinity'];
-  /** So few Pods have claims that caches would cost more. */
+  /** So few Pods have claims that caches would cost more than direct reads. */
   readonly #client: Client;
 
   constructor(parts: ClusterParts, client: Client) {
@@ -22,12 +22,15 @@ export class VolumeBinding {
     this.#client = client;
   }
 
-  /** Why no node is looked for yet; undefined if the Pod has all its volumes, or gets them on its node. */
-  explainWaiting(pod: Pod): string | undefined {
+  /**
+   * Returns why a Pod can't be scheduled yet, or undefined if each of its claims is bound or will
+   * be bound after scheduling.
+   */
+  getWaitReason(pod: Pod): string | undefined {
     for (const name of claimsOf(pod)) {
       const claim = this.#findClaim(pod, name);
       if (!claim) return `persistentvolumeclaim "${name}" not found`;
-      if (claim.status?.phase !== 'Bound' && !this.#waitsForNode(claim))
+      if (claim.status?.phase !== 'Bound' && !this.#waitsForFirstConsumer(claim))
         return 'pod has unbound immediate PersistentVolumeClaims';
     }
     return undefined;
@@ -37,23 +40,23 @@ export class VolumeBinding {
     return findObject(this.#client, 'persistentvolumeclaims', metadata?.namespace ?? '', name);
   }
 
-  #waitsForNode({ spec }: PersistentVolumeClaim): boolean {
+  #waitsForFirstConsumer({ spec }: PersistentVolumeClaim): boolean {
     if (!spec?.storageClassName) return false;
-    const type = findObject(this.#client, 'storageclasses', '', spec.storageClassName);
-    return type?.volumeBindingMode === 'WaitForFirstConsumer';
+    const storageClass = findObject(this.#client, 'storageclasses', '', spec.storageClassName);
+    return storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
   }
 
-  /** A volume can be the disk of one node, or of some. */
+  /** Filters out nodes that can't access the Pod's volumes, such as another node's local disk. */
   readonly plugin: SchedulerPlugin = {
     name: 'VolumeBinding',
     filter: (pod, { node }) => {
-      const isElsewhere = claimsOf(pod).some((name) => {
-        const bound = this.#findClaim(pod, name)?.spec?.volumeName;
-        const volume = bound && findObject(this.#client, 'persistentvolumes', '', bound);
-        const places = volume ? volume.spec?.nodeAffinity?.required : undefined;
-        return places !== undefined && !this.#affinity.matchNodeSelector(places, node);
+      const hasConflict = claimsOf(pod).some((name) => {
+        const volumeName = this.#findClaim(pod, name)?.spec?.volumeName;
+        const volume = volumeName && findObject(this.#client, 'persistentvolumes', '', volumeName);
+        const nodeSelector = volume ? volume.spec?.nodeAffinity?.required : undefined;
+        return nodeSelector !== undefined && !this.#affinity.matchNodeSelector(nodeSelector, node);
       });
-      return isElsewhere
+      return hasConflict
         ? {
             code: 'UnschedulableAndUnresolvable',
             reasons: ['node(s) had volume node affinity conflict'],

@@ -22,8 +22,8 @@ export const component = defineController({
   start({ parts, client, clock, events, queue, informer }) {
     const statefulSets = informer('statefulsets');
     informer('persistentvolumeclaims').addEventHandler({
-      onDelete(gone) {
-        const { namespace } = ('lastKnown' in gone ? gone.lastKnown : gone).metadata;
+      onDelete(deleted) {
+        const { namespace } = ('lastKnown' in deleted ? deleted.lastKnown : deleted).metadata;
         for (const set of statefulSets.list(namespace)) queue.add(keyOf(set));
       },
     });
