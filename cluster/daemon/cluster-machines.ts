@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { Peer, PolicyQueryResult } from '../kubernetes/components/network-policy/question.ts';
+import type { Peer, PolicyQueryResult } from '../kubernetes/components/network-policy/query.ts';
 import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';

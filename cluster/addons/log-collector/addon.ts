@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/question.ts';
+import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/request.ts';
 import type { Addon } from '../addon.ts';
 import { Collector } from './collector.ts';
 

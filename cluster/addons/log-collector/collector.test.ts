@@ -6,7 +6,7 @@ import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { collectLogs } from '../../kubernetes/components/log-collector/collect-logs.ts';
-import type { CollectLogsRequest } from '../../kubernetes/components/log-collector/question.ts';
+import type { CollectLogsRequest } from '../../kubernetes/components/log-collector/request.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { LogFolder } from '../../runtime/log/log-folder.ts';
 import { LogWriter } from '../../runtime/log/log-writer.ts';

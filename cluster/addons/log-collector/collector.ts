@@ -6,7 +6,7 @@ import type {
   CollectorAction,
   FileChunk,
   LogOwner,
-} from '../../kubernetes/components/log-collector/question.ts';
+} from '../../kubernetes/components/log-collector/request.ts';
 import type { LogFolder } from '../../runtime/log/log-folder.ts';
 import { KnownLogs } from './known-logs.ts';
 import { LineStore, type StoreLimits } from './line-store.ts';

@@ -1,7 +1,7 @@
 import type {
   CollectorAction,
   LogOwner,
-} from '../../kubernetes/components/log-collector/question.ts';
+} from '../../kubernetes/components/log-collector/request.ts';
 import { readJson } from '../../supervisor/store/read-json.ts';
 import { replaceFile } from '../../supervisor/store/replace-file.ts';
 

@@ -9,7 +9,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import type { LogOwner } from '../../kubernetes/components/log-collector/question.ts';
+import type { LogOwner } from '../../kubernetes/components/log-collector/request.ts';
 import { appendWhole } from '../../supervisor/store/append-whole.ts';
 
 /** Lines of one container, as they lie in the store: one such record in each line of its files. */

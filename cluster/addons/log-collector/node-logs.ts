@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import type { FileChunk } from '../../kubernetes/components/log-collector/question.ts';
+import type { FileChunk } from '../../kubernetes/components/log-collector/request.ts';
 import type { ContainerLogInfo, LogFolder } from '../../runtime/log/log-folder.ts';
 
 /** A log, and the node on which it lies. */

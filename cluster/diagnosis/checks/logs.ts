@@ -1,4 +1,4 @@
-import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/question.ts';
+import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/request.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const path = '/var/log/pods/default_bell_1/bell/0.log';

@@ -1,4 +1,4 @@
-import type { PolicyQueryResult } from '../../kubernetes/components/network-policy/question.ts';
+import type { PolicyQueryResult } from '../../kubernetes/components/network-policy/query.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { makePod } from '../objects.ts';
 

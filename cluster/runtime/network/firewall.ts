@@ -3,7 +3,7 @@ import type {
   Peer,
   PolicyQuery,
   PolicyQueryResult,
-} from '../../kubernetes/components/network-policy/question.ts';
+} from '../../kubernetes/components/network-policy/query.ts';
 import { findIsolation } from '../isolation/find-isolation.ts';
 import type { PeerPort } from '../shim/messages.ts';
 import { DroppedError } from './dropped-error.ts';

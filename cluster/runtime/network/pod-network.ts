@@ -1,6 +1,6 @@
 import type { Socket as UdpSocket } from 'node:dgram';
 import type { Duplex } from 'node:stream';
-import type { Peer } from '../../kubernetes/components/network-policy/question.ts';
+import type { Peer } from '../../kubernetes/components/network-policy/query.ts';
 import type { PeerPort } from '../shim/messages.ts';
 import { DatagramSockets } from './datagram-sockets.ts';
 import { Firewall, type Route, toPolicyDestination, toPolicyPeer } from './firewall.ts';

@@ -5,7 +5,7 @@ import type {
   Peer,
   PolicyQuery,
   PolicyQueryResult,
-} from '../../../kubernetes/components/network-policy/question.ts';
+} from '../../../kubernetes/components/network-policy/query.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { CannotTry } from '../trials/cannot-try.ts';
 

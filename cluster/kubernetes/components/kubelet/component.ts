@@ -1,7 +1,7 @@
 import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
 import { allow, groupSubject, readVerbs } from '../roles.ts';
-import { summarizeLeaseWrite } from './tell-lease.ts';
+import { summarizeLeaseWrite } from './summarize-lease-write.ts';
 
 /**
  * Each node runs one kubelet. None of them uses this name: each acts under its node's name, such as

@@ -5,7 +5,7 @@ import type {
   CollectLogsResponse,
   CollectorAction,
   LogOwner,
-} from './question.ts';
+} from './request.ts';
 
 type CollectorPart = Pick<ClusterParts['addons/log-collector'], 'LogCollector'>;
 

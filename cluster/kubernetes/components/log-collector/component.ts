@@ -1,8 +1,8 @@
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 import { collectLogs } from './collect-logs.ts';
-import { parseLogPath } from './log-owner.ts';
-import type { CollectLogsRequest, CollectLogsResponse, LogOwner } from './question.ts';
+import { parseLogPath } from './parse-log-path.ts';
+import type { CollectLogsRequest, CollectLogsResponse, LogOwner } from './request.ts';
 
 /**
  * Collects the logs of all nodes. It's called by `cluster/addons/log-collector/`, which has access

@@ -1,7 +1,7 @@
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { NetworkPolicyEvaluator } from './policy-judge.ts';
-import type { PolicyQuery, PolicyQueryResult } from './question.ts';
+import { NetworkPolicyEvaluator } from './policy-evaluator.ts';
+import type { PolicyQuery, PolicyQueryResult } from './query.ts';
 
 /**
  * The decision-making half of a network plugin. It never writes to the API. The runtime's

@@ -2,7 +2,7 @@ import { keyOf } from 'course/kit';
 import { onAnyChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { isOutOfService, PodGcController, unscheduledKey } from './lost-pods.ts';
+import { isOutOfService, PodGcController, unscheduledKey } from './pod-gc-controller.ts';
 
 export const component = defineController({
   name: 'pod garbage collector',

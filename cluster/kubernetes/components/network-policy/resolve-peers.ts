@@ -1,6 +1,6 @@
 import type { EndpointSlice, Lister, Namespace, Pod, Service } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import type { Destination, Peer } from './question.ts';
+import type { Destination, Peer } from './query.ts';
 
 type Connection = Parameters<ClusterParts['proxy/network-policy']['decide']>[1];
 /** One end of a connection, in the form that the exercise expects. */

@@ -1,13 +1,13 @@
 import type { Lister, NetworkPolicy } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
+import type { PolicyQuery } from './query.ts';
 import {
   type ConnectionEnd,
   type ConnectionTarget,
   type PeerListers,
   resolvePeer,
   resolveTargets,
-} from './find-ends.ts';
-import type { PolicyQuery } from './question.ts';
+} from './resolve-peers.ts';
 
 type PolicyPart = ClusterParts['proxy/network-policy'];
 type Listers = PeerListers & { readonly policies: Lister<NetworkPolicy> };

@@ -1,7 +1,7 @@
 import type { Lister, Stored } from 'course/kit';
 import { expect, it, vi } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
-import { NetworkPolicyEvaluator } from './policy-judge.ts';
+import { NetworkPolicyEvaluator } from './policy-evaluator.ts';
 
 const part = (await loadReferences())['proxy/network-policy'];
 const createMetadata = (name: string, labels = {}) => ({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseLogPath } from './log-owner.ts';
+import { parseLogPath } from './parse-log-path.ts';
 
 const uid = '49cc7c1fd3702c40b2686ea7486091d3';
 

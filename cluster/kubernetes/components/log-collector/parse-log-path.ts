@@ -1,4 +1,4 @@
-import type { LogOwner } from './question.ts';
+import type { LogOwner } from './request.ts';
 
 /**
  * Parses the owner from a log path: either
