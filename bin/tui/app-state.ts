@@ -2,7 +2,7 @@ import { isTooSmall } from './components/layout.ts';
 import { getKeyDisabledReason, handleKeyPress } from './input/handle-key-press.ts';
 import type { Mode } from './input/key-context.ts';
 import type { ResultRecord } from './ports.ts';
-import { openedFirstRun } from './screens/first-run/first-run-state.ts';
+import { initialFirstRunState } from './screens/first-run/first-run-state.ts';
 import { helpPage } from './screens/help/help-page.ts';
 import type { HelpState } from './screens/help/help-state.ts';
 import type { ScreenState } from './screens/screen-state.ts';
@@ -37,7 +37,7 @@ export interface Step {
 
 /** The first state: where the learner left, or the first start. */
 export function firstState(world: ScreenContext, hasWorkspace: boolean): Step {
-  const way = hasWorkspace ? resumePlace(world) : { screens: [openedFirstRun], effects: [] };
+  const way = hasWorkspace ? resumePlace(world) : { screens: [initialFirstRunState], effects: [] };
   const state = {
     world,
     screens: way.screens,

@@ -15,9 +15,9 @@ import { frontScreen } from './app-state.ts';
 import { fixturePorts } from './fixture/ports.ts';
 import type { ItemRef } from './ports.ts';
 import { exercisePages } from './screens/exercise/exercise-pages.ts';
-import { findInTexts } from './screens/find/find-in-texts.ts';
+import { searchDocuments } from './screens/find/find-in-texts.ts';
 import { findKeys } from './screens/find/find-keys.ts';
-import { openedFind } from './screens/find/find-state.ts';
+import { initialFindState } from './screens/find/find-state.ts';
 import { lessonPage } from './screens/lesson/lesson-page.ts';
 import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
@@ -105,13 +105,13 @@ it("pressing A switches the open lesson's language, keeps the quiz answers and s
 it.each(['墓碑', 'tombstone'])(
   'searching for %s finds the glossary term and a lesson that uses it',
   (query) => {
-    const [first] = findInTexts(session.current().world.texts(), query);
+    const [first] = searchDocuments(session.current().world.texts(), query);
     expect(first).toMatchObject({ text: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
   },
 );
 
 it('opens a multi-word term at the spelling that the lesson uses', () => {
-  const state = { ...openedFind, query: 'Pod 反亲和性' };
+  const state = { ...initialFindState, query: 'Pod 反亲和性' };
   const enter = findKeys.find(({ keys }) => keys.includes('enter'))!;
   expect(enter.press(state, session.current().world, 'enter')).toMatchObject({
     navigation: { seek: expect.stringMatching(/^pod (反亲和性|anti-affinity)$/i) },
@@ -125,5 +125,5 @@ it("restores a cloned workspace's language from its progress", async () => {
 });
 
 it('finds words typed without a space between them', () => {
-  expect(findInTexts(session.current().world.texts(), '墓碑压缩')).not.toEqual([]);
+  expect(searchDocuments(session.current().world.texts(), '墓碑压缩')).not.toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findInTexts } from '../../bin/tui/screens/find/find-in-texts.ts';
+import { searchDocuments } from '../../bin/tui/screens/find/find-in-texts.ts';
 import { questionsOf } from '../../content/lesson.ts';
 import { unescapeEntities } from '../../content/markdown/prose.ts';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
@@ -111,7 +111,7 @@ it.each([
 describe('the search', () => {
   const passages = listPassages(course);
   const find = (query: string) =>
-    findInTexts(passages, query).map(({ text }) => (text as Passage).address);
+    searchDocuments(passages, query).map(({ document }) => (document as Passage).address);
 
   it('finds terms, lessons, sections and exercises, but no answer of a quiz', () => {
     expect(find('tombstone')[0]).toBe('glossary/#tombstone');

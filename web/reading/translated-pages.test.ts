@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findInTexts } from '../../bin/tui/screens/find/find-in-texts.ts';
+import { searchDocuments } from '../../bin/tui/screens/find/find-in-texts.ts';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
 import { readCourseFiles } from '../course-files.ts';
 import { type Course, readCourse } from './course.ts';
@@ -51,7 +51,9 @@ it.each([
 it('the search finds a term by each of its names', () => {
   const passages = listPassages(course);
   for (const query of ['退避', '回退', 'back-off'])
-    expect((findInTexts(passages, query)[0]!.text as Passage).address).toBe('glossary/#back-off');
+    expect((searchDocuments(passages, query)[0]!.document as Passage).address).toBe(
+      'glossary/#back-off',
+    );
 });
 
 it('a result shows the place of the word in a long paragraph without blanks', () => {

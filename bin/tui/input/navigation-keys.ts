@@ -2,7 +2,7 @@ import { storyId } from '../../../cluster/index.ts';
 import { warmUp } from '../../../content/index.ts';
 import type { ItemRef } from '../ports.ts';
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
-import { openedFind } from '../screens/find/find-state.ts';
+import { initialFindState } from '../screens/find/find-state.ts';
 import { showCompleted } from '../screens/part/completed.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Navigation, Outcome } from '../session/outcome.ts';
@@ -33,7 +33,7 @@ export function findKey<State>(
     keys: ['f'],
     description: 'Search all lessons, exercises and the glossary',
     footer: { rank, label: 'find' },
-    press: (state, context) => leave(state, { to: 'screen', screen: openedFind }, context),
+    press: (state, context) => leave(state, { to: 'screen', screen: initialFindState }, context),
   };
 }
 

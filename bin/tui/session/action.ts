@@ -13,7 +13,7 @@ import type {
   SimulationMoment,
   TestTrace,
 } from '../ports.ts';
-import type { GoalStanding } from '../screens/goal/goal-state.ts';
+import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import type { SimulationAbout } from '../screens/simulation/simulation-state.ts';
 import type { Size } from './world.ts';
 
@@ -87,7 +87,7 @@ export type Action =
   | {
       readonly type: 'goal-seen';
       readonly goal: string;
-      readonly standing: GoalStanding;
+      readonly status: GoalStatus;
       readonly news: string | null;
     }
   | { readonly type: 'news'; readonly news: readonly string[] }

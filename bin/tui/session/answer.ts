@@ -2,7 +2,7 @@ import { importHighlighter } from '../../../content/index.ts';
 import { builtWords } from '../../built/wording.ts';
 import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
-import { words as goalWords } from '../screens/goal/wording.ts';
+import { messages as goalWords } from '../screens/goal/wording.ts';
 import { edit } from './edit.ts';
 import type { Effect } from './effect.ts';
 import type { Helpers } from './helpers.ts';

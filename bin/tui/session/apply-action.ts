@@ -45,7 +45,7 @@ function changeWorld(context: ScreenContext, action: Action): ScreenContext {
 
 /** After a pass or a reached goal, the last line says what is next, so what was said before gives way. */
 function isPass(action: Action): boolean {
-  if (action.type === 'goal-seen') return action.standing === 'reached';
+  if (action.type === 'goal-seen') return action.status === 'reached';
   return action.type === 'graded' && action.record.status === 'passed';
 }
 

@@ -1,6 +1,6 @@
 import type { Goal, GoalChecker, Ports, ProgressPort } from '../ports.ts';
-import type { GoalStanding } from '../screens/goal/goal-state.ts';
-import { words } from '../screens/goal/wording.ts';
+import type { GoalStatus } from '../screens/goal/goal-state.ts';
+import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
 import type { Keeping } from './keeping.ts';
 import { tellRefusal, troubleText } from './trouble.ts';
@@ -39,7 +39,7 @@ export class Goals {
   leave(goal: Goal): Promise<void> {
     return this.change(goal, async () => {
       await this.ports.goals.leave(goal);
-      this.tell({ type: 'said', message: words.removed });
+      this.tell({ type: 'said', message: messages.removed });
     });
   }
 
@@ -58,7 +58,7 @@ export class Goals {
       this.follow(this.followed);
     } catch (error) {
       if (this.followed === goal) this.stop();
-      else this.tell({ type: 'said', message: words.failed(goal) });
+      else this.tell({ type: 'said', message: messages.failed(goal) });
       this.show(goal, 'absent', troubleText(error as Error, this.ports.log));
     }
   }
@@ -101,7 +101,7 @@ export class Goals {
     tellRefusal(() => this.keeping.keepNow(what), this.tell);
   }
 
-  private show({ name }: Goal, standing: GoalStanding, news: string | null = null): void {
-    this.tell({ type: 'goal-seen', goal: name, standing, news });
+  private show({ name }: Goal, status: GoalStatus, news: string | null = null): void {
+    this.tell({ type: 'goal-seen', goal: name, status, news });
   }
 }

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { type Found, findInTexts, markWords } from '../../../bin/index.ts';
+import { markWords, type SearchResult, searchDocuments } from '../../../bin/index.ts';
 import { markup, originalLanguage } from '../../../text/index.ts';
 import { say } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
@@ -33,7 +33,7 @@ try {
 
 function search(passages: readonly Passage[]): void {
   const query = input.value.trim();
-  const found = findInTexts(passages, query);
+  const found = searchDocuments(passages, query);
   const rows = found.slice(0, mostResults).map(resultRow);
   document.querySelector('.results')!.innerHTML = markup`${rows}`.text;
   const count = found.length;
@@ -46,8 +46,8 @@ function search(passages: readonly Passage[]): void {
   history.replaceState(null, '', query ? `?${new URLSearchParams({ q: query })}` : './');
 }
 
-function resultRow({ text, excerpt, words }: Found) {
-  const { kind, title, address, within, language } = text as Passage;
+function resultRow({ document, excerpt, words }: SearchResult) {
+  const { kind, title, address, within, language } = document as Passage;
   // An exercise keeps its English title above a translated brief.
   const titleLanguage = kind === 'exercise' ? originalLanguage : language;
   const mark = (plain: string) =>

@@ -13,8 +13,8 @@ import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts'
 import { overlayBlocks } from './overlay-blocks.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
-import { typeNote } from './verdict/type-note.ts';
-import { verdictParts } from './verdict/verdict-parts.ts';
+import { typeErrorNote } from './verdict/type-note.ts';
+import { verdictEntries } from './verdict/verdict-parts.ts';
 
 /** Lazily lays out the brief, the verdict and the overlay for the current terminal size. */
 export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {
@@ -104,7 +104,7 @@ const layOutVerdict = rememberLast(
     if (!record) return createFoldPage([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
     const width = panelInnerWidth(layout.verdict) - cursorWidth;
-    const parts = verdictParts(record, folds, {
+    const parts = verdictEntries(record, folds, {
       width,
       height: layout.height - 2,
       points: exercise?.points ?? {},
@@ -113,7 +113,7 @@ const layOutVerdict = rememberLast(
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,
       milestone,
-      hinted: new Set(text?.hints.map(({ group }) => group)),
+      groupsWithHints: new Set(text?.hints.map(({ group }) => group)),
       steps,
       preview,
       showing,
@@ -122,7 +122,7 @@ const layOutVerdict = rememberLast(
       spoken,
       pathOf,
     });
-    return createFoldPage(parts, layout.height - 2, typeNote(record, folds, width));
+    return createFoldPage(parts, layout.height - 2, typeErrorNote(record, folds, width));
   },
 );
 

@@ -41,7 +41,7 @@ import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts'
 import { toFileUrl } from './file-url.ts';
 import { getGroupHints } from './overlay-blocks.ts';
 import { countFailuresBelow, type FoldPage } from './verdict/fold-page.ts';
-import { signOfRecord } from './verdict/record-sign.ts';
+import { verdictSymbol } from './verdict/record-sign.ts';
 import { warmUpLines } from './warm-up-lines.ts';
 import { messages } from './wording.ts';
 
@@ -111,7 +111,7 @@ function editInstructions({ id }: ExerciseState, context: ScreenContext): Line {
 
 /** Announces a verdict that arrived while an overlay was open. */
 function unseenVerdictLine(record: ResultRecord, { outline }: ScreenContext): Line {
-  const [symbol, style] = signOfRecord(record);
+  const [symbol, style] = verdictSymbol(record);
   return [
     span(`${symbol} `, style),
     span(messages.gradedInBackground(scoreText(scoreRecord(outline, record)))),
@@ -206,7 +206,7 @@ function scoreBadge(
   { outline }: ScreenContext,
 ): Line {
   if (!record) return [];
-  const [symbol, style] = signOfRecord(record, steps);
+  const [symbol, style] = verdictSymbol(record, steps);
   if (record.tests.length === 0) return [span(` ${symbol} ${messages.noTestRan}`, style)];
   const { earned, worth } = scoreRecord(outline, record);
   const points = span(` ${symbol} ${earned} of ${worth}`, style);

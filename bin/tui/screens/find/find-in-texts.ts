@@ -2,111 +2,132 @@ import { foldForSearch, hasWide } from '../../../../text/index.ts';
 import type { ItemRef, SearchDocument } from '../../ports.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 
-/** A lesson, an exercise or a term in which all words of a query stand together. */
-export interface Found {
-  readonly text: SearchDocument;
-  /** The words of the query, as they were looked for. */
+/** A lesson, exercise or glossary term that matches a query. */
+export interface SearchResult {
+  readonly document: SearchDocument;
+  /** The normalized words of the query. */
   readonly words: readonly string[];
-  /** The paragraph that is shown: the first one found. */
+  /** The first matching paragraph. */
   readonly excerpt: string;
-  /** How many paragraphs hold the words. */
-  readonly places: number;
-  /** What Enter opens; for a term the first lesson that marks it, else the first that holds it. */
+  /** The number of matching paragraphs. */
+  readonly matchCount: number;
+  /**
+   * What Enter opens. For a term, that's the first lesson that links to it, or else the first that
+   * mentions it.
+   */
   readonly opens: ItemRef | null;
-  /** Of a term: the one of its names that this lesson has. */
+  /** For a term, the name that the lesson in `opens` uses for it. */
   readonly name?: string;
 }
 
-/** What holds all words of a query in one paragraph: first where the title or the id does, then in the course's order. */
-export const findInTexts = rememberLast(
-  (texts: readonly SearchDocument[], query: string): readonly Found[] => {
-    const found = findWords(texts, wordsOf(query));
-    return found.length > 0 || !hasWide(query) ? found : findWords(texts, segment(query));
+/**
+ * Finds the documents that have all words of the query in one paragraph. Title and id matches come
+ * first, and the rest follow in course order.
+ */
+export const searchDocuments = rememberLast(
+  (documents: readonly SearchDocument[], query: string): readonly SearchResult[] => {
+    const results = findWords(documents, splitQuery(query));
+    return results.length > 0 || !hasWide(query) ? results : findWords(documents, segment(query));
   },
 );
 
-function findWords(texts: readonly SearchDocument[], words: readonly string[]): Found[] {
+function findWords(documents: readonly SearchDocument[], words: readonly string[]): SearchResult[] {
   if (words.length === 0) return [];
-  const found = texts.flatMap((text) => findInText(text, words, texts) ?? []);
-  const isInTitle = ({ text }: Found) => isNamed(text, words);
-  return [...found.filter(isInTitle), ...found.filter((one) => !isInTitle(one))];
+  const results = documents.flatMap((text) => searchDocument(text, words, documents) ?? []);
+  const isInTitle = ({ document }: SearchResult) => matchesName(document, words);
+  return [...results.filter(isInTitle), ...results.filter((result) => !isInTitle(result))];
 }
 
-/** The words of a script that puts no blanks between them. */
+/** Splits a query into words, for scripts that don't use spaces. */
 function segment(query: string): string[] {
   const parts = new Intl.Segmenter('en', { granularity: 'word' }).segment(foldForSearch(query));
   return [...parts].filter(({ isWordLike }) => isWordLike).map((part) => part.segment);
 }
 
-/** The words of a query, in lower case and half-width. */
-export function wordsOf(query: string): string[] {
+/** Splits a query into lowercase, half-width words. */
+export function splitQuery(query: string): string[] {
   return foldForSearch(query).split(/\s+/).filter(Boolean);
 }
 
-function findInText(
-  text: SearchDocument,
+function searchDocument(
+  document: SearchDocument,
   words: readonly string[],
-  all: readonly SearchDocument[],
+  documents: readonly SearchDocument[],
 ) {
-  const paragraphs = paragraphsOf(text);
-  const hits = paragraphs.filter((paragraph) => holdsAll(foldForSearch(paragraph), words));
-  const titled = isNamed(text, words);
-  if (hits.length === 0 && !titled) return undefined;
+  const paragraphs = paragraphsOf(document);
+  const hits = paragraphs.filter((paragraph) => includesAll(foldForSearch(paragraph), words));
+  const matchesTitle = matchesName(document, words);
+  if (hits.length === 0 && !matchesTitle) return undefined;
   const excerpt = hits[0] ?? paragraphs[0] ?? '';
-  return { text, words, excerpt, places: hits.length, ...findItemToOpen(text, all) };
+  return {
+    text: document,
+    words,
+    excerpt,
+    places: hits.length,
+    ...findItemToOpen(document, documents),
+  };
 }
 
 function findItemToOpen(
   { kind, id, title, names = [title] }: SearchDocument,
-  all: readonly SearchDocument[],
-): Pick<Found, 'opens' | 'name'> {
+  documents: readonly SearchDocument[],
+): Pick<SearchResult, 'opens' | 'name'> {
   if (kind !== 'term') return { opens: { kind, id } };
-  const lessons = all.filter((other) => other.kind === 'lesson');
-  for (const listForms of [listMarks, (name: string) => [name]])
+  const lessons = documents.filter((other) => other.kind === 'lesson');
+  for (const listForms of [termLinkForms, (name: string) => [name]])
     for (const name of names) {
       const forms = listForms(name.toLowerCase());
-      const lesson = lessons.find(({ text }) => holdsAny(text.toLowerCase(), forms));
+      const lesson = lessons.find(({ text }) => includesAny(text.toLowerCase(), forms));
       if (lesson) return { opens: { kind: 'lesson', id: lesson.id }, name };
     }
   return { opens: null };
 }
 
-/** The whole mark, in the plural too: its beginning alone may belong to a longer term. */
-function listMarks(name: string): string[] {
+/**
+ * Returns the `[[term]]` links for a name, including plurals. Matching only a prefix could find a
+ * longer term.
+ */
+function termLinkForms(name: string): string[] {
   return ['', 's', 'es'].map((ending) => `[[${name}${ending}]]`);
 }
 
-/** An id counts without its component, unless the query has a slash: `etcd` must not find all that is in etcd. */
-function isNamed({ id, title, names = [] }: SearchDocument, words: readonly string[]): boolean {
+/**
+ * Returns whether the title, id or a name matches. The id's component only counts if the query has
+ * a slash, so that `etcd` doesn't match every etcd item.
+ */
+function matchesName({ id, title, names = [] }: SearchDocument, words: readonly string[]): boolean {
   const name = words.some((word) => word.includes('/')) ? id : id.slice(id.indexOf('/') + 1);
-  return [title, name, ...names].some((each) => holdsAll(foldForSearch(each), words));
+  return [title, name, ...names].some((each) => includesAll(foldForSearch(each), words));
 }
 
-function holdsAll(text: string, words: readonly string[]): boolean {
+function includesAll(text: string, words: readonly string[]): boolean {
   return words.every((word) => text.includes(word));
 }
 
-function holdsAny(text: string, words: readonly string[]): boolean {
+function includesAny(text: string, words: readonly string[]): boolean {
   return words.some((word) => text.includes(word));
 }
 
 const paragraphs = new WeakMap<SearchDocument, readonly string[]>();
 
-/** The prose of a Markdown text without its marks. A quiz is left out: it would give its answers away. */
-function paragraphsOf(text: SearchDocument): readonly string[] {
-  const known = paragraphs.get(text);
-  if (known) return known;
-  const cut = text.text
+/**
+ * Splits Markdown into plain-text paragraphs. Quizzes are skipped, since they'd give away their
+ * answers.
+ */
+function paragraphsOf(document: SearchDocument): readonly string[] {
+  const cached = paragraphs.get(document);
+  if (cached) return cached;
+  const parsed = document.text
     .replace(/^```quiz\n[\s\S]*?^```$/gm, '')
     .replace(/^```.*$/gm, '')
     .split(/\n\s*\n|\n(?=\s*(?:[-*|]|\d+\.)\s)/)
-    .map(withoutMarks)
+    .map(stripMarkdown)
     .filter(Boolean);
-  paragraphs.set(text, cut);
-  return cut;
+  paragraphs.set(document, parsed);
+  return parsed;
 }
 
-function withoutMarks(paragraph: string): string {
+function stripMarkdown(paragraph: string): string {
   return paragraph
     .replace(/^\s*(?:[#>*-]+|\d+\.)\s+/, '')
     .replace(/\[\[([^\]]*)\]\]/g, '$1')

@@ -5,19 +5,19 @@ import type { MoveKeyContext, SearchKeyContext } from '../../input/key-context.t
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { Stride } from '../../text/page.ts';
-import { type Found, findInTexts, wordsOf } from './find-in-texts.ts';
+import { type SearchResult, searchDocuments, splitQuery } from './find-in-texts.ts';
 import { findLayout } from './find-layout.ts';
-import { type FindState, moveInResults, openedFind } from './find-state.ts';
+import { type FindState, initialFindState, moveInResults } from './find-state.ts';
 
-/** What the keys of the search look at. */
-export interface FindFacts extends MoveKeyContext, SearchKeyContext {
-  /** Does the selected result open something? */
-  readonly opens: boolean;
+/** The values that the find screen's key bindings depend on. */
+export interface FindKeyContext extends MoveKeyContext, SearchKeyContext {
+  /** Whether the selected result can be opened. */
+  readonly canOpen: boolean;
 }
 
 const up = moveKey('up', ['up', 'ctrl+p'], 'Move up');
 
-export const findKeys: readonly KeyBinding<FindState, FindFacts>[] = [
+export const findKeys: readonly KeyBinding<FindState, FindKeyContext>[] = [
   {
     ...moveKey('down', ['down', 'ctrl+n'], 'Move down'),
     footer: { rank: 2, label: 'move' },
@@ -30,8 +30,8 @@ export const findKeys: readonly KeyBinding<FindState, FindFacts>[] = [
     keys: ['enter'],
     description: 'Open at the match',
     footer: { rank: 1, label: 'open' },
-    disabledReason: (facts) =>
-      nothingListed(facts) || (!facts.opens && "That's all the course says about it."),
+    disabledReason: (keyContext) =>
+      ifNoResults(keyContext) || (!keyContext.canOpen && "That's all the course says about it."),
     press: openSelected,
   },
   {
@@ -39,7 +39,7 @@ export const findKeys: readonly KeyBinding<FindState, FindFacts>[] = [
     description: 'Clear the search',
     footer: { rank: 3, label: 'clear' },
     disabledReason: ({ matches }) => matches === null && "You haven't typed anything yet.",
-    press: () => ({ state: openedFind }),
+    press: () => ({ state: initialFindState }),
   },
   { ...backKey, footer: { rank: 0, label: 'back' } },
   { ...textInputQuitKey, footer: { rank: 4, label: 'quit' } },
@@ -50,15 +50,15 @@ function moveKey(
   to: Stride,
   keys: readonly string[],
   description: string,
-): KeyBinding<FindState, FindFacts> {
-  const isAtEdge = to.endsWith('down') ? ifAtEnd : ifAtTop;
+): KeyBinding<FindState, FindKeyContext> {
+  const ifAtEdge = to.endsWith('down') ? ifAtEnd : ifAtTop;
   return {
     keys,
     description,
-    disabledReason: (facts) => nothingListed(facts) || isAtEdge(facts),
+    disabledReason: (keyContext) => ifNoResults(keyContext) || ifAtEdge(keyContext),
     press: (state, context) => {
       const list = {
-        length: resultsOf(state, context).length,
+        length: getResults(state, context).length,
         height: findLayout(context).results,
       };
       return { state: moveInResults(state, to, list) };
@@ -66,18 +66,18 @@ function moveKey(
   };
 }
 
-function nothingListed({ matches }: FindFacts): DisabledReason {
+function ifNoResults({ matches }: FindKeyContext): DisabledReason {
   if (matches === 0) return 'No matches.';
   return matches === null && 'Type something to search for first.';
 }
 
 function openSelected(state: FindState, context: ScreenContext): Outcome<FindState> {
-  const { opens, name, words } = resultsOf(state, context)[state.selected]!;
-  const typed = words.length === wordsOf(state.query).length ? state.query : words.join(' ');
+  const { opens, name, words } = getResults(state, context)[state.selected]!;
+  const typed = words.length === splitQuery(state.query).length ? state.query : words.join(' ');
   return { state, navigation: { to: 'item', item: opens!, seek: name ?? typed } };
 }
 
-/** Everything that was found for the words so far. */
-export function resultsOf({ query }: FindState, context: ScreenContext): readonly Found[] {
-  return findInTexts(context.texts(), query);
+/** Returns the results for the current query. */
+export function getResults({ query }: FindState, context: ScreenContext): readonly SearchResult[] {
+  return searchDocuments(context.texts(), query);
 }

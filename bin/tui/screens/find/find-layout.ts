@@ -3,16 +3,16 @@ import type { ScreenContext } from '../../session/world.ts';
 
 export interface FindLayout {
   readonly width: number;
-  /** Rows for results, one each. */
+  /** The height of the result list, which has one row per result. */
   readonly results: number;
-  /** Rows for the selected result at length, its border included. */
+  /** The height of the selected result's excerpt, including its border. */
   readonly excerpt: number;
 }
 
-/** The words on top take a row, and a row of air. */
+/** The query line and a blank line below it. */
 const queryRows = 2;
 
-/** Where words, results and the selected result stand. */
+/** Divides the screen between the query, the results and the excerpt. */
 export function findLayout({ size }: Pick<ScreenContext, 'size'>): FindLayout {
   const rows = bodyRows(size) - queryRows;
   const excerpt = rows >= 30 ? 10 : rows >= 16 ? 7 : 5;

@@ -20,17 +20,17 @@ import { statusSymbol } from '../../components/symbols.ts';
 import { findItem, type ScreenContext, standingOf } from '../../session/world.ts';
 import { markLines, markWords } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';
-import type { Found } from './find-in-texts.ts';
-import { resultsOf } from './find-keys.ts';
+import type { SearchResult } from './find-in-texts.ts';
+import { getResults } from './find-keys.ts';
 import { findLayout } from './find-layout.ts';
 import type { FindState } from './find-state.ts';
 
-/** How the search looks: the words, what was found, and the selected result at length. */
-export const findPicture: ScreenView<FindState> = { header: drawHeader, body: drawBody };
+/** Renders the find screen: the query, the results and an excerpt of the selected one. */
+export const findView: ScreenView<FindState> = { header: drawHeader, body: drawBody };
 
-/** How much was found. */
+/** Renders the title and the number of results. */
 function drawHeader(state: FindState, context: ScreenContext): readonly [Line, Line] {
-  const count = resultsOf(state, context).length;
+  const count = getResults(state, context).length;
   const note = state.query ? countNoun(count, 'result') : '';
   return [
     [span('Find', 'title'), span('  in lessons, exercises and the glossary', 'muted')],
@@ -40,23 +40,27 @@ function drawHeader(state: FindState, context: ScreenContext): readonly [Line, L
 
 function drawBody(state: FindState, context: ScreenContext): Line[] {
   const { width, results: rows, excerpt } = findLayout(context);
-  const results = resultsOf(state, context);
+  const results = getResults(state, context);
   const words = results[0]?.words ?? [];
-  const seen = results.slice(state.top, state.top + rows);
-  const lines = seen.map((found, index) =>
+  const visible = results.slice(state.top, state.top + rows);
+  const lines = visible.map((result, index) =>
     pickable(
-      resultLine(found, state.top + index === state.selected, words, context, width - 2),
+      resultLine(result, state.top + index === state.selected, words, context, width - 2),
       'row',
       state.top + index,
       'enter',
     ),
   );
-  const chosen = results[state.selected];
+  const selectedResult = results[state.selected];
   return [
     ...fillBlock([queryLine(state), []], width, 2),
-    ...fillBlock(indentLines(results.length > 0 ? lines : advice(state), ' '), width, rows),
-    ...(chosen
-      ? excerptPanel(chosen, words, context, width, excerpt)
+    ...fillBlock(
+      indentLines(results.length > 0 ? lines : emptyStateLines(state), ' '),
+      width,
+      rows,
+    ),
+    ...(selectedResult
+      ? excerptPanel(selectedResult, words, context, width, excerpt)
       : fillBlock([], width, excerpt)),
   ];
 }
@@ -65,7 +69,7 @@ function queryLine({ query }: FindState): Line {
   return [span(' › ', 'accent'), span(query, 'strong'), span('▏', 'accent')];
 }
 
-function advice({ query }: FindState): Line[] {
+function emptyStateLines({ query }: FindState): Line[] {
   if (query.trim() === '')
     return [[span('Type to search. Results contain all of the words you type.', 'muted')]];
   return [
@@ -74,69 +78,69 @@ function advice({ query }: FindState): Line[] {
   ];
 }
 
-const kinds = { lesson: 'lesson', exercise: 'exercise', term: 'glossary' } as const;
+const kindLabels = { lesson: 'lesson', exercise: 'exercise', term: 'glossary' } as const;
 
-/** Sign, title, and as much of the text around the words as has room. */
+/** Renders a result's symbol and title, and as much text around the match as fits. */
 function resultLine(
-  { text, excerpt }: Found,
+  { document, excerpt }: SearchResult,
   selected: boolean,
   words: readonly string[],
   context: ScreenContext,
   width: number,
 ): Line {
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
-  const whole = context.spoken ? cutLine : fillLine;
-  const title = whole(
-    markWords([span(text.title, ...(selected ? ['strong' as const] : []))], words),
+  const fit = context.spoken ? cutLine : fillLine;
+  const title = fit(
+    markWords([span(document.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
-  const kind = context.spoken ? '' : `${text.kind.padEnd('exercise'.length)}  `;
-  const room = width - titleWidth - kind.length - 7;
+  const kind = context.spoken ? '' : `${document.kind.padEnd('exercise'.length)}  `;
+  const available = width - titleWidth - kind.length - 7;
   const row = [
     span(selected ? '▸ ' : '  ', 'accent'),
-    signFor(text, context),
+    resultSymbol(document, context),
     span(` ${kind}`, 'muted'),
     ...title,
     span('   '),
     ...cutAtWord(
-      markWords([span(beginNearWord(excerpt, words[0] ?? '', room), 'muted')], words),
-      room,
+      markWords([span(startNearWord(excerpt, words[0] ?? '', available), 'muted')], words),
+      available,
     ),
   ];
   return selected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
-function signFor({ kind, id }: Found['text'], context: ScreenContext): Span {
+function resultSymbol({ kind, id }: SearchResult['document'], context: ScreenContext): Span {
   if (kind === 'term') return span(context.spoken ? 'glossary:' : '≡', 'term');
   const item = findItem(context.outline, { kind, id });
-  if (!item || context.spoken) return span(`${kinds[kind]}:`);
+  if (!item || context.spoken) return span(`${kindLabels[kind]}:`);
   return statusSymbol(standingOf(item, context.progress));
 }
 
-/** The text from a little before the word on, where the word would not be seen else. */
-function beginNearWord(text: string, word: string, room: number): string {
+/** Trims the start of the text if the word wouldn't be visible otherwise. */
+function startNearWord(text: string, word: string, available: number): string {
   const at = foldForSearch(text).indexOf(word);
-  if (at < 0 || widthOf(text.slice(0, at) + word) < room - 4) return text;
-  if (hasWide(text)) return `…${text.slice(Math.max(0, at - Math.floor(room / 6)))}`;
-  const early = Math.min(at - Math.floor(room / 3), text.length - room);
-  const start = text.indexOf(' ', Math.max(0, early));
+  if (at < 0 || widthOf(text.slice(0, at) + word) < available - 4) return text;
+  if (hasWide(text)) return `…${text.slice(Math.max(0, at - Math.floor(available / 6)))}`;
+  const searchFrom = Math.min(at - Math.floor(available / 3), text.length - available);
+  const start = text.indexOf(' ', Math.max(0, searchFrom));
   return `…${text.slice(start > 0 && start < at ? start : at)}`;
 }
 
 function excerptPanel(
-  { text, excerpt, places }: Found,
+  { document, excerpt, matchCount }: SearchResult,
   words: readonly string[],
   context: ScreenContext,
   width: number,
   height: number,
 ): Line[] {
-  const more = places > 1 ? `, ${places} paragraphs` : '';
-  const inner = width - panelBorder.columns;
+  const countLabel = matchCount > 1 ? `, ${matchCount} paragraphs` : '';
+  const innerWidth = width - panelBorder.columns;
   return panel({
     spoken: context.spoken,
-    title: [span(text.title, 'strong')],
-    note: [span(`${kinds[text.kind]}${more}`, 'muted')],
-    lines: words.reduce(markLines, wrapLine([span(excerpt)], inner)),
+    title: [span(document.title, 'strong')],
+    note: [span(`${kindLabels[document.kind]}${countLabel}`, 'muted')],
+    lines: words.reduce(markLines, wrapLine([span(excerpt)], innerWidth)),
     width,
     height,
   });

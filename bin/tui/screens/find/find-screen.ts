@@ -1,31 +1,33 @@
 import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
-import { type FindFacts, findKeys, resultsOf } from './find-keys.ts';
-import { findPicture } from './find-picture.ts';
-import { type FindState, openedFind } from './find-state.ts';
+import { type FindKeyContext, findKeys, getResults } from './find-keys.ts';
+import { findView } from './find-picture.ts';
+import { type FindState, initialFindState } from './find-state.ts';
 
-/** A search over everything the course has. */
-export const findScreen: Screen<FindState, FindFacts> = {
+/** Searches all lessons, exercises and glossary terms. */
+export const findScreen: Screen<FindState, FindKeyContext> = {
   kind: 'find',
   modes: {
     find: {
       title: 'Find',
       keys: findKeys,
-      onTextInput: ({ query }, _, change) => ({ state: { ...openedFind, query: change(query) } }),
+      onTextInput: ({ query }, _, edit) => ({ state: { ...initialFindState, query: edit(query) } }),
     },
   },
   mode: () => 'find',
-  keyContext: findFacts,
-  view: findPicture,
-  mouse: { onClick: { row: (state, _, at) => ({ state: { ...state, selected: Number(at) } }) } },
+  keyContext: getFindKeyContext,
+  view: findView,
+  mouse: {
+    onClick: { row: (state, _, index) => ({ state: { ...state, selected: Number(index) } }) },
+  },
 };
 
-function findFacts(state: FindState, context: ScreenContext): FindFacts {
-  const results = resultsOf(state, context);
+function getFindKeyContext(state: FindState, context: ScreenContext): FindKeyContext {
+  const results = getResults(state, context);
   return {
     matches: state.query ? results.length : null,
     atTop: state.selected === 0,
     atEnd: state.selected >= results.length - 1,
-    opens: Boolean(results[state.selected]?.opens),
+    canOpen: Boolean(results[state.selected]?.opens),
   };
 }

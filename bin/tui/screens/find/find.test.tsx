@@ -16,24 +16,24 @@ it.each([
   ['60x20', narrow],
   ['80x24', small],
   ['120x40', large],
-])('what is found stands with its context, at %s', async (name, size) => {
+])('shows results with their context at %s', async (name, size) => {
   openFind(size);
   app.press(...'revision', 'down', 'down');
   expectGolden(folder, `revision-${name}`, await app.lastFrame());
 });
 
-it('before the first letter it says what it does', async () => {
+it('shows instructions while the query is empty', async () => {
   openFind();
   expectGolden(folder, 'empty-80x24', await app.lastFrame());
 });
 
-it('nothing found says what finds more', async () => {
+it('says so when there are no results', async () => {
   openFind();
   app.press(...'kubectl apply');
   expect(await app.lastFrame()).toContain('No results for “kubectl apply”.');
 });
 
-it('Enter opens the lesson at the words, n goes on, and Esc comes back to what was found', async () => {
+it('Enter opens the lesson at the match, and Esc returns to the results', async () => {
   openFind();
   app.press(...'tombstone', 'down', 'enter');
   expectGolden(folder, 'opened-80x24', await app.lastFrame());
@@ -43,7 +43,7 @@ it('Enter opens the lesson at the words, n goes on, and Esc comes back to what w
   expect(await app.lastFrame()).toContain('MVCC store');
 });
 
-it('letters that are keys elsewhere are letters here, and Ctrl+U clears them', async () => {
+it('treats shortcut keys as text, and Ctrl+U clears the query', async () => {
   openFind();
   app.press('q', '?', 'j');
   expect(await app.lastFrame()).toContain('› q?j');
@@ -53,7 +53,7 @@ it('letters that are keys elsewhere are letters here, and Ctrl+U clears them', a
   expect(await app.lastFrame()).toContain('Type something to search for first.');
 });
 
-it('who listens gets words instead of signs', async () => {
+it('uses words instead of symbols for screen readers', async () => {
   openFind(small, true);
   app.press(...'revision');
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());

@@ -14,7 +14,7 @@ import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import type { FirstRunState } from './first-run-state.ts';
 
-/** The first start: says what will be made and where, and that Enter makes it. */
+/** The first-launch screen, which says where the workspace will go and creates it on Enter. */
 export const firstRunScreen: Screen<FirstRunState> = {
   kind: 'first-run',
   modes: {
@@ -42,9 +42,12 @@ function drawBody(state: FirstRunState, context: ScreenContext): Line[] {
   const width = Math.min(64, columns - 4);
   const text = textLines(state, context, width);
   const rows = bodyRows(context.size);
-  const above = Math.max(0, Math.floor((rows - text.length) / 2));
-  const left = ' '.repeat(Math.floor((columns - width) / 2));
-  const lines = [...Array.from({ length: above }, (): Line => []), ...indentLines(text, left)];
+  const topPadding = Math.max(0, Math.floor((rows - text.length) / 2));
+  const leftPadding = ' '.repeat(Math.floor((columns - width) / 2));
+  const lines = [
+    ...Array.from({ length: topPadding }, (): Line => []),
+    ...indentLines(text, leftPadding),
+  ];
   return fillBlock(lines, columns, rows);
 }
 

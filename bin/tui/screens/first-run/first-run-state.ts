@@ -1,9 +1,8 @@
-/** Before there is a workspace: the learner is asked whether to make one. */
+/** The state of the screen that offers to create the workspace. */
 export interface FirstRunState {
   readonly kind: 'first-run';
-  /** Why it could not be made. */
+  /** Why the workspace couldn't be created. */
   readonly error: string | null;
 }
 
-/** The screen as it is when it opens. */
-export const openedFirstRun: FirstRunState = { kind: 'first-run', error: null };
+export const initialFirstRunState: FirstRunState = { kind: 'first-run', error: null };

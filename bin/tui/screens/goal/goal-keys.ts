@@ -9,61 +9,64 @@ import { initialClusterState } from '../cluster/cluster-state.ts';
 import { goalPage } from './goal-page.ts';
 import {
   createGoalState,
-  type GoalStanding,
   type GoalState,
+  type GoalStatus,
   goalAfter,
   isSetUp,
-  seenHints,
+  revealedHints,
 } from './goal-state.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-/** What the keys of a goal look at. */
-export interface GoalFacts extends MoveKeyContext {
-  readonly standing: GoalStanding;
+/** The values that the goal screen's key bindings depend on. */
+export interface GoalKeyContext extends MoveKeyContext {
+  readonly status: GoalStatus;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly hasPanes: boolean;
 }
 
-export const goalKeys: readonly KeyBinding<GoalState, GoalFacts>[] = [
+export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],
     description: "Set up the goal, or open the next one once you've reached it",
-    footer: ({ standing }) => ({ rank: 1, label: standing === 'reached' ? 'next goal' : 'set up' }),
-    disabledReason: ({ standing, hasNext }) => {
-      if (standing === 'reached') return !hasNext && words.noNext;
-      return standing === 'playing' ? words.isSetUp : standing !== 'absent' && words.isBusy;
+    footer: ({ status }) => ({ rank: 1, label: status === 'reached' ? 'next goal' : 'set up' }),
+    disabledReason: ({ status, hasNext }) => {
+      if (status === 'reached') return !hasNext && messages.noNext;
+      return status === 'playing' ? messages.alreadySetUp : status !== 'absent' && messages.busy;
     },
-    press: (state, context) => (state.standing === 'reached' ? openNext : setUp)(state, context),
+    press: (state, context) => (state.status === 'reached' ? openNext : setUp)(state, context),
   },
   {
     keys: ['s'],
     description: 'Open a kubectl shell in this terminal (exit to return)',
-    footer: ({ standing }) => (standing === 'playing' ? { rank: 1, label: 'shell' } : null),
-    disabledReason: notSetUp,
+    footer: ({ status }) => (status === 'playing' ? { rank: 1, label: 'shell' } : null),
+    disabledReason: ifNotSetUp,
     press: (state) => ({ state, effects: [{ effect: 'open-shell', goal: state.goal }] }),
   },
   {
     keys: ['t'],
     description: 'Open a kubectl shell in a new tmux pane',
-    footer: ({ standing }) => (standing === 'playing' ? { rank: 5, label: 'pane' } : null),
-    disabledReason: (facts) => notSetUp(facts) || (!facts.hasPanes && words.noTmux),
+    footer: ({ status }) => (status === 'playing' ? { rank: 5, label: 'pane' } : null),
+    disabledReason: (keyContext) =>
+      ifNotSetUp(keyContext) || (!keyContext.hasPanes && messages.noTmux),
     press: (state) => ({ state, effects: [{ effect: 'open-pane' }] }),
   },
   {
     keys: ['h'],
     description: 'Show the next hint',
     footer: { rank: 2, label: 'hint' },
-    disabledReason: (facts) =>
-      notSetUp(facts) ||
-      (facts.standing === 'reached' ? words.needsNoHint : !facts.hasHint && words.noHint),
+    disabledReason: (keyContext) =>
+      ifNotSetUp(keyContext) ||
+      (keyContext.status === 'reached'
+        ? messages.alreadyReached
+        : !keyContext.hasHint && messages.noMoreHints),
     press: showHint,
   },
   {
     keys: ['K'],
     description: "Watch the goal's cluster",
     footer: { rank: 6, label: 'cluster' },
-    disabledReason: notSetUp,
+    disabledReason: ifNotSetUp,
     press: (state) => {
       const { goal } = state;
       const screen = { ...initialClusterState, goal, namespace: goal.name };
@@ -73,7 +76,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalFacts>[] = [
   {
     keys: ['l'],
     description: "Open the goal's lesson",
-    footer: ({ standing }) => ({ rank: standing === 'reached' ? 2 : 8, label: 'lesson' }),
+    footer: ({ status }) => ({ rank: status === 'reached' ? 2 : 8, label: 'lesson' }),
     press: (state) => ({
       state,
       navigation: { to: 'item', item: { kind: 'lesson', id: state.goal.lesson } },
@@ -82,16 +85,16 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalFacts>[] = [
   {
     keys: ['R'],
     description: 'Restart the goal from scratch',
-    disabledReason: notSetUp,
+    disabledReason: ifNotSetUp,
     press: setUp,
   },
   {
     keys: ['x'],
     description: 'Leave the goal and delete its objects',
     footer: { rank: 3, label: 'remove' },
-    disabledReason: notSetUp,
+    disabledReason: ifNotSetUp,
     press: (state) => ({
-      state: { ...state, standing: 'leaving', news: null, top: 0 },
+      state: { ...state, status: 'leaving', detail: null, top: 0 },
       effects: [{ effect: 'leave-goal', goal: state.goal }],
     }),
   },
@@ -104,19 +107,19 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalFacts>[] = [
     press: (state) => ({
       state,
       navigation: { to: 'back' },
-      ...((isSetUp(state) || state.standing === 'setting-up') && { message: words.stays }),
+      ...((isSetUp(state) || state.status === 'setting-up') && { message: messages.stillSetUp }),
     }),
   },
   ...appKeys,
 ];
 
-function notSetUp(facts: GoalFacts): DisabledReason {
-  return facts.standing === 'absent' ? words.notSetUp : !isSetUp(facts) && words.isBusy;
+function ifNotSetUp(keyContext: GoalKeyContext): DisabledReason {
+  return keyContext.status === 'absent' ? messages.notSetUp : !isSetUp(keyContext) && messages.busy;
 }
 
 function setUp(state: GoalState): Outcome<GoalState> {
   return {
-    state: { ...state, standing: 'setting-up', news: null, hints: 0, top: 0 },
+    state: { ...state, status: 'setting-up', detail: null, hints: 0, top: 0 },
     effects: [{ effect: 'set-up-goal', goal: state.goal }],
   };
 }
@@ -128,10 +131,12 @@ function openNext(state: GoalState, context: ScreenContext): Outcome<GoalState> 
   };
 }
 
-/** The hint will begin behind the last line of the page, and the page scrolls there. */
+/**
+ * Reveals the next hint and scrolls to it. It will start just past the page's current last line.
+ */
 function showHint(state: GoalState, context: ScreenContext): Outcome<GoalState> {
   const { goal } = state;
-  const hints = seenHints(state, context.progress).length + 1;
+  const hints = revealedHints(state, context.progress).length + 1;
   return {
     state: { ...state, hints, top: goalPage(state, context).lines.length + 1 },
     effects: [{ effect: 'keep-goal-hint', goal: goal.name, hints }],

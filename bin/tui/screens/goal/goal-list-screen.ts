@@ -18,10 +18,15 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { type Movement, stepsBy } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
-import { createGoalState, type GoalListState, goalStanding, reachedCount } from './goal-state.ts';
-import { words } from './wording.ts';
+import {
+  createGoalState,
+  formatReachedCount,
+  type GoalListState,
+  goalItemStatus,
+} from './goal-state.ts';
+import { messages } from './wording.ts';
 
-/** All goals, from easy to hard. The map has only the next ones. */
+/** Lists all goals from easiest to hardest. The home screen only shows the next few. */
 export const goalListScreen: Screen<GoalListState, MoveKeyContext> = {
   kind: 'goals',
   modes: {
@@ -35,7 +40,7 @@ export const goalListScreen: Screen<GoalListState, MoveKeyContext> = {
           footer: { rank: 1, label: 'open' },
           press: (state, { goals }) => ({
             state,
-            navigation: { to: 'screen', screen: createGoalState(goals[state.at]!) },
+            navigation: { to: 'screen', screen: createGoalState(goals[state.selected]!) },
           }),
         },
         backKey,
@@ -44,11 +49,17 @@ export const goalListScreen: Screen<GoalListState, MoveKeyContext> = {
     },
   },
   mode: () => 'goals',
-  keyContext: ({ at }, { goals }) => ({ atTop: at === 0, atEnd: at === goals.length - 1 }),
-  mouse: { onClick: { row: (state, _, at) => ({ state: { ...state, at: Number(at) } }) } },
+  keyContext: ({ selected }, { goals }) => ({
+    atTop: selected === 0,
+    atEnd: selected === goals.length - 1,
+  }),
+  mouse: { onClick: { row: (state, _, at) => ({ state: { ...state, selected: Number(at) } }) } },
   view: {
-    header: (_, context) => [[span('Goals', 'title')], [span(reachedCount(context), 'muted')]],
-    status: () => [span(words.about, 'muted')],
+    header: (_, context) => [
+      [span('Goals', 'title')],
+      [span(formatReachedCount(context), 'muted')],
+    ],
+    status: () => [span(messages.about, 'muted')],
     body: drawList,
   },
 };
@@ -59,20 +70,20 @@ function listHeight({ size }: ScreenContext): number {
 
 function move(state: GoalListState, context: ScreenContext, to: Movement): Outcome<GoalListState> {
   const last = context.goals.length - 1;
-  const wanted =
-    to === 'top' ? 0 : to === 'bottom' ? last : state.at + stepsBy(to, listHeight(context));
-  return { state: { ...state, at: Math.max(0, Math.min(wanted, last)) } };
+  const target =
+    to === 'top' ? 0 : to === 'bottom' ? last : state.selected + stepsBy(to, listHeight(context));
+  return { state: { ...state, selected: Math.max(0, Math.min(target, last)) } };
 }
 
-/** The rows around the selected one. */
-function drawList({ at }: GoalListState, context: ScreenContext): Line[] {
+/** Renders the rows around the selection. */
+function drawList({ selected }: GoalListState, context: ScreenContext): Line[] {
   const { goals, size } = context;
   const height = listHeight(context);
-  const top = Math.max(0, Math.min(at - Math.floor(height / 2), goals.length - height));
+  const top = Math.max(0, Math.min(selected - Math.floor(height / 2), goals.length - height));
   const rows = goals
     .slice(top, top + height)
     .map((goal, index) =>
-      pickable(goalLine(goal, top + index === at, context), 'row', top + index, 'enter'),
+      pickable(goalLine(goal, top + index === selected, context), 'row', top + index, 'enter'),
     );
   return fillBlock([[], ...indentLines(rows, ' ')], size.columns, bodyRows(size));
 }
@@ -83,9 +94,9 @@ function goalLine(
   { size, spoken, progress }: ScreenContext,
 ): Line {
   const width = Math.min(size.columns - 2, 88);
-  const standing = goalStanding(goal, progress);
-  const mark = spoken ? span(`${standing}:`) : statusSymbol(standing);
-  const left = [span(isSelected ? '▸ ' : '  ', 'accent'), mark, span(` ${goal.title}`)];
+  const status = goalItemStatus(goal, progress);
+  const marker = spoken ? span(`${status}:`) : statusSymbol(status);
+  const left = [span(isSelected ? '▸ ' : '  ', 'accent'), marker, span(` ${goal.title}`)];
   const row = spreadLine(
     left,
     [span(goal.kind === 'build' ? `build, ${goal.level}` : goal.level, 'muted')],

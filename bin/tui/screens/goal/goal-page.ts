@@ -15,18 +15,21 @@ import { findItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
 import { isManualRefresh, ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
-import { type GoalState, goalAfter, seenHints } from './goal-state.ts';
-import { words } from './wording.ts';
+import { type GoalState, goalAfter, revealedHints } from './goal-state.ts';
+import { messages } from './wording.ts';
 
-/** The text that scrolls. While the goal is played, each hint is one of its last blocks. */
+/**
+ * Lays out the scrollable text. While the goal is in progress, the revealed hints are its last
+ * blocks.
+ */
 export function goalPage(state: GoalState, context: ScreenContext): Page {
   const width = Math.min(context.size.columns - 4, 88);
-  const texts = textsOf(state, context);
+  const texts = markdownBlocks(state, context);
   const blocks = texts.map((text) => typesetAll(parseMarkdown(text), { ...context, width }));
   return pageOf(blocks, Math.max(1, bodyRows(context.size) - pinnedLines(state, context).length));
 }
 
-/** The text, and below it what changes by itself. */
+/** Renders the scrollable text, with the live status pinned below it. */
 export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const page = goalPage(state, context);
@@ -35,19 +38,21 @@ export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
   return fillBlock(lines, columns, bodyRows(context.size));
 }
 
-function textsOf(state: GoalState, context: ScreenContext): string[] {
-  const { goal, standing } = state;
-  if (standing === 'reached') return [words.happened(goal), words.solution(goal)];
-  if (standing !== 'playing') return [goal.task];
-  const how = [
-    goal.throwaway && words.throwaway,
-    goal.objects && words.namespace(goal),
-    words.shell(context.hasPanes),
+function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
+  const { goal, status } = state;
+  if (status === 'reached') return [messages.explanation(goal), messages.solution(goal)];
+  if (status !== 'playing') return [goal.task];
+  const instructions = [
+    goal.throwaway && messages.temporaryCluster,
+    goal.objects && messages.namespace(goal),
+    messages.shell(context.hasPanes),
   ].filter(Boolean);
   return [
     goal.task,
-    `${how.join(' ')}\n\n\`\`\`sh\n${context.goalShell()}\n\`\`\``,
-    ...seenHints(state, context.progress).map((hint, at) => `${words.hint(at + 1, goal)} ${hint}`),
+    `${instructions.join(' ')}\n\n\`\`\`sh\n${context.goalShell()}\n\`\`\``,
+    ...revealedHints(state, context.progress).map(
+      (hint, index) => `${messages.hint(index + 1, goal)} ${hint}`,
+    ),
   ];
 }
 
@@ -55,46 +60,56 @@ function pinnedLines(state: GoalState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const pods = podLines(state, context);
   const rule = context.spoken || pods.length > 0 ? [] : [[span('─'.repeat(columns), 'border')]];
-  return [...pods, ...rule, ...indentLines(newsLines(state, context, columns - 2), ' ')];
+  return [...pods, ...rule, ...indentLines(statusLines(state, context, columns - 2), ' ')];
 }
 
-/** How far the goal is, and what to do next. */
-function newsLines(
-  { goal, standing, news }: GoalState,
+/** Renders the goal's status and what to do next. */
+function statusLines(
+  { goal, status, detail }: GoalState,
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const usual =
-    context.noShell && standing === 'absent' ? words.noShell : words.standings[standing];
-  if (standing === 'reached') {
+  const defaultText =
+    context.noShell && status === 'absent' ? messages.noShell : messages.statuses[status];
+  if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
-    const ways = [lesson && words.lesson(titleOf(lesson)), words.next(goalAfter(goal, context))];
+    const suggestions = [
+      lesson && messages.lesson(titleOf(lesson)),
+      messages.next(goalAfter(goal, context)),
+    ];
     return [
-      [span(usual, 'pass')],
-      ...ways.flatMap((way) => (way ? typesetAll(parseMarkdown(way), { ...context, width }) : [])),
+      [span(defaultText, 'pass')],
+      ...suggestions.flatMap((suggestion) =>
+        suggestion ? typesetAll(parseMarkdown(suggestion), { ...context, width }) : [],
+      ),
     ];
   }
-  if (news === null) return wrapLine([span(usual)], width);
-  const [text, look] =
-    standing === 'playing' ? [words.notYet(news), 'warning' as const] : [news, 'fail' as const];
+  if (detail === null) return wrapLine([span(defaultText)], width);
+  const [text, style] =
+    status === 'playing'
+      ? [messages.notYet(detail), 'warning' as const]
+      : [detail, 'fail' as const];
   return text
     .split('\n')
-    .flatMap((each) =>
-      wrapLine(meaning(markCode(makeVisible(each)), each.startsWith('✓') ? 'pass' : look), width),
+    .flatMap((row) =>
+      wrapLine(meaning(markCode(makeVisible(row)), row.startsWith('✓') ? 'pass' : style), width),
     );
 }
 
-/** The goal's Pods, those in trouble first. Where nothing may move by itself, `K` shows them. */
-function podLines({ goal, standing, view }: GoalState, context: ScreenContext): Line[] {
-  if (standing !== 'playing' || !view || isManualRefresh(context)) return [];
+/**
+ * Renders the goal's Pods, unhealthy ones first. Omitted with a screen reader or reduced motion,
+ * where `K` shows them instead.
+ */
+function podLines({ goal, status, view }: GoalState, context: ScreenContext): Line[] {
+  if (status !== 'playing' || !view || isManualRefresh(context)) return [];
   const { columns } = context.size;
-  const objects = view.objects.toSorted((one, other) => Number(one.isWell) - Number(other.isWell));
+  const objects = view.objects.toSorted((a, b) => Number(a.isWell) - Number(b.isWell));
   const rows = objectRows({ ...view, objects }, { resource: 'pods', namespace: goal.name });
   const shown = rows.slice(0, Math.floor(bodyRows(context.size) / 5));
-  const note = rows.length > shown.length ? words.morePods(rows.length - shown.length) : '';
+  const note = rows.length > shown.length ? messages.morePods(rows.length - shown.length) : '';
   const lines = shown.map((row) => row.draw(columns - 2));
   return [
-    ruleLine(words.pods, note, columns, false),
-    ...indentLines(rows.length > 0 ? lines : [[span(words.noPods, 'muted')]], ' '),
+    ruleLine(messages.pods, note, columns, false),
+    ...indentLines(rows.length > 0 ? lines : [[span(messages.noPods, 'muted')]], ' '),
   ];
 }

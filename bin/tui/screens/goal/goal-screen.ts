@@ -1,46 +1,49 @@
 import { span } from '../../../../text/index.ts';
 import { edges } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
-import { type GoalFacts, goalKeys } from './goal-keys.ts';
+import { type GoalKeyContext, goalKeys } from './goal-keys.ts';
 import { drawGoal, goalPage } from './goal-page.ts';
-import { type GoalState, goalAfter, goalFacts, seenHints } from './goal-state.ts';
-import { words } from './wording.ts';
+import { formatGoalSummary, type GoalState, goalAfter, revealedHints } from './goal-state.ts';
+import { messages } from './wording.ts';
 
-/** A goal: its task, its hints, what is still missing on the cluster, and at last what happened. */
-export const goalScreen: Screen<GoalState, GoalFacts> = {
+/**
+ * Shows a goal, which is a task to solve with kubectl: its description, its hints, what's still
+ * missing, and an explanation once it's reached.
+ */
+export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   kind: 'goal',
   modes: { goal: { title: 'Goal', keys: goalKeys } },
   mode: () => 'goal',
   keyContext: (state, context) => ({
     ...edges(goalPage(state, context), state.top),
-    standing: state.standing,
-    hasHint: seenHints(state, context.progress).length < state.goal.hints.length,
+    status: state.status,
+    hasHint: revealedHints(state, context.progress).length < state.goal.hints.length,
     hasNext: goalAfter(state.goal, context) !== undefined,
     hasPanes: context.hasPanes,
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-seen' || action.goal === goal.name,
   reducers: {
-    'goal-seen': (state, { standing, news }) => ({
+    'goal-seen': (state, { status, news: detail }) => ({
       ...state,
-      standing,
-      news,
-      top: standing === state.standing ? state.top : 0,
+      status,
+      detail,
+      top: status === state.status ? state.top : 0,
     }),
     'cluster-seen': (state, { view }) => ({ ...state, view }),
     'cluster-absent': (state) => ({ ...state, view: null }),
   },
-  foreground: ({ goal, standing }) => ({
+  foreground: ({ goal, status }) => ({
     showsLiveCluster: true,
     goal,
-    checksGoal: standing !== 'reached',
+    checksGoal: status !== 'reached',
   }),
   view: {
     header: ({ goal }, { progress }) => [
       [span('Goals › ', 'muted'), span(goal.title, 'title')],
-      [span(goalFacts(goal, progress), 'muted')],
+      [span(formatGoalSummary(goal, progress), 'muted')],
     ],
     status: (state, context) =>
-      edges(goalPage(state, context), state.top).atEnd ? [] : [span(words.more, 'muted')],
+      edges(goalPage(state, context), state.top).atEnd ? [] : [span(messages.moreBelow, 'muted')],
     body: drawGoal,
   },
 };

@@ -2,72 +2,73 @@ import { goalProgress, isReached } from '../../../../learner/index.ts';
 import type { ClusterView, Goal, Progress } from '../../ports.ts';
 import type { ItemStatus, ScreenContext } from '../../session/world.ts';
 
-/** How far a goal is on the cluster. `absent`: it is not set up. */
-export type GoalStanding = 'looking' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
+/** A goal's status on the cluster. `absent` means that it isn't set up. */
+export type GoalStatus = 'looking' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
 
-/** A goal that is read or played. */
+/** The state of the goal screen. */
 export interface GoalState {
   readonly kind: 'goal';
   readonly goal: Goal;
-  readonly standing: GoalStanding;
-  /** While it is played, what is still missing. While it is absent, what went wrong. */
-  readonly news: string | null;
-  /** How many hints are shown; null where the progress tells. */
+  readonly status: GoalStatus;
+  /** What's still missing while the goal is in progress, or what went wrong if it's absent. */
+  readonly detail: string | null;
+  /** The number of revealed hints, or null to use the number in the saved progress. */
   readonly hints: number | null;
   readonly view: ClusterView | null;
-  /** First line that is visible. */
+  /** The first visible line. */
   readonly top: number;
 }
 
-/** The list of all goals. */
+/** The state of the goal list. */
 export interface GoalListState {
   readonly kind: 'goals';
-  /** The place of the selected goal. */
-  readonly at: number;
+  /** The index of the selected goal. */
+  readonly selected: number;
 }
 
-/** The screen as it is when it opens. */
 export function createGoalState(goal: Goal): GoalState {
-  return { kind: 'goal', goal, standing: 'looking', news: null, hints: null, view: null, top: 0 };
+  return { kind: 'goal', goal, status: 'looking', detail: null, hints: null, view: null, top: 0 };
 }
 
-/** Is the goal on the cluster, so that kubectl can look at it? */
-export function isSetUp({ standing }: Pick<GoalState, 'standing'>): boolean {
-  return standing === 'playing' || standing === 'reached';
+/** Returns whether the goal's objects exist on the cluster. */
+export function isSetUp({ status }: Pick<GoalState, 'status'>): boolean {
+  return status === 'playing' || status === 'reached';
 }
 
-/** The hints that the player has asked for. */
-export function seenHints({ goal, hints }: GoalState, progress: Progress): readonly string[] {
+/** Returns the hints that the learner has revealed. */
+export function revealedHints({ goal, hints }: GoalState, progress: Progress): readonly string[] {
   return goal.hints.slice(0, hints ?? goalProgress(progress, goal.name).hints);
 }
 
-/** The first goal behind this one that is not reached, else the first before it. */
+/** Returns the next unreached goal after this one, wrapping around. */
 export function goalAfter({ name }: Goal, { goals, progress }: ScreenContext): Goal | undefined {
-  const at = goals.findIndex((each) => each.name === name);
-  return [...goals.slice(at + 1), ...goals.slice(0, at)].find((each) => !isReached(each, progress));
+  const index = goals.findIndex((each) => each.name === name);
+  return [...goals.slice(index + 1), ...goals.slice(0, index)].find(
+    (each) => !isReached(each, progress),
+  );
 }
 
-/** `goal, easy, not reached yet` */
-export function goalFacts(goal: Goal, progress: Progress): string {
+/** Formats a summary such as `goal, easy, not reached yet`. */
+export function formatGoalSummary(goal: Goal, progress: Progress): string {
   return `goal, ${goal.level}, ${isReached(goal, progress) ? 'reached' : 'not reached yet'}`;
 }
 
-/** Was the goal reached, or at least set up once? */
-export function goalStanding(goal: Goal, progress: Progress): ItemStatus {
+/** Returns `done` if the goal was reached, `begun` if it was ever set up, and `open` otherwise. */
+export function goalItemStatus(goal: Goal, progress: Progress): ItemStatus {
   if (isReached(goal, progress)) return 'done';
   return Object.hasOwn(progress.goals ?? {}, goal.name) ? 'begun' : 'open';
 }
 
-/** `3 of 40 reached` */
-export function reachedCount({ goals, progress }: ScreenContext): string {
+/** Formats a count such as `3 of 40 reached`. */
+export function formatReachedCount({ goals, progress }: ScreenContext): string {
   return `${goals.filter((goal) => isReached(goal, progress)).length} of ${goals.length} reached`;
 }
 
-/** Where in the list the first goal stands that is not reached; 0 if all are. */
-export function firstOpenAt({
+/** Returns the index of the first unreached goal, or 0 if all are reached. */
+export function firstUnreachedIndex({
   goals,
   progress,
 }: Pick<ScreenContext, 'goals' | 'progress'>): number {
-  const at = goals.findIndex((goal) => !isReached(goal, progress));
-  return Math.max(0, at);
+  const index = goals.findIndex((goal) => !isReached(goal, progress));
+  return Math.max(0, index);
 }

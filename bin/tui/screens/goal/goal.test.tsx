@@ -18,54 +18,54 @@ async function press(...keys: string[]): Promise<string> {
   return app.lastFrame();
 }
 
-/** Opens the first goal, which is not set up. */
-function openGoal(facts: FixtureFacts = {}, size = small, spoken = false): Promise<string> {
-  app = renderApp({ progress: begunProgress, ...facts }, size, spoken);
+/** Opens the first goal without setting it up. */
+function openGoal(options: FixtureFacts = {}, size = small, spoken = false): Promise<string> {
+  app = renderApp({ progress: begunProgress, ...options }, size, spoken);
   return press('r', 'enter');
 }
 
-/** The next look finds this. */
-function find(missing: string | undefined | Error): Promise<string> {
+/** Makes the next goal check return `missing`, runs it, and returns the frame. */
+function runCheck(missing: string | undefined | Error): Promise<string> {
   app.ports.goals.missing = missing;
   app.ports.pass();
   return app.lastFrame();
 }
 
-const kept = () => app.ports.progress.read().goals?.mill;
+const savedGoal = () => app.ports.progress.read().goals?.mill;
 const content = fixtureContent(fixtureOutline);
 const withGoals = (goals: ReturnType<typeof content.goals>) => ({
   real: { content: { ...content, goals: () => goals } },
 });
 
-it('one key sets a goal up, and the screen tells what is missing as it changes', async () => {
+it("Enter sets up a goal, and the screen keeps showing what's missing", async () => {
   expect(await openGoal()).toContain('Press Enter to set up this goal');
   expect(app.ports.done).not.toContain('set up mill');
   expect(await press('enter')).toContain('Not yet: 0 of 2 Pods are ready.');
-  expect(await find('1 of 2 Pods are ready.')).toContain('Not yet: 1 of 2');
-  expect(kept()).toEqual({ hints: 0 });
+  expect(await runCheck('1 of 2 Pods are ready.')).toContain('Not yet: 1 of 2');
+  expect(savedGoal()).toEqual({ hints: 0 });
 });
 
-it('without a shell, a goal does not promise a cluster', async () => {
-  const picture = await openGoal({ real: { noShell: 'No shell.' } });
-  expect(picture).toContain("Goals need the installed course's cluster.");
-  expect(picture).not.toContain('starts a cluster');
+it("doesn't offer to start a cluster without a shell", async () => {
+  const frame = await openGoal({ real: { noShell: 'No shell.' } });
+  expect(frame).toContain("Goals need the installed course's cluster.");
+  expect(frame).not.toContain('starts a cluster');
 });
 
-it('hints come one by one, also where the text must scroll for them', async () => {
+it('reveals hints one at a time and scrolls to them', async () => {
   await openGoal({}, { columns: 60, rows: 16 });
   const first = await press('enter', 'h');
   expect(first).toContain('Hint 1 of 2');
   expect(first).not.toContain('Hint 2 of 2');
   expect(await press('h')).toContain('Hint 2 of 2');
   expect(await press('h')).toContain("You've seen all the hints.");
-  expect(kept()).toEqual({ hints: 2 });
+  expect(savedGoal()).toEqual({ hints: 2 });
 });
 
-it('a goal that is reached is kept and explained, and leads to its lesson and the next goal', async () => {
+it('saves and explains a reached goal, and links to its lesson and the next goal', async () => {
   await openGoal();
   await press('enter');
-  expectGolden(import.meta.dirname, 'reached-80x24', await find(undefined));
-  expect(kept()?.reachedAt).toBeDefined();
+  expectGolden(import.meta.dirname, 'reached-80x24', await runCheck(undefined));
+  expect(savedGoal()?.reachedAt).toBeDefined();
   await press('l');
   expect(app.ports.progress.read().place).toMatchObject({ id: 'etcd/revisions' });
   expect(await press('esc', 'enter')).toMatch(
@@ -73,7 +73,7 @@ it('a goal that is reached is kept and explained, and leads to its lesson and th
   );
 });
 
-it('the Pods of the goal are seen, and K shows its namespace', async () => {
+it("shows the goal's Pods, and K opens its namespace", async () => {
   const cluster = fixtureCluster();
   await openGoal({ cluster, ...withGoals([{ ...content.goals()[0]!, name: 'default' }]) }, narrow);
   await press('enter');
@@ -83,14 +83,14 @@ it('the Pods of the goal are seen, and K shows its namespace', async () => {
   expect(await press('esc')).toMatch(/web-.*Not yet/s);
 });
 
-it('a task that builds lists its demands, a line each', async () => {
+it("lists a build task's requirements, one per line", async () => {
   await openGoal();
   await press('enter');
-  const picture = await find('There is no Service.\n✓ two Pods run\n○ a Service leads to them');
-  expect(picture).toMatch(/Not yet: There is no Service\. *\n ✓ two Pods run *\n ○ a Service/);
+  const frame = await runCheck('There is no Service.\n✓ two Pods run\n○ a Service leads to them');
+  expect(frame).toMatch(/Not yet: There is no Service\. *\n ✓ two Pods run *\n ○ a Service/);
 });
 
-it('a shell opens in this terminal, and in a pane only inside tmux', async () => {
+it('opens a shell in this terminal, or in a pane only inside tmux', async () => {
   await openGoal();
   expect(await press('s')).toContain("The goal isn't set up");
   expect(await press('enter', 's', 't')).toContain("isn't running inside tmux");
@@ -101,12 +101,12 @@ it('a shell opens in this terminal, and in a pane only inside tmux', async () =>
   expect(app.ports.done).toContain('open pane');
 });
 
-it('Esc says how a goal is removed, the goal goes on when it is opened again, and x removes it', async () => {
+it('Esc explains how to remove a goal, reopening resumes it, and x removes it', async () => {
   await openGoal();
   expect(await press('enter', 'esc')).toContain('open it and press x');
-  await find(undefined);
-  expect(kept()?.reachedAt).toBeUndefined();
-  await find('1 of 2');
+  await runCheck(undefined);
+  expect(savedGoal()?.reachedAt).toBeUndefined();
+  await runCheck('1 of 2');
   expect(await press('enter')).toContain('Not yet: 1 of 2');
   expect(await press('x')).toMatch(/Press Enter to set up this goal.*Goal removed/s);
   expect(app.ports.done.filter((each) => each.endsWith(' mill'))).toEqual([
@@ -115,7 +115,7 @@ it('Esc says how a goal is removed, the goal goes on when it is opened again, an
   ]);
 });
 
-it('a goal that is half set up is not taken for reached', async () => {
+it("doesn't count a goal as reached while it's still being set up", async () => {
   await openGoal();
   let resolve = () => {};
   const promise = new Promise<void>((done) => {
@@ -126,19 +126,21 @@ it('a goal that is half set up is not taken for reached', async () => {
   app.ports.goals.missing = 'No Pod is ready.';
   resolve();
   expect(await app.lastFrame()).toContain('Not yet: No Pod is ready.');
-  expect(kept()?.reachedAt).toBeUndefined();
+  expect(savedGoal()?.reachedAt).toBeUndefined();
 });
 
-it('trouble with the cluster is told, and Enter tries again', async () => {
+it('shows cluster errors, and Enter retries', async () => {
   await openGoal();
   app.ports.goals.meanwhile = () => Promise.reject(new Error('No room.\nClose a program.'));
   expect(await press('enter')).toMatch(/No room\. *\n Close a program\..*Enter set up/s);
   app.ports.goals.meanwhile = async () => {};
   expect(await press('enter')).toContain('Not yet');
-  expect(await find(new Error('Your cluster has stopped.'))).toMatch(/has stopped.*Enter set up/s);
+  expect(await runCheck(new Error('Your cluster has stopped.'))).toMatch(
+    /has stopped.*Enter set up/s,
+  );
 });
 
-it('for a screen reader, only what is missing changes by itself', async () => {
+it("only updates what's missing when a screen reader is in use", async () => {
   const cluster = fixtureCluster();
   const goals = withGoals([{ ...content.goals()[0]!, name: 'default' }]);
   await openGoal({ cluster, ...goals }, small, true);
@@ -148,11 +150,11 @@ it('for a screen reader, only what is missing changes by itself', async () => {
   expectGolden(import.meta.dirname, 'spoken-80x24', before);
 });
 
-it('of forty goals the map has the next three, the list has all, and a search finds each', async () => {
-  const forty = Array.from({ length: 40 }, (_, at) => ({
+it('with forty goals, shows the next three on the map and all of them in the list and the search', async () => {
+  const forty = Array.from({ length: 40 }, (_, index) => ({
     ...content.goals()[0]!,
-    name: `goal-${at}`,
-    title: `Place ${at}.`,
+    name: `goal-${index}`,
+    title: `Place ${index}.`,
   }));
   app = renderApp({ progress: markGoalReached(begunProgress, 'goal-0', 0), ...withGoals(forty) });
   const map = await press('a', 'G');

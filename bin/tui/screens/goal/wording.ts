@@ -1,10 +1,10 @@
 import type { Goal } from '../../ports.ts';
 
-/** All that the screens say about goals. Texts of the page are Markdown. */
-export const words = {
+/** User-facing text for the goal screens. The text on the goal page is Markdown. */
+export const messages = {
   onMap: 'Press Enter to open this goal, or r to list all goals.',
   about: 'In each goal, you fix or build something with kubectl.',
-  standings: {
+  statuses: {
     looking: 'Looking for this goal on your cluster …',
     absent:
       'Press Enter to set up this goal. It replaces the previous goal and starts a cluster if needed.',
@@ -16,12 +16,12 @@ export const words = {
   noShell: "Goals need the installed course's cluster. Press Enter to learn more.",
   notYet: (missing: string) => `Not yet: ${missing}`,
   namespace: ({ name }: Goal) => `Add \`-n ${name}\` to your commands.`,
-  throwaway:
+  temporaryCluster:
     'This goal uses a temporary cluster that is deleted when you quit. Open a new shell to reach it.',
   shell: (hasPanes: boolean) =>
     `Press \`s\` for a shell in this terminal${hasPanes ? ', or `t` for a shell in a new tmux pane' : ''}. Or run this in a second terminal:`,
   hint: (number: number, { hints }: Goal) => `**Hint ${number} of ${hints.length}.**`,
-  happened: ({ explanation, source }: Goal) =>
+  explanation: ({ explanation, source }: Goal) =>
     `## What happened\n\n${explanation}${source && !explanation.includes(source) ? `\n\nThis goal is based on a real outage: ${source}` : ''}`,
   solution: ({ hints }: Goal) => `## Sample solution\n\n${hints.at(-1)}`,
   lesson: (title: string) => `Press \`l\` to open the lesson “${title}”.`,
@@ -30,16 +30,16 @@ export const words = {
   pods: 'Pods',
   noPods: 'There are no Pods.',
   morePods: (count: number) => `${count} more (press K to see all)`,
-  more: '↓ More below',
-  stays: 'The goal is still set up. To remove it, open it and press x.',
+  moreBelow: '↓ More below',
+  stillSetUp: 'The goal is still set up. To remove it, open it and press x.',
   removed: 'Goal removed.',
   failed: ({ name }: Goal) => `Something went wrong with the goal ${name}. Open it and try again.`,
   paneOpened: 'Opened a shell in a new pane. Run exit to close it.',
-  isBusy: 'Still working on the goal. Please wait a moment.',
+  busy: 'Still working on the goal. Please wait a moment.',
   notSetUp: "The goal isn't set up yet. Press Enter to set it up.",
-  isSetUp: 'The goal is already set up. Press R to restart it.',
+  alreadySetUp: 'The goal is already set up. Press R to restart it.',
   noNext: "You've reached all the other goals.",
-  noHint: "You've seen all the hints.",
-  needsNoHint: "You've already reached this goal.",
+  noMoreHints: "You've seen all the hints.",
+  alreadyReached: "You've already reached this goal.",
   noTmux: "The course isn't running inside tmux. Press s to open a shell here.",
 } as const;

@@ -11,9 +11,9 @@ import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import type { ScreenState } from '../screen-state.ts';
 
-type AnyKey = KeyBinding<ScreenState, object>;
+type AnyBinding = KeyBinding<ScreenState, object>;
 
-const keyColumn = 22;
+const keyColumnWidth = 22;
 
 const mouseRows = [
   ['Click', 'Select a tab, row, answer or term, or a key in the footer'],
@@ -21,31 +21,36 @@ const mouseRows = [
   ['Drag', textSelectionHint],
 ] as const;
 
-/** The keys of the screen below: what works now, what does not and why, how to move; then all signs. */
-export const helpPage = rememberLast((below: ScreenState, context: ScreenContext): Page => {
-  const screen = getScreen(below);
-  const { title, keys }: Keymap<ScreenState, object> = screen.modes[screen.mode(below)]!;
-  const facts = screen.keyContext(below, context);
+/**
+ * Lays out the help for a screen: its enabled keys, its disabled keys with the reasons, its
+ * movement keys, and then all symbols.
+ */
+export const helpPage = rememberLast((state: ScreenState, context: ScreenContext): Page => {
+  const screen = getScreen(state);
+  const { title, keys }: Keymap<ScreenState, object> = screen.modes[screen.mode(state)]!;
+  const keyContext = screen.keyContext(state, context);
   const width = context.size.columns - panelBorder.columns;
-  const isBlocked = (key: AnyKey) => getDisabledReason(key, facts) !== null;
-  const elsewhere = keys.filter((key) => key.needsShell && context.noShell);
-  const others = keys.filter((key) => !isMove(key) && !elsewhere.includes(key));
-  const draw = (key: AnyKey) => keyLines(key, width);
+  const isDisabled = (key: AnyBinding) => getDisabledReason(key, keyContext) !== null;
+  const shellOnly = keys.filter((key) => key.needsShell && context.noShell);
+  const others = keys.filter((key) => !isMove(key) && !shellOnly.includes(key));
+  const draw = (key: AnyBinding) => keyLines(key, width);
   const blocks = [
-    block(title, others.filter((key) => !isBlocked(key)).flatMap(draw)),
-    block(
+    section(title, others.filter((key) => !isDisabled(key)).flatMap(draw)),
+    section(
       'Currently unavailable',
       others
-        .filter(isBlocked)
-        .flatMap((key) => keyLines(key, width, getDisabledReason(key, facts)!)),
+        .filter(isDisabled)
+        .flatMap((key) => keyLines(key, width, getDisabledReason(key, keyContext)!)),
     ),
-    block('Only in the installed course', elsewhere.flatMap(draw)),
-    block('Navigation', keys.filter(isMove).flatMap(draw)),
-    block(
+    section('Only in the installed course', shellOnly.flatMap(draw)),
+    section('Navigation', keys.filter(isMove).flatMap(draw)),
+    section(
       'Mouse',
-      context.mouse ? mouseRows.flatMap(([name, does]) => row(span(name, 'key'), does, width)) : [],
+      context.mouse
+        ? mouseRows.flatMap(([name, description]) => row(span(name, 'key'), description, width))
+        : [],
     ),
-    block(
+    section(
       'Symbols',
       allSymbols.flatMap(({ symbol, style, description }) =>
         row(span(symbol, style), description, width),
@@ -62,16 +67,16 @@ export const helpPage = rememberLast((below: ScreenState, context: ScreenContext
   );
 });
 
-/** Learners find these keys by themselves, so they do not come first. */
-function isMove({ isMovement }: AnyKey): boolean {
+/** Learners discover movement keys on their own, so they're listed last. */
+function isMove({ isMovement }: AnyBinding): boolean {
   return isMovement === true;
 }
 
-function block(title: string, lines: readonly Line[]): Line[] {
+function section(title: string, lines: readonly Line[]): Line[] {
   return lines.length > 0 ? [[span(title, 'heading')], ...lines] : [];
 }
 
-function keyLines(key: AnyKey, width: number, reason?: string): Line[] {
+function keyLines(key: AnyBinding, width: number, reason?: string): Line[] {
   return row(
     span(keysLabel(key), 'key'),
     reason ? `${key.description}. ${reason}` : key.description,
@@ -79,8 +84,8 @@ function keyLines(key: AnyKey, width: number, reason?: string): Line[] {
   );
 }
 
-/** What stands on the left, and what it means; a long text goes on below. */
-function row(mark: Line[number], text: string, width: number): Line[] {
-  const left = fillLine([span('  '), mark], keyColumn);
-  return indentLines(wrapLine([span(text)], width - keyColumn), left);
+/** Renders a key or symbol, with its description wrapped in a second column. */
+function row(label: Line[number], text: string, width: number): Line[] {
+  const left = fillLine([span('  '), label], keyColumnWidth);
+  return indentLines(wrapLine([span(text)], width - keyColumnWidth), left);
 }

@@ -10,7 +10,7 @@ import { clampTop, edges, moveTop, visibleLines } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import type { HelpState } from './help-state.ts';
 
-/** The help, which lies over the screen in front. */
+/** The help, shown on top of the current screen. */
 export const helpScreen: Screen<HelpState, MoveKeyContext> = {
   kind: 'help',
   modes: {

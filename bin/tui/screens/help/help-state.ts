@@ -1,9 +1,9 @@
 import type { Page } from '../../text/page.ts';
 
-/** The help: all keys, over whatever is open. */
+/** The state of the help overlay, which lists the current screen's keys. */
 export interface HelpState {
   readonly kind: 'help';
-  /** First line that is visible. */
+  /** The first visible line. */
   readonly top: number;
   readonly page: Page;
 }

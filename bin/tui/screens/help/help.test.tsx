@@ -12,7 +12,7 @@ const places = [
 ] as const;
 
 it.each(places)(
-  'the help of $screen is a few pages long, and no text in it is cut',
+  'the help for $screen is only a few pages long and truncates no text',
   async (place) => {
     app = renderApp({ progress: { ...begunProgress, place } }, small);
     app.press('?');

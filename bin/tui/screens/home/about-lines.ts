@@ -25,24 +25,31 @@ import {
   standingText,
   totals,
 } from '../../session/world.ts';
-import { goalFacts } from '../goal/goal-state.ts';
-import { words as goalWords } from '../goal/wording.ts';
-import { scoresOf } from './assignment-lines.ts';
+import { formatGoalSummary } from '../goal/goal-state.ts';
+import { messages as goalWords } from '../goal/wording.ts';
+import { getAssignmentScores } from './assignment-lines.ts';
 import { type Entry, entryTitle } from './home-sections.ts';
 
-/** The selected item at length: what it is, how long it takes, how far the learner is. */
-export function aboutLines(item: Entry, context: ScreenContext, width: number): Line[] {
+/**
+ * Renders the details of the selected item: what it is, how long it takes and the learner's
+ * progress.
+ */
+export function detailLines(item: Entry, context: ScreenContext, width: number): Line[] {
   const head = [
     ...wrapLine([span(entryTitle(item), 'strong')], width),
-    [span(`${factsOf(item, context)}${item.heart ? ', on the core path' : ''}`, 'muted')],
+    [span(`${formatMetadata(item, context)}${item.heart ? ', on the core path' : ''}`, 'muted')],
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
-  const part = partLines(item, context, width);
+  const componentProgress = componentProgressLines(item, context, width);
   if (item.kind === 'lesson')
-    return [...head, ...wrapLine([span(item.lesson.summary)], width), ...part];
+    return [...head, ...wrapLine([span(item.lesson.summary)], width), ...componentProgress];
   const rows = exerciseRows(item, context);
-  return [...head, ...rows.flatMap(([label, text]) => labelText(label, text, width)), ...part];
+  return [
+    ...head,
+    ...rows.flatMap(([label, text]) => labelText(label, text, width)),
+    ...componentProgress,
+  ];
 }
 
 function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
@@ -50,48 +57,55 @@ function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
   return [...wrapLine([span(goalWords.onMap, 'muted')], width), [], ...task];
 }
 
-/** How far the part is that it belongs to, and the key that tells more. */
-function partLines(item: OutlineItem, context: ScreenContext, width: number): Line[] {
+/** Renders the progress of the item's component, and the key that shows more. */
+function componentProgressLines(item: OutlineItem, context: ScreenContext, width: number): Line[] {
   const component = componentOf(context.outline, item);
   const { passed, exercises } = totals(component?.items ?? [], context.progress);
   if (!component || exercises === 0) return [];
   const minutes = minutesLeft(component.items, context.progress);
-  const left = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
-  const text = `${component.title}: ${passed} of ${exercises} built${left} (i)`;
+  const timeLeft = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
+  const text = `${component.title}: ${passed} of ${exercises} built${timeLeft} (i)`;
   return [[], ...wrapLine([span(text, 'muted')], width)];
 }
 
-/** The same in two lines. */
-export function shortAboutLines(item: Entry, context: ScreenContext, width: number): Line[] {
-  const facts = span(`  ${factsOf(item, context)}`, 'muted');
-  const second = summaryOf(item, context);
+/** Renders the details of the selected item in two lines. */
+export function shortDetailLines(item: Entry, context: ScreenContext, width: number): Line[] {
+  const metadata = span(`  ${formatMetadata(item, context)}`, 'muted');
+  const summary = summaryOf(item, context);
   return [
-    cutLine([span(entryTitle(item), 'strong'), facts], width),
-    cutAtWord([span(second)], width),
+    cutLine([span(entryTitle(item), 'strong'), metadata], width),
+    cutAtWord([span(summary)], width),
   ];
 }
 
 function summaryOf(item: Entry, context: ScreenContext): string {
   if (item.kind === 'goal') return goalWords.onMap;
-  return item.kind === 'lesson' ? item.lesson.summary : standing(item, context);
+  return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
 }
 
-/** What is next, in a few words. */
+/** Names the next item in a few words. */
 export function nextLine(context: ScreenContext): Line {
   const next = nextItem(context.outline, context.progress);
-  const title = dueEndTitle(context) ?? (next && titleOf(next));
+  const title = pendingCompletionTitle(context) ?? (next && titleOf(next));
   if (!title) return [span('all done', 'pass')];
   return [span('next: ', 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
 }
 
-/** The end of a way, as long as `c` leads there: until its page was seen. */
-export function dueEndTitle({ completed, outline, progress }: ScreenContext): string | null {
+/**
+ * Returns the title of the completion page if `c` leads there, which it does until the page has
+ * been seen.
+ */
+export function pendingCompletionTitle({
+  completed,
+  outline,
+  progress,
+}: ScreenContext): string | null {
   const end = completed?.component === null && findEnd(outline, progress);
   return end ? builtWords.endTitles[end] : null;
 }
 
-function factsOf(item: Entry, { progress }: ScreenContext): string {
-  if (item.kind === 'goal') return goalFacts(item.goal, progress);
+function formatMetadata(item: Entry, { progress }: ScreenContext): string {
+  if (item.kind === 'goal') return formatGoalSummary(item.goal, progress);
   if (item.kind === 'lesson') return `lesson, ${item.lesson.minutes} minutes`;
   return `exercise, ${item.exercise.difficulty}, about ${item.exercise.minutes} minutes`;
 }
@@ -100,21 +114,21 @@ function exerciseRows(item: ExerciseItem, context: ScreenContext): [string, stri
   const { exercise } = item;
   const lesson = findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
   const groups = Object.entries(exercise.points).map(([group, points]) => `${group} ${points}`);
-  const score = scoresOf(context)?.exercises.get(exercise.id);
+  const score = getAssignmentScores(context)?.exercises.get(exercise.id);
   return [
     ['your file', exercise.file],
-    ['status', standing(item, context)],
+    ['status', formatStatus(item, context)],
     ['taught in', lesson ? titleOf(lesson) : exercise.lesson],
     ['points', score ? `${score.worth} in your assignment` : groups.join(' · ')],
   ];
 }
 
-function standing({ exercise }: ExerciseItem, context: ScreenContext): string {
+function formatStatus({ exercise }: ExerciseItem, context: ScreenContext): string {
   if (hasPassed(context.progress, exercise.id))
     return isClusterPart(exercise.id, context) ? 'passed, and now part of your cluster' : 'passed';
   const { attempts } = exerciseProgress(context.progress, exercise.id);
   if (attempts === 0) return 'not started';
-  const score = scoresOf(context)?.exercises.get(exercise.id);
+  const score = getAssignmentScores(context)?.exercises.get(exercise.id);
   return score ? scoreText(score) : standingText(exercise, context.progress);
 }
 

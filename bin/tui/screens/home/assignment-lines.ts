@@ -11,8 +11,8 @@ import { type Line, span } from '../../../../text/index.ts';
 import { minutesLeft, type ScreenContext } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 
-// Results are files, so they are read again only when the progress is another one.
-const score = rememberLast(
+// Results are read from files, so they're only reread when the progress changes.
+const memoizedScores = rememberLast(
   (
     { assignment }: ScreenContext['outline'],
     _: ScreenContext['progress'],
@@ -20,22 +20,29 @@ const score = rememberLast(
   ) => (assignment?.leads ? scoreAssignment(assignment, verdictOf) : null),
 );
 
-/** The points of the assignment that leads the way; null without one. */
-export function scoresOf({ outline, progress, verdictOf }: ScreenContext): Scores | null {
-  return score(outline, progress, verdictOf);
+/** Returns the scores of the assignment that sets the learner's path, or null if there is none. */
+export function getAssignmentScores({
+  outline,
+  progress,
+  verdictOf,
+}: ScreenContext): Scores | null {
+  return memoizedScores(outline, progress, verdictOf);
 }
 
-/** What the assignment is expected to take from now on. */
+/** Estimates how many minutes the rest of the assignment takes. */
 export function assignedMinutes({ outline: { assignment }, progress }: ScreenContext): number {
   return assignment ? minutesLeft(listLeft(assignment, progress), progress) : 0;
 }
 
-/** The assignment in the status line: its deadline and what is left, or why it is not used. */
+/**
+ * Renders the assignment's deadline and remaining work for the status line, or why it can't be
+ * used.
+ */
 export function assignmentLine({ outline, progress }: ScreenContext): Line {
   const { assignment, assignmentTrouble } = outline;
   if (!assignment) return assignmentTrouble ? [span(words.brokenInShort, 'note')] : [];
   if (isReadyToHandIn(outline, progress)) return [span(words.handIn, 'pass')];
   const due = dueText(assignment);
-  const left = assignment.leads ? leftText(assignment, progress) : '';
-  return [span(`${due && words.yours(due)}${left}`, assignment.leads ? 'note' : 'muted')];
+  const remaining = assignment.leads ? leftText(assignment, progress) : '';
+  return [span(`${due && words.yours(due)}${remaining}`, assignment.leads ? 'note' : 'muted')];
 }

@@ -11,7 +11,7 @@ import { clusterKey, findKey, storyKey } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { componentOf, nextItem, type ScreenContext } from '../../session/world.ts';
-import { createGoalState, firstOpenAt, type GoalListState } from '../goal/goal-state.ts';
+import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
 import { showCompleted } from '../part/completed.ts';
 import { createPartState } from '../part/part-state.ts';
 import { createSceneState } from '../scene/scene-state.ts';
@@ -117,7 +117,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeFacts>[] = [
     description: 'List all goals (broken clusters to fix)',
     footer: ({ atGoal }) => (atGoal ? { rank: 2, label: 'all goals' } : null),
     press: (state, context) => {
-      const screen: GoalListState = { kind: 'goals', at: firstOpenAt(context) };
+      const screen: GoalListState = { kind: 'goals', selected: firstUnreachedIndex(context) };
       return { state, navigation: { to: 'screen', screen } };
     },
   },

@@ -14,8 +14,8 @@ import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symb
 import { componentOf, type ScreenContext, standingText } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';
-import { reachedCount } from '../goal/goal-state.ts';
-import { scoresOf } from './assignment-lines.ts';
+import { formatReachedCount } from '../goal/goal-state.ts';
+import { getAssignmentScores } from './assignment-lines.ts';
 import { homeLayout } from './home-layout.ts';
 import {
   type Entry,
@@ -103,7 +103,7 @@ function sectionLine(
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
   const done = tasks.filter((task) => entryStanding(task, context) === 'done').length;
   const count =
-    tasks[0]?.kind === 'goal' ? reachedCount(context) : `${done} of ${tasks.length} built`;
+    tasks[0]?.kind === 'goal' ? formatReachedCount(context) : `${done} of ${tasks.length} built`;
   const note = all && tasks.length > 0 ? [span(count, 'muted')] : [];
   return spreadLine([span(title, 'heading')], note, width);
 }
@@ -151,7 +151,7 @@ function partOf(entry: Entry, { all, width }: Rows): Line {
 
 function noteOf(entry: Entry, { world: context, width }: Rows): string {
   if (entry.kind === 'goal') return entry.goal.level;
-  const score = entry.kind === 'exercise' && scoresOf(context)?.exercises.get(entry.id);
+  const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
   if (score) return scoreText(score);
   if (entry.kind === 'lesson' || entryStanding(entry, context) === 'open')
     return width >= roomyWidth ? `${minutesOf(entry)} min` : '';

@@ -22,8 +22,8 @@ import { searchLine } from '../../components/search-line.ts';
 import { corePathSymbol, legend } from '../../components/symbols.ts';
 import { componentOf, durationText, type ScreenContext } from '../../session/world.ts';
 import type { ScreenView } from '../screen.ts';
-import { aboutLines, dueEndTitle, nextLine, shortAboutLines } from './about-lines.ts';
-import { assignedMinutes, assignmentLine, scoresOf } from './assignment-lines.ts';
+import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from './about-lines.ts';
+import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
@@ -63,7 +63,7 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
 /** An assignment is measured in points, the core path up to its next milestone, and the full course in parts built. */
 function measureWay(state: HomeState, context: ScreenContext) {
   const { outline, progress } = context;
-  const scores = scoresOf(context);
+  const scores = getAssignmentScores(context);
   if (scores) {
     const { earned: reached, worth: all } = scores;
     return {
@@ -102,7 +102,8 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;
   if (search) return searchLine(search, matchesOf(search.query, homeList(state, context)).length);
   if (context.news.length > 0) return [span(context.news.join(' '), 'note')];
-  const end = !isReadyToHandIn(context.outline, context.progress) && dueEndTitle(context);
+  const end =
+    !isReadyToHandIn(context.outline, context.progress) && pendingCompletionTitle(context);
   if (end) return [span(`Next: ${end} (press c)`, 'pass')];
   const assignment = assignmentLine(context);
   const scene = assignment.length === 0 && sceneAtHome(state, context);
@@ -120,7 +121,7 @@ function drawBody(state: HomeState, context: ScreenContext): Line[] {
   const small = layout.shape === 'small';
   const width = layout.about.width - (small ? 2 : 4);
   const about = item
-    ? (small ? shortAboutLines : aboutLines)(item, shownWorld(state, context), width)
+    ? (small ? shortDetailLines : detailLines)(item, shownWorld(state, context), width)
     : [];
   return placeParts(state, context, layout, part, about);
 }

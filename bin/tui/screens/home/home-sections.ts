@@ -10,7 +10,7 @@ import { makeVisible } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
 import { type ItemStatus, type ScreenContext, standingOf } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
-import { firstOpenAt, goalStanding } from '../goal/goal-state.ts';
+import { firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';
 
 /** What a row of the list stands for. */
@@ -39,7 +39,7 @@ const goalsOnMap = 3;
 /** The goals that home lists: the next ones. A search and an assignment choose from all. */
 export function listedGoals(state: HomeState, context: ScreenContext): readonly Goal[] {
   if (state.search || !isAllShown(state, context)) return context.goals;
-  return goalsFrom(context.goals, firstOpenAt(context));
+  return goalsFrom(context.goals, firstUnreachedIndex(context));
 }
 
 const goalsFrom = rememberLast((goals: readonly Goal[], at: number) =>
@@ -90,5 +90,5 @@ export function entryTitle(entry: Entry): string {
 }
 
 export function entryStanding(entry: Entry, { progress }: ScreenContext): ItemStatus {
-  return entry.kind === 'goal' ? goalStanding(entry.goal, progress) : standingOf(entry, progress);
+  return entry.kind === 'goal' ? goalItemStatus(entry.goal, progress) : standingOf(entry, progress);
 }

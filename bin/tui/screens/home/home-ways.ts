@@ -1,7 +1,7 @@
 import type { ExerciseItem } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { hasPassed, lookUpExercise, nextItem, type ScreenContext } from '../../session/world.ts';
-import { firstOpenAt } from '../goal/goal-state.ts';
+import { firstUnreachedIndex } from '../goal/goal-state.ts';
 import { homeList } from './home-list.ts';
 import { isAllShown } from './home-sections.ts';
 import { type HomeAction, type HomeState, isListed, updateHome } from './home-state.ts';
@@ -21,7 +21,8 @@ export function actAtHome(
 /** Scrolls to what is selected. If the list does not have it, the next goal or item is selected instead. */
 export function showSelection(state: HomeState, context: ScreenContext): HomeState {
   const list = homeList(state, context);
-  const goal = state.selected?.kind === 'goal' ? context.goals[firstOpenAt(context)] : undefined;
+  const goal =
+    state.selected?.kind === 'goal' ? context.goals[firstUnreachedIndex(context)] : undefined;
   const nextGoal = goal && ({ kind: 'goal', id: goal.name } as const);
   const item = [
     state.selected,

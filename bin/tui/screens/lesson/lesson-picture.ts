@@ -22,7 +22,7 @@ import {
 } from '../../session/world.ts';
 import { percent, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
-import { scoresOf } from '../home/assignment-lines.ts';
+import { getAssignmentScores } from '../home/assignment-lines.ts';
 import { completedLine } from '../part/completed.ts';
 import type { ScreenView } from '../screen.ts';
 import { type LessonLayout, lessonLayout, outlineGap } from './lesson-layout.ts';
@@ -158,7 +158,7 @@ function exerciseLines(state: LessonState, context: ScreenContext): Line[] {
   if (exercises.length === 0) return [];
   const lines = exercises.map((exercise) => {
     const { bestPoints } = exerciseProgress(context.progress, exercise.id);
-    const score = scoresOf(context)?.exercises.get(exercise.id) ?? {
+    const score = getAssignmentScores(context)?.exercises.get(exercise.id) ?? {
       earned: bestPoints,
       worth: maxPoints(exercise),
     };

@@ -11,10 +11,16 @@ import type { FilePlace, TestResult } from '../../../ports.ts';
 import { toFileUrl } from '../file-url.ts';
 import { messages } from '../wording.ts';
 import { callRows, countFailedRows } from './call-rows.ts';
-import { cutRows, labelLines, labelWidth, wrapRecordText, wrapValueText } from './label-lines.ts';
+import {
+  labelLines,
+  labelWidth,
+  truncateRows,
+  wrapRecordText,
+  wrapValueText,
+} from './label-lines.ts';
 import { ruleRows } from './rule-rows.ts';
-import { fitValues, leastValueRows, moreValueRows } from './value-rows.ts';
-import type { VerdictSetting } from './verdict-setting.ts';
+import { createValueRenderer, fullValueRows, minValueRows } from './value-rows.ts';
+import type { VerdictOptions } from './verdict-setting.ts';
 
 const margin = '    ';
 
@@ -38,7 +44,7 @@ const rowBudgets: readonly RowBudget[] = [
   { rules: 3, note: 2, values: 4, code: 1 },
   { rules: 2, note: 2, values: 4, code: 1 },
   { rules: 2, note: 0, values: 4, code: 1 },
-  { rules: 0, note: 0, values: leastValueRows, code: 1 },
+  { rules: 0, note: 0, values: minValueRows, code: 1 },
 ];
 
 /**
@@ -49,16 +55,16 @@ const rowBudgets: readonly RowBudget[] = [
 export function failureLines(
   test: TestResult,
   parts: FailureParts,
-  setting: VerdictSetting,
+  options: VerdictOptions,
   visibleRows: number,
 ): Line[] {
-  const width = setting.width - margin.length - labelWidth;
+  const width = options.width - margin.length - labelWidth;
   const { all, needed } = countFailedRows(test.did, width);
-  const values = fitValues(test, width);
+  const values = createValueRenderer(test, width);
   const fits = (...rows: Line[][]) => rows.flat().length + needed <= visibleRows;
   const chooseLayout = (maxDifferences: number) => {
     const layouts = rowBudgets.map((budget) =>
-      layOutSummary(test, parts, values(budget.values, maxDifferences), setting, budget),
+      layOutSummary(test, parts, values(budget.values, maxDifferences), options, budget),
     );
     return (
       layouts.slice(0, -1).find(({ summary, note }) => fits(summary, note)) ??
@@ -73,8 +79,8 @@ export function failureLines(
   const inputs = [note, labelLines('input', parts.input ? wrapValueText(parts.input, width) : [])];
   const visibleInputs = inputs.filter((_, i) => fits(summary, ...inputs.slice(0, i + 1))).length;
   const above = [...summary, ...inputs.slice(0, visibleInputs).flat()];
-  const help = messages.helpSources(setting.hasLesson, setting.hinted.has(test.group));
-  const seed = test.seed === null ? '' : messages.seed(test.seed, !setting.noShell);
+  const help = messages.helpSources(options.hasLesson, options.groupsWithHints.has(test.group));
+  const seed = test.seed === null ? '' : messages.seed(test.seed, !options.noShell);
   const lines = [
     ...above,
     ...labelLines('calls', callRows(test, width, visibleRows - above.length)),
@@ -94,10 +100,10 @@ function layOutSummary(
   test: TestResult,
   parts: FailureParts,
   values: readonly Line[],
-  setting: VerdictSetting,
+  options: VerdictOptions,
   budget: RowBudget,
 ): { summary: Line[]; note: Line[] } {
-  const width = setting.width - margin.length - labelWidth;
+  const width = options.width - margin.length - labelWidth;
   const note = labelLines('note', wrapRecordText(parts.note, width));
   // Without values, the note is the only explanation of the failure.
   const isNoteInSummary = values.length === 0 || note.length <= budget.note;
@@ -106,7 +112,7 @@ function layOutSummary(
     ...ruleRows(parts, width, budget.rules),
     ...(isNoteInSummary ? note : []),
     ...values,
-    ...labelLines('at', locationRows(test, setting, width, budget.code)),
+    ...labelLines('at', locationRows(test, options, width, budget.code)),
   ];
   return { summary, note: isNoteInSummary ? [] : note };
 }
@@ -115,32 +121,32 @@ function layOutSummary(
  * Renders the expected and received values in full. Returns no rows if the failure already shows
  * them.
  */
-export function fullValueLines(test: TestResult, setting: VerdictSetting): Line[] {
-  const width = setting.width - margin.length - labelWidth;
-  return indentLines(moreValueRows(test, width), margin);
+export function fullValueLines(test: TestResult, options: VerdictOptions): Line[] {
+  const width = options.width - margin.length - labelWidth;
+  return indentLines(fullValueRows(test, width), margin);
 }
 
 /** Renders the failure's location and quotes the learner's code there. */
 function locationRows(
   { at, code, calledFrom }: TestResult,
-  setting: VerdictSetting,
+  options: VerdictOptions,
   width: number,
   maxRows: number,
 ): Line[] {
   if (!at) return [];
   const quoted = wrapRecordText(code ? addLineNumbers(code, at.line) : '', width);
-  const location = [locationLink(at, setting), { text: formatCallers(calledFrom) }];
+  const location = [locationLink(at, options), { text: formatCallers(calledFrom) }];
   return [
     ...(calledFrom ? wrapLine(location, width) : [location.slice(0, 1)]),
-    ...cutRows(quoted, maxRows, width),
+    ...truncateRows(quoted, maxRows, width),
   ];
 }
 
 /** Renders a location in the learner's file as a terminal hyperlink. */
-export function locationLink(at: FilePlace, setting: Pick<VerdictSetting, 'pathOf'>): Span {
+export function locationLink(at: FilePlace, options: Pick<VerdictOptions, 'pathOf'>): Span {
   return {
     text: `${at.file}:${at.line}:${at.column}`,
     as: ['link'],
-    href: toFileUrl(setting.pathOf(at.file)),
+    href: toFileUrl(options.pathOf(at.file)),
   };
 }

@@ -12,113 +12,130 @@ import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { playsEarly } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
 import { messages } from '../wording.ts';
-import type { VerdictSetting } from './verdict-setting.ts';
+import type { VerdictOptions } from './verdict-setting.ts';
 
-/** A group in one line. */
-export interface GroupNote {
+/** A one-line summary of a test group. */
+export interface GroupSummary {
   readonly group: string;
-  readonly standing: TestsState;
-  /** The group's title, as wide as all of them. */
+  readonly status: TestsState;
+  /** The group's title, padded to the width of the longest one. */
   readonly title: string;
   readonly text: string;
 }
 
-/** What may stand behind a group's title. */
-interface KeyContext {
+/** The details that can follow a group's title. */
+interface GroupStats {
   readonly passed: number;
-  readonly all: number;
+  readonly total: number;
   readonly points: GroupPoints | null;
-  /** Number of the step that the group waits for. */
+  /** The step that the group is waiting for, such as `step 2`. */
   readonly step: string | null;
   readonly rules: string | null;
 }
 
-/** Whether `w` is worth a word before the pass. An exercise that has a picture shows its code at work already. */
-export function offersScene({ showing, preview }: VerdictSetting): boolean {
+/**
+ * Returns whether to suggest `w` (watch) before the exercise passes. An exercise with a preview
+ * already shows the code running.
+ */
+export function offersScene({ showing, preview }: VerdictOptions): boolean {
   return playsEarly(showing) && !preview;
 }
 
-/** Beside a failure, groups take little room and have no numbers. Those that have passed before it share one note. */
-export function notesBesideFailure(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
-  const notes = listGroupPoints(record, setting.points).map(({ group }) => {
-    const standing = getTestsState(record.tests.filter((test) => test.group === group));
-    const step = setting.steps.find(({ groups }) => groups.includes(group));
-    const title = step ? messages.groupOfStep(group, step, setting.steps.length) : group;
-    const broke = standing === 'wrong' && step?.state === 'broken';
-    return { group, standing, title, text: broke ? ` ${messages.passedBefore}` : '' };
+/**
+ * Returns compact summaries, without counts, for a verdict that has a failure. The passing groups
+ * before it are merged into one.
+ */
+export function compactGroupSummaries(
+  record: ResultRecord,
+  options: VerdictOptions,
+): GroupSummary[] {
+  const summaries = listGroupPoints(record, options.points).map(({ group }) => {
+    const status = getTestsState(record.tests.filter((test) => test.group === group));
+    const step = options.steps.find(({ groups }) => groups.includes(group));
+    const title = step ? messages.groupOfStep(group, step, options.steps.length) : group;
+    const hasRegressed = status === 'wrong' && step?.state === 'broken';
+    return {
+      group,
+      standing: status,
+      title,
+      text: hasRegressed ? ` ${messages.passedBefore}` : '',
+    };
   });
-  const passed = notes.findIndex(({ standing }) => standing !== 'passed');
-  if (passed < 1) return notes;
-  const steps = setting.steps.findIndex(({ state }) => state !== 'works');
+  const passed = summaries.findIndex(({ standing: status }) => status !== 'passed');
+  if (passed < 1) return summaries;
+  const steps = options.steps.findIndex(({ state }) => state !== 'works');
   const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passed);
   const text =
-    steps > 0 && offersScene(setting)
-      ? ` ${messages.keyPrompt(sceneWords.soFar, setting.isTyping)}`
+    steps > 0 && offersScene(options)
+      ? ` ${messages.keyPrompt(sceneWords.soFar, options.isTyping)}`
       : '';
-  return [{ ...notes[0]!, title, text }, ...notes.slice(passed)];
+  return [{ ...summaries[0]!, title, text }, ...summaries.slice(passed)];
 }
 
-/** A note for each group. The longest one that has room with the longest title says how they are told. */
-export function groupNotes(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
-  const groups = listGroupPoints(record, setting.points).map((points) => {
+/** Summarizes each group, using the most detailed format that fits for all of them. */
+export function groupSummaries(record: ResultRecord, options: VerdictOptions): GroupSummary[] {
+  const groups = listGroupPoints(record, options.points).map((points) => {
     const { group } = points;
     const tests = record.tests.filter((test) => test.group === group);
-    return { group, standing: getTestsState(tests), facts: factsOf(points, tests, setting) };
+    return { group, standing: getTestsState(tests), facts: getGroupStats(points, tests, options) };
   });
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(group)));
-  const room = setting.width - marks - titleWidth;
-  const telling =
-    tellings.find((told) => groups.every(({ facts }) => told(facts).length <= room)) ??
-    tellings.at(-1)!;
-  return groups.map(({ group, standing, facts }) => ({
+  const available = options.width - markerWidth - titleWidth;
+  const format =
+    formats.find((candidate) =>
+      groups.every(({ facts: stats }) => candidate(stats).length <= available),
+    ) ?? formats.at(-1)!;
+  return groups.map(({ group, standing: status, facts: stats }) => ({
     group,
-    standing,
+    standing: status,
     title: group + ' '.repeat(titleWidth - widthOf(group)),
-    text: telling(facts),
+    text: format(stats),
   }));
 }
 
-/** Columns for the signs before a title. */
-const marks = 4;
+/** The columns that the fold marker and status symbol take up before a title. */
+const markerWidth = 4;
 
-function factsOf(
+function getGroupStats(
   points: GroupPoints,
   tests: readonly TestResult[],
-  { rules, isAssigned }: VerdictSetting,
-): KeyContext {
-  const standing = getTestsState(tests);
-  const own = getGroupRules(points.group, rules);
+  { rules, isAssigned }: VerdictOptions,
+): GroupStats {
+  const status = getTestsState(tests);
+  const groupRules = getGroupRules(points.group, rules);
   return {
     passed: tests.filter(({ status }) => status === 'passed').length,
-    all: tests.length,
+    total: tests.length,
     points: isAssigned ? null : points,
-    step: standing === 'waiting' ? (findNextStep(tests)?.split(':')[0] ?? null) : null,
-    rules: own.length > 0 ? formatRuleNumbers(own) : null,
+    step: status === 'waiting' ? (findNextStep(tests)?.split(':')[0] ?? null) : null,
+    rules: groupRules.length > 0 ? formatRuleNumbers(groupRules) : null,
   };
 }
 
-/** From the most to the least that can be said. */
-const tellings: readonly ((facts: KeyContext) => string)[] = [
-  (facts) =>
-    `${waitingText(facts, 25) ?? (testsText(facts) + pointsText(facts)).padEnd(25)} ${rulesNote(facts)}`.trimEnd(),
-  (facts) =>
-    `${waitingText(facts, 7) ?? testsText(facts)} ${rulesNote(facts).replace(/ to | and /, '–')}`.trimEnd(),
-  (facts) => waitingText(facts, 18) ?? testsText(facts) + pointsText(facts).replace(' points', ''),
-  (facts) => waitingText(facts, 7) ?? testsText(facts),
+/** From the most detailed to the most compact. */
+const formats: readonly ((stats: GroupStats) => string)[] = [
+  (stats) =>
+    `${waitingText(stats, 25) ?? (testsText(stats) + pointsText(stats)).padEnd(25)} ${rulesNote(stats)}`.trimEnd(),
+  (stats) =>
+    `${waitingText(stats, 7) ?? testsText(stats)} ${rulesNote(stats).replace(/ to | and /, '–')}`.trimEnd(),
+  (stats) => waitingText(stats, 18) ?? testsText(stats) + pointsText(stats).replace(' points', ''),
+  (stats) => waitingText(stats, 7) ?? testsText(stats),
 ];
 
-function testsText({ passed, all }: KeyContext): string {
-  return `  ${`${passed}/${all}`.padStart(5)}`;
+function testsText({ passed, total }: GroupStats): string {
+  return `  ${`${passed}/${total}`.padStart(5)}`;
 }
 
-function pointsText({ points }: KeyContext): string {
+function pointsText({ points }: GroupStats): string {
   if (!points) return '';
   const { earned, worth } = points;
   return `  ${String(earned).padStart(3)} of ${String(worth).padStart(2)} points`;
 }
 
-/** What a group is waiting for, in so many columns; null when it is not waiting. */
-function waitingText({ step }: KeyContext, columns: number): string | null {
+/**
+ * Formats the step that a group is waiting for to fit `columns`. Returns null if it isn't waiting.
+ */
+function waitingText({ step }: GroupStats, columns: number): string | null {
   if (step === null) return null;
   const text = [`${step} not implemented`, `${step} to do`, step].find(
     (each) => each.length + 2 <= columns,
@@ -126,6 +143,6 @@ function waitingText({ step }: KeyContext, columns: number): string | null {
   return `  ${text ?? step}`.padEnd(columns);
 }
 
-function rulesNote({ rules }: KeyContext): string {
+function rulesNote({ rules }: GroupStats): string {
   return rules === null ? '' : ` ${rules}`;
 }

@@ -12,56 +12,67 @@ import {
   groupFoldId,
   valuesFoldId,
 } from './fold-page.ts';
-import { type GroupNote, groupNotes, notesBesideFailure } from './group-notes.ts';
-import type { VerdictSetting } from './verdict-setting.ts';
+import { compactGroupSummaries, type GroupSummary, groupSummaries } from './group-notes.ts';
+import type { VerdictOptions } from './verdict-setting.ts';
 
-/** A line for each group; below it, once it is unfolded, its tests that did not pass. `room` says how many rows of this are seen. */
-export function groupParts(
+/**
+ * Returns an entry for each group, followed by its non-passing tests if it's expanded.
+ * `visibleRows` is how much of this fits on the first screen.
+ */
+export function groupEntries(
   record: ResultRecord,
   folds: FoldState,
-  setting: VerdictSetting,
-  room: number,
+  options: VerdictOptions,
+  visibleRows: number,
 ): Fold[] {
   if (record.tests.length === 0) return [];
-  const parts: Fold[] = [];
+  const entries: Fold[] = [];
   const first = firstFailure(record);
-  // The screen scrolls to any other failure when it is unfolded.
-  const roomFor = (test: TestResult) => (test === first ? room - countRows(parts) : setting.height);
-  for (const note of first ? notesBesideFailure(record, setting) : groupNotes(record, setting)) {
-    const tests = record.tests.filter((test) => test.group === note.group);
-    const open = note.standing !== 'passed' && folds.expanded.includes(groupFoldId(note.group));
-    parts.push(groupHead(note, open));
-    if (!open) continue;
+  // Any other failure can use the full height, because the pane scrolls to it when it's expanded.
+  const rowsFor = (test: TestResult) =>
+    test === first ? visibleRows - countRows(entries) : options.height;
+  for (const summary of first
+    ? compactGroupSummaries(record, options)
+    : groupSummaries(record, options)) {
+    const tests = record.tests.filter((test) => test.group === summary.group);
+    const isExpanded =
+      summary.status !== 'passed' && folds.expanded.includes(groupFoldId(summary.group));
+    entries.push(groupHeader(summary, isExpanded));
+    if (!isExpanded) continue;
     for (const test of tests.filter(isFailure))
-      parts.push(...foldsOf(test, folds, setting, roomFor(test)));
-    parts.push(...quietParts(idleTexts(tests), setting));
+      entries.push(...failureEntries(test, folds, options, rowsFor(test)));
+    entries.push(...mutedEntries(pendingTexts(tests), options));
   }
-  return parts;
+  return entries;
 }
 
-function groupHead(note: GroupNote, open: boolean): Fold {
-  if (note.standing === 'passed') return { id: null, lines: [[span('  '), ...groupLine(note)]] };
-  return { id: groupFoldId(note.group), lines: [[foldMarker(open), ...groupLine(note)]] };
+function groupHeader(summary: GroupSummary, isExpanded: boolean): Fold {
+  if (summary.status === 'passed')
+    return { id: null, lines: [[span('  '), ...groupLine(summary)]] };
+  return {
+    id: groupFoldId(summary.group),
+    lines: [[foldMarker(isExpanded), ...groupLine(summary)]],
+  };
 }
 
-const signs = {
+const statusMarkers = {
   passed: span('✓ ', 'pass'),
   wrong: span('✗ ', 'fail'),
   waiting: span('○ ', 'muted'),
 } as const;
 
-function groupLine({ standing, title, text }: GroupNote): Line {
-  const look = standing === 'waiting' ? 'muted' : 'strong';
-  return [signs[standing], span(title, look), span(text, 'muted')];
+function groupLine({ status, title, text }: GroupSummary): Line {
+  const style = status === 'waiting' ? 'muted' : 'strong';
+  return [statusMarkers[status], span(title, style), span(text, 'muted')];
 }
 
-/** Who waits for which step, and how many were not run. */
-function idleTexts(tests: readonly TestResult[]): string[] {
-  const idle = tests.filter((test) => test.status === 'not-run').length;
-  return [...waitingTexts(tests), ...(idle > 0 ? [messages.notRun(idle)] : [])];
+/** Describes the tests that are waiting for a step or weren't run. */
+function pendingTexts(tests: readonly TestResult[]): string[] {
+  const notRunCount = tests.filter((test) => test.status === 'not-run').length;
+  return [...waitingTexts(tests), ...(notRunCount > 0 ? [messages.notRun(notRunCount)] : [])];
 }
 
-/** `2 tests wait for step 4: deleteRange`, one line a step. */
+/** Returns one line per step, such as `2 tests waiting for step 4: deleteRange`. */
 function waitingTexts(tests: readonly TestResult[]): string[] {
   const steps = tests.flatMap((test) => getAwaitedStep(test) ?? []);
   return [...new Set(steps)].map((step) =>
@@ -69,34 +80,34 @@ function waitingTexts(tests: readonly TestResult[]): string[] {
   );
 }
 
-function quietParts(texts: readonly string[], { width }: VerdictSetting): Fold[] {
+function mutedEntries(texts: readonly string[], { width }: VerdictOptions): Fold[] {
   return texts.map((text) => ({
     id: null,
     lines: indentLines(wrapLine([span(text, 'muted')], width - 4), '    '),
   }));
 }
 
-/** A failure, and below it both values as a whole where they say more. */
-function foldsOf(
+/** Returns a failure's entry, plus one for its full values if they add anything. */
+function failureEntries(
   test: TestResult,
   folds: FoldState,
-  setting: VerdictSetting,
-  room: number,
+  options: VerdictOptions,
+  visibleRows: number,
 ): Fold[] {
-  const open = folds.expanded.includes(test.id);
-  const parts = splitFailure(test, setting.rules);
-  const sign = span(test.status === 'timed-out' ? '◷ ' : '✗ ', 'fail');
-  const name = wrapLine([span(parts.name)], setting.width - 6);
-  const head = indentLines(name, [span('  '), foldMarker(open), sign]);
-  if (!open) return [{ id: test.id, lines: head }];
-  const lines = [...head, ...failureLines(test, parts, setting, room - head.length)];
-  const values = fullValueLines(test, setting);
+  const isExpanded = folds.expanded.includes(test.id);
+  const sections = splitFailure(test, options.rules);
+  const marker = span(test.status === 'timed-out' ? '◷ ' : '✗ ', 'fail');
+  const name = wrapLine([span(sections.name)], options.width - 6);
+  const head = indentLines(name, [span('  '), foldMarker(isExpanded), marker]);
+  if (!isExpanded) return [{ id: test.id, lines: head }];
+  const lines = [...head, ...failureLines(test, sections, options, visibleRows - head.length)];
+  const values = fullValueLines(test, options);
   if (values.length === 0) return [{ id: test.id, lines: [...lines, []] }];
-  return [{ id: test.id, lines }, valuesPart(valuesFoldId(test.id), values, folds)];
+  return [{ id: test.id, lines }, fullValuesEntry(valuesFoldId(test.id), values, folds)];
 }
 
-function valuesPart(id: string, values: readonly Line[], { expanded }: FoldState): Fold {
-  const open = expanded.includes(id);
-  const head = [span('    '), foldMarker(open), span(messages.bothValues, 'muted')];
-  return { id, lines: [head, ...(open ? values : []), []] };
+function fullValuesEntry(id: string, values: readonly Line[], { expanded }: FoldState): Fold {
+  const isExpanded = expanded.includes(id);
+  const head = [span('    '), foldMarker(isExpanded), span(messages.bothValues, 'muted')];
+  return { id, lines: [head, ...(isExpanded ? values : []), []] };
 }

@@ -11,10 +11,10 @@ import {
   wrapLine,
 } from '../../../../../text/index.ts';
 
-/** Columns of the labels beside a remark's texts. */
+/** The width of the label column in a failure. */
 export const labelWidth = 10;
 
-/** A label in its own column, the text beside it. */
+/** Renders a label in its own column, with the text next to it. */
 export function labelLines(label: string, lines: readonly Line[], as?: Meaning): Line[] {
   const text = lines.map((row) =>
     as ? row.map((part): Span => ({ ...part, as: [as, ...(part.as ?? [])] })) : row,
@@ -22,25 +22,28 @@ export function labelLines(label: string, lines: readonly Line[], as?: Meaning):
   return indentLines(text, line(label.padEnd(labelWidth), 'muted'));
 }
 
-/** A text of the record, wrapped; an empty one has no rows. */
+/** Wraps prose from a result record. An empty string produces no rows. */
 export function wrapRecordText(text: string, width: number): Line[] {
   return text ? wrapLine([span(replaceTabs(text.trimEnd()))], width) : [];
 }
 
-/** A value or a call of the record, broken between its fields. */
+/** Wraps a value or call from a result record, breaking between fields. */
 export function wrapValueText(text: string, width: number): Line[] {
   const lines = replaceTabs(text.trimEnd()).split('\n');
   return lines.flatMap((each) => wrapValue(line(each), width));
 }
 
-/** The same for one line that has looks. A field that is wider than a row is wrapped as prose. */
+/**
+ * Wraps one styled line of a value between its fields. A field that is wider than a row is wrapped
+ * like prose.
+ */
 export function wrapValue(spans: Line, width: number): Line[] {
   return wrapValueLine(plainText(spans), width).flatMap(({ from, to, indent }) =>
     indentLines(wrapLine(sliceLine(spans, from, to), width - indent), ' '.repeat(indent)),
   );
 }
 
-/** The characters `from` to `to` of a line, with their looks. */
+/** Slices a line by character offsets, keeping its styles. */
 export function sliceLine(spans: Line, from: number, to: number): Line {
   let end = 0;
   return spans.flatMap((part) => {
@@ -51,13 +54,16 @@ export function sliceLine(spans: Line, from: number, to: number): Line {
   });
 }
 
-/** The first rows of a text, with an ellipsis where it goes on. */
-export function cutRows(rows: readonly Line[], most: number, width: number): Line[] {
-  if (rows.length <= most) return [...rows];
-  return [...rows.slice(0, most - 1), cutAtWord([...rows[most - 1]!, span(' …', 'muted')], width)];
+/** Keeps at most `maxRows` rows, ending with an ellipsis if any were dropped. */
+export function truncateRows(rows: readonly Line[], maxRows: number, width: number): Line[] {
+  if (rows.length <= maxRows) return [...rows];
+  return [
+    ...rows.slice(0, maxRows - 1),
+    cutAtWord([...rows[maxRows - 1]!, span(' …', 'muted')], width),
+  ];
 }
 
-/** Tabs and returns take no columns that can be counted. */
+/** Expands tabs and removes carriage returns, which have no fixed width. */
 export function replaceTabs(text: string): string {
   return text.replaceAll('\t', '  ').replaceAll('\r', '');
 }

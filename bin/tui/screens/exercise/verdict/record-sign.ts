@@ -2,8 +2,11 @@ import { type EvaluatedStep, getCurrentStep, getTestsState } from '../../../../.
 import type { Meaning } from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
 
-/** The sign of a record, which its color only repeats. While steps work and none broke, the exercise is partly done. */
-export function signOfRecord(
+/**
+ * Returns a verdict's symbol and style. The symbol is enough without color. An exercise counts as
+ * partly done while some steps pass and none has regressed.
+ */
+export function verdictSymbol(
   { status, tests }: ResultRecord,
   steps: readonly EvaluatedStep[] = [],
 ): readonly [string, Meaning] {

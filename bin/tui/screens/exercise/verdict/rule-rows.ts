@@ -1,17 +1,20 @@
 import { type FailureParts, formatRuleNumbers, type Rule } from '../../../../../grader/index.ts';
 import { type Line, line, markCode, wrapLine } from '../../../../../text/index.ts';
 import { messages } from '../wording.ts';
-import { cutRows, labelLines } from './label-lines.ts';
+import { labelLines, truncateRows } from './label-lines.ts';
 
-/** The rules of a failure in `most` rows: the nearest ones whole, the others by their numbers. Only the first one is ever cut. */
+/**
+ * Renders a failure's rules in at most `maxRows` rows. The most relevant ones are quoted in full
+ * and the rest are listed by number. Only the first is ever truncated.
+ */
 export function ruleRows(
   { rules, mostRelevant }: Pick<FailureParts, 'rules' | 'mostRelevant'>,
   width: number,
-  most: number,
+  maxRows: number,
 ): Line[] {
   const wrap = ({ text, translation }: Rule) => wrapLine(markCode(translation ?? text), width);
   const quote = (rule: Rule) => labelLines(formatRuleNumbers([rule]), wrap(rule));
-  const nameOthers = (quoted: readonly Rule[]) => {
+  const listOthers = (quoted: readonly Rule[]) => {
     const others = rules.filter((rule) => !quoted.includes(rule));
     if (others.length === 0) return [];
     return labelLines(
@@ -21,12 +24,12 @@ export function ruleRows(
   };
   for (let count = mostRelevant.length; count > 0; count--) {
     const quoted = rules.filter((rule) => mostRelevant.slice(0, count).includes(rule));
-    const rows = [...quoted.flatMap(quote), ...nameOthers(quoted)];
-    if (rows.length <= most) return rows;
+    const rows = [...quoted.flatMap(quote), ...listOthers(quoted)];
+    if (rows.length <= maxRows) return rows;
   }
   const [first] = mostRelevant;
-  const others = nameOthers(mostRelevant.slice(0, 1));
-  if (!first || most <= others.length) return nameOthers([]);
-  const cut = cutRows(wrap(first), most - others.length, width);
-  return [...labelLines(formatRuleNumbers([first]), cut), ...others];
+  const others = listOthers(mostRelevant.slice(0, 1));
+  if (!first || maxRows <= others.length) return listOthers([]);
+  const truncated = truncateRows(wrap(first), maxRows - others.length, width);
+  return [...labelLines(formatRuleNumbers([first]), truncated), ...others];
 }

@@ -8,72 +8,87 @@ import type { Difference, TestResult } from '../../../ports.ts';
 import { messages } from '../wording.ts';
 import { compareLines, compareSpans } from './difference.ts';
 import {
-  cutRows,
   labelLines,
   replaceTabs,
   sliceLine,
+  truncateRows,
   wrapValue,
   wrapValueText,
 } from './label-lines.ts';
 
-/** Places that a remark tells at most. */
-const mostPlaces = 3;
+/** The maximum number of differences that a failure shows. */
+const maxDifferences = 3;
 
-/** A row for each value. */
-export const leastValueRows = 2;
+/** One row for the expected value and one for the received value. */
+export const minValueRows = 2;
 
-/** Gives values in about `most` rows, with `mostTold` places at most. They are compared and wrapped once, however often this is asked. */
-type Fit = (most: number, mostTold?: number) => Line[];
+/**
+ * Renders the values in about `maxRows` rows, with at most `maxShown` differences. The values are
+ * only diffed and wrapped once, however often this is called.
+ */
+type ValueRenderer = (maxRows: number, maxShown?: number) => Line[];
 
-/** Where what came is not what was expected; both as a whole where that says it best. */
-export function fitValues(test: TestResult, width: number): Fit {
+/**
+ * Prepares to render where the received value differs from the expected one, or both values in full
+ * if no differences are listed.
+ */
+export function createValueRenderer(test: TestResult, width: number): ValueRenderer {
   const differences = mergeDifferences((test.differences ?? []).map(withReadablePath));
-  if (differences.length === 0) return fitWhole(test, width);
-  const places = differences.slice(0, mostPlaces).map((each) => fitPlace(each, width));
-  return (most, mostTold = mostPlaces) => {
-    const tell = (count: number) =>
-      places
+  if (differences.length === 0) return createFullValueRenderer(test, width);
+  const renderers = differences
+    .slice(0, maxDifferences)
+    .map((each) => createDifferenceRenderer(each, width));
+  return (maxRows, maxShown = maxDifferences) => {
+    const render = (count: number) =>
+      renderers
         .slice(0, count)
-        .flatMap((place, i) => place(most, i === count - 1 ? differences.length - count : 0));
-    let count = Math.min(places.length, mostTold);
-    while (count > 1 && tell(count).length > most) count--;
-    return tell(count);
+        .flatMap((renderDifference, i) =>
+          renderDifference(maxRows, i === count - 1 ? differences.length - count : 0),
+        );
+    let count = Math.min(renderers.length, maxShown);
+    while (count > 1 && render(count).length > maxRows) count--;
+    return render(count);
   };
 }
 
-/** One place, and how many `more` there are that are not told. */
-function fitPlace({ at, expected, received }: Difference, width: number) {
+/**
+ * Prepares to render one difference. `more` is the number of further differences that aren't shown.
+ */
+function createDifferenceRenderer({ at, expected, received }: Difference, width: number) {
   const rows = wrapBoth(expected ?? messages.mustBeMissing, received ?? messages.isMissing, width, {
-    marks: expected !== null && received !== null,
+    highlight: expected !== null && received !== null,
   });
-  return (most: number, more: number): Line[] => {
-    const place = [
+  return (maxRows: number, more: number): Line[] => {
+    const path = [
       span(at, 'strong'),
       span(more > 0 ? messages.moreDifferences(more) : '', 'muted'),
     ];
     return [
-      ...labelLines('differs', at || more > 0 ? wrapLine(place, width) : []),
-      ...pairRows(rows, width, most),
+      ...labelLines('differs', at || more > 0 ? wrapLine(path, width) : []),
+      ...pairRows(rows, width, maxRows),
     ];
   };
 }
 
-/** Both values as a whole, if they can say more than the failure: where it tells places, or has to cut them. */
-export function moreValueRows(test: TestResult, width: number): Line[] {
+/** Renders both values in full, unless the failure already shows them completely. */
+export function fullValueRows(test: TestResult, width: number): Line[] {
   const [first] = test.differences ?? [];
-  const isPart = first && (first.expected !== test.expected || first.received !== test.received);
-  const rows = fitWhole(test, width)(Infinity);
-  return isPart || rows.length > leastValueRows ? rows : [];
+  const isPartial = first && (first.expected !== test.expected || first.received !== test.received);
+  const rows = createFullValueRenderer(test, width)(Infinity);
+  return isPartial || rows.length > minValueRows ? rows : [];
 }
 
-/** What was expected and what came. Where both are there, what differs between them is marked. */
-function fitWhole(test: TestResult, width: number): Fit {
+/**
+ * Prepares to render the expected and received values, highlighting the differences if both exist.
+ */
+function createFullValueRenderer(test: TestResult, width: number): ValueRenderer {
   const { expected } = test;
   const received = isReceivedInMessage(test) ? null : test.received;
-  const rows = wrapBoth(expected, received, width, { marks: true });
-  const hasLines = expected?.includes('\n') && received?.includes('\n');
-  const compared = hasLines ? compareRows(expected!, received!, width) : null;
-  return (most) => (compared && compared.length <= most ? compared : pairRows(rows, width, most));
+  const rows = wrapBoth(expected, received, width, { highlight: true });
+  const isMultiline = expected?.includes('\n') && received?.includes('\n');
+  const compared = isMultiline ? diffRows(expected!, received!, width) : null;
+  return (maxRows) =>
+    compared && compared.length <= maxRows ? compared : pairRows(rows, width, maxRows);
 }
 
 type Pair = readonly [expected: readonly Line[], received: readonly Line[]];
@@ -82,46 +97,61 @@ function wrapBoth(
   expected: string | null,
   received: string | null,
   width: number,
-  { marks }: { marks: boolean },
+  { highlight }: { highlight: boolean },
 ): Pair {
   const wrap = (value: string | null) => (value === null ? [] : wrapValueText(value, width));
-  if (!marks || expected === null || received === null || `${expected}${received}`.includes('\n'))
+  if (
+    !highlight ||
+    expected === null ||
+    received === null ||
+    `${expected}${received}`.includes('\n')
+  )
     return [wrap(expected), wrap(received)];
-  const [wanted, came] = compareSpans(replaceTabs(expected), replaceTabs(received));
-  return [wrapValue(wanted, width), wrapValue(came, width)];
+  const [expectedLine, receivedLine] = compareSpans(replaceTabs(expected), replaceTabs(received));
+  return [wrapValue(expectedLine, width), wrapValue(receivedLine, width)];
 }
 
-/** Both values share `most` rows. If those are too few, the values begin where they first differ. */
-function pairRows([expected, received]: Pair, width: number, most: number): Line[] {
-  const isCut = expected.length + received.length > most;
-  const from = isCut ? countEqualRows(expected, received) : 0;
-  const cut = (own: readonly Line[], other: readonly Line[]) => {
-    const share = Math.max(Math.floor(most / 2), most - Math.max(0, other.length - from));
-    return markCuts(own, from, share, width);
+/**
+ * Splits `maxRows` between the two values. If they don't fit, both start at their first difference.
+ */
+function pairRows([expected, received]: Pair, width: number, maxRows: number): Line[] {
+  const isTruncated = expected.length + received.length > maxRows;
+  const from = isTruncated ? countEqualRows(expected, received) : 0;
+  const truncate = (rows: readonly Line[], other: readonly Line[]) => {
+    const share = Math.max(Math.floor(maxRows / 2), maxRows - Math.max(0, other.length - from));
+    return sliceWithEllipsis(rows, from, share, width);
   };
   return [
-    ...labelLines('expected', cut(expected, received)),
-    ...labelLines('received', cut(received, expected), 'fail'),
+    ...labelLines('expected', truncate(expected, received)),
+    ...labelLines('received', truncate(received, expected), 'fail'),
   ];
 }
 
-/** The last row of each value is never counted, so that something is left of both. */
-function countEqualRows(one: readonly Line[], other: readonly Line[]): number {
-  const last = Math.min(one.length, other.length) - 1;
-  const differs = (row: Line, i: number) => i >= last || plainText(row) !== plainText(other[i]!);
-  return Math.max(0, one.findIndex(differs));
+/**
+ * Counts the identical leading rows. The last row never counts, so that something remains of each
+ * value.
+ */
+function countEqualRows(a: readonly Line[], b: readonly Line[]): number {
+  const last = Math.min(a.length, b.length) - 1;
+  const differs = (row: Line, i: number) => i >= last || plainText(row) !== plainText(b[i]!);
+  return Math.max(0, a.findIndex(differs));
 }
 
-function markCuts(rows: readonly Line[], from: number, count: number, width: number): Line[] {
-  const kept = cutRows(rows.slice(from), count, width);
+function sliceWithEllipsis(
+  rows: readonly Line[],
+  from: number,
+  count: number,
+  width: number,
+): Line[] {
+  const kept = truncateRows(rows.slice(from), count, width);
   if (from === 0) return kept;
-  // A row that goes on is indented, so the ellipsis takes the place of two blanks.
+  // Continuation rows are indented, so the ellipsis can replace two spaces.
   const indent = /^ {0,2}/.exec(plainText(kept[0]!))![0].length;
   return kept.with(0, [span('… ', 'muted'), ...sliceLine(kept[0]!, indent, Infinity)]);
 }
 
-/** Both values over each other: the label tells whose line it is. */
-function compareRows(expected: string, received: string, width: number): Line[] {
+/** Renders a line diff, labeling each changed line as expected or received. */
+function diffRows(expected: string, received: string, width: number): Line[] {
   return compareLines(replaceTabs(expected), replaceTabs(received)).flatMap(({ side, text }) => {
     if (side === 'left-out') return labelLines('', [[span(text, 'muted')]]);
     const lines = wrapValueText(text, width);

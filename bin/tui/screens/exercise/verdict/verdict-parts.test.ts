@@ -4,8 +4,8 @@ import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { initialFolds } from '../exercise-state.ts';
-import { typeNoteRows } from './type-note.ts';
-import { verdictParts } from './verdict-parts.ts';
+import { typeErrorNoteRows } from './type-note.ts';
+import { verdictEntries } from './verdict-parts.ts';
 
 const points = { Put: 20, Get: 30, Delete: 40, Watch: 10 };
 const passing = (group: string): TestResult => ({
@@ -44,9 +44,13 @@ const record: ResultRecord = { ...passedRecord, status: 'failed', points: 50, gr
 
 const rules = parseRules('**Delete**\n\n1. `delete` counts the keys.\n2. It keeps the past.');
 
-function screen(height: number, changes: Partial<TestResult> = {}, worked: string[] = []) {
+function renderFirstScreen(
+  height: number,
+  changes: Partial<TestResult> = {},
+  passedBefore: string[] = [],
+) {
   const changed = { ...record, tests: tests.with(2, { ...tests[2]!, ...changes }) };
-  const parts = verdictParts(changed, initialFolds(changed), {
+  const entries = verdictEntries(changed, initialFolds(changed), {
     width: 74,
     height,
     showing: 'scene',
@@ -54,16 +58,16 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
     points,
     rules,
     hasLesson: false,
-    hinted: new Set(),
-    steps: evaluateSteps(getExerciseSteps({ points }), tests, worked),
+    groupsWithHints: new Set(),
+    steps: evaluateSteps(getExerciseSteps({ points }), tests, passedBefore),
     preview: null,
     pathOf: (file) => file,
   });
-  return parts.flatMap(({ lines }) => lines.map(plainText)).slice(0, height - typeNoteRows);
+  return entries.flatMap(({ lines }) => lines.map(plainText)).slice(0, height - typeErrorNoteRows);
 }
 
-it('a failure tells its step, its rule, the remark, what differs, and then the last calls', () => {
-  expect(screen(12, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
+it("shows a failure's step, rule, note, values and last calls, in that order", () => {
+  expect(renderFirstScreen(12, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
     '  ✓ Steps 1 and 2 pass (press w to watch it run)',
     '▾ ✗ Step 3 of 4: Delete',
     '  ▾ ✗ counts',
@@ -77,9 +81,9 @@ it('a failure tells its step, its rule, the remark, what differs, and then the l
   ]);
 });
 
-it('a recognised cause stands in the place of the rule', () => {
+it('shows a recognized cause instead of the rule', () => {
   const message = 'Your file remembers something from an earlier call.\nRule 1.';
-  const rows = screen(18, { name: 'counts (rule 1)', message });
+  const rows = renderFirstScreen(18, { name: 'counts (rule 1)', message });
   expect(rows[3]).toBe('    Your file remembers something from an earlier call.');
   expect(rows.join('\n')).not.toMatch(/rule/i);
 });
@@ -87,16 +91,18 @@ it('a recognised cause stands in the place of the rule', () => {
 const many = (word: string) => Array.from({ length: 40 }, (_, i) => `"${word} number ${i}"`);
 
 it.each<[string, Partial<TestResult>]>([
-  ['a long remark', { message: many('Pod').join(', ') }],
+  ['a long note', { message: many('Pod').join(', ') }],
   ['random input', { message: `Found with random input.\n${many('step').join('\n')}` }],
   ['long values', { expected: `[${many('a').join(', ')}]`, received: `[${many('b').join(', ')}]` }],
-  ['values of many lines', { expected: many('a').join('\n'), received: many('b').join('\n') }],
-])('%s leave both values and the failing call on the first screen', (_, changes) => {
+  ['multi-line values', { expected: many('a').join('\n'), received: many('b').join('\n') }],
+])('keeps both values and the failing call on the first screen with %s', (_, changes) => {
   for (const height of [14, 18])
-    expect(screen(height, changes).join('\n')).toMatch(/expected.*received.*store\.delete/s);
+    expect(renderFirstScreen(height, changes).join('\n')).toMatch(
+      /expected.*received.*store\.delete/s,
+    );
 });
 
-it('further differences give way to the input of the call', () => {
+it("drops extra differences to make space for the call's input", () => {
   const differences = ['allowed', 'direction', 'isolatedBy'].map((at, i) => ({
     at,
     expected: `${i}`,
@@ -104,19 +110,19 @@ it('further differences give way to the input of the call', () => {
   }));
   const input = Array.from({ length: 7 }, (_, i) => `  policy${i}: {}`);
   const changes = { differences, did: [['decide(policies)', ...input].join('\n')] };
-  expect(screen(18, changes).join('\n')).toMatch(/allowed, and 2 more.*policy6/s);
-  expect(screen(40, changes).join('\n')).toMatch(/isolatedBy.*policy6/s);
+  expect(renderFirstScreen(18, changes).join('\n')).toMatch(/allowed, and 2 more.*policy6/s);
+  expect(renderFirstScreen(40, changes).join('\n')).toMatch(/isolatedBy.*policy6/s);
 });
 
-it('long values that are cut begin where they differ', () => {
+it('starts truncated values at their first difference', () => {
   const list = (last: string) => `[${[...many('a'), last].join(', ')}]`;
-  const text = screen(18, { expected: list('"x"'), received: list('"y"') }).join('\n');
+  const text = renderFirstScreen(18, { expected: list('"x"'), received: list('"y"') }).join('\n');
   expect(text).toMatch(/expected {2}… .*"x".*received {2}… .*"y"/s);
 });
 
-it('a step that broke says so, also if it is a later one', () => {
-  expect(screen(12, {}, ['Delete'])[1]).toBe('▾ ✗ Step 3 of 4: Delete (passed before)');
-  expect(screen(12, {}, ['Watch'])[0]).toBe(
+it('reports a step that regressed, even a later one', () => {
+  expect(renderFirstScreen(12, {}, ['Delete'])[1]).toBe('▾ ✗ Step 3 of 4: Delete (passed before)');
+  expect(renderFirstScreen(12, {}, ['Watch'])[0]).toBe(
     '✗ Step 4 used to pass but now fails too. Fix step 3 first.',
   );
 });

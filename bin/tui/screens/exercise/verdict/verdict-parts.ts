@@ -31,73 +31,79 @@ import {
   typeErrorsId,
 } from './fold-page.ts';
 import { offersScene } from './group-notes.ts';
-import { groupParts } from './group-parts.ts';
+import { groupEntries } from './group-parts.ts';
 import { wrapRecordText } from './label-lines.ts';
-import { signOfRecord } from './record-sign.ts';
-import { typeNoteRows } from './type-note.ts';
-import type { VerdictSetting } from './verdict-setting.ts';
+import { verdictSymbol } from './record-sign.ts';
+import { typeErrorNoteRows } from './type-note.ts';
+import type { VerdictOptions } from './verdict-setting.ts';
 
-/** The whole verdict, part by part, top down. Type errors come late, so they are last. */
-export function verdictParts(
+/**
+ * Builds all of a verdict's entries, from top to bottom. Type errors go last because they arrive
+ * late.
+ */
+export function verdictEntries(
   record: ResultRecord,
   folds: FoldState,
-  setting: VerdictSetting,
+  options: VerdictOptions,
 ): Fold[] {
-  const { preview, width, height } = setting;
+  const { preview, width, height } = options;
   const fails = firstFailure(record) !== undefined;
   const above = [
     ...(preview ? [{ id: null, lines: warmUpLines(preview, width, fails) }] : []),
-    { id: null, lines: headLines(record, setting) },
-    ...(fails ? [] : [air]),
-    ...problemPart(record, setting),
+    { id: null, lines: headerLines(record, options) },
+    ...(fails ? [] : [blankEntry]),
+    ...problemEntries(record, options),
   ];
   return [
     ...above,
-    ...groupParts(record, folds, setting, height - typeNoteRows - countRows(above)),
-    ...addAirAbove([
-      ...outputPart(record, folds, setting),
-      ...typeErrorPart(record, folds, setting),
+    ...groupEntries(record, folds, options, height - typeErrorNoteRows - countRows(above)),
+    ...withBlankAbove([
+      ...outputEntries(record, folds, options),
+      ...typeErrorEntries(record, folds, options),
     ]),
   ];
 }
 
-const air: Fold = { id: null, lines: [[]] };
+const blankEntry: Fold = { id: null, lines: [[]] };
 
-function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
-  const { width, showing, isTyping } = setting;
+function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
+  const { width, showing, isTyping } = options;
   const passed = record.status === 'passed';
-  const next = getTestsState(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
+  const next = getTestsState(record.tests) === 'waiting' ? nextText(record, options.steps) : null;
   const texts = [
     ...(passed ? [span(sceneWords.passes[showing].works)] : []),
-    ...(passed && setting.milestone ? [span(setting.milestone, 'pass', 'strong')] : []),
+    ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
     ...(next ? [span(messages.keyPrompt(next, isTyping))] : []),
-    ...(next && invitesEarly(record, setting)
+    ...(next && suggestsWatchingEarly(record, options)
       ? [span(messages.keyPrompt(sceneWords.early, isTyping), 'accent')]
       : []),
   ];
   return [
-    ...titleLines(record, setting.steps).flatMap((title) => wrapLine(title, width)),
+    ...titleLines(record, options.steps).flatMap((title) => wrapLine(title, width)),
     ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
-    ...(passed ? afterPassLines(setting) : []),
+    ...(passed ? afterPassLines(options) : []),
   ];
 }
 
-/** A step has just begun to work. */
-function invitesEarly(record: ResultRecord, setting: VerdictSetting): boolean {
-  const front = getFocusedStep({ record, steps: setting.steps });
-  return offersScene(setting) && (front?.number ?? 0) > 1;
+/**
+ * Returns whether to suggest watching the scene early, which it does once a step has started
+ * passing.
+ */
+function suggestsWatchingEarly(record: ResultRecord, options: VerdictOptions): boolean {
+  const step = getFocusedStep({ record, steps: options.steps });
+  return offersScene(options) && (step?.number ?? 0) > 1;
 }
 
-function afterPassLines(setting: VerdictSetting): Line[] {
-  const { width, showing, spoken, preview, noShell, isTyping } = setting;
+function afterPassLines(options: VerdictOptions): Line[] {
+  const { width, showing, spoken, preview, noShell, isTyping } = options;
   const title = messages.keyPrompt(sceneWords.invitation, isTyping);
   const invitation = invitationLines(title, showing, width, spoken, noShell);
   const keys = line(messages.keyPrompt(messages.afterPass, isTyping), 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
   const offer = clickable(line(messages.keyPrompt(messages.guidePrompt, isTyping)), { key: 'o' });
-  const guide = setting.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
-  // Below a picture, there is no room for air.
+  const guide = options.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
+  // There is no space for a blank line below a preview.
   return [
     ...(preview || invitation.length === 0 ? [] : [[]]),
     ...invitation,
@@ -107,44 +113,51 @@ function afterPassLines(setting: VerdictSetting): Line[] {
 }
 
 function nextText({ tests }: ResultRecord, steps: readonly EvaluatedStep[]): string | null {
-  const front = getCurrentStep(steps);
-  if (front) return messages.nextStep(front);
+  const step = getCurrentStep(steps);
+  if (step) return messages.nextStep(step);
   const next = findNextStep(tests);
   return next && messages.implementNext(next);
 }
 
-/** What has just begun to work, or what broke further on. A failure in the step at hand needs no title: the row of its step is one. */
+/**
+ * Renders the title: the step that just started passing, or a later one that regressed. A failure
+ * in the focused step needs no title, because the step's own row serves as one.
+ */
 function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line[] {
-  const whole = (): Line => {
-    const [sign, look] = signOfRecord(record);
-    return [span(`${sign} `, look), span(verdictHeadline(record), look, 'strong')];
+  const overallTitle = (): Line => {
+    const [symbol, style] = verdictSymbol(record);
+    return [span(`${symbol} `, style), span(verdictHeadline(record), style, 'strong')];
   };
-  const front = getFocusedStep({ record, steps });
-  if (!front || record.status !== 'failed') return [whole()];
-  if (front.state === 'broken') return [];
-  const later = steps.find(({ state }) => state === 'broken');
-  if (later) return [line(`✗ ${messages.stepRegressed(later, front)}`, 'fail')];
+  const step = getFocusedStep({ record, steps });
+  if (!step || record.status !== 'failed') return [overallTitle()];
+  if (step.state === 'broken') return [];
+  const regressed = steps.find(({ state }) => state === 'broken');
+  if (regressed) return [line(`✗ ${messages.stepRegressed(regressed, step)}`, 'fail')];
   if (getTestsState(record.tests) !== 'waiting') return [];
-  const last = steps[front.number - 2];
-  return [last ? line(`✓ ${messages.stepPasses(last, steps.length)}`, 'pass', 'strong') : whole()];
+  const previousStep = steps[step.number - 2];
+  return [
+    previousStep
+      ? line(`✓ ${messages.stepPasses(previousStep, steps.length)}`, 'pass', 'strong')
+      : overallTitle(),
+  ];
 }
 
-function problemPart({ problem }: ResultRecord, setting: VerdictSetting): Fold[] {
+function problemEntries({ problem }: ResultRecord, options: VerdictOptions): Fold[] {
   if (!problem) return [];
   const { code } = problem;
   const quoted = code && problem.at ? addLineNumbers(code, problem.at.line).split('\n') : [];
-  const at = problem.at ? [[span('at  ', 'muted'), locationLink(problem.at, setting)]] : [];
+  const at = problem.at ? [[span('at  ', 'muted'), locationLink(problem.at, options)]] : [];
   const lines = [
-    ...wrapLine([span(problemAdvice(problem.kind), 'strong')], setting.width - 2),
-    ...wrapLine([span(problem.message)], setting.width - 2),
+    ...wrapLine([span(problemAdvice(problem.kind), 'strong')], options.width - 2),
+    ...wrapLine([span(problem.message)], options.width - 2),
     ...at,
-    ...quoted.flatMap((row) => wrapRecordText(row, setting.width - 2)),
-    ...(problem.output ? printedLines(problem.output, setting.width - 4) : []),
+    ...quoted.flatMap((row) => wrapRecordText(row, options.width - 2)),
+    ...(problem.output ? printedLines(problem.output, options.width - 4) : []),
   ];
   return [{ id: null, lines: [...indentLines(lines, '  '), []] }];
 }
 
-/** The last lines that the code printed before it ended: they are nearest to the mistake. */
+/** Renders the last lines that the code printed, since they're the closest to the error. */
 function printedLines(output: string, width: number): Line[] {
   const rows = output.trimEnd().split('\n').slice(-10);
   return [
@@ -156,34 +169,34 @@ function printedLines(output: string, width: number): Line[] {
   ];
 }
 
-function typeErrorPart(
+function typeErrorEntries(
   { typeErrors }: ResultRecord,
   folds: FoldState,
-  setting: VerdictSetting,
+  options: VerdictOptions,
 ): Fold[] {
   if (!typeErrors?.length) return [];
-  const open = folds.expanded.includes(typeErrorsId);
-  const head = [foldMarker(open), span(messages.typeErrors(typeErrors.length))];
+  const isExpanded = folds.expanded.includes(typeErrorsId);
+  const head = [foldMarker(isExpanded), span(messages.typeErrors(typeErrors.length))];
   const lines = typeErrors.flatMap(({ at, message }) => [
-    [span('    '), locationLink(at, setting)],
-    ...indentLines(wrapLine([span(message)], setting.width - 6), '      '),
+    [span('    '), locationLink(at, options)],
+    ...indentLines(wrapLine([span(message)], options.width - 6), '      '),
   ]);
-  return [{ id: typeErrorsId, lines: open ? [head, ...lines] : [head] }];
+  return [{ id: typeErrorsId, lines: isExpanded ? [head, ...lines] : [head] }];
 }
 
-function outputPart({ tests }: ResultRecord, folds: FoldState, setting: VerdictSetting): Fold[] {
-  const printing = tests.filter((test) => test.output);
-  if (printing.length === 0) return [];
-  const open = folds.expanded.includes(outputId);
-  const head = [foldMarker(open), span(messages.printed(printing.length))];
-  const lines = printing.flatMap((test) => [
-    ...indentLines(wrapLine([span(test.name, 'muted')], setting.width - 4), '    '),
-    ...indentLines(wrapRecordText(test.output, setting.width - 6), '      '),
+function outputEntries({ tests }: ResultRecord, folds: FoldState, options: VerdictOptions): Fold[] {
+  const testsWithOutput = tests.filter((test) => test.output);
+  if (testsWithOutput.length === 0) return [];
+  const isExpanded = folds.expanded.includes(outputId);
+  const head = [foldMarker(isExpanded), span(messages.printed(testsWithOutput.length))];
+  const lines = testsWithOutput.flatMap((test) => [
+    ...indentLines(wrapLine([span(test.name, 'muted')], options.width - 4), '    '),
+    ...indentLines(wrapRecordText(test.output, options.width - 6), '      '),
   ]);
-  return [{ id: outputId, lines: open ? [head, ...lines] : [head] }];
+  return [{ id: outputId, lines: isExpanded ? [head, ...lines] : [head] }];
 }
 
-/** What stands beside the verdict, with air above it. */
-function addAirAbove(parts: readonly Fold[]): Fold[] {
-  return parts.length > 0 ? [air, ...parts] : [];
+/** Puts a blank line above the entries, if there are any. */
+function withBlankAbove(entries: readonly Fold[]): Fold[] {
+  return entries.length > 0 ? [blankEntry, ...entries] : [];
 }

@@ -2,35 +2,35 @@ import type { EvaluatedStep, Rule } from '../../../../../grader/index.ts';
 import type { Showing } from '../../scene/watch-key.ts';
 import type { SimulationPreview } from '../exercise-state.ts';
 
-/** What the drawing of a verdict depends on beside the record. */
-export interface VerdictSetting {
+/** Everything that rendering a verdict depends on, apart from the result record. */
+export interface VerdictOptions {
   readonly width: number;
-  /** Rows that are seen at once. */
+  /** The number of visible rows. */
   readonly height: number;
-  /** How the file can be seen at work after a pass. */
+  /** How the learner can watch their code run after a pass. */
   readonly showing: Showing;
-  /** Set where there is no shell, and so no cluster. */
+  /** Set when there is no shell, and therefore no cluster. */
   readonly noShell?: string;
-  /** The editor beside the screens has the keyboard. */
+  /** Whether the embedded editor has keyboard focus. */
   readonly isTyping?: boolean;
-  /** Does a screen reader read? */
+  /** Whether a screen reader is in use. */
   readonly spoken: boolean;
-  /** Points of each group, in the suite's order. */
+  /** The points for each group, in suite order. */
   readonly points: Readonly<Record<string, number>>;
-  /** An assignment has points of its own, so groups show none. */
+  /** Hides the groups' points, because an assignment has its own. */
   readonly isAssigned?: boolean;
-  /** The rules of the brief. */
+  /** The brief's numbered rules. */
   readonly rules: readonly Rule[];
   readonly hasLesson: boolean;
   readonly hasGuide?: boolean;
   /** Announces the milestone that this exercise completes. */
   readonly milestone?: string | undefined;
-  /** Groups that have hints. */
-  readonly hinted: ReadonlySet<string>;
-  /** How each step stands; empty where no test ran. */
+  /** The groups that have hints. */
+  readonly groupsWithHints: ReadonlySet<string>;
+  /** The status of each step. Empty if no tests ran. */
   readonly steps: readonly EvaluatedStep[];
-  /** What the learner's file does, where the exercise shows that. */
+  /** The preview of the learner's code running, for exercises that have one. */
   readonly preview: SimulationPreview | null;
-  /** Absolute path of a file of the workspace. */
+  /** Resolves a workspace file to an absolute path. */
   readonly pathOf: (file: string) => string;
 }
