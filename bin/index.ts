@@ -27,7 +27,7 @@ export type {
   WorkspacePort,
 } from './tui/ports.ts';
 export { describeVerdict, findNextStep, getScreenReaderLines } from './tui/screen-queries.ts';
-export { type SearchResult, searchDocuments } from './tui/screens/find/find-in-texts.ts';
+export { type SearchResult, searchDocuments } from './tui/screens/find/search-documents.ts';
 export { lookUps, moreHeading } from './tui/screens/lesson/lesson-ends.ts';
 export {
   type AnswerKey,

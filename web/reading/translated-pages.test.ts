@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { searchDocuments } from '../../bin/tui/screens/find/find-in-texts.ts';
+import { searchDocuments } from '../../bin/tui/screens/find/search-documents.ts';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
 import { readCourseFiles } from '../course-files.ts';
 import { type Course, readCourse } from './course.ts';

@@ -13,8 +13,8 @@ import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts'
 import { overlayBlocks } from './overlay-blocks.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
-import { typeErrorNote } from './verdict/type-note.ts';
-import { verdictEntries } from './verdict/verdict-parts.ts';
+import { typeErrorNote } from './verdict/type-error-note.ts';
+import { verdictEntries } from './verdict/verdict-entries.ts';
 
 /** Lazily lays out the brief, the verdict and the overlay for the current terminal size. */
 export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {

@@ -41,7 +41,7 @@ import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts'
 import { toFileUrl } from './file-url.ts';
 import { getGroupHints } from './overlay-blocks.ts';
 import { countFailuresBelow, type FoldPage } from './verdict/fold-page.ts';
-import { verdictSymbol } from './verdict/record-sign.ts';
+import { verdictSymbol } from './verdict/verdict-symbol.ts';
 import { warmUpLines } from './warm-up-lines.ts';
 import { messages } from './wording.ts';
 

@@ -5,9 +5,9 @@ import type { MoveKeyContext, SearchKeyContext } from '../../input/key-context.t
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import type { Stride } from '../../text/page.ts';
-import { type SearchResult, searchDocuments, splitQuery } from './find-in-texts.ts';
 import { findLayout } from './find-layout.ts';
 import { type FindState, initialFindState, moveInResults } from './find-state.ts';
+import { type SearchResult, searchDocuments, splitQuery } from './search-documents.ts';
 
 /** The values that the find screen's key bindings depend on. */
 export interface FindKeyContext extends MoveKeyContext, SearchKeyContext {

@@ -1,8 +1,8 @@
 import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import { type FindKeyContext, findKeys, getResults } from './find-keys.ts';
-import { findView } from './find-picture.ts';
 import { type FindState, initialFindState } from './find-state.ts';
+import { findView } from './find-view.ts';
 
 /** Searches all lessons, exercises and glossary terms. */
 export const findScreen: Screen<FindState, FindKeyContext> = {

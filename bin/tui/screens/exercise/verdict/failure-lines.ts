@@ -20,7 +20,7 @@ import {
 } from './label-lines.ts';
 import { ruleRows } from './rule-rows.ts';
 import { createValueRenderer, fullValueRows, minValueRows } from './value-rows.ts';
-import type { VerdictOptions } from './verdict-setting.ts';
+import type { VerdictOptions } from './verdict-options.ts';
 
 const margin = '    ';
 

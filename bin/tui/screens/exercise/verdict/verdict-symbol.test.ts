@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { begunRecord, halfRecord, passedRecord } from '../../../fixture/records.ts';
-import { verdictSymbol } from './record-sign.ts';
+import { verdictSymbol } from './verdict-symbol.ts';
 
 it('gives each verdict status its own symbol', () => {
   const symbols = [begunRecord, halfRecord, passedRecord].map((record) => verdictSymbol(record)[0]);

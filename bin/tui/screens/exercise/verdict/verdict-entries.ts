@@ -30,12 +30,12 @@ import {
   outputId,
   typeErrorsId,
 } from './fold-page.ts';
-import { offersScene } from './group-notes.ts';
-import { groupEntries } from './group-parts.ts';
+import { groupEntries } from './group-entries.ts';
+import { offersScene } from './group-summaries.ts';
 import { wrapRecordText } from './label-lines.ts';
-import { verdictSymbol } from './record-sign.ts';
-import { typeErrorNoteRows } from './type-note.ts';
-import type { VerdictOptions } from './verdict-setting.ts';
+import { typeErrorNoteRows } from './type-error-note.ts';
+import type { VerdictOptions } from './verdict-options.ts';
+import { verdictSymbol } from './verdict-symbol.ts';
 
 /**
  * Builds all of a verdict's entries, from top to bottom. Type errors go last because they arrive

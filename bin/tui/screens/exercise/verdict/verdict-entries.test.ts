@@ -4,8 +4,8 @@ import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { initialFolds } from '../exercise-state.ts';
-import { typeErrorNoteRows } from './type-note.ts';
-import { verdictEntries } from './verdict-parts.ts';
+import { typeErrorNoteRows } from './type-error-note.ts';
+import { verdictEntries } from './verdict-entries.ts';
 
 const points = { Put: 20, Get: 30, Delete: 40, Watch: 10 };
 const passing = (group: string): TestResult => ({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SearchDocument } from '../../ports.ts';
-import { searchDocuments } from './find-in-texts.ts';
+import { searchDocuments } from './search-documents.ts';
 
 const text = (kind: SearchDocument['kind'], title: string, body: string): SearchDocument => ({
   kind,

@@ -12,8 +12,8 @@ import {
   groupFoldId,
   valuesFoldId,
 } from './fold-page.ts';
-import { compactGroupSummaries, type GroupSummary, groupSummaries } from './group-notes.ts';
-import type { VerdictOptions } from './verdict-setting.ts';
+import { compactGroupSummaries, type GroupSummary, groupSummaries } from './group-summaries.ts';
+import type { VerdictOptions } from './verdict-options.ts';
 
 /**
  * Returns an entry for each group, followed by its non-passing tests if it's expanded.

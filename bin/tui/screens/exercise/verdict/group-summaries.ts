@@ -12,7 +12,7 @@ import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { playsEarly } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
 import { messages } from '../wording.ts';
-import type { VerdictOptions } from './verdict-setting.ts';
+import type { VerdictOptions } from './verdict-options.ts';
 
 /** A one-line summary of a test group. */
 export interface GroupSummary {

@@ -20,10 +20,10 @@ import { statusSymbol } from '../../components/symbols.ts';
 import { findItem, type ScreenContext, standingOf } from '../../session/world.ts';
 import { markLines, markWords } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';
-import type { SearchResult } from './find-in-texts.ts';
 import { getResults } from './find-keys.ts';
 import { findLayout } from './find-layout.ts';
 import type { FindState } from './find-state.ts';
+import type { SearchResult } from './search-documents.ts';
 
 /** Renders the find screen: the query, the results and an excerpt of the selected one. */
 export const findView: ScreenView<FindState> = { header: drawHeader, body: drawBody };
