@@ -1,5 +1,5 @@
 import type { Container } from 'course/kit';
-import { findAgnhostPort, listAgnhostDatagrams, readFlags } from '../shim/web/agnhost-ports.ts';
+import { findAgnhostPort, listAgnhostUdpPorts, parseFlags } from '../shim/web/agnhost-ports.ts';
 import { namesProgram, replacesServer } from './container-command.ts';
 import { findImage } from './find-image.ts';
 import type { Image } from './image.ts';
@@ -20,7 +20,7 @@ export function listServedPorts(container: Container): number[] {
 /** Returns the UDP ports that a container listens on, as far as its spec and image reveal them. */
 export function listServedUdpPorts(container: Container): number[] {
   const runs = findImage(container.image ?? '')?.runs;
-  const agnhostPorts = runs === 'agnhost' ? listAgnhostDatagrams(getAgnhostArgs(container)) : [];
+  const agnhostPorts = runs === 'agnhost' ? listAgnhostUdpPorts(getAgnhostArgs(container)) : [];
   return [...agnhostPorts, ...listDeclaredPorts(container, 'UDP')];
 }
 
@@ -49,7 +49,7 @@ function getImagePorts(runs: Image['runs'] | undefined) {
 function readPortSettings(container: Container, runs: Image['runs']): number[] {
   const { command = [], args = [], env = [] } = container;
   const settings = typeof runs === 'object' && 'site' in runs ? runs.portSettings : undefined;
-  const flags = readFlags([...command, ...args]);
+  const flags = parseFlags([...command, ...args]);
   return (settings ?? [])
     .map((setting) => flags[setting] ?? env.findLast(({ name }) => name === setting)?.value)
     .map((value) => Number(value?.split(':').at(-1)) || 0);

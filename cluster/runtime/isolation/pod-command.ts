@@ -1,6 +1,6 @@
 import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/hosting.ts';
 import { imageFolder } from '../images/image-files.ts';
-import type { Place } from '../shim/rootfs/place.ts';
+import type { PodLayout } from '../shim/rootfs/place.ts';
 import { bindShell } from './bind-shell.ts';
 import { bindDisk, type Disk, diskMountPath, prepareDisk } from './disk.ts';
 import { findNodeExecutable, listNodeLibraries } from './node-files.ts';
@@ -38,7 +38,7 @@ export function buildIsolatedShimCommand(hostname: string, disk?: Disk): string[
   const libraries = listNodeLibraries([...bound, ...Object.keys(links)]);
   // A Node.js build with its own libraries locates them relative to its real path.
   const nodeFiles = libraries.length > 0 ? [realNode, ...libraries] : [];
-  const layout: Place = {
+  const layout: PodLayout = {
     home: '/pod',
     system: { bound: [...bound, ...nodeFiles], links, supplied: builtInPaths.folder },
     ...(disk && { disk: diskMountPath }),

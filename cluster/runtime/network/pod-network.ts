@@ -213,7 +213,7 @@ export class PodNetwork {
     pod.updateNetwork?.({
       peers: this.#firewall.markDropped(pod.uid, peers),
       hosts: formatHostsFile(pod, server ? [] : this.#services),
-      ...(server && { names: formatResolvConf(server.address, pod) }),
+      ...(server && { resolvConf: formatResolvConf(server.address, pod) }),
     });
   }
 }

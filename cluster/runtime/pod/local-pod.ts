@@ -138,7 +138,7 @@ export class LocalPod {
       terminationMessagePath,
       image: [...baseFiles, ...this.#options.environment.createWrappers(image, this.ip)],
     };
-    this.process.furnish({ ...rootfs, ...resolveContainerUser(container, image) });
+    this.process.createRootfs({ ...rootfs, ...resolveContainerUser(container, image) });
     const run = this.#createRun(id, container, restartCount);
     run.execute(this.process, { container: name, env, folder, terminal, command });
   }

@@ -15,7 +15,7 @@ export function measurePods(pods: readonly LocalPod[]): Map<string, Usage> {
 function measurePod({ process, runs }: LocalPod, readTree: ReadTree): [string, Usage][] {
   const processes = process.pid === undefined ? [] : readTree(process.pid);
   return runs.flatMap(({ id, running }) => {
-    const mainProcess = processes.find(({ inner }) => inner === running?.pid);
+    const mainProcess = processes.find(({ podPid }) => podPid === running?.pid);
     if (!mainProcess) return [];
     const tree = getProcessTree(mainProcess.pid, processes);
     const cpuSeconds = tree.reduce((sum, each) => sum + each.cpuSeconds, 0);

@@ -114,7 +114,7 @@ export class PodProcess {
   }
 
   /** Creates a container's rootfs. Call this before running anything in the container. */
-  furnish(rootfs: Rootfs): void {
+  createRootfs(rootfs: Rootfs): void {
     this.#send({ do: 'furnish', ...rootfs });
   }
 

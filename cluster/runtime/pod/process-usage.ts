@@ -14,7 +14,7 @@ import {
  */
 export interface ProcessUsage extends ProcessEntry, Usage {
   /** The PID inside the Pod. */
-  readonly inner: number;
+  readonly podPid: number;
 }
 
 /** Returns a host process and all its descendants. */

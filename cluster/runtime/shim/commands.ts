@@ -5,9 +5,9 @@ import type { Command, Rootfs } from './messages.ts';
 import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
 import { getProcessTree, listProcesses } from './process-table.ts';
 import { enterRootfs } from './rootfs/enter.ts';
-import { findProgram } from './rootfs/find-program.ts';
-import { readLastWords } from './rootfs/last-words.ts';
-import { type Place, roomFolder } from './rootfs/place.ts';
+import { assertExecutableExists } from './rootfs/find-program.ts';
+import { readTerminationMessage } from './rootfs/last-words.ts';
+import { getRootfsPath, type PodLayout } from './rootfs/place.ts';
 import { killTree, sendSignal } from './send-signal.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
 
@@ -18,15 +18,15 @@ const [terminalStartTimeoutMs, retryMs] = [5000, 100];
 export class Commands {
   readonly #running = new Map<number, ChildProcess>();
   readonly #resizeTimers = new Map<number, NodeJS.Timeout>();
-  readonly #layout: Place;
+  readonly #layout: PodLayout;
 
-  constructor(layout: Place) {
+  constructor(layout: PodLayout) {
     this.#layout = layout;
   }
 
   /** Starts a command and hands its streams to the daemon. */
   run(id: number, rootfs: Rootfs, options: Command): void {
-    findProgram(this.#layout, rootfs, options);
+    assertExecutableExists(this.#layout, rootfs, options);
     const { command, env, folder, terminal } = options;
     const fullCommand = terminal ? withTerminal(command) : command;
     const [program, ...args] = enterRootfs(this.#layout, rootfs, folder, fullCommand);
@@ -37,7 +37,7 @@ export class Commands {
       env,
       // Use a separate process group, so that it can be killed with all its children.
       detached: true,
-      cwd: this.#layout.system ? '/' : roomFolder(this.#layout, rootfs.container),
+      cwd: this.#layout.system ? '/' : getRootfsPath(this.#layout, rootfs.container),
     });
     closeWriteEnds(pipes);
     child.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
@@ -47,7 +47,7 @@ export class Commands {
       this.#handleExit(
         id,
         code ?? 128 + constants.signals[signal!],
-        readLastWords(this.#layout, rootfs),
+        readTerminationMessage(this.#layout, rootfs),
       ),
     );
     const { stdin, stdout, stderr } = child;

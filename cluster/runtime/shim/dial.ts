@@ -3,10 +3,10 @@ import { connect, type NetConnectOpts } from 'node:net';
 import { sendEvent, sendUdpSocket } from './daemon-channel.ts';
 import { findLeasedPort } from './leased-port.ts';
 import type { ShimRequest } from './messages.ts';
-import type { Place } from './rootfs/place.ts';
+import type { PodLayout } from './rootfs/place.ts';
 
 /** Connects to a port in the Pod and hands the connection to the daemon. */
-export function dial(layout: Place, request: Extract<ShimRequest, { do: 'dial' }>): void {
+export function dial(layout: PodLayout, request: Extract<ShimRequest, { do: 'dial' }>): void {
   const { id } = request;
   const stream = connect(resolveAddress(layout, request));
   // Don't read anything here, or the daemon would miss those bytes.
@@ -31,7 +31,7 @@ export function dialDatagrams({
  * host port. The port number itself isn't used, because it could belong to any process on the host.
  */
 function resolveAddress(
-  { system, home }: Place,
+  { system, home }: PodLayout,
   { port, caller }: Extract<ShimRequest, { do: 'dial' }>,
 ): NetConnectOpts {
   if (system) return { host: '127.0.0.1', port, ...(caller && { localAddress: caller }) };

@@ -53,7 +53,7 @@ export interface PodNetworkConfig {
   /** The contents of /etc/hosts. */
   readonly hosts: string;
   /** The contents of /etc/resolv.conf. Absent if there's no DNS server. */
-  readonly names?: string;
+  readonly resolvConf?: string;
 }
 
 /** An address and port outside the Pod that it can connect to, such as a Service or another Pod. */

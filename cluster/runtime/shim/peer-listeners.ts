@@ -4,7 +4,7 @@ import { connect, createServer } from 'node:net';
 import { sendEvent, sendListeningSocket, sendUdpSocket } from './daemon-channel.ts';
 import { openGateway } from './gateway.ts';
 import type { PeerPort, PodNetworkConfig } from './messages.ts';
-import { hostsFile, type Place, resolverFile } from './rootfs/place.ts';
+import { getHostsPath, getResolvConfPath, type PodLayout } from './rootfs/place.ts';
 
 /** The smallest backlog that Node accepts. */
 const backlog = 1;
@@ -15,20 +15,20 @@ const backlog = 1;
  */
 export class PeerListeners {
   readonly #open = new Map<string, { close(): void }>();
-  readonly #layout: Place;
+  readonly #layout: PodLayout;
   #peers: readonly PeerPort[] = [];
 
   /** A Pod without its own network uses a single gateway socket instead. */
-  constructor(layout: Place) {
+  constructor(layout: PodLayout) {
     this.#layout = layout;
     if (!layout.system) openGateway(() => this.#peers);
   }
 
   /** Listens for new peers, stops listening for removed ones, and writes the DNS files. */
-  update({ peers, hosts, names: resolvConf }: PodNetworkConfig): void {
+  update({ peers, hosts, resolvConf }: PodNetworkConfig): void {
     // Write in place, because containers have these files bind-mounted.
-    writeFileSync(hostsFile(this.#layout), hosts);
-    if (resolvConf) writeFileSync(resolverFile(this.#layout), resolvConf);
+    writeFileSync(getHostsPath(this.#layout), hosts);
+    if (resolvConf) writeFileSync(getResolvConfPath(this.#layout), resolvConf);
     this.#peers = peers;
     if (!this.#layout.system) return;
     const wanted = new Map(

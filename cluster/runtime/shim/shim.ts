@@ -4,14 +4,14 @@ import { onDaemonExit, sendEvent } from './daemon-channel.ts';
 import { dial, dialDatagrams } from './dial.ts';
 import type { Rootfs, ShimRequest } from './messages.ts';
 import { PeerListeners } from './peer-listeners.ts';
-import { furnish, refurnish } from './rootfs/furnish.ts';
-import type { Place } from './rootfs/place.ts';
+import { createRootfs, refreshMountedFiles } from './rootfs/furnish.ts';
+import type { PodLayout } from './rootfs/place.ts';
 
 /**
  * Runs a Pod's shim, which holds the Pod's network like the pause container and starts its
  * processes like a runtime shim. It exits when the daemon does.
  */
-export function runShim(layout: Place): void {
+export function runShim(layout: PodLayout): void {
   mkdirSync(layout.home, { recursive: true });
   process.chdir(layout.home);
   const commands = new Commands(layout);
@@ -35,7 +35,8 @@ export function runShim(layout: Place): void {
   function handleRequest(request: ShimRequest): void {
     if (request.do === 'furnish')
       rootfsByContainer.set(request.container, tryCreateRootfs(layout, request));
-    else if (request.do === 'refurnish') refurnish(layout, getRootfs(request.container), request);
+    else if (request.do === 'refurnish')
+      refreshMountedFiles(layout, getRootfs(request.container), request);
     else if (request.do === 'run') commands.run(request.id, getRootfs(request.container), request);
     else if (request.do === 'signal') commands.signal(request.id, request.signal);
     else if (request.do === 'resize') commands.resize(request.id, request.columns, request.rows);
@@ -51,9 +52,9 @@ export function runShim(layout: Place): void {
   }
 }
 
-function tryCreateRootfs(layout: Place, rootfs: Rootfs): Rootfs | Error {
+function tryCreateRootfs(layout: PodLayout, rootfs: Rootfs): Rootfs | Error {
   try {
-    furnish(layout, rootfs);
+    createRootfs(layout, rootfs);
     return rootfs;
   } catch (error) {
     return error as Error;

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { parseQuantity } from 'course/kit';
-import { readFlags } from './web/agnhost-ports.ts';
+import { parseFlags } from './web/agnhost-ports.ts';
 
 /**
  * Memory is allocated in small steps, so that exceeding a limit is noticed before the host suffers.
@@ -15,7 +15,7 @@ const held: Buffer[] = [];
  */
 export function runStress(args: readonly string[]): void {
   process.once('SIGTERM', () => process.exit(0));
-  const flags = readFlags(args);
+  const flags = parseFlags(args);
   const processors = Number(flags.cpu ?? flags.c ?? flags.cpus ?? 0);
   const bytes = parseBytes(flags['vm-bytes'] ?? flags['mem-total'] ?? '0');
   console.log(`stress: info: ${processors} cpu, ${bytes * Number(flags.vm ?? 1)} bytes`);

@@ -6,28 +6,28 @@ import { gatewayFile } from '../gateway.ts';
 import { findLeasedPort } from '../leased-port.ts';
 import { findPodHome, inFolder, readPodFile } from './pod-files.ts';
 
-/** Connects with an address as a program in a Pod does, also where the Pod has no network of its own. */
+/** Connects to an IP address from inside a Pod, even if the Pod has no network of its own. */
 export async function connectAddress(host: string, port: number): Promise<Socket> {
   const home = findPodHome();
-  if (!home) return open({ host, port });
-  const isOwn = host === '127.0.0.1' || host === findOwnAddress();
-  if (isOwn && existsSync(join(home, String(port))))
-    return inFolder(home, () => open({ path: `./${port}` }));
-  if (isOwn) return open({ host: '127.0.0.1', port: findLeasedPort(home, port) ?? port });
-  return isInCluster(host) ? passGateway(home, host, port) : open({ host, port });
+  if (!home) return openSocket({ host, port });
+  const isLocal = host === '127.0.0.1' || host === findOwnAddress();
+  if (isLocal && existsSync(join(home, String(port))))
+    return inFolder(home, () => openSocket({ path: `./${port}` }));
+  if (isLocal) return openSocket({ host: '127.0.0.1', port: findLeasedPort(home, port) ?? port });
+  return isInCluster(host) ? connectViaGateway(home, host, port) : openSocket({ host, port });
 }
 
-/** Whether an address is that of a node, a Pod or a Service. */
+/** Returns true for the address of a node, Pod or Service. */
 export function isInCluster(address: string): boolean {
   return address.startsWith('127.') && address !== '127.0.0.1' && address !== '127.0.0.53';
 }
 
 function findOwnAddress(): string | undefined {
-  return readPodFile('hosts').find((words) => words.includes(process.env.HOSTNAME ?? ''))?.[0];
+  return readPodFile('hosts').find((fields) => fields.includes(process.env.HOSTNAME ?? ''))?.[0];
 }
 
-async function passGateway(home: string, address: string, port: number): Promise<Socket> {
-  const socket = await inFolder(home, () => open({ path: gatewayFile }));
+async function connectViaGateway(home: string, address: string, port: number): Promise<Socket> {
+  const socket = await inFolder(home, () => openSocket({ path: gatewayFile }));
   socket.write(`${address} ${port}`);
   await once(socket, 'readable');
   if (socket.read(1)) return socket;
@@ -37,15 +37,15 @@ async function passGateway(home: string, address: string, port: number): Promise
   });
 }
 
-async function open(place: NetConnectOpts): Promise<Socket> {
-  const socket = connect({ ...place, allowHalfOpen: true });
+async function openSocket(options: NetConnectOpts): Promise<Socket> {
+  const socket = connect({ ...options, allowHalfOpen: true });
   await once(socket, 'connect');
   return socket;
 }
 
-/** The words of the C library for what has gone wrong with a connection. */
-export function describeFailure({ code = '', message }: NodeJS.ErrnoException): string {
-  const words: Readonly<Record<string, string>> = {
+/** Returns the C library's message for an error code, like strerror(3). */
+export function describeErrno({ code = '', message }: NodeJS.ErrnoException): string {
+  const messages: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'Connection refused',
     ECONNRESET: 'Connection reset by peer',
     EHOSTUNREACH: 'No route to host',
@@ -57,5 +57,5 @@ export function describeFailure({ code = '', message }: NodeJS.ErrnoException): 
     ENOENT: 'No such file or directory',
     EROFS: 'Read-only file system',
   };
-  return words[code] ?? message;
+  return messages[code] ?? message;
 }

@@ -3,8 +3,11 @@ import type { ConnectionOptions } from 'node:tls';
 import { basicAuthorization, type HttpRequest, mergeHeaders } from './http-request.ts';
 import type { Options } from './options.ts';
 
-/** The options of curl that ours knows. Those from `globoff` on ask for what it does anyway. */
-export const curlTable = {
+/**
+ * The curl options that we support. Those from `globoff` on are no-ops, because they match what our
+ * curl always does.
+ */
+export const curlOptionTable = {
   silent: 's',
   'show-error': 'S',
   verbose: 'v',
@@ -48,12 +51,12 @@ export const curlTable = {
   noproxy: '=',
 };
 
-export type CurlOptions = Options<keyof typeof curlTable>;
+export type CurlOptions = Options<keyof typeof curlOptionTable>;
 
-/** What curl sends to the URL that it was given. */
-export function makeRequest(options: CurlOptions, url: URL, body?: Buffer): HttpRequest {
+/** Builds the request for a URL from the command line. */
+export function buildRequest(options: CurlOptions, url: URL, body?: Buffer): HttpRequest {
   const json = options.has('json') ? 'application/json' : undefined;
-  const usual = Object.entries({
+  const defaultHeaders = Object.entries({
     Host: url.host,
     Authorization: basicAuthorization(url, options.get('user')),
     'User-Agent': options.get('user-agent') ?? 'curl/7.88.1',
@@ -62,42 +65,45 @@ export function makeRequest(options: CurlOptions, url: URL, body?: Buffer): Http
     'Content-Type': body ? (json ?? 'application/x-www-form-urlencoded') : '',
   });
   const method = options.get('request') ?? (options.has('head') ? 'HEAD' : body ? 'POST' : 'GET');
-  return { method, url, headers: mergeHeaders(usual, options.all('header')), body };
+  return { method, url, headers: mergeHeaders(defaultHeaders, options.all('header')), body };
 }
 
-/** The request that follows a redirect. Another host gets no secrets, and only 307 and 308 get the body again. */
-export function redirectRequest(
+/**
+ * Builds the request that follows a redirect. Credentials aren't sent to another host, and only 307
+ * and 308 resend the body.
+ */
+export function buildRedirectRequest(
   options: CurlOptions,
-  before: HttpRequest,
+  previous: HttpRequest,
   url: URL,
   status: number,
 ): HttpRequest {
-  const request = makeRequest(options, url, status >= 307 ? before.body : undefined);
-  const isSame = url.host === before.url.host;
-  const had = (name: string) => before.headers.some(([each]) => each === name);
-  const others = request.headers.filter(
-    ([name]) => !/^(host|authorization|cookie)$/i.test(name) || (isSame && had(name)),
+  const request = buildRequest(options, url, status >= 307 ? previous.body : undefined);
+  const isSameHost = url.host === previous.url.host;
+  const wasSent = (name: string) => previous.headers.some(([each]) => each === name);
+  const headers = request.headers.filter(
+    ([name]) => !/^(host|authorization|cookie)$/i.test(name) || (isSameHost && wasSent(name)),
   );
-  return { ...request, headers: isSame ? others : [['Host', url.host], ...others] };
+  return { ...request, headers: isSameHost ? headers : [['Host', url.host], ...headers] };
 }
 
-/** What the options for data say; `@file` and `@-` are read. */
+/** Builds the body from the data options. `@file` reads a file and `@-` reads stdin. */
 export function readBody(options: CurlOptions): Buffer | undefined {
-  const read = (word: string) =>
-    word[0] === '@' ? readFileSync(word === '@-' ? 0 : word.slice(1)) : Buffer.from(word);
-  const withoutLines = (word: string) =>
-    Buffer.from(word[0] === '@' ? String(read(word)).replace(/[\r\n]/g, '') : word);
+  const read = (value: string) =>
+    value[0] === '@' ? readFileSync(value === '@-' ? 0 : value.slice(1)) : Buffer.from(value);
+  const stripNewlines = (value: string) =>
+    Buffer.from(value[0] === '@' ? String(read(value)).replace(/[\r\n]/g, '') : value);
   const parts = [
-    ...options.all('data').map(withoutLines),
-    ...options.all('data-raw').map((word) => Buffer.from(word)),
+    ...options.all('data').map(stripNewlines),
+    ...options.all('data-raw').map((value) => Buffer.from(value)),
     ...[...options.all('data-binary'), ...options.all('json')].map(read),
   ];
   if (parts.length === 0) return undefined;
   return Buffer.concat(parts.flatMap((part) => [Buffer.from('&'), part]).slice(1));
 }
 
-/** Whom curl trusts, and as whom it logs in. Throws if a file is missing. */
-export function readTls(options: CurlOptions): ConnectionOptions {
+/** Loads the CA bundle and the client certificate. Throws if a file is missing. */
+export function readTlsOptions(options: CurlOptions): ConnectionOptions {
   const [ca, cert] = [options.get('cacert') ?? process.env.CURL_CA_BUNDLE, options.get('cert')];
   return {
     rejectUnauthorized: !options.has('insecure'),

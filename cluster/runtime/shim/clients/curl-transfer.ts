@@ -1,20 +1,20 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import { connectAddress, describeFailure } from './connect-address.ts';
+import { connectAddress, describeErrno } from './connect-address.ts';
 import { findAddress } from './connect-host.ts';
-import { type CurlOptions, readTls, redirectRequest } from './curl-options.ts';
+import { buildRedirectRequest, type CurlOptions, readTlsOptions } from './curl-options.ts';
 import { withDeadline } from './deadline.ts';
 import {
   findEndpoint,
   findRedirect,
+  formatResponseHead,
   type HttpRequest,
-  listHead,
-  secure,
-  send,
+  sendRequest,
+  upgradeIfHttps,
 } from './http-request.ts';
 import { type Output, openOutput } from './output.ts';
 
-/** Why a transfer has failed, with the number that libcurl-errors(3) gives it. */
+/** A failed transfer, with its exit code from libcurl-errors(3). */
 export class CurlError extends Error {
   readonly exitCode: number;
 
@@ -24,12 +24,12 @@ export class CurlError extends Error {
   }
 }
 
-const mostRedirects = 50;
+const maxRedirects = 50;
 
-/** One try of curl to get one URL. */
+/** One attempt to fetch one URL. */
 export class Transfer {
-  /** What `--write-out` can tell. */
-  readonly facts = {
+  /** The variables available to `--write-out`. */
+  readonly variables = {
     http_code: '000',
     response_code: '000',
     content_type: '',
@@ -50,74 +50,76 @@ export class Transfer {
   readonly #files = new Map<string, Output>();
   #socket: Socket | undefined;
 
-  /** The page goes to `path`; `-` is the standard output. */
+  /** The response is written to `path`, where `-` means stdout. */
   constructor(options: CurlOptions, path: string) {
     this.#options = options;
     this.#path = path;
   }
 
-  /** Gives what went wrong, if anything. */
+  /** Runs the transfer and returns its error, if any. */
   async run(request: HttpRequest): Promise<CurlError | undefined> {
     try {
-      await withDeadline(this.#follow(request), this.#limitMs('max-time'));
+      await withDeadline(this.#follow(request), this.#timeoutMs('max-time'));
       return undefined;
     } catch (error) {
-      return error instanceof CurlError ? error : this.#explain(error as Error);
+      return error instanceof CurlError ? error : this.#toCurlError(error as Error);
     } finally {
       this.#socket?.destroy();
-      this.facts.time_total = this.#seconds();
+      this.variables.time_total = this.#elapsedSeconds();
     }
   }
 
   async #follow(request: HttpRequest): Promise<void> {
-    const response = await this.#ask(request);
+    const response = await this.#sendRequest(request);
     const status = response.statusCode!;
     const next = findRedirect(response, request.url);
-    await this.#showHead(response);
+    await this.#printHeaders(response);
     if (next && this.#options.has('location')) {
-      if (this.facts.num_redirects++ === mostRedirects)
-        throw new CurlError(47, `Maximum (${mostRedirects}) redirects followed`);
+      if (this.variables.num_redirects++ === maxRedirects)
+        throw new CurlError(47, `Maximum (${maxRedirects}) redirects followed`);
       this.#socket?.destroy();
-      return this.#follow(redirectRequest(this.#options, request, next, status));
+      return this.#follow(buildRedirectRequest(this.#options, request, next, status));
     }
-    this.facts.redirect_url = next?.href ?? '';
+    this.variables.redirect_url = next?.href ?? '';
     const isError = status >= 400;
     if (!(isError && this.#options.has('fail'))) await this.#save(response);
     if (isError && (this.#options.has('fail') || this.#options.has('fail-with-body')))
       throw new CurlError(22, `The requested URL returned error: ${status}`);
   }
 
-  async #ask(request: HttpRequest): Promise<IncomingMessage> {
+  async #sendRequest(request: HttpRequest): Promise<IncomingMessage> {
     const { method, url, headers } = request;
-    this.facts.url_effective = url.href;
-    const socket = await withDeadline(this.#connect(url), this.#limitMs('connect-timeout'));
+    this.variables.url_effective = url.href;
+    const socket = await withDeadline(this.#connect(url), this.#timeoutMs('connect-timeout'));
     const lines = headers.map(([name, value]) => `${name}: ${value}`);
     this.#trace('>', [`${method} ${url.pathname}${url.search} HTTP/1.1`, ...lines, '']);
-    const response = await send(socket, request);
+    const response = await sendRequest(socket, request);
     const code = String(response.statusCode);
-    Object.assign(this.facts, {
+    Object.assign(this.variables, {
       http_code: code,
       response_code: code,
       content_type: response.headers['content-type'] ?? '',
-      time_starttransfer: this.#seconds(),
+      time_starttransfer: this.#elapsedSeconds(),
     });
     return response;
   }
 
   async #connect(url: URL): Promise<Socket> {
     const { host, port } = findEndpoint(url);
-    const given = this.#options.all('resolve').find((each) => each.startsWith(`${host}:${port}:`));
-    const address = await findAddress(given?.split(':')[2] ?? host).catch(() => {
+    const override = this.#options
+      .all('resolve')
+      .find((each) => each.startsWith(`${host}:${port}:`));
+    const address = await findAddress(override?.split(':')[2] ?? host).catch(() => {
       throw new CurlError(6, `Could not resolve host: ${host}`);
     });
-    this.facts.time_namelookup = this.#seconds();
+    this.variables.time_namelookup = this.#elapsedSeconds();
     this.#trace('*', [`  Trying ${address}:${port}...`]);
     this.#socket = await connectAddress(address, port).catch(() => {
-      const what = `Failed to connect to ${host} port ${port} after ${this.#elapsedMs()} ms`;
-      throw new CurlError(7, `${what}: Couldn't connect to server`);
+      const summary = `Failed to connect to ${host} port ${port} after ${this.#elapsedMs()} ms`;
+      throw new CurlError(7, `${summary}: Couldn't connect to server`);
     });
-    Object.assign(this.facts, { remote_ip: address, remote_port: port });
-    this.facts.time_connect = this.#seconds();
+    Object.assign(this.variables, { remote_ip: address, remote_port: port });
+    this.variables.time_connect = this.#elapsedSeconds();
     this.#trace('*', [`Connected to ${host} (${address}) port ${port} (#0)`]);
     if (url.protocol === 'https:') this.#socket = await this.#secure(this.#socket, url);
     return this.#socket;
@@ -125,7 +127,7 @@ export class Transfer {
 
   async #secure(socket: Socket, url: URL): Promise<Socket> {
     try {
-      return await secure(socket, url, readTls(this.#options));
+      return await upgradeIfHttps(socket, url, readTlsOptions(this.#options));
     } catch (error) {
       const { code = '', message, path } = error as NodeJS.ErrnoException;
       if (path) throw new CurlError(77, `error setting certificate file: ${path}`);
@@ -135,8 +137,8 @@ export class Transfer {
     }
   }
 
-  async #showHead(response: IncomingMessage): Promise<void> {
-    const lines = [...listHead(response), ''];
+  async #printHeaders(response: IncomingMessage): Promise<void> {
+    const lines = [...formatResponseHead(response), ''];
     this.#trace('<', lines);
     const text = lines.map((line) => `${line}\r\n`).join('');
     const dump = this.#options.get('dump-header');
@@ -148,7 +150,7 @@ export class Transfer {
   async #save(response: IncomingMessage): Promise<void> {
     await this.#write(this.#path, '');
     for await (const chunk of response) {
-      this.facts.size_download += chunk.length;
+      this.variables.size_download += chunk.length;
       await this.#write(this.#path, chunk);
     }
   }
@@ -158,27 +160,27 @@ export class Transfer {
       if (!this.#files.has(path)) this.#files.set(path, openOutput(path));
       await this.#files.get(path)!(bytes);
     } catch (error) {
-      const why = describeFailure(error as Error);
-      throw new CurlError(23, `Failure writing output to ${path}: ${why}`);
+      const reason = describeErrno(error as Error);
+      throw new CurlError(23, `Failure writing output to ${path}: ${reason}`);
     }
   }
 
-  #explain(error: NodeJS.ErrnoException): CurlError {
+  #toCurlError(error: NodeJS.ErrnoException): CurlError {
     if (error.code === 'ETIMEDOUT') {
-      const what = `Operation timed out after ${this.#elapsedMs()} milliseconds`;
-      return new CurlError(28, `${what} with ${this.facts.size_download} bytes received`);
+      const summary = `Operation timed out after ${this.#elapsedMs()} milliseconds`;
+      return new CurlError(28, `${summary} with ${this.variables.size_download} bytes received`);
     }
     if (error.message === 'socket hang up') return new CurlError(52, 'Empty reply from server');
     if (error.message === 'aborted')
       return new CurlError(18, 'transfer closed with outstanding read data remaining');
-    return new CurlError(56, `Recv failure: ${describeFailure(error)}`);
+    return new CurlError(56, `Recv failure: ${describeErrno(error)}`);
   }
 
-  #trace(mark: string, lines: readonly string[]): void {
-    if (this.#options.has('verbose')) for (const line of lines) console.error(`${mark} ${line}`);
+  #trace(prefix: string, lines: readonly string[]): void {
+    if (this.#options.has('verbose')) for (const line of lines) console.error(`${prefix} ${line}`);
   }
 
-  #limitMs(option: 'max-time' | 'connect-timeout'): number {
+  #timeoutMs(option: 'max-time' | 'connect-timeout'): number {
     return (this.#options.number(option) ?? 0) * 1000;
   }
 
@@ -186,7 +188,7 @@ export class Transfer {
     return Math.round(performance.now() - this.#start);
   }
 
-  #seconds(): string {
+  #elapsedSeconds(): string {
     return ((performance.now() - this.#start) / 1000).toFixed(6);
   }
 }

@@ -1,16 +1,15 @@
-/** A timer cannot wait longer. */
-const longestMs = 2 ** 31 - 1;
+/** The longest delay that `setTimeout` accepts. */
+const maxTimerMs = 2 ** 31 - 1;
 
-/** Rejects with the code ETIMEDOUT if something takes longer. Without a time, or with 0, it waits for ever. */
+/** Rejects with ETIMEDOUT if the work takes longer than `ms`. Undefined or 0 means no deadline. */
 export function withDeadline<T>(work: Promise<T>, ms: number | undefined): Promise<T> {
   if (!ms) return work;
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(timedOut()), Math.min(ms, longestMs));
+    const timer = setTimeout(() => reject(createTimeoutError()), Math.min(ms, maxTimerMs));
     work.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
 
-/** The error of something that took too long. */
-export function timedOut(): Error {
+export function createTimeoutError(): Error {
   return Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' });
 }

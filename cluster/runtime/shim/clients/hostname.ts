@@ -1,18 +1,21 @@
 import type { Client } from './client.ts';
-import { Options, Unsupported } from './options.ts';
+import { Options, UnsupportedError } from './options.ts';
 import { lookUpHost } from './resolver.ts';
 
 const table = { short: 's', fqdn: 'f', 'ip-address': 'i', 'all-ip-addresses': 'I' };
 
-/** Prints the name or the address of the Pod. Without walls, the real one tells those of this computer. */
+/**
+ * Prints the Pod's name or address. Without isolation, the real `hostname` would print the host's.
+ */
 export const hostname: Client = {
   usage: 'hostname [-s | -f | -i | -I]',
   usageCode: 1,
-  async run(words) {
-    const options = new Options(table, words);
+  async run(args) {
+    const options = new Options(table, args);
     if (options.operands.length > 0) throw new Error('you must be root to change the host name');
     const name = process.env.HOSTNAME;
-    if (!name) throw new Unsupported("looking up the Pod's name without the HOSTNAME variable");
+    if (!name)
+      throw new UnsupportedError("looking up the Pod's name without the HOSTNAME variable");
     const wantsAddress = options.has('ip-address') || options.has('all-ip-addresses');
     const [entry] = wantsAddress || options.has('fqdn') ? await lookUpHost(name) : [];
     console.log(wantsAddress ? (entry?.address ?? '127.0.0.1') : (entry?.names[0] ?? name));

@@ -2,9 +2,8 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { isIP, type Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import { BadUsage, Unsupported } from './options.ts';
+import { UnsupportedError, UsageError } from './options.ts';
 
-/** What is sent to a web server. */
 export interface HttpRequest {
   readonly method: string;
   readonly url: URL;
@@ -14,39 +13,52 @@ export interface HttpRequest {
 
 export type Header = readonly [name: string, value: string];
 
-/** Reads a URL, whose `http://` can be left out. Throws BadUsage and Unsupported. */
-export function readUrl(word: string): URL {
-  const whole = /^\w+:\/\//.test(word) ? word : `http://${word}`;
-  if (!URL.canParse(whole)) throw new BadUsage(`"${word}" is not a URL`);
-  const url = new URL(whole);
-  if (!/^https?:$/.test(url.protocol)) throw new Unsupported(`the protocol ${url.protocol}//`);
+/** Parses a URL, in which `http://` is optional. Throws UsageError or UnsupportedError. */
+export function parseUrl(text: string): URL {
+  const fullUrl = /^\w+:\/\//.test(text) ? text : `http://${text}`;
+  if (!URL.canParse(fullUrl)) throw new UsageError(`"${text}" is not a URL`);
+  const url = new URL(fullUrl);
+  if (!/^https?:$/.test(url.protocol)) throw new UnsupportedError(`the protocol ${url.protocol}//`);
   return url;
 }
 
-/** The host and port of a URL. */
+/** Returns a URL's host and port. */
 export function findEndpoint({ hostname, port, protocol }: URL): { host: string; port: number } {
-  const usual = protocol === 'https:' ? 443 : 80;
-  return { host: hostname.replace(/^\[|\]$/g, ''), port: port ? Number(port) : usual };
+  const defaultPort = protocol === 'https:' ? 443 : 80;
+  return { host: hostname.replace(/^\[|\]$/g, ''), port: port ? Number(port) : defaultPort };
 }
 
-/** The usual headers, with the lines of people in their place: `Host: shop`. One without a value is left out. */
-export function mergeHeaders(usual: readonly Header[], lines: readonly string[]): Header[] {
-  const own = lines.flatMap((line): Header[] => {
+/**
+ * Overrides the default headers with lines from the user, such as `Host: shop`. Headers with an
+ * empty value are removed.
+ */
+export function mergeHeaders(defaults: readonly Header[], lines: readonly string[]): Header[] {
+  const overrides = lines.flatMap((line): Header[] => {
     const [, name, value = ''] = /^([^:]+):\s*(.*)$/s.exec(line) ?? [];
     return name ? [[name, value.trim()]] : [];
   });
-  const isOwn = ([name]: Header) => own.some(([each]) => each.toLowerCase() === name.toLowerCase());
-  return [...usual.filter((each) => !isOwn(each)), ...own].filter(([, value]) => value !== '');
+  const isOverridden = ([name]: Header) =>
+    overrides.some(([each]) => each.toLowerCase() === name.toLowerCase());
+  return [...defaults.filter((each) => !isOverridden(each)), ...overrides].filter(
+    ([, value]) => value !== '',
+  );
 }
 
-/** The value of `Authorization` for `user:password`, or for those in a URL; '' if there are none. */
-export function basicAuthorization({ username, password }: URL, given?: string): string {
-  const login = given ?? (username && decodeURIComponent(`${username}:${password}`));
+/**
+ * Returns the `Authorization` value for `user:password` or the URL's credentials, or '' if there
+ * are none.
+ */
+export function basicAuthorization({ username, password }: URL, credentials?: string): string {
+  const login = credentials ?? (username && decodeURIComponent(`${username}:${password}`));
   return login && `Basic ${Buffer.from(login).toString('base64')}`;
 }
 
-/** Begins TLS on a connection if the URL wants it. */
-export async function secure(socket: Socket, url: URL, tls: ConnectionOptions): Promise<Socket> {
+/** Starts TLS on the connection if the URL is https. */
+export async function upgradeIfHttps(
+  socket: Socket,
+  url: URL,
+  tls: ConnectionOptions,
+): Promise<Socket> {
   if (url.protocol !== 'https:') return socket;
   const { startTls } = await import('../../network/start-tls.ts');
   const { host } = findEndpoint(url);
@@ -55,9 +67,9 @@ export async function secure(socket: Socket, url: URL, tls: ConnectionOptions): 
   return secured;
 }
 
-/** Sends a request over an open connection, and gives the response as soon as its head has come. */
-export function send(socket: Socket, wish: HttpRequest): Promise<IncomingMessage> {
-  const { method, url, headers, body } = wish;
+/** Sends a request over an open connection. Resolves as soon as the response headers arrive. */
+export function sendRequest(socket: Socket, httpRequest: HttpRequest): Promise<IncomingMessage> {
+  const { method, url, headers, body } = httpRequest;
   const path = url.pathname + url.search;
   return new Promise((resolve, reject) => {
     const sent = request({ method, path, setHost: false, createConnection: () => socket }, resolve);
@@ -67,14 +79,14 @@ export function send(socket: Socket, wish: HttpRequest): Promise<IncomingMessage
   });
 }
 
-/** The status line and the headers of a response, as they came. */
-export function listHead(response: IncomingMessage): string[] {
+/** Returns a response's status line and raw headers. */
+export function formatResponseHead(response: IncomingMessage): string[] {
   const { httpVersion, statusCode, statusMessage, rawHeaders } = response;
   const headers = rawHeaders.flatMap((name, i) => (i % 2 ? [] : `${name}: ${rawHeaders[i + 1]}`));
   return [`HTTP/${httpVersion} ${statusCode} ${statusMessage}`, ...headers];
 }
 
-/** Where a response redirects to; undefined if it does not. */
+/** Returns a response's redirect target, if any. */
 export function findRedirect({ statusCode = 0, headers }: IncomingMessage, url: URL) {
   const isRedirect = statusCode >= 300 && statusCode < 400 && headers.location;
   return isRedirect ? new URL(headers.location!, url) : undefined;

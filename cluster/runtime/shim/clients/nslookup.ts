@@ -2,9 +2,9 @@ import { isIPv4 } from 'node:net';
 import type { Answer, RecordType } from 'dns-packet';
 import type { Client } from './client.ts';
 import { findAddress } from './connect-host.ts';
-import { readNumber, Unsupported } from './options.ts';
-import { formatData, readRecordType } from './records.ts';
-import { findNameServer, NoServer, type Query, resolve, reverseName } from './resolver.ts';
+import { parseNumberOption, UnsupportedError } from './options.ts';
+import { formatData, parseRecordType } from './records.ts';
+import { findNameServer, NoServerError, type Query, resolve, reverseName } from './resolver.ts';
 
 const labels: Readonly<Record<string, string>> = {
   CNAME: 'canonical name',
@@ -15,45 +15,45 @@ const labels: Readonly<Record<string, string>> = {
   TXT: 'text',
 };
 
-/** Looks up a name or an address, as nslookup of BIND 9.18 does. */
+/** A simplified nslookup, which looks up a name or an address like BIND 9.18. */
 export const nslookup: Client = {
   usage: 'nslookup [-type=TYPE] [-port=PORT] [-timeout=SECONDS] [-vc] [-nosearch] NAME [SERVER]',
   usageCode: 1,
-  async run(words) {
-    const [name, named] = words.filter((word) => !word.startsWith('-'));
-    const settings = Object.assign({}, ...words.filter((word) => word[0] === '-').map(readOption));
-    if (!name) throw new Unsupported('running without a name to look up');
-    const server = named ? await findAddress(named) : findNameServer();
+  async run(args) {
+    const [name, serverArg] = args.filter((arg) => !arg.startsWith('-'));
+    const settings = Object.assign({}, ...args.filter((arg) => arg[0] === '-').map(parseOption));
+    if (!name) throw new UnsupportedError('running without a name to look up');
+    const server = serverArg ? await findAddress(serverArg) : findNameServer();
     const isReverse = isIPv4(name);
     const type: RecordType = isReverse ? 'PTR' : 'A';
-    const asked = isReverse ? reverseName(name) : name;
-    const query: Query = { name: asked, type, server, port: 53, search: true, ...settings };
+    const queryName = isReverse ? reverseName(name) : name;
+    const query: Query = { name: queryName, type, server, port: 53, search: true, ...settings };
     try {
       const { rcode, answers = [] } = await resolve(query);
       if (!isReverse)
-        console.log(`Server:\t\t${named ?? server}\nAddress:\t${server}#${query.port}\n`);
-      if (rcode !== 'NOERROR') console.log(`** server can't find ${asked}: ${rcode}\n`);
-      else if (answers.length === 0) console.log(`*** Can't find ${asked}: No answer\n`);
+        console.log(`Server:\t\t${serverArg ?? server}\nAddress:\t${server}#${query.port}\n`);
+      if (rcode !== 'NOERROR') console.log(`** server can't find ${queryName}: ${rcode}\n`);
+      else if (answers.length === 0) console.log(`*** Can't find ${queryName}: No answer\n`);
       else console.log(`${answers.map(formatAnswer).join('\n')}\n`);
       return rcode === 'NOERROR' ? 0 : 1;
     } catch (error) {
-      if (!(error instanceof NoServer)) throw error;
+      if (!(error instanceof NoServerError)) throw error;
       console.log(`${error.message}\n`);
       return 1;
     }
   },
 };
 
-function readOption(word: string): Partial<Query> {
-  const [name = '', value = ''] = word.slice(1).split('=');
+function parseOption(arg: string): Partial<Query> {
+  const [name = '', value = ''] = arg.slice(1).split('=');
   if (['type', 'ty', 'q', 'query', 'querytype'].includes(name))
-    return { type: readRecordType(value) };
-  if (name === 'port') return { port: readNumber(value, '-port') };
-  if (name === 'timeout') return { timeoutMs: readNumber(value, '-timeout') * 1000 };
+    return { type: parseRecordType(value) };
+  if (name === 'port') return { port: parseNumberOption(value, '-port') };
+  if (name === 'timeout') return { timeoutMs: parseNumberOption(value, '-timeout') * 1000 };
   if (name === 'vc') return { tcp: true };
   if (name === 'search' || name === 'nosearch') return { search: name === 'search' };
   if (name === 'retry') return {};
-  throw new Unsupported(`the option ${word}`);
+  throw new UnsupportedError(`the option ${arg}`);
 }
 
 function formatAnswer(record: Answer): string {

@@ -1,24 +1,30 @@
 import { parseArgs } from 'node:util';
 
-/** The real program knows this, or may know it, and ours does not. The message names it: `the option --http2`. */
-export class Unsupported extends Error {}
+/**
+ * A feature that the real program may support but ours doesn't. The message names it:
+ * `the option --http2`.
+ */
+export class UnsupportedError extends Error {}
 
-/** A command line that the real program refuses, too. */
-export class BadUsage extends Error {}
+/** A command line that the real program would also reject. */
+export class UsageError extends Error {}
 
-/** Options by their long names. The value is the short letter, if there is one, and `=` if the option takes a value: `'O='`. */
+/**
+ * Options by long name. Each value is the short letter, if any, followed by `=` if the option takes
+ * a value: `'O='`.
+ */
 export type OptionTable<Name extends string> = Readonly<Record<Name, string>>;
 
-/** A command line, read as getopt reads it. */
+/** A command line, parsed the way getopt does. */
 export class Options<Name extends string> {
-  /** The words that are no options. */
+  /** The positional arguments. */
   readonly operands: readonly string[];
-  readonly #given: { readonly name: string; readonly value: string }[] = [];
+  readonly #parsed: { readonly name: string; readonly value: string }[] = [];
 
-  /** Throws Unsupported and BadUsage. */
+  /** Throws UnsupportedError for an unknown option and UsageError for a missing value. */
   constructor(table: OptionTable<Name>, args: readonly string[]) {
     const options = Object.fromEntries(
-      Object.entries<string>(table).map(([name, form]) => [name, describeOption(form)]),
+      Object.entries<string>(table).map(([name, spec]) => [name, parseOptionSpec(spec)]),
     );
     const { tokens, positionals } = parseArgs({
       args: [...args],
@@ -30,10 +36,10 @@ export class Options<Name extends string> {
     for (const token of tokens) {
       if (token.kind !== 'option') continue;
       const { name, rawName, value } = token;
-      if (!Object.hasOwn(options, name)) throw new Unsupported(`the option ${rawName}`);
+      if (!Object.hasOwn(options, name)) throw new UnsupportedError(`the option ${rawName}`);
       if (options[name]!.type === 'string' && value === undefined)
-        throw new BadUsage(`the option ${rawName} needs a value`);
-      this.#given.push({ name, value: value ?? '' });
+        throw new UsageError(`the option ${rawName} needs a value`);
+      this.#parsed.push({ name, value: value ?? '' });
     }
   }
 
@@ -41,39 +47,39 @@ export class Options<Name extends string> {
     return this.all(name).length > 0;
   }
 
-  /** The value that was given last. */
+  /** Returns the option's last value. */
   get(name: Name): string | undefined {
     return this.all(name).at(-1);
   }
 
   all(name: Name): string[] {
-    return this.#given.filter((each) => each.name === name).map(({ value }) => value);
+    return this.#parsed.filter((each) => each.name === name).map(({ value }) => value);
   }
 
-  /** Throws BadUsage if the value is no number. */
+  /** Throws UsageError if the value isn't a number. */
   number(name: Name): number | undefined {
     const value = this.get(name);
-    return value === undefined ? undefined : readNumber(value, `--${name}`);
+    return value === undefined ? undefined : parseNumberOption(value, `--${name}`);
   }
 }
 
-/** Throws BadUsage unless the value of an option is a number that is not negative. */
-export function readNumber(value: string, option: string): number {
+/** Parses an option's value as a non-negative number, or throws UsageError. */
+export function parseNumberOption(value: string, option: string): number {
   if (/^(\d+\.?\d*|\.\d+)$/.test(value)) return Number(value);
-  throw new BadUsage(`the option ${option} needs a number, but got "${value}"`);
+  throw new UsageError(`the option ${option} needs a number, but got "${value}"`);
 }
 
-/** The options of a table, as a line for `--help`. */
-export function listOptions(table: OptionTable<string>): string {
+/** Formats a table's options as one line for `--help`. */
+export function formatOptions(table: OptionTable<string>): string {
   return Object.entries(table)
-    .map(([name, form]) => {
-      const { short } = describeOption(form);
+    .map(([name, spec]) => {
+      const { short } = parseOptionSpec(spec);
       return short ? `-${short}/--${name}` : `--${name}`;
     })
     .join(' ');
 }
 
-function describeOption(form: string): { type: 'string' | 'boolean'; short?: string } {
-  const short = form.replace('=', '');
-  return { type: form.endsWith('=') ? 'string' : 'boolean', ...(short && { short }) };
+function parseOptionSpec(spec: string): { type: 'string' | 'boolean'; short?: string } {
+  const short = spec.replace('=', '');
+  return { type: spec.endsWith('=') ? 'string' : 'boolean', ...(short && { short }) };
 }

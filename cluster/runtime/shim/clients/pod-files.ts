@@ -1,24 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Without walls, the folder of the Pod in which this program runs: its keeper's socket files are there. */
+/**
+ * Returns the current Pod's directory, which holds its Unix sockets, or undefined in an isolated
+ * Pod.
+ */
 export function findPodHome(): string | undefined {
   const { POD_FILES } = process.env;
   return POD_FILES && join(POD_FILES, '../..');
 }
 
-/** Does something with a socket file in a folder. Its whole path can be too long for a socket, so the folder is entered. */
-export function inFolder<T>(folder: string, act: () => T): T {
-  const before = process.cwd();
+/**
+ * Runs a function inside a directory, because the full path of a Unix socket there may be too long.
+ */
+export function inFolder<T>(folder: string, action: () => T): T {
+  const previous = process.cwd();
   process.chdir(folder);
   try {
-    return act();
+    return action();
   } finally {
-    process.chdir(before);
+    process.chdir(previous);
   }
 }
 
-/** The words of each line of the Pod's /etc/hosts or /etc/resolv.conf. */
+/** Reads the Pod's /etc/hosts or /etc/resolv.conf, and splits each line into fields. */
 export function readPodFile(name: 'hosts' | 'resolv.conf'): string[][] {
   try {
     const lines = readFileSync(join(findPodHome() ?? '/etc', name), 'utf8').split('\n');

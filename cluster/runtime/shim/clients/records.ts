@@ -1,40 +1,40 @@
 import type { Answer, RecordType } from 'dns-packet';
-import { Unsupported } from './options.ts';
+import { UnsupportedError } from './options.ts';
 
 const types = ['A', 'AAAA', 'ANY', 'CNAME', 'MX', 'NS', 'PTR', 'SOA', 'SRV', 'TXT'];
 
-/** Whether a word names a type of records: `srv`. */
-export function isRecordType(word: string): boolean {
-  return types.includes(word.toUpperCase());
+/** Returns true for a DNS record type in any case, such as `srv`. */
+export function isRecordType(text: string): boolean {
+  return types.includes(text.toUpperCase());
 }
 
-/** Throws Unsupported for a type that our programs cannot show. */
-export function readRecordType(word: string): RecordType {
-  if (!isRecordType(word)) throw new Unsupported(`the type ${word}`);
-  return word.toUpperCase() as RecordType;
+/** Throws UnsupportedError for a type that our clients can't print. */
+export function parseRecordType(text: string): RecordType {
+  if (!isRecordType(text)) throw new UnsupportedError(`the type ${text}`);
+  return text.toUpperCase() as RecordType;
 }
 
-/** A name with the dot of the root. */
-export function absolute(name: string): string {
+/** Adds the trailing dot of a fully qualified name. */
+export function toFqdn(name: string): string {
   return name.endsWith('.') ? name : `${name}.`;
 }
 
-/** What a record says, as a zone file writes it (RFC 1035, section 5). */
+/** Formats a record's data as in a zone file (RFC 1035, section 5). */
 export function formatData(record: Answer): string {
   switch (record.type) {
     case 'CNAME':
     case 'NS':
     case 'PTR':
-      return absolute(record.data);
+      return toFqdn(record.data);
     case 'MX':
-      return `${record.data.preference} ${absolute(record.data.exchange)}`;
+      return `${record.data.preference} ${toFqdn(record.data.exchange)}`;
     case 'SRV': {
       const { priority, weight, port, target } = record.data;
-      return `${priority} ${weight} ${port} ${absolute(target)}`;
+      return `${priority} ${weight} ${port} ${toFqdn(target)}`;
     }
     case 'SOA': {
       const { mname, rname, serial, refresh, retry, expire, minimum } = record.data;
-      return [absolute(mname), absolute(rname), serial, refresh, retry, expire, minimum].join(' ');
+      return [toFqdn(mname), toFqdn(rname), serial, refresh, retry, expire, minimum].join(' ');
     }
     case 'TXT':
       return [record.data]

@@ -3,41 +3,44 @@ import { once } from 'node:events';
 import { isIP } from 'node:net';
 import type { Packet, RecordType } from 'dns-packet';
 import { type DecodedPacket, decode, encode, RECURSION_DESIRED, streamEncode } from 'dns-packet';
-import { connectAddress, describeFailure, isInCluster } from './connect-address.ts';
+import { connectAddress, describeErrno, isInCluster } from './connect-address.ts';
 import { withDeadline } from './deadline.ts';
 import { findPodHome, readPodFile } from './pod-files.ts';
 
-/** What a name server is asked, and how. */
+/** A DNS query and how to send it. */
 export interface Query {
   readonly name: string;
   readonly type: RecordType;
   readonly server: string;
   readonly port?: number | undefined;
-  /** Whether the search list of resolv.conf is tried. */
+  /** Whether to try the search list from resolv.conf. */
   readonly search?: boolean;
   readonly tcp?: boolean;
   readonly timeoutMs?: number | undefined;
 }
 
-/** What a name server has said. */
+/** A decoded DNS reply. */
 export interface Reply extends DecodedPacket {
-  /** `NXDOMAIN` */
+  /** For example, `NXDOMAIN`. */
   readonly rcode: string;
-  /** The whole name that was asked for. */
+  /** The full name that was queried, including any search domain. */
   readonly name: string;
   readonly bytes: number;
   readonly transport: 'UDP' | 'TCP';
 }
 
-/** The name server did not answer. The message is what the programs of BIND print. */
-export class NoServer extends Error {}
+/** The DNS server didn't respond. The message is what the BIND tools print. */
+export class NoServerError extends Error {}
 
-/** The first name server of the Pod. */
+/** Returns the Pod's first DNS server. */
 export function findNameServer(): string {
   return readSetting('nameserver')[0] ?? '127.0.0.1';
 }
 
-/** Gives the first reply with records, or else the most telling one. Throws NoServer. Upstream: resolv.conf(5). */
+/**
+ * Returns the first reply that has records, or else the most informative one. Throws NoServerError.
+ * Upstream: resolv.conf(5).
+ */
 export async function resolve(query: Query): Promise<Reply> {
   const replies: Reply[] = [];
   for (const name of listCandidates(query)) {
@@ -48,37 +51,37 @@ export async function resolve(query: Query): Promise<Reply> {
   return replies.find(({ rcode }) => rcode === 'NOERROR') ?? replies.at(-1)!;
 }
 
-/** The name under which an IPv4 address is looked up. */
+/** Returns the name for a reverse lookup of an IPv4 address. */
 export function reverseName(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa.`;
 }
 
-/** An address with its names, the first of which is the canonical one. */
+/** An address and its names, canonical name first. */
 export interface HostEntry {
   readonly address: string;
   readonly names: readonly string[];
 }
 
-/** Finds the addresses of a name as the C library does: in the hosts file, then at the name server. */
+/** Resolves a name the way the C library does: first in the hosts file, then through DNS. */
 export async function lookUpHost(name: string): Promise<HostEntry[]> {
   if (isIP(name)) return [{ address: name, names: [name] }];
   const [address, ...names] =
-    readPodFile('hosts').find((words) => words.includes(name.toLowerCase(), 1)) ?? [];
+    readPodFile('hosts').find((fields) => fields.includes(name.toLowerCase(), 1)) ?? [];
   if (address) return [{ address, names }];
   const query = { name, type: 'A', server: findNameServer(), search: true } as const;
   const reply = await resolve(query).catch(() => undefined);
-  const found = (reply?.answers ?? []).flatMap((each) =>
+  const addresses = (reply?.answers ?? []).flatMap((each) =>
     each.type === 'A' ? [{ address: each.data, names: [each.name] }] : [],
   );
-  return found.length > 0 ? found : askComputer(name);
+  return addresses.length > 0 ? addresses : lookUpOnHost(name);
 }
 
-/** Without walls, a Pod has the network of this computer, and its names. */
-async function askComputer(name: string): Promise<HostEntry[]> {
+/** Without isolation, a Pod shares the host's network, so fall back to the host's resolver. */
+async function lookUpOnHost(name: string): Promise<HostEntry[]> {
   if (!findPodHome() || !name.includes('.') || /\.(svc|local)\.?$/.test(name)) return [];
   const { lookup } = await import('node:dns/promises');
-  const found = await lookup(name, { family: 4, all: true }).catch(() => []);
-  return found.map(({ address }) => ({ address, names: [name] }));
+  const addresses = await lookup(name, { family: 4, all: true }).catch(() => []);
+  return addresses.map(({ address }) => ({ address, names: [name] }));
 }
 
 function readSetting(name: string): string[] {
@@ -89,28 +92,28 @@ function listCandidates({ name, search }: Query): string[] {
   if (name.endsWith('.')) return [name.slice(0, -1) || '.'];
   if (!search) return [name];
   const ndots = Number(/ndots:(\d+)/.exec(readSetting('options').join(' '))?.[1] ?? 1);
-  const longer = readSetting('search').map((domain) => `${name}.${domain}`);
-  return name.split('.').length > ndots ? [name, ...longer] : [...longer, name];
+  const qualified = readSetting('search').map((domain) => `${name}.${domain}`);
+  return name.split('.').length > ndots ? [name, ...qualified] : [...qualified, name];
 }
 
 async function exchange(query: Query): Promise<Reply> {
   const { name, type, server, port = 53, tcp, timeoutMs = 5000 } = query;
   const id = Math.floor(Math.random() * 0x10000);
   const packet: Packet = { id, flags: RECURSION_DESIRED, questions: [{ name, type }] };
-  // The keeper's gateway carries no datagrams.
-  const isStream = tcp || (findPodHome() !== undefined && isInCluster(server));
-  const sent = (isStream ? sendStream : sendDatagram)(packet, server, port);
+  // The shim's gateway doesn't carry UDP.
+  const useTcp = tcp || (findPodHome() !== undefined && isInCluster(server));
+  const sent = (useTcp ? queryOverTcp : queryOverUdp)(packet, server, port);
   const bytes = await withDeadline(sent, timeoutMs).catch((error: Error) => {
-    const why = describeFailure(error).toLowerCase().replace('connection timed', 'timed');
-    const what = `;; communications error to ${server}#${port}: ${why}`;
-    throw new NoServer(`${what}\n;; no servers could be reached`, { cause: error });
+    const reason = describeErrno(error).toLowerCase().replace('connection timed', 'timed');
+    const summary = `;; communications error to ${server}#${port}: ${reason}`;
+    throw new NoServerError(`${summary}\n;; no servers could be reached`, { cause: error });
   });
   const reply = decode(bytes) as DecodedPacket & Pick<Reply, 'rcode'>;
-  if (reply.flag_tc && !isStream) return exchange({ ...query, tcp: true });
-  return { ...reply, name, bytes: bytes.length, transport: isStream ? 'TCP' : 'UDP' };
+  if (reply.flag_tc && !useTcp) return exchange({ ...query, tcp: true });
+  return { ...reply, name, bytes: bytes.length, transport: useTcp ? 'TCP' : 'UDP' };
 }
 
-async function sendDatagram(packet: Packet, server: string, port: number): Promise<Buffer> {
+async function queryOverUdp(packet: Packet, server: string, port: number): Promise<Buffer> {
   const socket = createSocket(isIP(server) === 6 ? 'udp6' : 'udp4').unref();
   try {
     socket.connect(port, server);
@@ -122,13 +125,14 @@ async function sendDatagram(packet: Packet, server: string, port: number): Promi
   }
 }
 
-async function sendStream(packet: Packet, server: string, port: number): Promise<Buffer> {
+async function queryOverTcp(packet: Packet, server: string, port: number): Promise<Buffer> {
   const socket = await connectAddress(server, port);
   socket.write(streamEncode(packet));
-  let said = Buffer.alloc(0);
+  let received = Buffer.alloc(0);
   for await (const chunk of socket) {
-    said = Buffer.concat([said, chunk]);
-    if (said.length > 2 && said.length >= 2 + said.readUInt16BE()) return said.subarray(2);
+    received = Buffer.concat([received, chunk]);
+    if (received.length > 2 && received.length >= 2 + received.readUInt16BE())
+      return received.subarray(2);
   }
   throw new Error('end of file');
 }

@@ -5,7 +5,7 @@ import { imageFolder } from '../../images/image-files.ts';
 import { formatInstallCommand } from '../../images/install-command.ts';
 import { wrapperFolder } from '../../images/wrapper-scripts.ts';
 import type { Client } from './client.ts';
-import { BadUsage, Unsupported } from './options.ts';
+import { UnsupportedError, UsageError } from './options.ts';
 
 const clients: Readonly<Record<ClientName, () => Promise<Client>>> = {
   curl: async () => (await import('./curl.ts')).curl,
@@ -18,48 +18,52 @@ const clients: Readonly<Record<ClientName, () => Promise<Client>>> = {
   wget: async () => (await import('./wget.ts')).wget,
 };
 
-/** Runs the client that the first word names, and ends the process with its exit code. */
-export async function runClient([first, ...words]: readonly string[]): Promise<void> {
-  // As SIGPIPE ends the real ones, in `curl web | head -1`.
+/** Runs the client named by the first argument and exits with its exit code. */
+export async function runClient([first, ...args]: readonly string[]): Promise<void> {
+  // Exit the way SIGPIPE makes the real programs exit, as in `curl web | head -1`.
   process.stdout.on('error', () => process.exit(141));
-  const code = await findExitCode(first as ClientName, words);
+  const code = await execute(first as ClientName, args);
   process.stdout.write('', () => process.stderr.write('', () => process.exit(code)));
 }
 
-async function findExitCode(name: ClientName, words: readonly string[]): Promise<number> {
+async function execute(name: ClientName, args: readonly string[]): Promise<number> {
   const client = await clients[name]();
-  if (words[0] === '--help' || words[0] === '--version') {
+  if (args[0] === '--help' || args[0] === '--version') {
     console.log(`This is the course's simplified ${name}.\nUsage: ${client.usage}`);
     return 0;
   }
   try {
-    return await client.run(words);
+    return await client.run(args);
   } catch (error) {
-    if (error instanceof Unsupported) return handOver(name, words, error) ?? client.usageCode;
+    if (error instanceof UnsupportedError)
+      return runHostProgram(name, args, error) ?? client.usageCode;
     console.error(`${name}: ${(error as Error).message}`);
-    if (!(error instanceof BadUsage)) return 1;
+    if (!(error instanceof UsageError)) return 1;
     console.error(`Usage: ${client.usage}`);
     return client.usageCode;
   }
 }
 
-/** Without walls, ours comes before that of the computer, which can do the rest. Gives its exit code, if it is there. */
-function handOver(
+/**
+ * Runs the host's real program for a feature that ours lacks. Without isolation, ours shadows it in
+ * PATH. Returns its exit code, or undefined if it isn't installed.
+ */
+function runHostProgram(
   name: ClientName,
-  words: readonly string[],
-  { message }: Unsupported,
+  args: readonly string[],
+  { message }: UnsupportedError,
 ): number | undefined {
-  const what = `${name}: the course's simplified ${name} doesn't support ${message}.`;
-  const isComputers = (folder: string) =>
+  const notice = `${name}: the course's simplified ${name} doesn't support ${message}.`;
+  const isHostFolder = (folder: string) =>
     !folder.endsWith(wrapperFolder) && !folder.endsWith(imageFolder);
-  const real = locateProgram(name, (process.env.PATH ?? '').split(':').filter(isComputers));
+  const real = locateProgram(name, (process.env.PATH ?? '').split(':').filter(isHostFolder));
   if (!real) {
     const command = formatInstallCommand(clientPackages[name]);
-    console.error(`${what} To get the real ${name}, run this outside the Pod: ${command}`);
+    console.error(`${notice} To get the real ${name}, run this outside the Pod: ${command}`);
     return undefined;
   }
-  const status = spawnSync(real, words, { stdio: 'inherit' }).status ?? 1;
+  const status = spawnSync(real, args, { stdio: 'inherit' }).status ?? 1;
   if (status !== 0)
-    console.error(`${what} Ran ${real} instead, which doesn't know about Services.`);
+    console.error(`${notice} Ran ${real} instead, which doesn't know about Services.`);
   return status;
 }

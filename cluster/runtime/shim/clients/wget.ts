@@ -2,24 +2,24 @@ import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { basename, join } from 'node:path';
 import type { Client } from './client.ts';
-import { connectAddress, describeFailure } from './connect-address.ts';
+import { connectAddress, describeErrno } from './connect-address.ts';
 import { findAddress } from './connect-host.ts';
-import { timedOut, withDeadline } from './deadline.ts';
+import { createTimeoutError, withDeadline } from './deadline.ts';
 import {
   basicAuthorization,
   findEndpoint,
   findRedirect,
+  formatResponseHead,
   type HttpRequest,
-  listHead,
   mergeHeaders,
-  readUrl,
-  secure,
-  send,
+  parseUrl,
+  sendRequest,
+  upgradeIfHttps,
 } from './http-request.ts';
-import { BadUsage, listOptions, Options } from './options.ts';
+import { formatOptions, Options, UsageError } from './options.ts';
 import { type Output, openOutput } from './output.ts';
 
-/** It asks once, as that of busybox does, whatever `--tries` says. */
+/** Like busybox, this wget tries only once and ignores `--tries`. */
 const table = {
   'output-document': 'O=',
   'directory-prefix': 'P=',
@@ -40,19 +40,19 @@ const table = {
 };
 type WgetOptions = Options<keyof typeof table>;
 
-const mostRedirects = 16;
+const maxRedirects = 16;
 
-/** Downloads pages, with the words and exit codes of busybox 1.35. */
+/** A simplified wget with the messages and exit codes of busybox 1.35. */
 export const wget: Client = {
-  usage: `wget [OPTIONS] URL...\nOptions: ${listOptions(table)}`,
+  usage: `wget [OPTIONS] URL...\nOptions: ${formatOptions(table)}`,
   usageCode: 1,
-  async run(words) {
-    const plain = words.map((word) => (word === '-nv' ? '--no-verbose' : word));
-    const options = new Options(table, plain);
-    const urls = options.operands.map(readUrl);
-    if (urls.length === 0) throw new BadUsage('missing URL');
+  async run(args) {
+    const normalized = args.map((arg) => (arg === '-nv' ? '--no-verbose' : arg));
+    const options = new Options(table, normalized);
+    const urls = options.operands.map(parseUrl);
+    if (urls.length === 0) throw new UsageError('missing URL');
     const download = new Download(options);
-    for (const url of urls) await download.fetch(url).catch(explainTimeout);
+    for (const url of urls) await download.fetch(url).catch(rethrowTimeout);
     return 0;
   },
 };
@@ -60,7 +60,7 @@ export const wget: Client = {
 class Download {
   readonly #options: WgetOptions;
   readonly #timeoutMs: number;
-  /** With `-O`, all pages go into one file. */
+  /** With `-O`, all downloads go to this one file. */
   #document: Output | undefined;
 
   constructor(options: WgetOptions) {
@@ -69,62 +69,62 @@ class Download {
   }
 
   async fetch(url: URL): Promise<void> {
-    const response = await this.#follow(url, mostRedirects);
+    const response = await this.#follow(url, maxRedirects);
     if (response.statusCode! >= 300)
-      throw new Error(`server returned error: ${listHead(response)[0]}`);
-    if (this.#options.has('spider')) return this.#say('remote file exists');
-    const own = join(this.#options.get('directory-prefix') ?? '', findFileName(url));
-    const path = this.#options.get('output-document') ?? own;
+      throw new Error(`server returned error: ${formatResponseHead(response)[0]}`);
+    if (this.#options.has('spider')) return this.#log('remote file exists');
+    const defaultPath = join(this.#options.get('directory-prefix') ?? '', findFileName(url));
+    const path = this.#options.get('output-document') ?? defaultPath;
     const write = this.#open(path);
-    this.#say(path === '-' ? 'writing to stdout' : `saving to '${path}'`);
+    this.#log(path === '-' ? 'writing to stdout' : `saving to '${path}'`);
     let bytes = 0;
     for await (const chunk of response) {
       bytes += chunk.length;
       await write(chunk);
     }
     const bar = `100% |${'*'.repeat(32)}| ${String(bytes).padStart(5)}  0:00:00 ETA`;
-    this.#say(`${basename(path).slice(0, 20).padEnd(20)} ${bar}`);
-    this.#say(path === '-' ? 'written to stdout' : `'${path}' saved`);
+    this.#log(`${basename(path).slice(0, 20).padEnd(20)} ${bar}`);
+    this.#log(path === '-' ? 'written to stdout' : `'${path}' saved`);
   }
 
-  async #follow(url: URL, left: number): Promise<IncomingMessage> {
-    const response = await this.#ask(url, left === mostRedirects);
+  async #follow(url: URL, redirectsLeft: number): Promise<IncomingMessage> {
+    const response = await this.#sendRequest(url, redirectsLeft === maxRedirects);
     if (this.#options.has('server-response'))
-      for (const line of [...listHead(response), '']) console.error(`  ${line}`);
+      for (const line of [...formatResponseHead(response), '']) console.error(`  ${line}`);
     const next = findRedirect(response, url);
-    if (next && left === 0) throw new Error('too many redirections');
-    return next ? this.#follow(next, left - 1) : response;
+    if (next && redirectsLeft === 0) throw new Error('too many redirections');
+    return next ? this.#follow(next, redirectsLeft - 1) : response;
   }
 
-  async #ask(url: URL, isFirst: boolean): Promise<IncomingMessage> {
-    const request = this.#makeRequest(url);
+  async #sendRequest(url: URL, isFirst: boolean): Promise<IncomingMessage> {
+    const request = this.#buildRequest(url);
     const { host, port } = findEndpoint(url);
     const address = await findAddress(host).catch(() => {
       throw new Error(`bad address '${url.host}'`);
     });
-    if (isFirst) this.#say(`Connecting to ${url.host} (${address}:${port})`);
+    if (isFirst) this.#log(`Connecting to ${url.host} (${address}:${port})`);
     const connecting = connectAddress(address, port).catch((error: Error) => {
-      throw new Error(`can't connect to remote host (${address}): ${describeFailure(error)}`);
+      throw new Error(`can't connect to remote host (${address}): ${describeErrno(error)}`);
     });
     const authority = this.#options.get('ca-certificate');
     const tls = {
       rejectUnauthorized: !this.#options.has('no-check-certificate'),
       ...(authority && { ca: readFileSync(authority) }),
     };
-    const connection = connecting.then((plain) => secure(plain, url, tls));
+    const connection = connecting.then((normalized) => upgradeIfHttps(normalized, url, tls));
     const socket = await withDeadline(connection, this.#timeoutMs);
-    socket.setTimeout(this.#timeoutMs, () => socket.destroy(timedOut()));
-    return send(socket, request).catch((error: NodeJS.ErrnoException) => {
+    socket.setTimeout(this.#timeoutMs, () => socket.destroy(createTimeoutError()));
+    return sendRequest(socket, request).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ETIMEDOUT') throw error;
-      const why = error.syscall ? `: ${describeFailure(error)}` : '';
-      throw new Error(`error getting response${why}`);
+      const reason = error.syscall ? `: ${describeErrno(error)}` : '';
+      throw new Error(`error getting response${reason}`);
     });
   }
 
-  #makeRequest(url: URL): HttpRequest {
+  #buildRequest(url: URL): HttpRequest {
     const [data, file] = [this.#options.get('post-data'), this.#options.get('post-file')];
     const body = file ? readFileSync(file) : data === undefined ? undefined : Buffer.from(data);
-    const usual = Object.entries({
+    const defaultHeaders = Object.entries({
       Host: url.host,
       'User-Agent': this.#options.get('user-agent') ?? 'Wget',
       Connection: 'close',
@@ -132,7 +132,7 @@ class Download {
       'Content-Type': body ? 'application/x-www-form-urlencoded' : '',
       'Content-Length': body ? String(body.length) : '',
     });
-    const headers = mergeHeaders(usual, this.#options.all('header'));
+    const headers = mergeHeaders(defaultHeaders, this.#options.all('header'));
     return { method: body ? 'POST' : 'GET', url, headers, body };
   }
 
@@ -142,11 +142,11 @@ class Download {
       this.#document ??= openOutput(path);
       return this.#document;
     } catch (error) {
-      throw new Error(`can't open '${path}': ${describeFailure(error as Error)}`, { cause: error });
+      throw new Error(`can't open '${path}': ${describeErrno(error as Error)}`, { cause: error });
     }
   }
 
-  #say(line: string): void {
+  #log(line: string): void {
     if (!this.#options.has('quiet') && !this.#options.has('no-verbose')) console.error(line);
   }
 }
@@ -155,6 +155,6 @@ function findFileName({ pathname }: URL): string {
   return pathname.split('/').at(-1) || 'index.html';
 }
 
-function explainTimeout(error: NodeJS.ErrnoException): never {
+function rethrowTimeout(error: NodeJS.ErrnoException): never {
   throw error.code === 'ETIMEDOUT' ? new Error('download timed out', { cause: error }) : error;
 }

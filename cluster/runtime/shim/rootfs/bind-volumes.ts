@@ -1,29 +1,29 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
-import { ownFolder, type Place } from './place.ts';
-import { openVolumes } from './volume.ts';
+import { getMountedFilesPath, type PodLayout } from './place.ts';
+import { resolveVolumeMounts } from './volume.ts';
 
-/** The arguments with which bubblewrap shows a container its volumes. */
-export function bindVolumes(place: Place, room: Rootfs): string[] {
-  const { folders = [], shared, readOnly = [] } = room;
-  const own = ownFolder(place, room.container);
-  const given = folders.map((path) => ({ path, folder: join(own, path) }));
-  const fixed = [...folders, ...readOnly];
-  // Outer ones first, or they would hide what is mounted into them.
-  const mounts = [...given, ...openVolumes(place, room)].sort((one, other) =>
+/** Returns the bubblewrap arguments that mount a container's volumes. */
+export function bindVolumes(layout: PodLayout, rootfs: Rootfs): string[] {
+  const { folders = [], shared, readOnly = [] } = rootfs;
+  const filesRoot = getMountedFilesPath(layout, rootfs.container);
+  const fileMounts = folders.map((path) => ({ path, folder: join(filesRoot, path) }));
+  const readOnlyPaths = [...folders, ...readOnly];
+  // Mount outer directories first, or they would hide the mounts inside them.
+  const mounts = [...fileMounts, ...resolveVolumeMounts(layout, rootfs)].sort((one, other) =>
     one.path < other.path ? -1 : 1,
   );
-  // A single file in a folder that the container fills.
-  const files = room.files.filter(
+  // Individual files mounted into a shared volume.
+  const files = rootfs.files.filter(
     ({ path }) => isBelow(path, Object.keys(shared)) && !isBelow(path, folders),
   );
   return [
     ...mounts.flatMap(({ path, folder }) => [
-      fixed.includes(path) ? '--ro-bind' : '--bind',
+      readOnlyPaths.includes(path) ? '--ro-bind' : '--bind',
       folder,
       path,
     ]),
-    ...files.flatMap(({ path }) => ['--ro-bind', join(own, path), path]),
+    ...files.flatMap(({ path }) => ['--ro-bind', join(filesRoot, path), path]),
   ];
 }
 

@@ -2,8 +2,10 @@ import { existsSync, mkdirSync, realpathSync, type Stats, statSync, writeFileSyn
 import { dirname, join } from 'node:path';
 import { type HostPathRequirement, mountFailurePrefix } from '#small-cluster';
 
-/** What a `hostPath` can ask for: how messages call it, and whether it is there. */
-const kinds: Readonly<Record<string, readonly [called: string, is: (stats: Stats) => boolean]>> = {
+/** The `hostPath` types, each with its label in messages and a test for it. */
+const kinds: Readonly<
+  Record<string, readonly [label: string, matches: (stats: Stats) => boolean]>
+> = {
   Directory: ['directory', (stats) => stats.isDirectory()],
   File: ['file', (stats) => stats.isFile()],
   Socket: ['socket file', (stats) => stats.isSocket()],
@@ -11,28 +13,29 @@ const kinds: Readonly<Record<string, readonly [called: string, is: (stats: Stats
   BlockDevice: ['block device', (stats) => stats.isBlockDevice()],
 };
 
-/** What is made if it is missing. A file needs a folder that is there. */
-const makers: Readonly<Record<string, (place: string) => void>> = {
-  DirectoryOrCreate: (place) => mkdirSync(place, { recursive: true }),
-  FileOrCreate: (place) => writeFileSync(place, ''),
+/** Creates a missing path for the OrCreate types. A file's directory must already exist. */
+const creators: Readonly<Record<string, (diskPath: string) => void>> = {
+  DirectoryOrCreate: (diskPath) => mkdirSync(diskPath, { recursive: true }),
+  FileOrCreate: (diskPath) => writeFileSync(diskPath, ''),
 };
 
 /**
- * Throws, with the words of a kubelet, unless the disk has at this place what the volume asks for.
+ * Throws the kubelet's error unless the path on the disk has the volume's `hostPath` type.
  * Upstream: kubernetes pkg/volume/hostpath/host_path.go, checkTypeInternal.
  */
-export function checkDisk(disk: string, { volume, path, type }: HostPathRequirement): void {
-  const place = join(disk, 'host', path);
+export function checkHostPathType(disk: string, { volume, path, type }: HostPathRequirement): void {
+  const diskPath = join(disk, 'host', path);
   const kind = kinds[type.replace('OrCreate', '')];
   if (!kind) return;
-  if (makers[type] && !existsSync(place) && isInside(disk, dirname(place))) makers[type](place);
-  const [called, is] = kind;
-  if (existsSync(place) && is(statSync(place))) return;
-  const why = `hostPath type check failed: ${path} is not a ${called}`;
-  throw new Error(`${mountFailurePrefix} for volume "${volume}" : ${why}`);
+  if (creators[type] && !existsSync(diskPath) && isInside(disk, dirname(diskPath)))
+    creators[type](diskPath);
+  const [label, matches] = kind;
+  if (existsSync(diskPath) && matches(statSync(diskPath))) return;
+  const reason = `hostPath type check failed: ${path} is not a ${label}`;
+  throw new Error(`${mountFailurePrefix} for volume "${volume}" : ${reason}`);
 }
 
-/** A container can have put a link there that leads elsewhere. */
+/** Resolves symlinks, because a container may have created one that points outside the disk. */
 function isInside(disk: string, folder: string): boolean {
   if (!existsSync(folder)) return isInside(disk, dirname(folder));
   return `${realpathSync(folder)}/`.startsWith(`${realpathSync(disk)}/`);

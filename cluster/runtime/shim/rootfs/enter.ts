@@ -1,29 +1,36 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
 import { bindVolumes } from './bind-volumes.ts';
-import { findOpened, hostFolder } from './opened-folders.ts';
-import { hostsFile, lastWordsFile, type Place, resolverFile, roomFolder } from './place.ts';
+import { findOverlays, hostFolder } from './opened-folders.ts';
+import {
+  getHostsPath,
+  getResolvConfPath,
+  getRootfsPath,
+  getTerminationMessagePath,
+  type PodLayout,
+} from './place.ts';
 
 /**
- * The command line that runs a command with a container's files around it. Whoever enters again sees the same files.
- * The Pod's network and its processes are shared, and ports below 1024 are free to all.
+ * Builds the command line that runs a command inside a container's rootfs. Later commands see the
+ * same files. All containers share the Pod's network and PID namespace, and may bind ports below
+ * 1024.
  */
 export function enterRootfs(
-  place: Place,
-  room: Rootfs,
+  layout: PodLayout,
+  rootfs: Rootfs,
   folder: string,
   command: readonly string[],
 ): string[] {
-  if (!place.system) return [...command];
-  const { user, isReadOnly } = room;
-  const ofPod = [
-    [hostsFile(place), '/etc/hosts'],
-    [resolverFile(place), '/etc/resolv.conf'],
+  if (!layout.system) return [...command];
+  const { user, isReadOnly } = rootfs;
+  const dnsMounts = [
+    [getHostsPath(layout), '/etc/hosts'],
+    [getResolvConfPath(layout), '/etc/resolv.conf'],
   ]
-    // A volume can have one of its files there.
-    .filter(([, path]) => !room.files.some((file) => file.path === path))
+    // Skip a path where a volume mounts its own file.
+    .filter(([, path]) => !rootfs.files.some((file) => file.path === path))
     .flatMap((paths) => ['--ro-bind', ...paths]);
-  const opened = findOpened(place, room).flatMap((each) => [
+  const overlays = findOverlays(layout, rootfs).flatMap((each) => [
     '--ro-bind',
     each.path,
     join(hostFolder, each.path),
@@ -38,25 +45,25 @@ export function enterRootfs(
       ? ['--unshare-user', '--uid', String(user.uid), '--gid', String(user.gid)]
       : ['--cap-drop', 'ALL', '--cap-add', 'CAP_NET_BIND_SERVICE']),
     '--bind',
-    roomFolder(place, room.container),
+    getRootfsPath(layout, rootfs.container),
     '/',
-    ...place.system.bound.flatMap((path) => ['--ro-bind', path, path]),
+    ...layout.system.bound.flatMap((path) => ['--ro-bind', path, path]),
     '--ro-bind',
-    place.system.supplied,
-    place.system.supplied,
+    layout.system.supplied,
+    layout.system.supplied,
     '--bind',
     '/proc',
     '/proc',
     '--dev-bind',
     '/dev',
     '/dev',
-    ...ofPod,
+    ...dnsMounts,
     '--bind',
-    lastWordsFile(place, room),
-    room.terminationMessagePath,
-    ...opened,
-    ...bindVolumes(place, room),
-    // A runtime makes the working directory that an image lacks.
+    getTerminationMessagePath(layout, rootfs),
+    rootfs.terminationMessagePath,
+    ...overlays,
+    ...bindVolumes(layout, rootfs),
+    // Container runtimes create the working directory if the image lacks it.
     '--dir',
     folder,
     ...(isReadOnly ? ['--remount-ro', '/'] : []),

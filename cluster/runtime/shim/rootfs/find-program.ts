@@ -1,28 +1,41 @@
 import { join } from 'node:path';
 import { canRun } from '../../images/has-program.ts';
 import type { Command, Rootfs } from '../messages.ts';
-import { ownFolder, type Place, roomFolder } from './place.ts';
-import { openVolumes } from './volume.ts';
+import { getMountedFilesPath, getRootfsPath, type PodLayout } from './place.ts';
+import { resolveVolumeMounts } from './volume.ts';
 
-/** Throws, in the words of a container runtime, when a container has no such program. */
-export function findProgram(place: Place, room: Rootfs, { command, env, folder }: Command): void {
+/**
+ * Throws a container runtime's error if the command's executable doesn't exist in the container.
+ */
+export function assertExecutableExists(
+  layout: PodLayout,
+  rootfs: Rootfs,
+  { command, env, folder }: Command,
+): void {
   const [name = ''] = command;
   const folders = name.includes('/') ? [''] : (env.PATH ?? '').split(':');
   const paths = folders.map((each) =>
     each || name.startsWith('/') ? join(each, name) : join(folder, name),
   );
-  // This computer's programs lie at the same place for the keeper as for its containers.
-  if (paths.some((path) => canRun(outsidePath(place, room, path)) || canRun(path))) return;
+  // Host programs have the same path for the shim as for its containers.
+  if (paths.some((path) => canRun(toShimPath(layout, rootfs, path)) || canRun(path))) return;
   const reason = name.includes('/')
     ? 'no such file or directory'
     : 'executable file not found in $PATH';
   throw new Error(`exec: "${name}": ${reason}`);
 }
 
-/** Where a file of a container lies for its Pod's keeper. */
-function outsidePath(place: Place, room: Rootfs, path: string): string {
-  const mount = openVolumes(place, room).findLast((each) => path.startsWith(`${each.path}/`));
+/** Translates a path in a container to the path that the shim sees. */
+function toShimPath(layout: PodLayout, rootfs: Rootfs, path: string): string {
+  const mount = resolveVolumeMounts(layout, rootfs).findLast((each) =>
+    path.startsWith(`${each.path}/`),
+  );
   if (mount) return join(mount.folder, path.slice(mount.path.length));
-  const given = room.folders?.some((each) => path.startsWith(`${each}/`));
-  return join(given ? ownFolder(place, room.container) : roomFolder(place, room.container), path);
+  const isMounted = rootfs.folders?.some((each) => path.startsWith(`${each}/`));
+  return join(
+    isMounted
+      ? getMountedFilesPath(layout, rootfs.container)
+      : getRootfsPath(layout, rootfs.container),
+    path,
+  );
 }

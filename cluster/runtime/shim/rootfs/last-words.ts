@@ -1,14 +1,19 @@
 import { readFileSync } from 'node:fs';
 import type { Rootfs } from '../messages.ts';
-import { lastWordsFile, type Place } from './place.ts';
+import { getTerminationMessagePath, type PodLayout } from './place.ts';
 
-/** More than this a container's status does not hold. Upstream: kubernetes pkg/kubelet/container/runtime.go, MaxContainerTerminationMessageLength. */
-const longest = 4096;
+/**
+ * The most that a container status can hold. Upstream: kubernetes pkg/kubelet/container/runtime.go,
+ * MaxContainerTerminationMessageLength.
+ */
+const maxMessageBytes = 4096;
 
-/** Why a container has ended, as far as its program has written it. */
-export function readLastWords(place: Place, room: Rootfs): string {
+/** Returns the termination message that a container wrote, or '' if there is none. */
+export function readTerminationMessage(layout: PodLayout, rootfs: Rootfs): string {
   try {
-    return readFileSync(lastWordsFile(place, room)).subarray(0, longest).toString();
+    return readFileSync(getTerminationMessagePath(layout, rootfs))
+      .subarray(0, maxMessageBytes)
+      .toString();
   } catch {
     return '';
   }

@@ -1,60 +1,69 @@
 import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
-import type { Place } from './place.ts';
+import type { PodLayout } from './place.ts';
 import { listMounts } from './volume.ts';
 
-/** Behind this folder, a container sees the rest of a system folder in which it has something of its own. */
+/** Where a container sees the original contents of an overlaid host directory. */
 export const hostFolder = '/.host';
 
-/** A folder of this computer in which a container has something of its own: `/usr/share`, for `/usr/share/nginx/html`. */
-export interface OpenedFolder {
-  /** Where the container sees it. */
+/**
+ * A read-only host directory that a container needs to add files to, such as `/usr/share` for
+ * `/usr/share/nginx/html`.
+ */
+export interface Overlay {
+  /** The path in the container. */
   readonly path: string;
-  /** What it sees there: links to what this computer has, and its own. */
+  /**
+   * The directory mounted there. It holds the container's own files, plus symlinks to the host's.
+   */
   readonly folder: string;
 }
 
 /**
- * System folders are read-only, so nothing can be added to them. Those in which a container needs a folder are made anew for it,
- * with a link for each entry.
+ * Finds the system directories that a container needs to add to. They're read-only, so each is
+ * replaced with an overlay: a new directory with a symlink for every original entry.
  */
-export function findOpened(place: Place, room: Rootfs): OpenedFolder[] {
+export function findOverlays(layout: PodLayout, rootfs: Rootfs): Overlay[] {
   const paths = new Set<string>();
-  for (const wanted of listOwnFolders(room)) {
-    const system = place.system?.bound.find((each) => wanted.startsWith(`${each}/`));
-    if (system) paths.add(findNearest(dirname(wanted)));
+  for (const needed of listNeededFolders(rootfs)) {
+    const system = layout.system?.bound.find((each) => needed.startsWith(`${each}/`));
+    if (system) paths.add(findExistingAncestor(dirname(needed)));
   }
-  const outer = [...paths].filter(
+  const outermost = [...paths].filter(
     (path) => ![...paths].some((each) => path.startsWith(`${each}/`)),
   );
-  return outer
+  return outermost
     .sort()
-    .map((path) => ({ path, folder: join(place.home, 'open', room.container, path) }));
+    .map((path) => ({ path, folder: join(layout.home, 'open', rootfs.container, path) }));
 }
 
-/** Makes them. What an earlier run of the container wrote there is gone. */
-export function openFolders(place: Place, room: Rootfs): void {
-  rmSync(join(place.home, 'open', room.container), { recursive: true, force: true });
-  for (const { path, folder } of findOpened(place, room)) {
+/** Creates a container's overlays, discarding anything that an earlier run wrote there. */
+export function createOverlays(layout: PodLayout, rootfs: Rootfs): void {
+  rmSync(join(layout.home, 'open', rootfs.container), { recursive: true, force: true });
+  for (const { path, folder } of findOverlays(layout, rootfs)) {
     linkEntries(path, folder);
-    for (const wanted of listOwnFolders(room))
-      if (wanted.startsWith(`${path}/`)) makeWay(path, folder, wanted.slice(path.length + 1));
+    for (const needed of listNeededFolders(rootfs))
+      if (needed.startsWith(`${path}/`))
+        materializePath(path, folder, needed.slice(path.length + 1));
   }
 }
 
-/** Where volumes are mounted that this computer has no folder for, and where files come that the container can change. */
-function listOwnFolders(room: Rootfs): string[] {
-  const mounts = listMounts(room);
-  const ofFiles = [...room.image, ...room.files]
+/**
+ * Lists the directories that the container needs: mount points missing on the host, and the parents
+ * of its files.
+ */
+function listNeededFolders(rootfs: Rootfs): string[] {
+  const mounts = listMounts(rootfs);
+  const filePaths = [...rootfs.image, ...rootfs.files]
     .map(({ path }) => path)
     .filter((path) => !mounts.some((each) => path.startsWith(`${each}/`)));
   const missing = mounts.filter((path) => !existsSync(path));
-  return [...new Set([...missing, ...ofFiles.map((path) => dirname(path))])];
+  return [...new Set([...missing, ...filePaths.map((path) => dirname(path))])];
 }
 
-function findNearest(path: string): string {
-  return existsSync(path) ? path : findNearest(dirname(path));
+function findExistingAncestor(path: string): string {
+  return existsSync(path) ? path : findExistingAncestor(dirname(path));
 }
 
 function linkEntries(path: string, folder: string): void {
@@ -63,8 +72,11 @@ function linkEntries(path: string, folder: string): void {
     symlinkSync(join(hostFolder, path, name), join(folder, name));
 }
 
-/** Folders on the way to something of the container's own cannot be links. */
-function makeWay(path: string, folder: string, rest: string): void {
+/**
+ * Turns the symlinks along a path into real directories, so that the container can have its own
+ * files there.
+ */
+function materializePath(path: string, folder: string, rest: string): void {
   let [from, to] = [path, folder];
   for (const name of rest.split('/')) {
     [from, to] = [join(from, name), join(to, name)];

@@ -1,57 +1,60 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
 
-type LastWords = Pick<Rootfs, 'container' | 'terminationMessagePath'>;
+type TerminationMessageLocation = Pick<Rootfs, 'container' | 'terminationMessagePath'>;
 
-/** Where a Pod's files lie, and whether its containers have walls around them. */
-export interface Place {
-  /** Below it lie the containers' rooms and the Pod's volumes. */
+/** Where a Pod's files are stored, and whether its containers are isolated. */
+export interface PodLayout {
+  /** The Pod's directory, which holds each container's rootfs and the Pod's volumes. */
   readonly home: string;
-  /** The machine's disk, for Pods that see something of it. */
+  /** The machine's disk, if the Pod has access to it. */
   readonly disk?: string;
-  /** Folders of this computer that each container sees, read-only. Null: no walls, every process sees everything. */
-  readonly system: Scenery | null;
+  /**
+   * The host directories that each container sees, read-only. Null without isolation, where every
+   * process sees everything.
+   */
+  readonly system: HostMounts | null;
 }
 
-/** Folders of this computer, and links among them: `/bin` is `usr/bin` on most. */
+/** Host directories, and the symlinks among them: on most systems, `/bin` points to `usr/bin`. */
 export interface SystemFolders {
   readonly bound: readonly string[];
   readonly links: Readonly<Record<string, string>>;
 }
 
-/** What a container sees of this computer. */
-export interface Scenery extends SystemFolders {
-  /** The folder with the programs that we supply. */
+/** Everything that a container sees of the host. */
+export interface HostMounts extends SystemFolders {
+  /** The directory with our built-in programs. */
   readonly supplied: string;
 }
 
-/** The folder that a container sees as its root. */
-export function roomFolder({ home }: Place, room: string): string {
-  return join(home, 'rooms', room);
+/** Returns the directory that a container sees as `/`. */
+export function getRootfsPath({ home }: PodLayout, container: string): string {
+  return join(home, 'rooms', container);
 }
 
-/** The folder of the files that a container sees in its volumes, and others do not. */
-export function ownFolder({ home }: Place, room: string): string {
-  return join(home, 'own', room);
+/** Returns the directory for the files that are mounted into only this container. */
+export function getMountedFilesPath({ home }: PodLayout, container: string): string {
+  return join(home, 'own', container);
 }
 
-/** The file in which a container can say why it ends. */
-export function lastWordsFile(
-  place: Place,
-  { container, terminationMessagePath }: LastWords,
+/** Returns the file that holds a container's termination message. */
+export function getTerminationMessagePath(
+  layout: PodLayout,
+  { container, terminationMessagePath }: TerminationMessageLocation,
 ): string {
-  // Without walls, the container's own path is below its folder.
-  return place.system
-    ? join(place.home, 'last-words', container)
-    : join(roomFolder(place, container), join('/', terminationMessagePath));
+  // Without isolation, the container's path is relative to its rootfs directory.
+  return layout.system
+    ? join(layout.home, 'last-words', container)
+    : join(getRootfsPath(layout, container), join('/', terminationMessagePath));
 }
 
-/** Names of others, as /etc/hosts: all containers see the same file. */
-export function hostsFile({ home }: Place): string {
+/** Returns the Pod's /etc/hosts, which all of its containers share. */
+export function getHostsPath({ home }: PodLayout): string {
   return join(home, 'hosts');
 }
 
-/** How names are looked up, as /etc/resolv.conf: all containers see the same file. */
-export function resolverFile({ home }: Place): string {
+/** Returns the Pod's /etc/resolv.conf, which all of its containers share. */
+export function getResolvConfPath({ home }: PodLayout): string {
   return join(home, 'resolv.conf');
 }

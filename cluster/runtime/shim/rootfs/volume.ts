@@ -1,30 +1,34 @@
 import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
-import { checkDisk } from './check-disk.ts';
-import type { Place } from './place.ts';
+import { checkHostPathType } from './check-disk.ts';
+import type { PodLayout } from './place.ts';
 
-/** A volume as a container sees it. */
+/** A volume mounted in a container. */
 export interface Mount {
-  /** Where the container sees it. */
+  /** The path in the container. */
   readonly path: string;
-  /** What it sees there. */
+  /** The directory that backs it. */
   readonly folder: string;
 }
 
 /**
- * Where a container's volumes are, outer ones first. Folders that are missing are made. Throws if a part of a volume is a link that
- * leads out of it: another container can have put it there. Upstream: kubernetes pkg/volume/util/subpath/subpath_linux.go.
+ * Resolves a container's volume mounts, outermost first, and creates missing directories. Throws if
+ * a subPath escapes its volume through a symlink, which another container may have created.
+ * Upstream: kubernetes pkg/volume/util/subpath/subpath_linux.go.
  */
-export function openVolumes(place: Place, { container, shared, demands = [] }: Rootfs): Mount[] {
-  for (const demand of demands) if (place.disk) checkDisk(place.disk, demand);
+export function resolveVolumeMounts(
+  layout: PodLayout,
+  { container, shared, demands = [] }: Rootfs,
+): Mount[] {
+  for (const requirement of demands) if (layout.disk) checkHostPathType(layout.disk, requirement);
   return Object.keys(shared)
     .sort()
     .map((path) => {
       if (path === '/') throw new Error("invalid volume specification: destination can't be '/'");
-      const [volume = '', ...part] = shared[path]!.split('/');
-      const base = volume ? join(place.home, 'volumes', volume) : (place.disk ?? '/no-disk');
-      const folder = findInside(base, part, volume && place.system ? 0o777 : 0o755);
+      const [volume = '', ...subPath] = shared[path]!.split('/');
+      const base = volume ? join(layout.home, 'volumes', volume) : (layout.disk ?? '/no-disk');
+      const folder = resolveSubPath(base, subPath, volume && layout.system ? 0o777 : 0o755);
       if (folder) return { path, folder };
       throw new Error(
         `failed to prepare subPath for volumeMount "${volume}" of container "${container}"`,
@@ -32,31 +36,38 @@ export function openVolumes(place: Place, { container, shared, demands = [] }: R
     });
 }
 
-/** Undefined: it is elsewhere. New folders get this mode. */
-function findInside(base: string, names: readonly string[], mode: number): string | undefined {
-  if (!existsSync(base)) makeFolder(base, mode);
+/**
+ * Resolves a path under `base`, creating missing directories with this mode. Returns undefined if
+ * it leads outside.
+ */
+function resolveSubPath(
+  base: string,
+  segments: readonly string[],
+  mode: number,
+): string | undefined {
+  if (!existsSync(base)) createFolder(base, mode);
   const root = realpathSync(base);
-  let at = root;
-  for (const name of names) {
-    const next = join(at, name);
+  let current = root;
+  for (const name of segments) {
+    const next = join(current, name);
     try {
-      if (!existsSync(next)) makeFolder(next, mode);
-      at = realpathSync(next);
+      if (!existsSync(next)) createFolder(next, mode);
+      current = realpathSync(next);
     } catch {
       return undefined;
     }
-    if (at !== root && !at.startsWith(`${root}/`)) return undefined;
+    if (current !== root && !current.startsWith(`${root}/`)) return undefined;
   }
-  return at;
+  return current;
 }
 
-function makeFolder(path: string, mode: number): void {
+function createFolder(path: string, mode: number): void {
   mkdirSync(path, { recursive: true });
-  // Whatever the umask says.
+  // Set the mode regardless of the umask.
   chmodSync(path, mode);
 }
 
-/** Where something is mounted: a volume, or a folder with given files. */
+/** Lists a container's mount points: its volumes and its directories of mounted files. */
 export function listMounts({ shared, folders = [] }: Rootfs): string[] {
   return [...Object.keys(shared), ...folders];
 }

@@ -1,25 +1,31 @@
 import type { IncomingMessage } from 'node:http';
 
-interface Answered {
+interface ResponseInfo {
   readonly image: string;
   readonly status: number;
-  /** In bytes. */
+  /** The body size in bytes. */
   readonly length: number;
 }
 
-/** What was asked, for the log of a web server. nginx and Apache have lines of their own form, which tutorials show. */
-export function accessLine(request: IncomingMessage, { image, status, length }: Answered): string {
+/**
+ * Formats a line of the access log. The nginx and Apache images use their real formats, which
+ * tutorials show.
+ */
+export function formatAccessLog(
+  request: IncomingMessage,
+  { image, status, length }: ResponseInfo,
+): string {
   const { method, url, httpVersion, headers, socket } = request;
-  const known = /nginx|httpd|apache/.exec(image)?.[0];
-  if (!known) return `${method} ${url} ${status}`;
-  const from = socket.remoteAddress ?? '127.0.0.1';
-  const line = `${from} - - [${formatDay(new Date())}] "${method} ${url} HTTP/${httpVersion}" ${status} ${length}`;
-  if (known !== 'nginx') return line;
+  const serverName = /nginx|httpd|apache/.exec(image)?.[0];
+  if (!serverName) return `${method} ${url} ${status}`;
+  const client = socket.remoteAddress ?? '127.0.0.1';
+  const line = `${client} - - [${formatTimestamp(new Date())}] "${method} ${url} HTTP/${httpVersion}" ${status} ${length}`;
+  if (serverName !== 'nginx') return line;
   return `${line} "${headers.referer ?? '-'}" "${headers['user-agent'] ?? '-'}" "-"`;
 }
 
-/** `22/Dec/2026:10:15:00 +0000`. */
-function formatDay(date: Date): string {
+/** Formats a time as `22/Dec/2026:10:15:00 +0000`. */
+function formatTimestamp(date: Date): string {
   const [, day, month, year, time] = date.toUTCString().split(' ');
   return `${day}/${month}/${year}:${time} +0000`;
 }

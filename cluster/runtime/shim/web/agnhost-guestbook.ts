@@ -2,14 +2,15 @@ import { readPage } from './call-others.ts';
 import type { Site } from './site.ts';
 
 /**
- * The guestbook of Kubernetes' own tests: a front hands on what is written to the Service `agnhost-primary`, and reads from
- * `agnhost-replica`. Replicas ask the primary whenever somebody reads, and keep nothing themselves.
+ * Creates the guestbook from the Kubernetes e2e tests. The frontend writes to the Service
+ * `agnhost-primary` and reads from `agnhost-replica`. Replicas store nothing, and forward every
+ * read to the primary.
  * Upstream: kubernetes test/images/agnhost/guestbook.
  */
 export function agnhostGuestbook(flags: Readonly<Record<string, string>>): Site {
   const { replicaof: primary, 'backend-port': port = '6379' } = flags;
   const entries = new Map<string, string>();
-  const ask = async (host: string, url: string) => {
+  const forward = async (host: string, url: string) => {
     try {
       return { body: await readPage(`http://${host}:${port}${url}`) };
     } catch (error) {
@@ -21,11 +22,11 @@ export function agnhostGuestbook(flags: Readonly<Record<string, string>>): Site 
     const [command, key, value] = ['cmd', 'key', 'value'].map((each) => searchParams.get(each));
     if (pathname === '/guestbook') {
       const query = new URLSearchParams({ key: key ?? '', value: value ?? '' });
-      if (command === 'get') return ask('agnhost-replica', `/get?${query}`);
-      if (command === 'set') return ask('agnhost-primary', `/set?${query}`);
+      if (command === 'get') return forward('agnhost-replica', `/get?${query}`);
+      if (command === 'set') return forward('agnhost-primary', `/set?${query}`);
       return { status: 400, body: `unsupported cmd: '${command}'\n` };
     }
-    if (primary) return ask(primary, url);
+    if (primary) return forward(primary, url);
     if (pathname === '/get') {
       const data = key ? (entries.get(key) ?? '') : Object.fromEntries(entries);
       return { body: JSON.stringify({ data }) };

@@ -1,8 +1,8 @@
-/** In this variable stands by which of its names it was called, if not by the usual one. */
+/** The environment variable with the name that agnhost was invoked as, if it isn't the default. */
 export const nameVariable = 'AGNHOST_NAME';
 
-/** Where the servers of agnhost listen, by their first argument: the flag that says it, and the usual port. */
-const ports: Readonly<Record<string, readonly [flag: string, usual: number]>> = {
+/** The port flag and the default port of each agnhost server, by subcommand. */
+const ports: Readonly<Record<string, readonly [flag: string, defaultPort: number]>> = {
   'crd-conversion-webhook': ['port', 443],
   'grpc-health-checking': ['port', 5000],
   guestbook: ['http-port', 80],
@@ -14,24 +14,24 @@ const ports: Readonly<Record<string, readonly [flag: string, usual: number]>> = 
   webhook: ['port', 443],
 };
 
-/** The port on which agnhost listens with these arguments. Undefined: on none. */
-export function findAgnhostPort(words: readonly string[]): number | undefined {
-  const known = ports[words[0] ?? ''];
-  return known && Number(readFlags(words)[known[0]] ?? known[1]);
+/** Returns the TCP port that agnhost listens on with these arguments, if any. */
+export function findAgnhostPort(args: readonly string[]): number | undefined {
+  const server = ports[args[0] ?? ''];
+  return server && Number(parseFlags(args)[server[0]] ?? server[1]);
 }
 
-/** The UDP ports on which it hears datagrams with these arguments. */
-export function listAgnhostDatagrams(words: readonly string[]): number[] {
-  const port = words[0] === 'netexec' ? Number(readFlags(words)['udp-port'] ?? 8081) : -1;
+/** Lists the UDP ports that agnhost listens on with these arguments. */
+export function listAgnhostUdpPorts(args: readonly string[]): number[] {
+  const port = args[0] === 'netexec' ? Number(parseFlags(args)['udp-port'] ?? 8081) : -1;
   return port > 0 ? [port] : [];
 }
 
-/** `--http-port=8080`, `--http-port 8080`, `-a b`. */
-export function readFlags(words: readonly string[]): Readonly<Record<string, string>> {
+/** Parses flags in the forms `--http-port=8080`, `--http-port 8080` and `-a b`. */
+export function parseFlags(args: readonly string[]): Readonly<Record<string, string>> {
   const flags: Record<string, string> = {};
-  for (const [i, word] of words.entries()) {
-    const found = /^--?([^=]+)(?:=(.*))?$/.exec(word);
-    if (found) flags[found[1]!] = found[2] ?? words[i + 1] ?? '';
+  for (const [i, arg] of args.entries()) {
+    const match = /^--?([^=]+)(?:=(.*))?$/.exec(arg);
+    if (match) flags[match[1]!] = match[2] ?? args[i + 1] ?? '';
   }
   return flags;
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { setInterval as each } from 'node:timers/promises';
 import { agnhostGuestbook } from './agnhost-guestbook.ts';
-import { findAgnhostPort, listAgnhostDatagrams, nameVariable, readFlags } from './agnhost-ports.ts';
+import { findAgnhostPort, listAgnhostUdpPorts, nameVariable, parseFlags } from './agnhost-ports.ts';
 import { conversionSite } from './conversion-site.ts';
 import { fileSite, listFolder } from './file-site.ts';
 import { serveHealth } from './health-server.ts';
@@ -46,12 +46,12 @@ const commands: Readonly<
   'entrypoint-tester': (words) =>
     console.log(`[${[process.env[nameVariable] ?? '/agnhost', ...words].join(' ')}]`),
   'etc-hosts': () => process.stdout.write(readFileSync('/etc/hosts')),
-  'grpc-health-checking': (words, given) => void serveHealth(given, readFlags(words)),
-  'logs-generator': (words) => void writeLines(readFlags(words)),
-  mounttest: (words, { root }) => void testMounts(readFlags(words), root),
+  'grpc-health-checking': (words, given) => void serveHealth(given, parseFlags(words)),
+  'logs-generator': (words) => void writeLines(parseFlags(words)),
+  mounttest: (words, { root }) => void testMounts(parseFlags(words), root),
   porter: (words, given) => servePorts(given, words.includes('--json-response')),
   'test-service-account-issuer-discovery': (words, { root }) =>
-    void testIssuer(readFlags(words), root),
+    void testIssuer(parseFlags(words), root),
   pause() {
     console.log('Paused');
     setInterval(() => {}, 2 ** 30);
@@ -63,12 +63,12 @@ export function runAgnhost(given: AgnhostOptions, words: readonly string[]): voi
   process.once('SIGTERM', () => process.exit(0));
   const [name = 'pause'] = words;
   const [site, command] = [sites[name], commands[name]];
-  const flags = readFlags(words);
+  const flags = parseFlags(words);
   const port = findAgnhostPort(words)!;
   if (site)
     serve(site(given, flags), { ...given, ports: [port], ...findIdentity(given, flags, port) });
   else if (command) command(words, given);
-  for (const port of listAgnhostDatagrams(words)) serveDatagrams(given.hosts ?? [], port);
+  for (const port of listAgnhostUdpPorts(words)) serveDatagrams(given.hosts ?? [], port);
   if (site || command) return;
   const known = [...Object.keys(sites), ...Object.keys(commands)].sort().join(', ');
   console.error(`unknown command "${name}": this agnhost supports ${known}`);

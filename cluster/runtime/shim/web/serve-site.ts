@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { accessLine } from './access-line.ts';
-import { readFlags } from './agnhost-ports.ts';
+import { formatAccessLog } from './access-line.ts';
+import { parseFlags } from './agnhost-ports.ts';
 import type { LayoutName } from './nginx/layouts.ts';
 import type { Site } from './site.ts';
 
@@ -38,12 +38,12 @@ export async function serve(
   const { image, identity } = options;
   // Few servers need it, and it costs memory.
   const https = identity && (await import('node:https'));
-  const host = { name: process.env.HOSTNAME ?? '', image, flags: readFlags(words) };
+  const host = { name: process.env.HOSTNAME ?? '', image, flags: parseFlags(words) };
   for (const place of listPlaces(options)) {
     const answer = async (request: IncomingMessage, response: ServerResponse) => {
       const { status = 200, type = 'text/plain', headers, body } = await site(request, host);
       const length = Buffer.byteLength(body);
-      console.log(accessLine(request, { image, status, length }));
+      console.log(formatAccessLog(request, { image, status, length }));
       response.writeHead(status, { 'Content-Type': type, 'Content-Length': length, ...headers });
       response.end(request.method === 'HEAD' ? undefined : body);
     };

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readFlags } from './agnhost-ports.ts';
+import { parseFlags } from './agnhost-ports.ts';
 import { courseSite } from './course-site.ts';
 import { colorSite, toldSite, whoamiSite } from './exercise-sites.ts';
 import { fileSite } from './file-site.ts';
@@ -65,7 +65,7 @@ export type SiteName = keyof typeof sites;
 export function serveWeb(given: WebOptions, words: readonly string[] = []): void {
   const { site, root = '', identity, greeting, pages, ...options } = given;
   process.once('SIGTERM', () => process.exit(0));
-  const flags = readFlags(words);
+  const flags = parseFlags(words);
   const hasFlags = Object.keys(flags).some((flag) => flag !== 'g');
   if (site === 'nginx' && (options.layout || hasFlags || hasSettings(root))) {
     // Few servers have settings of their own.
