@@ -1,6 +1,6 @@
 import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/hosting.ts';
 import { imageFolder } from '../images/image-files.ts';
-import type { PodLayout } from '../shim/rootfs/place.ts';
+import type { PodLayout } from '../shim/rootfs/pod-layout.ts';
 import { bindShell } from './bind-shell.ts';
 import { bindDisk, type Disk, diskMountPath, prepareDisk } from './disk.ts';
 import { findNodeExecutable, listNodeLibraries } from './node-files.ts';

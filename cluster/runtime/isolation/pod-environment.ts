@@ -6,7 +6,7 @@ import { hasProgram, openFolders } from '../images/has-program.ts';
 import type { Image, SuppliedTool } from '../images/image.ts';
 import { imageFolder } from '../images/image-files.ts';
 import { createWrapperScripts, wrapperFolder } from '../images/wrapper-scripts.ts';
-import type { PodLayout } from '../shim/rootfs/place.ts';
+import type { PodLayout } from '../shim/rootfs/pod-layout.ts';
 import type { WebOptions } from '../shim/web/serve-web.ts';
 import type { Disk } from './disk.ts';
 import { findNodeExecutable } from './node-files.ts';

@@ -1,5 +1,5 @@
 import { existsSync, lstatSync, readlinkSync } from 'node:fs';
-import type { SystemFolders } from '../shim/rootfs/place.ts';
+import type { SystemFolders } from '../shim/rootfs/pod-layout.ts';
 
 /** Where Linux distributions keep programs and libraries. */
 const folders = ['/usr', '/bin', '/sbin', '/lib', '/lib32', '/lib64', '/nix/store'];

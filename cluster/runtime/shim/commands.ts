@@ -4,10 +4,10 @@ import { sendEvent } from './daemon-channel.ts';
 import type { Command, Rootfs } from './messages.ts';
 import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
 import { getProcessTree, listProcesses } from './process-table.ts';
-import { enterRootfs } from './rootfs/enter.ts';
-import { assertExecutableExists } from './rootfs/find-program.ts';
-import { readTerminationMessage } from './rootfs/last-words.ts';
-import { getRootfsPath, type PodLayout } from './rootfs/place.ts';
+import { assertExecutableExists } from './rootfs/assert-executable-exists.ts';
+import { enterRootfs } from './rootfs/enter-rootfs.ts';
+import { getRootfsPath, type PodLayout } from './rootfs/pod-layout.ts';
+import { readTerminationMessage } from './rootfs/termination-message.ts';
 import { killTree, sendSignal } from './send-signal.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
 

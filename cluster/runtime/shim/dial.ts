@@ -3,7 +3,7 @@ import { connect, type NetConnectOpts } from 'node:net';
 import { sendEvent, sendUdpSocket } from './daemon-channel.ts';
 import { findLeasedPort } from './leased-port.ts';
 import type { ShimRequest } from './messages.ts';
-import type { PodLayout } from './rootfs/place.ts';
+import type { PodLayout } from './rootfs/pod-layout.ts';
 
 /** Connects to a port in the Pod and hands the connection to the daemon. */
 export function dial(layout: PodLayout, request: Extract<ShimRequest, { do: 'dial' }>): void {

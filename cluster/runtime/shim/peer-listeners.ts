@@ -4,7 +4,7 @@ import { connect, createServer } from 'node:net';
 import { sendEvent, sendListeningSocket, sendUdpSocket } from './daemon-channel.ts';
 import { openGateway } from './gateway.ts';
 import type { PeerPort, PodNetworkConfig } from './messages.ts';
-import { getHostsPath, getResolvConfPath, type PodLayout } from './rootfs/place.ts';
+import { getHostsPath, getResolvConfPath, type PodLayout } from './rootfs/pod-layout.ts';
 
 /** The smallest backlog that Node accepts. */
 const backlog = 1;

@@ -4,8 +4,8 @@ import { onDaemonExit, sendEvent } from './daemon-channel.ts';
 import { dial, dialDatagrams } from './dial.ts';
 import type { Rootfs, ShimRequest } from './messages.ts';
 import { PeerListeners } from './peer-listeners.ts';
-import { createRootfs, refreshMountedFiles } from './rootfs/furnish.ts';
-import type { PodLayout } from './rootfs/place.ts';
+import { createRootfs, refreshMountedFiles } from './rootfs/create-rootfs.ts';
+import type { PodLayout } from './rootfs/pod-layout.ts';
 
 /**
  * Runs a Pod's shim, which holds the Pod's network like the pause container and starts its

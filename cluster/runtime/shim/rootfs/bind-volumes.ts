@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
-import { getMountedFilesPath, type PodLayout } from './place.ts';
+import { getMountedFilesPath, type PodLayout } from './pod-layout.ts';
 import { resolveVolumeMounts } from './volume.ts';
 
 /** Returns the bubblewrap arguments that mount a container's volumes. */

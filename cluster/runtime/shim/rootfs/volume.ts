@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
-import { checkHostPathType } from './check-disk.ts';
-import type { PodLayout } from './place.ts';
+import { checkHostPathType } from './check-host-path-type.ts';
+import type { PodLayout } from './pod-layout.ts';
 
 /** A volume mounted in a container. */
 export interface Mount {

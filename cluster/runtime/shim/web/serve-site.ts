@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { formatAccessLog } from './access-line.ts';
 import { parseFlags } from './agnhost-ports.ts';
+import { formatAccessLog } from './format-access-log.ts';
 import type { LayoutName } from './nginx/layouts.ts';
 import type { Site } from './site.ts';
 

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
 import { bindVolumes } from './bind-volumes.ts';
-import { findOverlays, hostFolder } from './opened-folders.ts';
+import { findOverlays, hostFolder } from './overlays.ts';
 import {
   getHostsPath,
   getResolvConfPath,
   getRootfsPath,
   getTerminationMessagePath,
   type PodLayout,
-} from './place.ts';
+} from './pod-layout.ts';
 
 /**
  * Builds the command line that runs a command inside a container's rootfs. Later commands see the

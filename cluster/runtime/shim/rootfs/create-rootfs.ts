@@ -15,7 +15,7 @@ import {
 import { dirname, join, relative } from 'node:path';
 import type { ContainerFiles, MountedFile } from '#small-cluster';
 import type { Rootfs } from '../messages.ts';
-import { createOverlays, findOverlays } from './opened-folders.ts';
+import { createOverlays, findOverlays } from './overlays.ts';
 import {
   getHostsPath,
   getMountedFilesPath,
@@ -23,7 +23,7 @@ import {
   getRootfsPath,
   getTerminationMessagePath,
   type PodLayout,
-} from './place.ts';
+} from './pod-layout.ts';
 import { listMounts, resolveVolumeMounts } from './volume.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
-import type { PodLayout } from './place.ts';
+import type { PodLayout } from './pod-layout.ts';
 import { listMounts } from './volume.ts';
 
 /** Where a container sees the original contents of an overlaid host directory. */

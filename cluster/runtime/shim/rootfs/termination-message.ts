@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Rootfs } from '../messages.ts';
-import { getTerminationMessagePath, type PodLayout } from './place.ts';
+import { getTerminationMessagePath, type PodLayout } from './pod-layout.ts';
 
 /**
  * The most that a container status can hold. Upstream: kubernetes pkg/kubelet/container/runtime.go,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { canRun } from '../../images/has-program.ts';
 import type { Command, Rootfs } from '../messages.ts';
-import { getMountedFilesPath, getRootfsPath, type PodLayout } from './place.ts';
+import { getMountedFilesPath, getRootfsPath, type PodLayout } from './pod-layout.ts';
 import { resolveVolumeMounts } from './volume.ts';
 
 /**
