@@ -36,8 +36,8 @@ if (!canRun)
 // Shows why kubernetes.yaml sets `procMount: Unmasked` and compose.yaml sets
 // `systempaths=unconfined`.
 it.runIf(canRun).each([
-  { proc: 'unmasked', hides: false, box: 'in the "bubblewrap" sandbox' },
-  { proc: 'partly masked', hides: true, box: "Can't mount proc" },
-])('when /proc is $proc, doctor reports: $expected', ({ hides, box }) => {
-  expect(runAsInContainer(hides, [...course, 'doctor']).stdout).toContain(box);
+  { proc: 'unmasked', maskProc: false, expected: 'in the "bubblewrap" sandbox' },
+  { proc: 'partly masked', maskProc: true, expected: "Can't mount proc" },
+])('when /proc is $proc, doctor reports: $expected', ({ maskProc, expected }) => {
+  expect(runAsInContainer(maskProc, [...course, 'doctor']).stdout).toContain(expected);
 });

@@ -219,8 +219,8 @@ export class AdjustmentLog {
     return rows.map((row) => ({ ...row, marked: Boolean(row.marked) }) as MarkedState);
   }
 
-  #write(table: string, values0: Row, since: number | undefined): Promise<unknown> {
-    const row = { ...values0, at_ms: this.now(), author: getAuthorName() };
+  #write(table: string, columns: Row, since: number | undefined): Promise<unknown> {
+    const row = { ...columns, at_ms: this.now(), author: getAuthorName() };
     const values = Object.values(row);
     const sql = `insert into ${table} (${Object.keys(row).join(', ')}) values (${values.map(() => '?').join(', ')})`;
     if (since === undefined) return this.database.run(sql, ...values);
