@@ -55,7 +55,7 @@ it('reports a changed grade with its reasons', () => {
       name: 'Ada',
       before: '6 of 10',
       after: '8 of 10',
-      because: ['etcd/watch: 6 of 10 -> 8 of 10, because a different file counts'],
+      reasons: ['etcd/watch: 6 of 10 -> 8 of 10, because a different file counts'],
     },
   ]);
   expect(diffGrades(createInput('c', 8))[0]!.reasons[0]).toMatch(

@@ -30,12 +30,12 @@ export function listGradeChanges(
   return before.rows.flatMap((row) => {
     const { id, name } = row.learner;
     const newRow = rowsById.get(id);
-    const because = newRow
+    const reasons = newRow
       ? compareRows({ row, rules: before.rules }, { row: newRow, rules: after.rules }, getJobInputs)
       : ['no longer in the class'];
-    if (because.length === 0) return [];
+    if (reasons.length === 0) return [];
     const newTotal = newRow ? formatTotal(newRow, after.of) : 'no grade';
-    return [{ learner: id, name, before: formatTotal(row, before.of), after: newTotal, because }];
+    return [{ learner: id, name, before: formatTotal(row, before.of), after: newTotal, reasons }];
   });
 }
 
