@@ -144,7 +144,7 @@ export class ApiServer implements Component, ApiBackend {
     this.#requestMetrics = given.meter && new RequestMetrics(given.meter);
     this.requests = parts['apiserver/request-info'];
     const eventStore = createExpiringStore(etcd, eventSeconds, clock);
-    const catalog = new Catalog(() => defined);
+    const catalog = new Catalog(() => customResources);
     this.catalog = catalog;
     this.calls = new ExternalCalls(clock);
     const book = new ExpressionCompiler(given.loadExpressions);
@@ -154,7 +154,7 @@ export class ApiServer implements Component, ApiBackend {
       calls: this.calls,
       client: () => this.#registries.client,
       resolveResource: (name) => {
-        const type = resolveResourceName(name, () => defined.stored());
+        const type = resolveResourceName(name, () => customResources.stored());
         return catalog.find(type) ?? type;
       },
     });
@@ -163,10 +163,10 @@ export class ApiServer implements Component, ApiBackend {
     const shared = { ...given, catalog, admission, book, warn, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(crdResource);
-    const defined = new CrdCache(registry);
-    migrateCustomResourceKeys(etcd, defined.definitions());
+    const customResources = new CrdCache(registry);
+    migrateCustomResourceKeys(etcd, customResources.definitions());
     this.#definitions = new CrdController({
-      defined,
+      customResources,
       registry,
       now: () => clock.now(),
       registryOf: (type) => this.#registries.of(type),

@@ -1,4 +1,4 @@
-import { mostEntries, mostLength } from '../crd/rules/sizes.ts';
+import { estimateMaxEntries, estimateMaxStringBytes } from '../crd/rules/sizes.ts';
 import type { Schema } from '../crd/schema.ts';
 import type { Expr } from './parser.ts';
 import { findPropertySchema } from './schema-values.ts';
@@ -88,7 +88,11 @@ function estimate(expr: Expr, names: SchemasByName): Estimate {
 }
 
 function withSchema(cost: number, schema: Schema | undefined): Estimate {
-  return { cost, schema, size: schema ? (mostEntries(schema) ?? mostLength(schema)) : 0 };
+  return {
+    cost,
+    schema,
+    size: schema ? (estimateMaxEntries(schema) ?? estimateMaxStringBytes(schema)) : 0,
+  };
 }
 
 function sum(estimates: readonly Estimate[]): number {

@@ -1,4 +1,4 @@
-import { findPatternMistake } from '../crd/validation/pattern.ts';
+import { findPatternError } from '../crd/validation/pattern.ts';
 import { findOverloads } from './functions/all.ts';
 import { parseDuration, parseTimestamp } from './functions/times.ts';
 import { macros } from './macros.ts';
@@ -40,7 +40,7 @@ const maxTypeSize = 50;
 const literalValidators = new Map<string, (text: string) => unknown>([
   ['duration', parseDuration],
   ['timestamp', parseTimestamp],
-  ['matches', (text) => findPatternMistake(text) && fail(text)],
+  ['matches', (text) => findPatternError(text) && fail(text)],
 ]);
 
 /**

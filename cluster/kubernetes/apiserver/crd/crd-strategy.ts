@@ -1,9 +1,9 @@
 import type { ResourceStrategy, Unstructured } from 'course/kit';
 import { crdResource } from '../catalog/built-in.ts';
 import type { Crd, CrdStatus, StoredCrd } from './crd.ts';
-import { judgeNames } from './lifecycle/judge-names.ts';
-import type { RuleSurroundings } from './rules/compile-rule.ts';
-import { checkDefinition } from './validation/check-definition.ts';
+import { computeNamingStatus } from './lifecycle/judge-names.ts';
+import type { RuleContext } from './rules/compile-rule.ts';
+import { validateCrd } from './validation/check-definition.ts';
 
 /**
  * Creates the strategy for CustomResourceDefinitions. It checks for name conflicts during the
@@ -13,7 +13,7 @@ import { checkDefinition } from './validation/check-definition.ts';
 export function crdStrategy(
   now: () => number,
   listCrds: () => readonly StoredCrd[],
-  context: RuleSurroundings,
+  context: RuleContext,
 ): ResourceStrategy {
   return {
     resource: crdResource,
@@ -21,7 +21,7 @@ export function crdStrategy(
     // A CRD that's too incomplete to get a status is rejected by `validate` right after this.
     admit: (object) =>
       isComplete(object) ? { ...object, status: computeStatus(object, listCrds(), now()) } : object,
-    validate: (object, old) => checkDefinition(object, old as StoredCrd | undefined, context),
+    validate: (object, old) => validateCrd(object, old as StoredCrd | undefined, context),
   };
 }
 
@@ -43,7 +43,7 @@ function computeStatus(
   existingCrds: readonly StoredCrd[],
   now: number,
 ): CrdStatus {
-  const { storedVersions = [], ...status } = judgeNames(definition, existingCrds, now);
+  const { storedVersions = [], ...status } = computeNamingStatus(definition, existingCrds, now);
   const storageVersion = definition.spec.versions.find(({ storage }) => storage);
   const isNew = storageVersion && !storedVersions.includes(storageVersion.name);
   return {

@@ -6,7 +6,7 @@ import { applyDefaults } from './apply-defaults.ts';
 import { hasConversionWebhook } from './conversion/convert-objects.ts';
 import type { CrdVersion } from './crd.ts';
 import { pruneFields, withStandardFields } from './prune-fields.ts';
-import type { RuleSurroundings } from './rules/compile-rule.ts';
+import type { RuleContext } from './rules/compile-rule.ts';
 import { getStorageResource } from './served-resources.ts';
 import { validateCustomObject } from './validate-custom-object.ts';
 
@@ -19,7 +19,7 @@ export function customResourceStrategy(
   resource: ApiResource,
   catalog: Catalog,
   findNamespace: FindNamespace,
-  context: RuleSurroundings,
+  context: RuleContext,
 ): ResourceStrategy {
   return {
     resource,

@@ -7,7 +7,7 @@ import {
   statusSubresource,
 } from '../catalog/served-resource.ts';
 import type { Crd, CrdVersion, StoredCrd } from './crd.ts';
-import { isTrue } from './lifecycle/conditions.ts';
+import { isConditionTrue } from './lifecycle/conditions.ts';
 
 /**
  * Returns a resource for each served version of a CRD. Returns none while the CRD's names conflict
@@ -15,7 +15,7 @@ import { isTrue } from './lifecycle/conditions.ts';
  */
 export function listServedResources(definition: StoredCrd): ServedResource[] {
   const { spec, status } = definition;
-  if (!isTrue(definition, 'Established') || isBuiltInType(getStorageResource(definition)))
+  if (!isConditionTrue(definition, 'Established') || isBuiltInType(getStorageResource(definition)))
     return [];
   const { singular = '', shortNames = [], categories = [] } = status?.acceptedNames ?? {};
   return spec.versions

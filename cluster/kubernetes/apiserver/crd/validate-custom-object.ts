@@ -5,11 +5,11 @@ import { findNewErrors } from '../defaults-and-validation/fields/new-errors.ts';
 import { dnsSubdomain } from '../defaults-and-validation/fields/text-formats.ts';
 import { applyDefaults } from './apply-defaults.ts';
 import type { CrdVersion } from './crd.ts';
-import { asResource, hasRules, type RuleSurroundings } from './rules/compile-rule.ts';
+import { asResource, hasRules, type RuleContext } from './rules/compile-rule.ts';
 import { evaluateRules } from './rules/evaluate-rules.ts';
 import { validateScale } from './scale-paths.ts';
 import { validateValue } from './validate-value.ts';
-import { findRepeatedEntries } from './validation/list-types.ts';
+import { findDuplicateEntries } from './validation/list-types.ts';
 
 /**
  * After one of these errors, the object may not have the shape that its CEL rules expect, so
@@ -27,19 +27,19 @@ export function validateCustomObject(
   object: Unstructured,
   stored: Unstructured | undefined,
   version: CrdVersion | undefined,
-  context: RuleSurroundings,
+  context: RuleContext,
 ): FieldError[] {
   const schema = version?.schema?.openAPIV3Schema ?? {};
   const scale = version?.subresources?.scale;
   const old = stored && (applyDefaults(stored, schema) as Unstructured);
   const validateSchema = ({ metadata: _, ...fields }: Unstructured) =>
     validateValue(fields, schema);
-  const hadDuplicates = old && findRepeatedEntries(old, schema).length > 0;
+  const hadDuplicates = old && findDuplicateEntries(old, schema).length > 0;
   const errors = [
     ...checkMetadata(object, dnsSubdomain, !old),
     ...findNewErrors(validateSchema, object, old),
     ...(scale ? validateScale(object, scale) : []),
-    ...(hadDuplicates ? [] : findRepeatedEntries(object, schema)),
+    ...(hadDuplicates ? [] : findDuplicateEntries(object, schema)),
   ];
   if (!hasRules(schema)) return errors;
   if (errors.some(({ type }) => blockingErrorTypes.test(type)))

@@ -1,6 +1,6 @@
 import { type FieldError, isObject } from 'course/kit';
 import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
-import { findWrongLimits } from './validation/limits.ts';
+import { validateConstraints } from './validation/limits.ts';
 
 /**
  * Validates a value against its schema.
@@ -10,7 +10,7 @@ export function validateValue(value: unknown, schema: Schema, path = ''): FieldE
   const typeError = findTypeError(value, schema, path);
   if (typeError) return [typeError];
   return [
-    ...findWrongLimits(value, schema, path),
+    ...validateConstraints(value, schema, path),
     ...validateChildren(value, schema, path),
     ...validateCombinators(value, schema, path),
   ];

@@ -12,78 +12,88 @@ import { checkEach, checkOptionalText, checkRequiredText, errorIf } from './fiel
 import { checkSelector } from './fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
 
-const group = 'rbac.authorization.k8s.io';
+const rbacGroup = 'rbac.authorization.k8s.io';
 
-/** Where a role or a binding counts. */
+/** Whether a role or binding applies in one namespace or cluster-wide. */
 type Scope = 'namespace' | 'cluster';
 
-/** Upstream: kubernetes pkg/apis/rbac/validation/validation.go, ValidateRole and ValidateClusterRole. */
+/**
+ * Creates the strategy for Roles or ClusterRoles.
+ * Upstream: kubernetes pkg/apis/rbac/validation/validation.go, ValidateRole and
+ * ValidateClusterRole.
+ */
 export const roleStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
   validate(object) {
     const { rules, aggregationRule } = object as ClusterRole;
-    const field = 'aggregationRule.clusterRoleSelectors';
+    const path = 'aggregationRule.clusterRoleSelectors';
     const selectors = aggregationRule?.clusterRoleSelectors;
-    const why = 'at least one clusterRoleSelector required if aggregationRule is non-nil';
+    const message = 'at least one clusterRoleSelector required if aggregationRule is non-nil';
     return [
-      ...checkEach('rules', rules, (at, rule) => checkRule(at, rule, scope)),
-      ...errorIf(aggregationRule && !selectors?.length, requiredValue(field, why)),
-      ...checkEach(field, selectors, (at, selector) => checkAggregated(at, selector)),
-    ];
-  },
-});
-
-/** Upstream: kubernetes pkg/apis/rbac/v1/defaults.go, ValidateRoleBinding and ValidateClusterRoleBinding. */
-export const bindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
-  default(object) {
-    const { subjects, roleRef, ...binding } = object as unknown as RoleBinding;
-    return {
-      ...binding,
-      ...(subjects && { subjects: subjects.map(fillSubject) }),
-      roleRef: { ...roleRef, apiGroup: roleRef?.apiGroup ?? group },
-    };
-  },
-  validate(object, old) {
-    const { roleRef, subjects } = object as unknown as RoleBinding;
-    const before = (old as RoleBinding | undefined)?.roleRef;
-    const kinds = scope === 'cluster' ? ['ClusterRole'] : ['Role', 'ClusterRole'];
-    const shown = {
-      APIGroup: roleRef.apiGroup,
-      Kind: roleRef.kind ?? '',
-      Name: roleRef.name ?? '',
-    };
-    return [
-      ...validateEnum('roleRef.apiGroup', roleRef.apiGroup, [group]),
-      ...validateEnum('roleRef.kind', roleRef.kind ?? '', kinds),
-      ...checkRequiredText('roleRef.name', roleRef.name, pathSegment),
-      ...checkEach('subjects', subjects, (field, subject) => checkSubject(field, subject, scope)),
-      ...errorIf(
-        before && !deepEqual(roleRef, before),
-        invalidValue('roleRef', shown, 'cannot change roleRef'),
+      ...checkEach('rules', rules, (itemPath, rule) => validatePolicyRule(itemPath, rule, scope)),
+      ...errorIf(aggregationRule && !selectors?.length, requiredValue(path, message)),
+      ...checkEach(path, selectors, (itemPath, selector) =>
+        validateAggregationSelector(itemPath, selector),
       ),
     ];
   },
 });
 
-function checkAggregated(field: string, selector: Parameters<typeof checkSelector>[1]) {
-  const errors = checkSelector(field, selector);
-  return [...errors, ...errorIf(errors[0], invalidValue(field, null, 'invalid label selector.'))];
+/**
+ * Creates the strategy for RoleBindings or ClusterRoleBindings.
+ * Upstream: kubernetes pkg/apis/rbac/v1/defaults.go, ValidateRoleBinding and
+ * ValidateClusterRoleBinding.
+ */
+export const roleBindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
+  default(object) {
+    const { subjects, roleRef, ...binding } = object as unknown as RoleBinding;
+    return {
+      ...binding,
+      ...(subjects && { subjects: subjects.map(defaultSubject) }),
+      roleRef: { ...roleRef, apiGroup: roleRef?.apiGroup ?? rbacGroup },
+    };
+  },
+  validate(object, old) {
+    const { roleRef, subjects } = object as unknown as RoleBinding;
+    const oldRoleRef = (old as RoleBinding | undefined)?.roleRef;
+    const kinds = scope === 'cluster' ? ['ClusterRole'] : ['Role', 'ClusterRole'];
+    const goRoleRef = {
+      APIGroup: roleRef.apiGroup,
+      Kind: roleRef.kind ?? '',
+      Name: roleRef.name ?? '',
+    };
+    return [
+      ...validateEnum('roleRef.apiGroup', roleRef.apiGroup, [rbacGroup]),
+      ...validateEnum('roleRef.kind', roleRef.kind ?? '', kinds),
+      ...checkRequiredText('roleRef.name', roleRef.name, pathSegment),
+      ...checkEach('subjects', subjects, (path, subject) => validateSubject(path, subject, scope)),
+      ...errorIf(
+        oldRoleRef && !deepEqual(roleRef, oldRoleRef),
+        invalidValue('roleRef', goRoleRef, 'cannot change roleRef'),
+      ),
+    ];
+  },
+});
+
+function validateAggregationSelector(path: string, selector: Parameters<typeof checkSelector>[1]) {
+  const errors = checkSelector(path, selector);
+  return [...errors, ...errorIf(errors[0], invalidValue(path, null, 'invalid label selector.'))];
 }
 
-function checkRule(field: string, rule: PolicyRule, scope: Scope): FieldError[] {
+function validatePolicyRule(path: string, rule: PolicyRule, scope: Scope): FieldError[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [] } = rule;
   const { nonResourceURLs: urls = [] } = rule;
-  const missing = (name: string, why: string) => requiredValue(`${field}.${name}`, why);
-  const misplaced = (why: string) => invalidValue(`${field}.nonResourceURLs`, urls, why);
+  const missing = (name: string, message: string) => requiredValue(`${path}.${name}`, message);
+  const invalidUrls = (message: string) => invalidValue(`${path}.nonResourceURLs`, urls, message);
   const hasUrls = urls.length > 0;
   return [
     ...errorIf(verbs.length === 0, missing('verbs', 'verbs must contain at least one value')),
     ...errorIf(
       hasUrls && scope === 'namespace',
-      misplaced('namespaced rules cannot apply to non-resource URLs'),
+      invalidUrls('namespaced rules cannot apply to non-resource URLs'),
     ),
     ...errorIf(
       hasUrls && apiGroups.length + resources.length + resourceNames.length > 0,
-      misplaced('rules cannot apply to both regular resources and non-resource URLs'),
+      invalidUrls('rules cannot apply to both regular resources and non-resource URLs'),
     ),
     ...errorIf(
       !hasUrls && apiGroups.length === 0,
@@ -98,23 +108,26 @@ function checkRule(field: string, rule: PolicyRule, scope: Scope): FieldError[] 
 
 const subjectGroups: ReadonlyMap<string, string> = new Map([
   ['ServiceAccount', ''],
-  ['User', group],
-  ['Group', group],
+  ['User', rbacGroup],
+  ['Group', rbacGroup],
 ]);
 
-function fillSubject(subject: Subject): Subject {
+function defaultSubject(subject: Subject): Subject {
   const apiGroup = subjectGroups.get(subject.kind);
   return apiGroup ? { apiGroup, ...subject } : subject;
 }
 
-function checkSubject(field: string, subject: Subject, scope: Scope): FieldError[] {
+function validateSubject(path: string, subject: Subject, scope: Scope): FieldError[] {
   const { kind = '', name, namespace, apiGroup = '' } = subject;
-  const isAccount = kind === 'ServiceAccount';
+  const isServiceAccount = kind === 'ServiceAccount';
   return [
-    ...checkRequiredText(`${field}.name`, name),
-    ...validateEnum(`${field}.kind`, kind, [...subjectGroups.keys()]),
-    ...(isAccount ? checkOptionalText(`${field}.name`, name, dnsSubdomain) : []),
-    ...validateEnum(`${field}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
-    ...errorIf(isAccount && scope === 'cluster' && !namespace, requiredValue(`${field}.namespace`)),
+    ...checkRequiredText(`${path}.name`, name),
+    ...validateEnum(`${path}.kind`, kind, [...subjectGroups.keys()]),
+    ...(isServiceAccount ? checkOptionalText(`${path}.name`, name, dnsSubdomain) : []),
+    ...validateEnum(`${path}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
+    ...errorIf(
+      isServiceAccount && scope === 'cluster' && !namespace,
+      requiredValue(`${path}.namespace`),
+    ),
   ];
 }

@@ -6,7 +6,7 @@ import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
 
 type Spec = Partial<NonNullable<APIService['spec']>>;
 
-const local = {
+const localCondition = {
   type: 'Available',
   status: 'True',
   reason: 'Local',
@@ -14,8 +14,8 @@ const local = {
 };
 
 /**
- * What the apiserver serves itself is available at once. Upstream: kube-aggregator pkg/apis/apiregistration/validation/validation.go
- * and helpers.go.
+ * The strategy for APIServices. One that the apiserver serves itself is available immediately.
+ * Upstream: kube-aggregator pkg/apis/apiregistration/validation/validation.go and helpers.go.
  */
 export const apiServiceStrategy: Partial<ResourceStrategy> = {
   default(object) {
@@ -25,33 +25,38 @@ export const apiServiceStrategy: Partial<ResourceStrategy> = {
   },
   admit(object) {
     const { spec } = object as unknown as APIService;
-    return spec?.service ? object : { ...object, status: { conditions: [local] } };
+    return spec?.service ? object : { ...object, status: { conditions: [localCondition] } };
   },
   validate(object) {
     const { metadata: { name } = {}, spec = {} } = object as Partial<APIService>;
     const { group = '', version = '', groupPriorityMinimum, versionPriority } = spec as Spec;
-    const correct = `${version}.${group}`;
-    const detail = `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(correct)}`;
-    const legacy = 'only v1 may have an empty group and it better be legacy kube';
+    const expectedName = `${version}.${group}`;
+    const detail = `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(expectedName)}`;
+    const legacyMessage = 'only v1 may have an empty group and it better be legacy kube';
     return [
-      ...errorIf(name && name !== correct, invalidValue('metadata.name', name, detail)),
-      ...errorIf(group === '' && version !== 'v1', requiredValue('spec.group', legacy)),
+      ...errorIf(name && name !== expectedName, invalidValue('metadata.name', name, detail)),
+      ...errorIf(group === '' && version !== 'v1', requiredValue('spec.group', legacyMessage)),
       ...(group ? validateString('spec.group', group, dnsSubdomain) : []),
       ...validateString('spec.version', version, letterDnsLabel),
-      ...checkPriority('spec.groupPriorityMinimum', 20_000, groupPriorityMinimum),
-      ...checkPriority('spec.versionPriority', 1000, versionPriority),
-      ...checkBackend(spec),
+      ...validatePriority('spec.groupPriorityMinimum', 20_000, groupPriorityMinimum),
+      ...validatePriority('spec.versionPriority', 1000, versionPriority),
+      ...validateBackend(spec),
     ];
   },
 };
 
-function checkPriority(field: string, most: number, priority = 0): FieldError[] {
-  const why = `must be positive and less than ${most}`;
-  return errorIf(priority <= 0 || priority > most, invalidValue(field, priority, why));
+function validatePriority(path: string, max: number, priority = 0): FieldError[] {
+  const message = `must be positive and less than ${max}`;
+  return errorIf(priority <= 0 || priority > max, invalidValue(path, priority, message));
 }
 
-function checkBackend({ service, caBundle, insecureSkipTLSVerify: trusts }: Spec): FieldError[] {
-  const refuseTrust = (why: string) => invalidValue('spec.insecureSkipTLSVerify', true, why);
+function validateBackend({
+  service,
+  caBundle,
+  insecureSkipTLSVerify: skipsVerify,
+}: Spec): FieldError[] {
+  const invalidSkipVerify = (message: string) =>
+    invalidValue('spec.insecureSkipTLSVerify', true, message);
   if (!service)
     return [
       ...errorIf(
@@ -62,7 +67,10 @@ function checkBackend({ service, caBundle, insecureSkipTLSVerify: trusts }: Spec
           'local APIServices may not have a caBundle',
         ),
       ),
-      ...errorIf(trusts, refuseTrust('local APIServices may not have insecureSkipTLSVerify')),
+      ...errorIf(
+        skipsVerify,
+        invalidSkipVerify('local APIServices may not have insecureSkipTLSVerify'),
+      ),
     ];
   return [
     ...checkRequiredText('spec.service.namespace', service.namespace),
@@ -71,6 +79,9 @@ function checkBackend({ service, caBundle, insecureSkipTLSVerify: trusts }: Spec
       ...error,
       detail: `port is not valid: ${error.detail}`,
     })),
-    ...errorIf(trusts && caBundle, refuseTrust('may not be true if caBundle is present')),
+    ...errorIf(
+      skipsVerify && caBundle,
+      invalidSkipVerify('may not be true if caBundle is present'),
+    ),
   ];
 }

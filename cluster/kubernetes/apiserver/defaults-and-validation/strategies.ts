@@ -12,7 +12,7 @@ import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ClusterParts } from '../../parts.ts';
 import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
 import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
-import { bindingStrategy, roleStrategy } from './access.ts';
+import { roleBindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
 import { eventStrategy } from './events.ts';
@@ -112,7 +112,7 @@ function findSpecial(
   const special: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
     certificatesigningrequests: certificateRequestStrategy,
-    clusterrolebindings: bindingStrategy('cluster'),
+    clusterrolebindings: roleBindingStrategy('cluster'),
     clusterroles: roleStrategy('cluster'),
     configmaps: configMapStrategy,
     controllerrevisions: revisionStrategy,
@@ -147,7 +147,7 @@ function findSpecial(
     replicasets: replicaSetStrategy,
     replicationcontrollers: replicationControllerStrategy,
     resourcequotas: quotaStrategy,
-    rolebindings: bindingStrategy('namespace'),
+    rolebindings: roleBindingStrategy('namespace'),
     roles: roleStrategy('namespace'),
     secrets: secretStrategy,
     validatingadmissionpolicies: policyStrategy(book),

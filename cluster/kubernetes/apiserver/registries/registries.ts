@@ -30,7 +30,7 @@ import {
   customResourceConverter,
   customResourceStrategy,
 } from '../crd/custom-resource-strategy.ts';
-import { cleanup } from '../crd/lifecycle/crd-controller.ts';
+import { cleanupFinalizer } from '../crd/lifecycle/crd-controller.ts';
 import { getStorageResource } from '../crd/served-resources.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
 import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
@@ -151,7 +151,11 @@ export class Registries {
     const versioned = isCustomResource(type)
       ? createConvertingRegistry(registry, customResourceConverter(type, catalog))
       : registry;
-    return propagateDeletion(versioned, type, type.group === crdResource.group ? [cleanup] : []);
+    return propagateDeletion(
+      versioned,
+      type,
+      type.group === crdResource.group ? [cleanupFinalizer] : [],
+    );
   }
 
   #createMatcher(type: ApiResource): ObjectMatcher {

@@ -1,4 +1,4 @@
-import { fitsFormat } from '../../crd/validation/formats.ts';
+import { matchesFormat } from '../../crd/validation/formats.ts';
 import {
   dnsLabel,
   dnsSubdomain,
@@ -21,7 +21,7 @@ const asPrefix =
 const fromSchemaFormat =
   (format: string, problem: string): TextFormat =>
   (text) =>
-    fitsFormat(text, format) ? [] : [problem];
+    matchesFormat(text, format) ? [] : [problem];
 
 const formats: Readonly<Record<string, TextFormat>> = {
   dns1123Label: dnsLabel,

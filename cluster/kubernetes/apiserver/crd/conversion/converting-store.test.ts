@@ -12,17 +12,17 @@ const entry = (key: string, value: string): KeyValue => ({
 });
 const stored = (name: string) => entry(name, JSON.stringify({ apiVersion: 'v1', kind: name }));
 
-/** A store that holds and tells always the same. */
-function storeOf(all: readonly KeyValue[], news: WatchResponse[] = []) {
+/** Creates a fake store with fixed contents and watch responses. */
+function createFakeStore(contents: readonly KeyValue[], watchResponses: WatchResponse[] = []) {
   const written: string[] = [];
   const store = {
-    range: () => ({ revision: 1, kvs: all, count: all.length, more: false }),
+    range: () => ({ revision: 1, kvs: contents, count: contents.length, more: false }),
     put(_: string, value: string) {
       written.push(value);
       return { revision: 2 };
     },
     watch: () => 1,
-    drain: () => news.splice(0),
+    drain: () => watchResponses.splice(0),
   } as unknown as KeyValueStore;
   return { store, written };
 }
@@ -33,9 +33,9 @@ const converter: Converter = {
   write: (object) => ({ ...object, apiVersion: 'v1' }),
 };
 
-describe('a store whose objects are converted', () => {
-  it('shows one version and stores the other', () => {
-    const { store, written } = storeOf([stored('a'), entry('gone', '')]);
+describe('ConvertingStore', () => {
+  it('reads objects in one version and stores them in another', () => {
+    const { store, written } = createFakeStore([stored('a'), entry('gone', '')]);
     const converting = new ConvertingStore(store, converter);
     const values = converting.range('').kvs.map(({ value }) => value);
     expect(values).toEqual(['{"apiVersion":"v2","kind":"a"}', '']);
@@ -43,8 +43,8 @@ describe('a store whose objects are converted', () => {
     expect(written).toEqual(['{"apiVersion":"v1"}']);
   });
 
-  it('tells nothing before its turn while somebody has to be asked', () => {
-    const news = ['a', 'b'].map((name) => ({
+  it('holds back watch events, in order, while a conversion is pending', () => {
+    const watchResponses = ['a', 'b'].map((name) => ({
       watchId: 1,
       revision: 1,
       events: [{ type: 'PUT' as const, kv: stored(name) }],
@@ -57,11 +57,12 @@ describe('a store whose objects are converted', () => {
         throw new ApiError({ code: 504 });
       },
     };
-    const converting = new ConvertingStore(storeOf([], news).store, slow);
-    const tell = () => converting.drain(1).flatMap(({ events }) => events.map(({ kv }) => kv.key));
-    expect(tell()).toEqual([]);
+    const converting = new ConvertingStore(createFakeStore([], watchResponses).store, slow);
+    const drainKeys = () =>
+      converting.drain(1).flatMap(({ events }) => events.map(({ kv }) => kv.key));
+    expect(drainKeys()).toEqual([]);
     isReady = true;
-    expect(tell()).toEqual(['a', 'b']);
-    expect(tell()).toEqual([]);
+    expect(drainKeys()).toEqual(['a', 'b']);
+    expect(drainKeys()).toEqual([]);
   });
 });

@@ -18,28 +18,34 @@ import type {
 } from 'course/kit';
 import { unlessRefused } from '../../../unless-refused.ts';
 
-/** Makes other versions of objects. `read` and `write` throw ApiError, 504 as long as it has to wait for somebody outside. */
+/**
+ * Converts objects between API versions. `read` and `write` can throw ApiError, with code 504 while
+ * a webhook call is pending.
+ */
 export interface Converter {
-  /** False: all versions of an object are the same. */
+  /** Returns false if objects are the same in every version. */
   readonly isNeeded: () => boolean;
-  /** As the clients of this version see them. */
+  /** Converts stored objects to the version that clients see. */
   read(objects: readonly Unstructured[]): readonly Unstructured[];
-  /** As it is to be stored. */
+  /** Converts an object to the storage version. */
   write(object: Unstructured): Unstructured;
 }
 
-/** What an answer can hold: versions of keys. */
-interface Held {
+/** The fields of an etcd response that contain key-values. */
+interface KeyValueFields {
   readonly prevKv?: KeyValue;
   readonly kvs?: readonly KeyValue[];
   readonly prevKvs?: readonly KeyValue[];
 }
 
-/** An etcd whose objects seem to be stored in one version, whatever the one in which they are. */
+/**
+ * Wraps etcd so that all objects appear to be stored in one version, whichever version they're
+ * actually in.
+ */
 export class ConvertingStore implements KeyValueStore {
   readonly #store: KeyValueStore;
   readonly #converter: Converter;
-  /** What watchers cannot see yet, because it is not converted. */
+  /** Watch responses that are held back until they can be converted, by watch id. */
   readonly #waiting = new Map<number, readonly WatchResponse[]>();
 
   constructor(store: KeyValueStore, converter: Converter) {
@@ -48,26 +54,29 @@ export class ConvertingStore implements KeyValueStore {
   }
 
   range(key: string, options?: RangeOptions): RangeResponse {
-    return this.#show(this.#store.range(key, options));
+    return this.#convertResponse(this.#store.range(key, options));
   }
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
-    return this.#show(this.#store.put(key, this.#write(value), options));
+    return this.#convertResponse(this.#store.put(key, this.#toStorage(value), options));
   }
 
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse {
-    return this.#show(this.#store.deleteRange(key, options));
+    return this.#convertResponse(this.#store.deleteRange(key, options));
   }
 
   txn({ compare, success, failure }: TxnRequest): TxnResponse {
     const write = (each: RequestOp) =>
-      each.op === 'put' ? { ...each, value: this.#write(each.value) } : each;
-    const answer = this.#store.txn({
+      each.op === 'put' ? { ...each, value: this.#toStorage(each.value) } : each;
+    const response = this.#store.txn({
       compare,
       success: success.map(write),
       failure: failure.map(write),
     });
-    return { ...answer, responses: answer.responses.map((each) => this.#show(each)) };
+    return {
+      ...response,
+      responses: response.responses.map((each) => this.#convertResponse(each)),
+    };
   }
 
   compact(revision: number): CompactionResponse {
@@ -78,14 +87,15 @@ export class ConvertingStore implements KeyValueStore {
     return this.#store.watch(key, options);
   }
 
-  /** In order: what comes after something that is not converted yet waits too. */
+  /** Preserves order: once a response has to wait for conversion, so do all later ones. */
   drain(watchId: number): readonly WatchResponse[] {
-    const all = [...(this.#waiting.get(watchId) ?? []), ...this.#store.drain(watchId)];
+    const responses = [...(this.#waiting.get(watchId) ?? []), ...this.#store.drain(watchId)];
     const ready: WatchResponse[] = [];
     unlessRefused(() => {
-      for (const each of all) ready.push({ ...each, events: this.#showEvents(each.events) });
+      for (const each of responses)
+        ready.push({ ...each, events: this.#convertEvents(each.events) });
     });
-    const rest = all.slice(ready.length);
+    const rest = responses.slice(ready.length);
     if (rest.length > 0) this.#waiting.set(watchId, rest);
     else this.#waiting.delete(watchId);
     return ready;
@@ -96,38 +106,38 @@ export class ConvertingStore implements KeyValueStore {
     this.#store.cancel(watchId);
   }
 
-  #write(value: string): string {
+  #toStorage(value: string): string {
     if (!this.#converter.isNeeded()) return value;
     return JSON.stringify(this.#converter.write(JSON.parse(value)));
   }
 
-  #show<T extends Held>(answer: T): T {
-    const { prevKv, kvs, prevKvs } = answer;
+  #convertResponse<T extends KeyValueFields>(response: T): T {
+    const { prevKv, kvs, prevKvs } = response;
     return {
-      ...answer,
-      ...(prevKv && { prevKv: this.#read([prevKv])[0]! }),
-      ...(kvs && { kvs: this.#read(kvs) }),
-      ...(prevKvs && { prevKvs: this.#read(prevKvs) }),
+      ...response,
+      ...(prevKv && { prevKv: this.#convertKeyValues([prevKv])[0]! }),
+      ...(kvs && { kvs: this.#convertKeyValues(kvs) }),
+      ...(prevKvs && { prevKvs: this.#convertKeyValues(prevKvs) }),
     };
   }
 
-  #showEvents(events: readonly KeyValueEvent[]): KeyValueEvent[] {
-    const versions = this.#read(events.flatMap(({ kv, prevKv }) => (prevKv ? [kv, prevKv] : [kv])))[
-      Symbol.iterator
-    ]();
-    const next = () => versions.next().value as KeyValue;
+  #convertEvents(events: readonly KeyValueEvent[]): KeyValueEvent[] {
+    const keyValues = this.#convertKeyValues(
+      events.flatMap(({ kv, prevKv }) => (prevKv ? [kv, prevKv] : [kv])),
+    )[Symbol.iterator]();
+    const next = () => keyValues.next().value as KeyValue;
     return events.map((each) => {
       const kv = next();
       return { ...each, kv, ...(each.prevKv && { prevKv: next() }) };
     });
   }
 
-  /** What a deletion left has no value. */
-  #read(versions: readonly KeyValue[]): readonly KeyValue[] {
-    if (!this.#converter.isNeeded()) return versions;
-    const full = versions.filter(({ value }) => value !== '');
-    const objects = this.#converter.read(full.map(({ value }) => JSON.parse(value)));
-    const values = new Map(full.map((each, index) => [each, JSON.stringify(objects[index])]));
-    return versions.map((each) => ({ ...each, value: values.get(each) ?? '' }));
+  /** Converts the values, skipping the empty ones that deletions leave. */
+  #convertKeyValues(keyValues: readonly KeyValue[]): readonly KeyValue[] {
+    if (!this.#converter.isNeeded()) return keyValues;
+    const nonEmpty = keyValues.filter(({ value }) => value !== '');
+    const objects = this.#converter.read(nonEmpty.map(({ value }) => JSON.parse(value)));
+    const values = new Map(nonEmpty.map((each, index) => [each, JSON.stringify(objects[index])]));
+    return keyValues.map((each) => ({ ...each, value: values.get(each) ?? '' }));
   }
 }

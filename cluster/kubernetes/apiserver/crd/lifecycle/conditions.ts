@@ -1,22 +1,28 @@
 import { formatTime } from 'course/kit';
 import type { CrdCondition, StoredCrd } from '../crd.ts';
 
-/** Says whether a condition of a definition is there and true. */
-export function isTrue({ status }: Pick<StoredCrd, 'status'>, type: CrdCondition['type']): boolean {
+/** Returns true if a CRD has the condition with status `True`. */
+export function isConditionTrue(
+  { status }: Pick<StoredCrd, 'status'>,
+  type: CrdCondition['type'],
+): boolean {
   return status?.conditions?.find((each) => each.type === type)?.status === 'True';
 }
 
-/** The conditions with this one, which keeps its time unless its status changes. Upstream: SetCRDCondition of apiextensions-apiserver. */
+/**
+ * Adds or updates a condition. Its `lastTransitionTime` only changes when its status does.
+ * Upstream: SetCRDCondition in apiextensions-apiserver.
+ */
 export function setCondition(
   conditions: readonly CrdCondition[],
   { type, status, reason, message }: Omit<CrdCondition, 'lastTransitionTime'>,
   now: number,
 ): CrdCondition[] {
-  const before = conditions.find((each) => each.type === type);
+  const existing = conditions.find((each) => each.type === type);
   const lastTransitionTime =
-    before?.status === status ? before.lastTransitionTime : formatTime(now);
-  const changed = { type, status, lastTransitionTime, reason, message };
-  return before
-    ? conditions.map((each) => (each === before ? changed : each))
-    : [...conditions, changed];
+    existing?.status === status ? existing.lastTransitionTime : formatTime(now);
+  const updated = { type, status, lastTransitionTime, reason, message };
+  return existing
+    ? conditions.map((each) => (each === existing ? updated : each))
+    : [...conditions, updated];
 }

@@ -6,68 +6,70 @@ import type { StoredCrd } from '../crd.ts';
 import { getStorageResource } from '../served-resources.ts';
 import { setCondition } from './conditions.ts';
 
-/** Holds a deleted definition until its objects are gone. */
-export const cleanup = 'customresourcecleanup.apiextensions.k8s.io';
+/** The finalizer that keeps a deleted CRD around until its objects are gone. */
+export const cleanupFinalizer = 'customresourcecleanup.apiextensions.k8s.io';
 
-/** What a CrdController works with. */
-export interface CrdControllerParts {
-  readonly defined: CustomResources;
-  /** That of the definitions. */
+export interface CrdControllerOptions {
+  readonly customResources: CustomResources;
+  /** The registry of CustomResourceDefinitions. */
   readonly registry: ResourceRegistry;
   readonly registryOf: (type: ApiResource) => ResourceRegistry;
   readonly now: () => number;
 }
 
 /**
- * Deletes the objects of a definition that is being deleted, and then lets it go. When names become free, a definition that waits
- * for them gets them. Upstream: apiextensions-apiserver pkg/controller/finalizer and pkg/controller/status.
+ * Deletes the objects of a terminating CRD and then removes its finalizer. Also lets a CRD with a
+ * name conflict claim its names once they're free.
+ * Upstream: apiextensions-apiserver pkg/controller/finalizer and pkg/controller/status.
  */
 export class CrdController {
-  readonly #parts: CrdControllerParts;
+  readonly #options: CrdControllerOptions;
 
-  constructor(parts: CrdControllerParts) {
-    this.#parts = parts;
+  constructor(options: CrdControllerOptions) {
+    this.#options = options;
   }
 
   turn(): void {
-    // If somebody else is faster, the next turn sees it.
-    for (const definition of this.#parts.defined.definitions())
-      unlessRefused(() => this.#look(definition));
+    // If a concurrent write wins, the next `turn` retries.
+    for (const definition of this.#options.customResources.definitions())
+      unlessRefused(() => this.#sync(definition));
   }
 
-  #look(definition: StoredCrd): void {
+  #sync(definition: StoredCrd): void {
     const { metadata, spec, status } = definition;
-    if (metadata.deletionTimestamp) this.#end(definition);
-    // The registry judges the names whenever it writes.
+    if (metadata.deletionTimestamp) this.#finalize(definition);
+    // Writing the status makes the registry check the names again.
     else if (!deepEqual(spec.names, status?.acceptedNames))
-      this.#parts.registry.updateStatus(definition);
+      this.#options.registry.updateStatus(definition);
   }
 
-  #end(definition: StoredCrd): void {
+  #finalize(definition: StoredCrd): void {
     const { metadata, status } = definition;
     const { finalizers = [] } = metadata;
-    if (!finalizers.includes(cleanup)) return;
-    const { registry, now } = this.#parts;
-    if (this.#isEmpty(getStorageResource(definition))) {
-      const others = finalizers.filter((each) => each !== cleanup);
-      registry.update({ ...definition, metadata: { ...metadata, finalizers: others } });
+    if (!finalizers.includes(cleanupFinalizer)) return;
+    const { registry, now } = this.#options;
+    if (this.#deleteInstances(getStorageResource(definition))) {
+      const remaining = finalizers.filter((each) => each !== cleanupFinalizer);
+      registry.update({ ...definition, metadata: { ...metadata, finalizers: remaining } });
     } else {
-      const conditions = setCondition(status?.conditions ?? [], isGoing, now());
+      const conditions = setCondition(status?.conditions ?? [], terminatingCondition, now());
       registry.updateStatus({ ...definition, status: { ...status, conditions } } as Unstructured);
     }
   }
 
-  /** Deletes all objects. Some can stay for a while. */
-  #isEmpty(type: ApiResource): boolean {
+  /**
+   * Deletes all objects of a resource and returns true if none remain. Finalizers can delay some.
+   */
+  #deleteInstances(type: ApiResource): boolean {
     if (isBuiltInType(type)) return true;
-    const registry = this.#parts.registryOf(type);
+    const registry = this.#options.registryOf(type);
     for (const { metadata } of registry.list().items)
       if (!metadata.deletionTimestamp) registry.delete(metadata.namespace ?? '', metadata.name);
     return registry.list('', { limit: 1 }).items.length === 0;
   }
 }
 
-const isGoing = {
+const terminatingCondition = {
   type: 'Terminating',
   status: 'True',
   reason: 'InstanceDeletionInProgress',

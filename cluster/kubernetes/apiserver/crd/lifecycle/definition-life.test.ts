@@ -5,8 +5,8 @@ import { definitionsPath, TestApi } from '../../../testing/test-api.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
-const widgets = '/apis/a.example.com/v1/namespaces/default/widgets';
-const definition = `${definitionsPath}/widgets.a.example.com`;
+const widgetsUrl = '/apis/a.example.com/v1/namespaces/default/widgets';
+const crdUrl = `${definitionsPath}/widgets.a.example.com`;
 
 let test: TestCluster;
 let api: TestApi;
@@ -20,15 +20,15 @@ const conditionsOf = (name: string) => {
   const { status } = api.ask('GET', `${definitionsPath}/${name}`) as {
     status?: { conditions: { type: string; status: string; reason: string; message: string }[] };
   };
-  return status?.conditions.map(({ type, status: is, reason, message }) => [
+  return status?.conditions.map(({ type, status: conditionStatus, reason, message }) => [
     type,
-    is,
+    conditionStatus,
     reason,
     message,
   ]);
 };
 
-describe('names of definitions', () => {
+describe('CRD names', () => {
   const accepted = [
     ['NamesAccepted', 'True', 'NoConflicts', 'no conflicts found'],
     ['Established', 'True', 'InitialNamesAccepted', 'the initial names have been accepted'],
@@ -46,7 +46,7 @@ describe('names of definitions', () => {
     [{ kind: 'Widget', singular: 'gadget', listKind: 'GadgetList' }, 'KindConflict', '"Widget"'],
     [{ kind: 'Gadget', shortNames: ['wi'] }, 'ShortNamesConflict', '"wi"'],
     [{ kind: 'Gadget', singular: 'widget' }, 'SingularConflict', '"widget"'],
-  ])('are taken within a group: %j', (names, reason, name) => {
+  ])('conflict within a group until the other CRD is deleted: %j', (names, reason, name) => {
     api.define('widgets.a.example.com', { names: { shortNames: ['wi'] } });
     api.define('gadgets.a.example.com', { names });
     const message = `${name} is already in use`;
@@ -56,30 +56,30 @@ describe('names of definitions', () => {
     ]);
     const gadgets = '/apis/a.example.com/v1/gadgets';
     expect(api.ask('GET', gadgets).code).toBe(404);
-    api.ask('DELETE', definition);
+    api.ask('DELETE', crdUrl);
     test.pass(3);
     expect(conditionsOf('gadgets.a.example.com')).toEqual(accepted);
     expect(api.ask('GET', gadgets).code).toBe(200);
   });
 });
 
-describe('a definition that is deleted', () => {
+describe('deleting a CRD', () => {
   beforeEach(() => {
     api.define('widgets.a.example.com');
-    api.ask('POST', widgets, widget({ name: 'old' }));
+    api.ask('POST', widgetsUrl, widget({ name: 'old' }));
   });
 
-  it('takes its objects along, and none of them comes back with a new one', () => {
-    api.ask('DELETE', definition);
+  it("deletes its objects, which don't reappear when the CRD is recreated", () => {
+    api.ask('DELETE', crdUrl);
     test.pass(2);
-    expect(api.ask('GET', definition).code).toBe(404);
+    expect(api.ask('GET', crdUrl).code).toBe(404);
     api.define('widgets.a.example.com');
-    expect(api.ask('GET', widgets).items).toEqual([]);
+    expect(api.ask('GET', widgetsUrl).items).toEqual([]);
   });
 
-  it('waits for objects that something holds, and lets no new ones in', () => {
-    api.ask('POST', widgets, widget({ name: 'held', finalizers: ['example.com/hold'] }));
-    api.ask('DELETE', definition);
+  it('waits for objects with finalizers and rejects new objects', () => {
+    api.ask('POST', widgetsUrl, widget({ name: 'held', finalizers: ['example.com/hold'] }));
+    api.ask('DELETE', crdUrl);
     test.pass(5);
     expect(conditionsOf('widgets.a.example.com')?.at(-1)).toEqual([
       'Terminating',
@@ -87,21 +87,21 @@ describe('a definition that is deleted', () => {
       'InstanceDeletionInProgress',
       'CustomResource deletion is in progress',
     ]);
-    expect(api.ask('GET', widgets).items).toMatchObject([{ metadata: { name: 'held' } }]);
-    expect(api.ask('POST', widgets, widget({ name: 'new' }))).toMatchObject({
+    expect(api.ask('GET', widgetsUrl).items).toMatchObject([{ metadata: { name: 'held' } }]);
+    expect(api.ask('POST', widgetsUrl, widget({ name: 'new' }))).toMatchObject({
       code: 403,
       message:
         'widgets.a.example.com "new" is forbidden: create not allowed while custom resource definition is terminating',
     });
     expect(api.define('widgets.a.example.com').code).toBe(409);
-    const free = { metadata: { finalizers: null } };
-    api.ask('PATCH', `${widgets}/held`, free);
+    const removeFinalizers = { metadata: { finalizers: null } };
+    api.ask('PATCH', `${widgetsUrl}/held`, removeFinalizers);
     test.pass(2);
-    expect(api.ask('GET', definition).code).toBe(404);
+    expect(api.ask('GET', crdUrl).code).toBe(404);
   });
 
-  it('can come again with another scope', () => {
-    api.ask('DELETE', definition);
+  it('allows it to be recreated with a different scope', () => {
+    api.ask('DELETE', crdUrl);
     test.pass(2);
     api.define('widgets.a.example.com', { scope: 'Cluster' });
     const url = '/apis/a.example.com/v1/widgets';
@@ -110,7 +110,7 @@ describe('a definition that is deleted', () => {
   });
 });
 
-describe('versions of a definition', () => {
+describe('CRD versions', () => {
   const schema = (fields: object) => ({
     openAPIV3Schema: { type: 'object', properties: { size: { type: 'integer', ...fields } } },
   });
@@ -123,57 +123,57 @@ describe('versions of a definition', () => {
       schema: schema({ default: 3, maximum: 9 }),
     },
   ];
-  const at = (version: string, name = '') =>
+  const urlOf = (version: string, name = '') =>
     `/apis/a.example.com/${version}/namespaces/default/widgets${name && `/${name}`}`;
 
   beforeEach(() => {
     api.define('widgets.a.example.com', { versions: versions('v1beta1') });
   });
 
-  it('show the same objects, each under its own name and with its own defaults', () => {
-    api.ask('POST', at('v1beta1'), {
+  it('serve the same objects, each with its own apiVersion and defaults', () => {
+    api.ask('POST', urlOf('v1beta1'), {
       ...widget({ name: 'a' }),
       apiVersion: 'a.example.com/v1beta1',
     });
-    expect(api.ask('GET', at('v1', 'a'))).toMatchObject({
+    expect(api.ask('GET', urlOf('v1', 'a'))).toMatchObject({
       apiVersion: 'a.example.com/v1',
       size: 3,
     });
-    const old = api.ask('GET', at('v1beta1', 'a'));
+    const old = api.ask('GET', urlOf('v1beta1', 'a'));
     expect(old.apiVersion).toBe('a.example.com/v1beta1');
     expect(old).not.toHaveProperty('size');
-    expect(api.ask('GET', at('v1'))).toMatchObject({
+    expect(api.ask('GET', urlOf('v1'))).toMatchObject({
       apiVersion: 'a.example.com/v1',
       kind: 'WidgetList',
       items: [{ apiVersion: 'a.example.com/v1' }],
     });
   });
 
-  it('have rules of their own', () => {
+  it('have their own validation rules', () => {
     const big = { ...widget({ name: 'big' }), size: 12 };
-    expect(api.ask('POST', at('v1'), big).code).toBe(422);
+    expect(api.ask('POST', urlOf('v1'), big).code).toBe(422);
     const beta = { ...big, apiVersion: 'a.example.com/v1beta1' };
-    expect(api.ask('POST', at('v1beta1'), beta).code).toBe(201);
-    // What was there before the rule can still be changed elsewhere.
+    expect(api.ask('POST', urlOf('v1beta1'), beta).code).toBe(201);
+    // An object with an existing violation can still be updated in other fields.
     const label = { metadata: { labels: { a: 'b' } } };
-    const patch = (change: object) => api.ask('PATCH', at('v1', 'big'), change).code;
+    const patch = (change: object) => api.ask('PATCH', urlOf('v1', 'big'), change).code;
     expect([patch(label), patch({ size: 13 }), patch({ size: 5 })]).toEqual([200, 422, 200]);
   });
 
-  it('can change the one that is stored, and old objects are still there', () => {
-    api.ask('POST', at('v1'), widget({ name: 'a' }));
+  it('keep old objects readable after the storage version changes', () => {
+    api.ask('POST', urlOf('v1'), widget({ name: 'a' }));
     const change = { spec: { versions: versions('v1') } };
-    const changed = api.ask('PATCH', definition, change);
+    const changed = api.ask('PATCH', crdUrl, change);
     expect(changed).toMatchObject({ code: 200, status: { storedVersions: ['v1beta1', 'v1'] } });
-    expect(api.ask('GET', at('v1', 'a')).apiVersion).toBe('a.example.com/v1');
-    expect(api.ask('GET', at('v1beta1', 'a')).apiVersion).toBe('a.example.com/v1beta1');
-    const without = { spec: { versions: versions('v1').slice(1) } };
-    expect(api.ask('PATCH', definition, without).message).toContain(
+    expect(api.ask('GET', urlOf('v1', 'a')).apiVersion).toBe('a.example.com/v1');
+    expect(api.ask('GET', urlOf('v1beta1', 'a')).apiVersion).toBe('a.example.com/v1beta1');
+    const withoutBeta = { spec: { versions: versions('v1').slice(1) } };
+    expect(api.ask('PATCH', crdUrl, withoutBeta).message).toContain(
       'status.storedVersions[0]: Invalid value: "v1beta1": missing from spec.versions; v1beta1 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v1beta1 and removes v1beta1 from status.storedVersions',
     );
   });
 
-  it('are offered from the most stable one on', () => {
+  it('are listed in discovery with the most stable one first', () => {
     expect(api.ask('GET', '/apis/a.example.com')).toMatchObject({
       preferredVersion: { version: 'v1' },
       versions: [{ version: 'v1' }, { version: 'v1beta1' }],
@@ -181,43 +181,43 @@ describe('versions of a definition', () => {
   });
 });
 
-describe('objects of defined resources', () => {
-  it('go with their namespace', () => {
+describe('custom objects', () => {
+  it('are deleted with their namespace', () => {
     api.define('widgets.a.example.com');
     test.you.create('namespaces', { metadata: { name: 'shop' } });
     test.pass(1);
-    const inShop = widgets.replace('default', 'shop');
-    api.ask('POST', inShop, widget({ name: 'a', finalizers: ['example.com/hold'] }));
-    api.ask('POST', inShop, widget({ name: 'b' }));
+    const shopUrl = widgetsUrl.replace('default', 'shop');
+    api.ask('POST', shopUrl, widget({ name: 'a', finalizers: ['example.com/hold'] }));
+    api.ask('POST', shopUrl, widget({ name: 'b' }));
     test.you.delete('namespaces', '', 'shop');
     test.pass(3);
-    expect(api.ask('GET', inShop).items).toMatchObject([{ metadata: { name: 'a' } }]);
+    expect(api.ask('GET', shopUrl).items).toMatchObject([{ metadata: { name: 'a' } }]);
     expect(test.you.get('namespaces', '', 'shop').status?.phase).toBe('Terminating');
-    const free = { metadata: { finalizers: null } };
-    api.ask('PATCH', `${inShop}/a`, free);
+    const removeFinalizers = { metadata: { finalizers: null } };
+    api.ask('PATCH', `${shopUrl}/a`, removeFinalizers);
     expect(test.pass(5)).toEqual([]);
-    expect(api.ask('GET', inShop).items).toEqual([]);
+    expect(api.ask('GET', shopUrl).items).toEqual([]);
     expect(test.you.list('namespaces').items.map(({ metadata }) => metadata.name)).not.toContain(
       'shop',
     );
   });
 
-  it('keep the objects in their lists where all fields are allowed', () => {
+  it('keep nested objects in lists when unknown fields are preserved', () => {
     api.define('widgets.a.example.com');
     const rows = [{ a: [{ b: 1 }] }, { a: [[{ c: 2 }]] }];
-    const created = api.ask('POST', widgets, { ...widget({ name: 'a' }), rows });
+    const created = api.ask('POST', widgetsUrl, { ...widget({ name: 'a' }), rows });
     expect(created).toMatchObject({ code: 201, rows });
   });
 
-  it('have names like those of other objects', () => {
+  it('are rejected if their name is invalid', () => {
     api.define('widgets.a.example.com');
     for (const name of ['a/b', '../pods/x', 'Big', '..'])
-      expect(api.ask('POST', widgets, widget({ name })).code, name).toBe(422);
+      expect(api.ask('POST', widgetsUrl, widget({ name })).code, name).toBe(422);
   });
 });
 
-describe('owners', () => {
-  const own = (
+describe('garbage collection with custom owners', () => {
+  const ownedBy = (
     kind: string,
     { metadata }: ReturnType<TestApi['ask']>,
     group = 'a.example.com',
@@ -232,35 +232,39 @@ describe('owners', () => {
   beforeEach(() => {
     api.define('widgets.a.example.com');
     test.pass(1);
-    const owner = api.ask('POST', widgets, widget({ name: 'owner' }));
-    const child = api.ask('POST', widgets, widget({ name: 'child', ...own('Widget', owner) }));
+    const owner = api.ask('POST', widgetsUrl, widget({ name: 'owner' }));
+    const child = api.ask(
+      'POST',
+      widgetsUrl,
+      widget({ name: 'child', ...ownedBy('Widget', owner) }),
+    );
     test.you.create('configmaps', {
-      metadata: { name: 'grandchild', ...own('Widget', child) } as never,
+      metadata: { name: 'grandchild', ...ownedBy('Widget', child) } as never,
     });
     test.pass(2);
     expect(configMaps()).toContain('grandchild');
   });
 
-  it('that are custom objects take what they own along', () => {
-    api.ask('DELETE', `${widgets}/owner`);
+  it('deletes the dependents of a deleted custom object', () => {
+    api.ask('DELETE', `${widgetsUrl}/owner`);
     expect(test.pass(5)).toEqual([]);
-    expect(api.ask('GET', widgets).items).toEqual([]);
+    expect(api.ask('GET', widgetsUrl).items).toEqual([]);
     expect(configMaps()).not.toContain('grandchild');
   });
 
-  it('whose definition is deleted do so, too', () => {
-    api.ask('DELETE', definition);
+  it("deletes the dependents when the owner's CRD is deleted", () => {
+    api.ask('DELETE', crdUrl);
     expect(test.pass(5)).toEqual([]);
     expect(configMaps()).not.toContain('grandchild');
   });
 
-  it('wait for them in the foreground, and can leave them behind', () => {
-    api.ask('DELETE', `${widgets}/child`, { propagationPolicy: 'Orphan' });
+  it('supports Orphan and Foreground propagation', () => {
+    api.ask('DELETE', `${widgetsUrl}/child`, { propagationPolicy: 'Orphan' });
     test.pass(5);
     expect(configMaps()).toContain('grandchild');
-    expect(api.ask('GET', widgets).items).toHaveLength(1);
-    api.ask('DELETE', `${widgets}/owner`, { propagationPolicy: 'Foreground' });
+    expect(api.ask('GET', widgetsUrl).items).toHaveLength(1);
+    api.ask('DELETE', `${widgetsUrl}/owner`, { propagationPolicy: 'Foreground' });
     test.pass(5);
-    expect(api.ask('GET', widgets).items).toEqual([]);
+    expect(api.ask('GET', widgetsUrl).items).toEqual([]);
   });
 });

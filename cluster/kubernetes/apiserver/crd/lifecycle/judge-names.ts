@@ -1,15 +1,15 @@
 import type { Crd, CrdCondition, CrdNames, CrdStatus, StoredCrd } from '../crd.ts';
-import { isTrue, setCondition } from './conditions.ts';
+import { isConditionTrue, setCondition } from './conditions.ts';
 
 type Names = Partial<CrdNames>;
-type Name = keyof CrdNames;
+type NameField = keyof CrdNames;
 
-const [resourceNames, kindNames] = [
+const [resourceNameFields, kindNameFields] = [
   ['plural', 'singular', 'shortNames'],
   ['kind', 'listKind'],
-] as const satisfies Name[][];
+] as const satisfies NameField[][];
 
-const reasons: Readonly<Partial<Record<Name, string>>> = {
+const conflictReasons: Readonly<Partial<Record<NameField, string>>> = {
   plural: 'PluralConflict',
   singular: 'SingularConflict',
   shortNames: 'ShortNamesConflict',
@@ -18,60 +18,79 @@ const reasons: Readonly<Partial<Record<Name, string>>> = {
 };
 
 /**
- * The status of a definition after a look at its names. It does not get those that another one in its group has, and until it has
- * got all of its first ones, it is not established. `all` are the definitions that there are.
- * Upstream: apiextensions-apiserver pkg/controller/status/naming_controller.go and pkg/controller/establish.
+ * Returns a CRD's status after checking its names for conflicts. Names used by another CRD in the
+ * group aren't accepted, and the CRD isn't established until all of its initial names are.
+ * Upstream: apiextensions-apiserver pkg/controller/status/naming_controller.go and
+ * pkg/controller/establish.
  */
-export function judgeNames(definition: Crd, all: readonly StoredCrd[], now: number): CrdStatus {
+export function computeNamingStatus(
+  definition: Crd,
+  existingCrds: readonly StoredCrd[],
+  now: number,
+): CrdStatus {
   const { spec, status = {} } = definition;
-  const { acceptedNames: before = {}, conditions = [] } = status;
-  const others = all
+  const { acceptedNames: previousNames = {}, conditions = [] } = status;
+  const otherNames = existingCrds
     .filter((each) => each.spec.group === spec.group)
     .map((each) => each.status?.acceptedNames ?? {});
-  const taken = [resourceNames, kindNames].flatMap((names) =>
-    names.flatMap((name) => findTaken(name, spec.names, before, listNames(others, names))),
+  const conflicts = [resourceNameFields, kindNameFields].flatMap((names) =>
+    names.flatMap((name) =>
+      findConflict(name, spec.names, previousNames, collectNames(otherNames, names)),
+    ),
   );
-  const refused = Object.fromEntries(taken.map(({ name }) => [name, before[name]]));
-  const accepted = setCondition(conditions, tellAccepted(taken.at(-1)), now);
+  const rejectedNames = Object.fromEntries(
+    conflicts.map(({ name }) => [name, previousNames[name]]),
+  );
+  const accepted = setCondition(conditions, namesAcceptedCondition(conflicts.at(-1)), now);
   return {
     ...status,
-    acceptedNames: { ...spec.names, ...refused },
-    conditions: isTrue(definition, 'Established')
+    acceptedNames: { ...spec.names, ...rejectedNames },
+    conditions: isConditionTrue(definition, 'Established')
       ? accepted
-      : setCondition(accepted, tellEstablished(taken.length === 0), now),
+      : setCondition(accepted, establishedCondition(conflicts.length === 0), now),
   };
 }
 
-interface Taken {
-  readonly name: Name;
+interface NameConflict {
+  readonly name: NameField;
   readonly message: string;
 }
 
-/** Nothing if the name is free, or the definition's own already. */
-function findTaken(name: Name, wanted: Names, own: Names, used: ReadonlySet<string>): Taken[] {
-  const owned = listNames([own], [name]);
-  const lost = [...listNames([wanted], [name])].filter(
+/** Returns no conflict if the name is unused or was already accepted for this CRD. */
+function findConflict(
+  name: NameField,
+  requested: Names,
+  accepted: Names,
+  used: ReadonlySet<string>,
+): NameConflict[] {
+  const owned = collectNames([accepted], [name]);
+  const conflicting = [...collectNames([requested], [name])].filter(
     (each) => used.has(each) && !owned.has(each),
   );
-  const texts = lost.map((each) => `${JSON.stringify(each)} is already in use`);
-  if (texts.length === 0) return [];
-  return [{ name, message: texts.length > 1 ? `[${texts.join(', ')}]` : texts.join('') }];
+  const messages = conflicting.map((each) => `${JSON.stringify(each)} is already in use`);
+  if (messages.length === 0) return [];
+  return [{ name, message: messages.length > 1 ? `[${messages.join(', ')}]` : messages.join('') }];
 }
 
-function listNames(all: readonly Names[], which: readonly Name[]): Set<string> {
-  return new Set(all.flatMap((names) => which.flatMap((name) => names[name] ?? [])));
+function collectNames(nameSets: readonly Names[], fields: readonly NameField[]): Set<string> {
+  return new Set(nameSets.flatMap((names) => fields.flatMap((name) => names[name] ?? [])));
 }
 
-type Told = Omit<CrdCondition, 'lastTransitionTime'>;
+type NewCondition = Omit<CrdCondition, 'lastTransitionTime'>;
 
-function tellAccepted(taken: Taken | undefined): Told {
+function namesAcceptedCondition(conflict: NameConflict | undefined): NewCondition {
   const type = 'NamesAccepted';
-  if (taken)
-    return { type, status: 'False', reason: reasons[taken.name] ?? '', message: taken.message };
+  if (conflict)
+    return {
+      type,
+      status: 'False',
+      reason: conflictReasons[conflict.name] ?? '',
+      message: conflict.message,
+    };
   return { type, status: 'True', reason: 'NoConflicts', message: 'no conflicts found' };
 }
 
-function tellEstablished(isAccepted: boolean): Told {
+function establishedCondition(isAccepted: boolean): NewCondition {
   const type = 'Established';
   if (!isAccepted)
     return { type, status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' };

@@ -34,7 +34,7 @@ describe('two resources with the same plural in different groups', () => {
     }
   });
 
-  it('have objects of their own, even with the same name', () => {
+  it('keep separate objects, even with the same name', () => {
     create('a.example.com', 'only-a');
     expect(namesIn(pathOf('a.example.com'))).toEqual(['only-a', 'same']);
     expect(namesIn(pathOf('b.example.com'))).toEqual(['same']);
@@ -44,7 +44,7 @@ describe('two resources with the same plural in different groups', () => {
     });
   });
 
-  it('are watched apart', () => {
+  it('have separate watches', () => {
     const registry = (group: string) =>
       test.cluster.apiserver.admit(
         { name: 'you', groups: [], uid: '', extra: {} },
@@ -58,14 +58,14 @@ describe('two resources with the same plural in different groups', () => {
     ]);
   });
 
-  it('lose nothing when the other one is no longer defined', () => {
+  it('keep their objects when the other CRD is deleted', () => {
     api.ask('DELETE', `${definitionsPath}/widgets.a.example.com`);
     test.pass(3);
     expect(api.ask('GET', pathOf('a.example.com')).code).toBe(404);
     expect(namesIn(pathOf('b.example.com'))).toEqual(['same']);
   });
 
-  it('have their group in their keys, as in a real cluster', () => {
+  it('include their group in their etcd keys, as in a real cluster', () => {
     const { kvs } = test.cluster.etcd.range('/registry/a', { rangeEnd: '/registry/c' });
     const keys = kvs.map(({ key }) => key).filter((key) => key.includes('.example.com/'));
     expect(keys).toEqual([
@@ -75,13 +75,13 @@ describe('two resources with the same plural in different groups', () => {
   });
 });
 
-describe('a resource with the name of a built-in one', () => {
+describe('a custom resource with the same name as a built-in one', () => {
   it.each([
     ['services', 'serving.example.dev', 'Service'],
     ['ingresses', 'net.example.dev', 'Ingress'],
     ['events', 'things.example.dev', 'Event'],
     ['namespaces', 'places.example.dev', 'Namespace'],
-  ])('shares no %s with it', (plural, group, kind) => {
+  ])('is stored separately from the built-in %s', (plural, group, kind) => {
     const core = {
       services: '/api/v1/services',
       ingresses: '/apis/networking.k8s.io/v1/ingresses',
@@ -99,7 +99,7 @@ describe('a resource with the name of a built-in one', () => {
     expect(api.ask('GET', pathOf(group, plural)).code).toBe(404);
   });
 
-  it('is selected by its own fields', () => {
+  it("doesn't inherit the built-in resource's field selectors", () => {
     api.define('services.serving.example.dev', { kind: 'Service' });
     const path = pathOf('serving.example.dev', 'services');
     expect(api.ask('GET', `${path}?fieldSelector=spec.type%3Dx`).code).toBe(400);

@@ -4,116 +4,131 @@ import { enums } from '../../../objects/openapi/enums.ts';
 import type { Rule, Schema } from '../schema.ts';
 import {
   compileRule,
-  listInnerSchemas,
-  type RuleSurroundings,
-  tellUnchecked,
+  formatUnenforcedWarning,
+  listChildSchemas,
+  type RuleContext,
 } from './compile-rule.ts';
 import { evaluateRules } from './evaluate-rules.ts';
-import { readFieldPath } from './field-path.ts';
+import { normalizeFieldPath } from './field-path.ts';
 
-/** A schema within that of a definition. */
-interface Place {
+/** A nested schema, with its field path in the CRD. */
+interface SchemaNode {
   readonly field: string;
   readonly schema: Schema;
-  /** The outermost list around it whose entries have no keys, so that nobody knows their old values. */
+  /**
+   * The path of the outermost enclosing list without keys, if any. Its items can't be matched to
+   * their old values.
+   */
   readonly keylessList?: string | undefined;
 }
 
 /**
- * What is wrong with the `x-kubernetes-validations` of a schema and of those within it.
+ * Validates the `x-kubernetes-validations` of a schema and its nested schemas.
  * Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go.
  */
-export function checkRules(place: Place, given: RuleSurroundings): FieldError[] {
-  const { field, schema } = place;
+export function validateRules(node: SchemaNode, context: RuleContext): FieldError[] {
+  const { field, schema } = node;
   const isKeyless = schema.items && schema['x-kubernetes-list-type'] !== 'map';
-  const keylessList = place.keylessList ?? (isKeyless ? field : undefined);
-  const inner = listInnerSchemas(schema).flatMap(([path, each]) =>
-    checkRules({ field: `${field}.${path}`, schema: each, keylessList }, given),
+  const keylessList = node.keylessList ?? (isKeyless ? field : undefined);
+  const nestedErrors = listChildSchemas(schema).flatMap(([path, each]) =>
+    validateRules({ field: `${field}.${path}`, schema: each, keylessList }, context),
   );
-  const checkEach = (check: (at: string, rule: Rule) => FieldError[]) =>
+  const validateEachRule = (validate: (rulePath: string, rule: Rule) => FieldError[]) =>
     (schema['x-kubernetes-validations'] ?? []).flatMap((rule, i) =>
-      check(`${field}.x-kubernetes-validations[${i}]`, rule),
+      validate(`${field}.x-kubernetes-validations[${i}]`, rule),
     );
-  const wrong = checkEach((at, rule) => [
-    ...checkTexts(at, rule),
-    ...checkFieldPath(at, rule, schema),
+  const fieldErrors = validateEachRule((rulePath, rule) => [
+    ...validateRuleStrings(rulePath, rule),
+    ...validateFieldPath(rulePath, rule, schema),
   ]);
-  if (wrong.length > 0) return [...inner, ...wrong];
-  const all = [...inner, ...checkEach((at, rule) => checkExpressions(at, rule, place, given))];
-  if (all.length > 0 || schema.default === undefined) return all;
+  if (fieldErrors.length > 0) return [...nestedErrors, ...fieldErrors];
+  const errors = [
+    ...nestedErrors,
+    ...validateEachRule((rulePath, rule) => validateRuleExpressions(rulePath, rule, node, context)),
+  ];
+  if (errors.length > 0 || schema.default === undefined) return errors;
   return evaluateRules(
     { value: schema.default, old: undefined, schema, field: `${field}.default` },
-    given,
+    context,
   );
 }
 
-function checkTexts(
-  at: string,
+function validateRuleStrings(
+  rulePath: string,
   { rule = '', message = '', messageExpression, reason }: Rule,
 ): FieldError[] {
-  const hasBreak = (text: string) => /[\r\n]/.test(text.trim());
-  const first = [
-    !rule.trim() && requiredValue(`${at}.rule`, 'rule is not specified'),
+  const hasLineBreak = (text: string) => /[\r\n]/.test(text.trim());
+  const firstError = [
+    !rule.trim() && requiredValue(`${rulePath}.rule`, 'rule is not specified'),
     message &&
       !message.trim() &&
-      invalidValue(`${at}.message`, message, 'must be non-empty if specified'),
-    hasBreak(message) && invalidValue(`${at}.message`, message, 'must not contain line breaks'),
-    hasBreak(rule) &&
+      invalidValue(`${rulePath}.message`, message, 'must be non-empty if specified'),
+    hasLineBreak(message) &&
+      invalidValue(`${rulePath}.message`, message, 'must not contain line breaks'),
+    hasLineBreak(rule) &&
       !message &&
-      requiredValue(`${at}.message`, 'message must be specified if rule contains line breaks'),
+      requiredValue(
+        `${rulePath}.message`,
+        'message must be specified if rule contains line breaks',
+      ),
   ].find(Boolean);
   return [
-    ...(first ? [first] : []),
+    ...(firstError ? [firstError] : []),
     ...(messageExpression && !messageExpression.trim()
       ? [
           requiredValue(
-            `${at}.messageExpression`,
+            `${rulePath}.messageExpression`,
             'messageExpression must be non-empty if specified',
           ),
         ]
       : []),
-    ...validateEnum(`${at}.reason`, reason, enums['v1.FieldValueErrorReason']),
+    ...validateEnum(`${rulePath}.reason`, reason, enums['v1.FieldValueErrorReason']),
   ];
 }
 
-function checkFieldPath(at: string, { fieldPath = '' }: Rule, schema: Schema): FieldError[] {
-  if (readFieldPath(fieldPath, schema) !== undefined) return [];
-  return [invalidValue(`${at}.fieldPath`, fieldPath, 'must be a valid path')];
+function validateFieldPath(
+  rulePath: string,
+  { fieldPath = '' }: Rule,
+  schema: Schema,
+): FieldError[] {
+  if (normalizeFieldPath(fieldPath, schema) !== undefined) return [];
+  return [invalidValue(`${rulePath}.fieldPath`, fieldPath, 'must be a valid path')];
 }
 
-function checkExpressions(
-  at: string,
+function validateRuleExpressions(
+  rulePath: string,
   rule: Rule,
-  place: Place,
-  { book, warn }: RuleSurroundings,
+  node: SchemaNode,
+  { book, warn }: RuleContext,
 ): FieldError[] {
-  const { rule: condition, messageExpression: message } = compileRule(rule, place.schema, book);
-  const refuse = (name: string, detail: string) => [
-    invalidValue(`${at}.${name}`, asInGo(rule), detail),
+  const { rule: condition, messageExpression: message } = compileRule(rule, node.schema, book);
+  const invalidRule = (name: string, detail: string) => [
+    invalidValue(`${rulePath}.${name}`, toGoRule(rule), detail),
   ];
   if (condition.unsupported) {
-    warn(tellUnchecked(rule, condition));
+    warn(formatUnenforcedWarning(rule, condition));
     return [];
   }
   if (condition.errors.length > 0)
-    return refuse('rule', `compilation failed: ${condition.errors.join('\n')}`);
-  if (condition.type !== 'bool') return refuse('rule', 'cel expression must evaluate to a bool');
+    return invalidRule('rule', `compilation failed: ${condition.errors.join('\n')}`);
+  if (condition.type !== 'bool')
+    return invalidRule('rule', 'cel expression must evaluate to a bool');
   if (message?.unsupported)
-    warn(`this cluster doesn't evaluate ${at}.messageExpression: ${message.unsupported}`);
+    warn(`this cluster doesn't evaluate ${rulePath}.messageExpression: ${message.unsupported}`);
   else if (message) {
     if (message.errors.length > 0)
-      return refuse(
+      return invalidRule(
         'messageExpression',
         `messageExpression compilation failed: ${message.errors.join('\n')}`,
       );
     if (message.type !== 'string')
-      return refuse('messageExpression', 'messageExpression must evaluate to a string');
+      return invalidRule('messageExpression', 'messageExpression must evaluate to a string');
   }
-  return checkOldSelf(at, rule, condition.uses('oldSelf'), place);
+  return validateOldSelf(rulePath, rule, condition.uses('oldSelf'), node);
 }
 
-/** As the real server shows a rule. */
-function asInGo({
+/** Converts a rule to the Go struct that the real apiserver prints in errors. */
+function toGoRule({
   rule,
   message = '',
   messageExpression = '',
@@ -131,24 +146,24 @@ function asInGo({
   };
 }
 
-function checkOldSelf(
-  at: string,
+function validateOldSelf(
+  rulePath: string,
   { rule, optionalOldSelf }: Rule,
-  isUsed: boolean,
-  { keylessList }: Place,
+  usesOldSelf: boolean,
+  { keylessList }: SchemaNode,
 ): FieldError[] {
-  if (isUsed && keylessList)
+  if (usesOldSelf && keylessList)
     return [
       invalidValue(
-        `${at}.rule`,
+        `${rulePath}.rule`,
         rule,
         `oldSelf cannot be used on the uncorrelatable portion of the schema within ${keylessList}`,
       ),
     ];
-  if (isUsed || optionalOldSelf === undefined) return [];
+  if (usesOldSelf || optionalOldSelf === undefined) return [];
   return [
     invalidValue(
-      `${at}.optionalOldSelf`,
+      `${rulePath}.optionalOldSelf`,
       optionalOldSelf,
       'may not be set if oldSelf is not used in rule',
     ),

@@ -2,61 +2,71 @@ import type { ExpressionCompiler } from '../../admission/cel/expression-compiler
 import type { Expression } from '../../cel/cel.ts';
 import type { Rule, Schema } from '../schema.ts';
 
-/** What the rules of definitions need. */
-export interface RuleSurroundings {
+/** The dependencies for compiling and evaluating a CRD's validation rules. */
+export interface RuleContext {
   readonly book: ExpressionCompiler;
-  /** Tells the client of the request something. */
-  readonly warn: (text: string) => void;
+  /** Sends a warning to the client. */
+  readonly warn: (source: string) => void;
 }
 
-/** The expressions of a rule. */
 export interface CompiledRule {
   readonly rule: Expression;
   readonly messageExpression?: Expression;
 }
 
-const compiled = new WeakMap<Rule, CompiledRule>();
+const cache = new WeakMap<Rule, CompiledRule>();
 
-/** `schema` is the one that has the rule. */
-export function compileRule(rule: Rule, schema: Schema, book: ExpressionCompiler): CompiledRule {
-  const read = (text = '') => book.compileRule(text, schema, rule.optionalOldSelf === true);
-  const known = compiled.get(rule) ?? {
-    rule: read(rule.rule),
-    ...(rule.messageExpression && { messageExpression: read(rule.messageExpression) }),
+/** Compiles a rule and caches the result. `schema` is the schema that declares the rule. */
+export function compileRule(
+  rule: Rule,
+  schema: Schema,
+  compiler: ExpressionCompiler,
+): CompiledRule {
+  const compile = (source = '') =>
+    compiler.compileRule(source, schema, rule.optionalOldSelf === true);
+  const compiledRule = cache.get(rule) ?? {
+    rule: compile(rule.rule),
+    ...(rule.messageExpression && { messageExpression: compile(rule.messageExpression) }),
   };
-  compiled.set(rule, known);
-  return known;
+  cache.set(rule, compiledRule);
+  return compiledRule;
 }
 
-/** The warning for a rule that is stored, but cannot be evaluated. */
-export function tellUnchecked({ rule }: Rule, { errors, unsupported }: Expression): string {
-  const why = unsupported ?? errors[0]!.split('\n')[0];
-  return `this cluster doesn't enforce the rule ${JSON.stringify(rule)}: ${why}`;
+/** Formats the warning for a rule that's stored but can't be evaluated. */
+export function formatUnenforcedWarning(
+  { rule }: Rule,
+  { errors, unsupported }: Expression,
+): string {
+  const reason = unsupported ?? errors[0]!.split('\n')[0];
+  return `this cluster doesn't enforce the rule ${JSON.stringify(rule)}: ${reason}`;
 }
 
-/** At the root, rules see `apiVersion`, `kind` and `metadata.name`, as in an object within an object. */
+/**
+ * Marks a root schema as an embedded resource, so that rules can see `apiVersion`, `kind` and
+ * `metadata.name`.
+ */
 export function asResource(schema: Schema): Schema {
   return { ...schema, 'x-kubernetes-embedded-resource': true };
 }
 
-/** The schemas of the fields and entries of a value, by their paths in a definition. */
-export function listInnerSchemas({
+/** Returns the schemas of a value's fields and items, each with its relative path in the CRD. */
+export function listChildSchemas({
   properties = {},
-  additionalProperties: others,
+  additionalProperties: additional,
   items,
 }: Schema): [string, Schema][] {
-  const inner = Object.entries(properties).map(([name, each]): [string, Schema] => [
+  const children = Object.entries(properties).map(([name, each]): [string, Schema] => [
     `properties[${name}]`,
     each,
   ]);
-  if (typeof others === 'object') inner.push(['additionalProperties', others]);
-  if (items) inner.push(['items', items]);
-  return inner;
+  if (typeof additional === 'object') children.push(['additionalProperties', additional]);
+  if (items) children.push(['items', items]);
+  return children;
 }
 
 export function hasRules(schema: Schema): boolean {
   return (
     Boolean(schema['x-kubernetes-validations']?.length) ||
-    listInnerSchemas(schema).some(([, each]) => hasRules(each))
+    listChildSchemas(schema).some(([, each]) => hasRules(each))
   );
 }

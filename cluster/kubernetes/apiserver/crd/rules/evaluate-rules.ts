@@ -2,61 +2,73 @@ import { deepEqual, type FieldError, fieldErrorText, isObject } from 'course/kit
 import { invalidValue } from '#apimachinery';
 import type { Budget, Expression } from '../../cel/cel.ts';
 import type { Rule, Schema } from '../schema.ts';
-import { identifyEntry } from '../validation/list-types.ts';
-import { compileRule, hasRules, type RuleSurroundings, tellUnchecked } from './compile-rule.ts';
-import { readFieldPath } from './field-path.ts';
+import { getEntryKey } from '../validation/list-types.ts';
+import {
+  compileRule,
+  formatUnenforcedWarning,
+  hasRules,
+  type RuleContext,
+} from './compile-rule.ts';
+import { normalizeFieldPath } from './field-path.ts';
 
-/** A value within an object. */
-interface Place {
+/** A value inside an object, with its schema and field path. */
+interface ValueNode {
   readonly value: unknown;
-  /** What is stored at the same place; undefined if nothing is, or nobody can tell. */
+  /**
+   * The stored value at the same position. Undefined if there is none, or if it can't be
+   * correlated.
+   */
   readonly old: unknown;
   readonly schema: Schema;
   readonly field: string;
-  /** The list around it, if its entries have no keys. */
-  readonly list?: Place | undefined;
+  /** The outermost enclosing list without keys, if any. */
+  readonly list?: ValueNode | undefined;
 }
 
-/** How much work one expression can make, and all for one object. Upstream: apiserver pkg/apis/cel/config.go. */
+/**
+ * The cost limits for one expression and for all rules of one object.
+ * Upstream: apiserver pkg/apis/cel/config.go.
+ */
 const [expressionBudget, objectBudget] = [1_000_000, 10_000_000];
-const longestMessage = 5 * 1024;
+const maxMessageLength = 5 * 1024;
 
-/** Ends the evaluation of all rules. */
-class OverBudget extends Error {}
+/** Stops the evaluation of all remaining rules. */
+class CostLimitError extends Error {}
 
 /**
- * The rules of `x-kubernetes-validations` that a value breaks. A value that does not change gives only a warning.
+ * Evaluates `x-kubernetes-validations` and returns an error for each violated rule. A violation in
+ * an unchanged value only produces a warning.
  * Upstream: apiextensions-apiserver pkg/apiserver/schema/cel/validation.go.
  */
-export function evaluateRules(root: Place, given: RuleSurroundings): FieldError[] {
+export function evaluateRules(root: ValueNode, context: RuleContext): FieldError[] {
   const budget = { left: objectBudget };
   const errors: FieldError[] = [];
-  for (const place of listPlaces(root))
-    for (const rule of place.schema['x-kubernetes-validations'] ?? [])
+  for (const node of walkValues(root))
+    for (const rule of node.schema['x-kubernetes-validations'] ?? [])
       try {
-        errors.push(...evaluateRule(rule, place, budget, given));
+        errors.push(...evaluateRule(rule, node, budget, context));
       } catch (error) {
-        if (!(error instanceof OverBudget)) throw error;
+        if (!(error instanceof CostLimitError)) throw error;
         return [
           ...errors,
-          invalidValue(place.field || '<nil>', place.schema.type ?? '', error.message),
+          invalidValue(node.field || '<nil>', node.schema.type ?? '', error.message),
         ];
       }
   return errors;
 }
 
-function* listPlaces(place: Place): Iterable<Place> {
-  if (place.value === null || place.value === undefined) return;
-  yield place;
-  for (const each of Array.isArray(place.value) ? listEntries(place) : listFields(place))
-    yield* listPlaces(each);
+function* walkValues(node: ValueNode): Iterable<ValueNode> {
+  if (node.value === null || node.value === undefined) return;
+  yield node;
+  for (const each of Array.isArray(node.value) ? listEntries(node) : listFields(node))
+    yield* walkValues(each);
 }
 
-function listEntries(place: Place): Place[] {
-  const { value, old, schema, field } = place;
+function listEntries(node: ValueNode): ValueNode[] {
+  const { value, old, schema, field } = node;
   if (!schema.items || !hasRules(schema.items)) return [];
   const hasKeys = schema['x-kubernetes-list-type'] === 'map';
-  const keyOf = (entry: unknown) => JSON.stringify(identifyEntry(entry, schema));
+  const keyOf = (entry: unknown) => JSON.stringify(getEntryKey(entry, schema));
   const stored = new Map(
     hasKeys && Array.isArray(old) ? old.map((each) => [keyOf(each), each]) : [],
   );
@@ -65,64 +77,71 @@ function listEntries(place: Place): Place[] {
     old: hasKeys ? stored.get(keyOf(each)) : undefined,
     schema: schema.items!,
     field: `${field}[${i}]`,
-    list: place.list ?? (hasKeys ? undefined : place),
+    list: node.list ?? (hasKeys ? undefined : node),
   }));
 }
 
-function listFields({ value, old, schema, field, list }: Place): Place[] {
-  const { properties = {}, additionalProperties: others } = schema;
+function listFields({ value, old, schema, field, list }: ValueNode): ValueNode[] {
+  const { properties = {}, additionalProperties: additional } = schema;
   return Object.entries(isObject(value) ? value : {}).flatMap(([name, each]) => {
     const stored = isObject(old) && Object.hasOwn(old, name) ? old[name] : undefined;
-    const place = { value: each, old: stored ?? undefined, list };
+    const node = { value: each, old: stored ?? undefined, list };
     if (Object.hasOwn(properties, name))
-      return [{ ...place, schema: properties[name]!, field: below(field, `.${name}`) }];
-    return typeof others === 'object'
-      ? [{ ...place, schema: others, field: `${field}[${name}]` }]
+      return [{ ...node, schema: properties[name]!, field: joinPath(field, `.${name}`) }];
+    return typeof additional === 'object'
+      ? [{ ...node, schema: additional, field: `${field}[${name}]` }]
       : [];
   });
 }
 
-function below(field: string, path: string): string {
+function joinPath(field: string, path: string): string {
   return field ? field + path : path.replace(/^\./, '');
 }
 
 function evaluateRule(
   rule: Rule,
-  place: Place,
+  node: ValueNode,
   budget: Budget,
-  { book, warn }: RuleSurroundings,
+  { book, warn }: RuleContext,
 ): FieldError[] {
-  const { rule: condition, messageExpression } = compileRule(rule, place.schema, book);
+  const { rule: condition, messageExpression } = compileRule(rule, node.schema, book);
   if (condition.errors.length > 0) {
-    warn(tellUnchecked(rule, condition));
+    warn(formatUnenforcedWarning(rule, condition));
     return [];
   }
   const isTransition = condition.uses('oldSelf');
-  if (isTransition && place.old === undefined && !rule.optionalOldSelf) return [];
+  if (isTransition && node.old === undefined && !rule.optionalOldSelf) return [];
   const name = rule.message?.trim() || rule.rule?.trim() || '';
-  const result = evaluate(condition, place, budget, name);
+  const result = evaluate(condition, node, budget, name);
   if (result === true) return [];
   if (result instanceof Error)
     return [
-      invalidValue(place.field || '<nil>', place.schema.type ?? '', tellFailure(result, name)),
+      invalidValue(
+        node.field || '<nil>',
+        node.schema.type ?? '',
+        describeEvaluationError(result, name),
+      ),
     ];
-  const own = messageExpression && evaluate(messageExpression, place, budget, name);
-  const error = refuse(
+  const computedMessage = messageExpression && evaluate(messageExpression, node, budget, name);
+  const error = ruleViolationError(
     rule,
-    place,
-    readMessage(own) || rule.message?.trim() || `failed rule: ${name}`,
+    node,
+    toMessage(computedMessage) || rule.message?.trim() || `failed rule: ${name}`,
   );
-  const { value, old } = place.list ?? place;
+  const { value, old } = node.list ?? node;
   if (isTransition || !deepEqual(value, old)) return [error];
   warn(fieldErrorText(error));
   return [];
 }
 
-/** The result, or the Error. Throws OverBudget. */
+/**
+ * Returns the expression's result, or the Error that it raised. Throws CostLimitError if a budget
+ * is exhausted.
+ */
 function evaluate(
   expression: Expression,
-  { value, old }: Place,
-  whole: Budget,
+  { value, old }: ValueNode,
+  sharedBudget: Budget,
   name: string,
 ): unknown {
   const budget = { left: expressionBudget };
@@ -133,37 +152,40 @@ function evaluate(
     result = error;
   }
   if (budget.left < 0)
-    throw new OverBudget(
+    throw new CostLimitError(
       `'${(result as Error).message}': no further validation rules will be run due to call cost exceeds limit for rule: ${name}`,
     );
-  whole.left -= expressionBudget - budget.left;
-  if (whole.left >= 0) return result;
-  throw new OverBudget(
+  sharedBudget.left -= expressionBudget - budget.left;
+  if (sharedBudget.left >= 0) return result;
+  throw new CostLimitError(
     'validation failed due to running out of cost budget, no further validation rules will be run',
   );
 }
 
-function tellFailure({ message }: Error, name: string): string {
+function describeEvaluationError({ message }: Error, name: string): string {
   return message.startsWith('no such overload')
     ? `'${message}': call arguments did not match a supported operator, function or macro signature for rule: ${name}`
     : `${message} evaluating rule: ${name}`;
 }
 
-/** An expression that fails, or gives no good message, counts as if it were not there. */
-function readMessage(result: unknown): string {
+/**
+ * Returns '' if a `messageExpression` failed or its result isn't a usable message, so that the
+ * caller falls back to `message`.
+ */
+function toMessage(result: unknown): string {
   const text = typeof result === 'string' ? result.trim() : '';
-  return text.length > longestMessage || text.includes('\n') ? '' : text;
+  return text.length > maxMessageLength || text.includes('\n') ? '' : text;
 }
 
-function refuse(
+function ruleViolationError(
   { reason = 'FieldValueInvalid', fieldPath = '' }: Rule,
-  { field, schema }: Place,
+  { field, schema }: ValueNode,
   detail: string,
 ): FieldError {
-  const at = below(field, readFieldPath(fieldPath, schema) ?? '') || '<nil>';
-  const error = invalidValue(at, schema.type ?? '', detail);
+  const errorPath = joinPath(field, normalizeFieldPath(fieldPath, schema) ?? '') || '<nil>';
+  const error = invalidValue(errorPath, schema.type ?? '', detail);
   if (reason === 'FieldValueDuplicate') return { ...error, type: reason, detail: '' };
   return reason === 'FieldValueForbidden' || reason === 'FieldValueRequired'
-    ? { type: reason, field: at, detail }
+    ? { type: reason, field: errorPath, detail }
     : error;
 }

@@ -1,21 +1,24 @@
 import type { Schema } from '../schema.ts';
 
-const step = /\.([^.[\]']+)|\['((?:[^'\\]|\\.)*)'\]/gy;
+const segmentPattern = /\.([^.[\]']+)|\['((?:[^'\\]|\\.)*)'\]/gy;
 
 /**
- * A rule's `fieldPath` as errors show it: `.labels[app]` for `.labels['app']`. Undefined if the schema has no such field.
+ * Normalizes a rule's `fieldPath` for error messages: `.labels['app']` becomes `.labels[app]`.
+ * Returns undefined if the schema has no such field.
  * Upstream: apiextensions-apiserver pkg/apiserver/schema/cel/validation.go, ValidFieldPath.
  */
-export function readFieldPath(path: string, schema: Schema): string | undefined {
-  const steps = [...path.matchAll(step)];
-  if (steps.map(([all]) => all).join('') !== path) return undefined;
-  let [shown, at] = ['', schema];
-  for (const [, plain, quoted] of steps) {
-    const name = plain ?? quoted!.replace(/\\(.)/g, '$1');
-    const { properties = {}, additionalProperties: others } = at;
-    if (Object.hasOwn(properties, name)) [shown, at] = [`${shown}.${name}`, properties[name]!];
-    else if (typeof others === 'object') [shown, at] = [`${shown}[${name}]`, others];
+export function normalizeFieldPath(path: string, schema: Schema): string | undefined {
+  const segments = [...path.matchAll(segmentPattern)];
+  if (segments.map(([match]) => match).join('') !== path) return undefined;
+  let [normalized, current] = ['', schema];
+  for (const [, unquoted, quoted] of segments) {
+    const name = unquoted ?? quoted!.replace(/\\(.)/g, '$1');
+    const { properties = {}, additionalProperties: additional } = current;
+    if (Object.hasOwn(properties, name))
+      [normalized, current] = [`${normalized}.${name}`, properties[name]!];
+    else if (typeof additional === 'object')
+      [normalized, current] = [`${normalized}[${name}]`, additional];
     else return undefined;
   }
-  return shown;
+  return normalized;
 }

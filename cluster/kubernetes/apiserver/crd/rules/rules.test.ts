@@ -5,10 +5,10 @@ import { expressions } from '../../cel/compile.ts';
 import type { CrdVersion, StoredCrd } from '../crd.ts';
 import type { Schema } from '../schema.ts';
 import { validateCustomObject } from '../validate-custom-object.ts';
-import { checkDefinition } from '../validation/check-definition.ts';
+import { validateCrd } from '../validation/check-definition.ts';
 
-const book = new ExpressionCompiler(() => expressions);
-const ruled = (rule: string, schema: Schema): Schema => ({
+const compiler = new ExpressionCompiler(() => expressions);
+const withRule = (rule: string, schema: Schema): Schema => ({
   ...schema,
   'x-kubernetes-validations': [{ rule }],
 });
@@ -20,63 +20,65 @@ const versionOf = (spec: Schema) =>
     schema: { openAPIV3Schema: { type: 'object', properties: { spec } } },
   }) as CrdVersion;
 
-/** The errors and warnings for an object with this `spec`. */
-function write(schema: Schema, spec: unknown, old?: unknown): string[] {
-  const told: string[] = [];
-  const object = (each: unknown): Unstructured => ({ metadata: { name: 'a' }, spec: each });
-  const given = { book, warn: (text: string) => told.push(`warning: ${text}`) };
+/** Returns the errors and warnings for an object with this `spec`. */
+function validate(schema: Schema, spec: unknown, old?: unknown): string[] {
+  const warnings: string[] = [];
+  const object = (value: unknown): Unstructured => ({ metadata: { name: 'a' }, spec: value });
+  const context = { book: compiler, warn: (text: string) => warnings.push(`warning: ${text}`) };
   const errors = validateCustomObject(
     object(spec),
     old === undefined ? old : object(old),
     versionOf(schema),
-    given,
+    context,
   );
-  return [...errors.map(fieldErrorText), ...told];
+  return [...errors.map(fieldErrorText), ...warnings];
 }
 
-const positive = ruled('self > 0', { type: 'integer' });
-const refusal = (field: string) => `${field}: Invalid value: "integer": failed rule: self > 0`;
+const positive = withRule('self > 0', { type: 'integer' });
+const violation = (field: string) => `${field}: Invalid value: "integer": failed rule: self > 0`;
 
-describe('an object that was stored before a rule counted', () => {
+describe('an object that was stored before a rule was enforced', () => {
   const pair: Schema = { type: 'object', properties: { a: positive, b: positive } };
 
-  it('can be changed elsewhere, with a warning', () => {
-    expect(write(pair, { a: 0, b: 2 }, { a: 0, b: 1 })).toEqual([`warning: ${refusal('spec.a')}`]);
+  it('can be updated in other fields, with a warning', () => {
+    expect(validate(pair, { a: 0, b: 2 }, { a: 0, b: 1 })).toEqual([
+      `warning: ${violation('spec.a')}`,
+    ]);
   });
 
-  it('cannot get another wrong value', () => {
-    expect(write(pair, { a: -1 }, { a: 0 })).toEqual([refusal('spec.a')]);
+  it('cannot be updated to another invalid value', () => {
+    expect(validate(pair, { a: -1 }, { a: 0 })).toEqual([violation('spec.a')]);
   });
 
-  it('keeps a wrong entry in a list without keys only while the list is the same', () => {
+  it('keeps an invalid item in a list without keys only while the list is unchanged', () => {
     const list: Schema = { type: 'array', items: positive };
-    expect(write(list, [0, 1], [0, 1])).toEqual([`warning: ${refusal('spec[0]')}`]);
-    expect(write(list, [0, 2], [0, 1])).toEqual([refusal('spec[0]')]);
+    expect(validate(list, [0, 1], [0, 1])).toEqual([`warning: ${violation('spec[0]')}`]);
+    expect(validate(list, [0, 2], [0, 1])).toEqual([violation('spec[0]')]);
   });
 });
 
-describe('a definition that was stored with a rule that makes no sense', () => {
-  const broken = ruled('self.nothing', { type: 'object' });
+describe("a stored CRD with a rule that doesn't compile", () => {
+  const broken = withRule('self.nothing', { type: 'object' });
 
-  it('takes objects, with a warning', () => {
-    expect(write(broken, {})).toEqual([
+  it('accepts objects, with a warning', () => {
+    expect(validate(broken, {})).toEqual([
       `warning: this cluster doesn't enforce the rule "self.nothing": ERROR: <input>:1:5: undefined field 'nothing'`,
     ]);
   });
 
-  it('can be changed, but not created anew', () => {
+  it('can be updated but not recreated', () => {
     const names = { plural: 'as', singular: 'a', kind: 'A', listKind: 'AList' };
     const spec = { group: 'example.com', scope: 'Cluster', names, versions: [versionOf(broken)] };
     const stored = { metadata: { name: 'as.example.com' }, spec } as unknown as StoredCrd;
-    const given = { book, warn: () => {} };
-    expect(checkDefinition(stored, stored, given)).toEqual([]);
-    expect(checkDefinition(stored, undefined, given)).toHaveLength(1);
+    const context = { book: compiler, warn: () => {} };
+    expect(validateCrd(stored, stored, context)).toEqual([]);
+    expect(validateCrd(stored, undefined, context)).toHaveLength(1);
   });
 });
 
-it('a rule that makes too much work ends all rules', () => {
-  const slow = ruled('self.all(a, self.all(b, a == b))', { type: 'array', items: positive });
-  expect(write(slow, Array(2000).fill(0))).toEqual([
+it('a rule that exceeds the cost limit stops all further rules', () => {
+  const slow = withRule('self.all(a, self.all(b, a == b))', { type: 'array', items: positive });
+  expect(validate(slow, Array(2000).fill(0))).toEqual([
     expect.stringContaining(
       'no further validation rules will be run due to call cost exceeds limit',
     ),

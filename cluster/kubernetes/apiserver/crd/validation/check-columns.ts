@@ -6,55 +6,70 @@ import { findFieldSchema, type Schema } from '../schema.ts';
 const types = ['boolean', 'date', 'integer', 'number', 'string'];
 const formats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 
-/** Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceColumnDefinition. */
-export function checkColumns(
-  field: string,
+/**
+ * Validates a CRD's additional printer columns.
+ * Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go,
+ * ValidateCustomResourceColumnDefinition.
+ */
+export function validateColumns(
+  path: string,
   columns: CrdVersion['additionalPrinterColumns'] = [],
 ): FieldError[] {
   return columns.flatMap(({ name, type, format, jsonPath }, i) => {
-    const at = `${field}[${i}]`;
-    const [oneType, oneFormat] = [`must be one of ${types}`, `must be one of ${formats}`];
+    const itemPath = `${path}[${i}]`;
+    const [typeMessage, formatMessage] = [`must be one of ${types}`, `must be one of ${formats}`];
     return [
-      !name && requiredValue(`${at}.name`),
+      !name && requiredValue(`${itemPath}.name`),
       type
-        ? !types.includes(type) && invalidValue(`${at}.type`, type, oneType)
-        : requiredValue(`${at}.type`, oneType),
-      format && !formats.includes(format) && invalidValue(`${at}.format`, format, oneFormat),
+        ? !types.includes(type) && invalidValue(`${itemPath}.type`, type, typeMessage)
+        : requiredValue(`${itemPath}.type`, typeMessage),
+      format &&
+        !formats.includes(format) &&
+        invalidValue(`${itemPath}.format`, format, formatMessage),
       jsonPath
         ? !jsonPath.startsWith('.') &&
-          invalidValue(`${at}.JSONPath`, jsonPath, 'must be a simple json path starting with .')
-        : requiredValue(`${at}.JSONPath`),
+          invalidValue(
+            `${itemPath}.JSONPath`,
+            jsonPath,
+            'must be a simple json path starting with .',
+          )
+        : requiredValue(`${itemPath}.JSONPath`),
     ].filter((each) => typeof each === 'object');
   });
 }
 
-/** Upstream: the same file, ValidateCustomResourceSelectableFields. */
-export function checkSelectableFields(
-  field: string,
+/**
+ * Validates a CRD version's selectable fields.
+ * Upstream: the same file, ValidateCustomResourceSelectableFields.
+ */
+export function validateSelectableFields(
+  path: string,
   { selectableFields = [], schema }: CrdVersion,
 ): FieldError[] {
-  const paths = selectableFields.map(({ jsonPath }) => jsonPath);
-  return paths.flatMap((path, i) => {
-    const at = `${field}[${i}].jsonPath`;
-    if (!path) return [requiredValue(at)];
-    const found = path
+  const jsonPaths = selectableFields.map(({ jsonPath }) => jsonPath);
+  return jsonPaths.flatMap((jsonPath, i) => {
+    const itemPath = `${path}[${i}].jsonPath`;
+    if (!jsonPath) return [requiredValue(itemPath)];
+    const fieldSchema = jsonPath
       .split('.')
       .slice(1)
-      .reduce<Schema | undefined>(findInner, schema?.openAPIV3Schema);
-    if (!found)
-      return [invalidValue(at, path, 'is an invalid path: does not refer to a valid field')];
-    if (!['string', 'boolean', 'integer'].includes(found.type ?? ''))
+      .reduce<Schema | undefined>(findChildSchema, schema?.openAPIV3Schema);
+    if (!fieldSchema)
+      return [
+        invalidValue(itemPath, jsonPath, 'is an invalid path: does not refer to a valid field'),
+      ];
+    if (!['string', 'boolean', 'integer'].includes(fieldSchema.type ?? ''))
       return [
         invalidValue(
-          at,
-          path,
+          itemPath,
+          jsonPath,
           'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.',
         ),
       ];
-    return paths.indexOf(path) < i ? [duplicateValue(at, path)] : [];
+    return jsonPaths.indexOf(jsonPath) < i ? [duplicateValue(itemPath, jsonPath)] : [];
   });
 }
 
-function findInner(schema: Schema | undefined, name: string): Schema | undefined {
+function findChildSchema(schema: Schema | undefined, name: string): Schema | undefined {
   return schema && findFieldSchema(schema, name);
 }

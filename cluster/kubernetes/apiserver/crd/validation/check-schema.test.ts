@@ -3,37 +3,37 @@ import { describe, expect, it } from 'vitest';
 import { applyDefaults } from '../apply-defaults.ts';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
-import { checkSchema } from './check-schema.ts';
+import { validateStructuralSchema } from './check-schema.ts';
 import { matchesPattern } from './pattern.ts';
 
 const root = (fields: Readonly<Record<string, object>>): Schema => ({
   type: 'object',
   properties: fields as Record<string, Schema>,
 });
-const told = (value: unknown, schema: Schema) =>
+const errorsFor = (value: unknown, schema: Schema) =>
   validateValue(value, schema, 'x').map(fieldErrorText);
 
 describe('a pattern', () => {
-  it('that would keep JavaScript busy for ever is answered', () => {
-    const evil = `${'a'.repeat(50_000)}!`;
+  it('that would cause catastrophic backtracking in JavaScript still terminates', () => {
+    const input = `${'a'.repeat(50_000)}!`;
     for (const pattern of ['^(a+)+$', '^(a|aa)+$', '(.*)*b$', '^([a-z]+)*\\d$'])
-      expect(matchesPattern(evil, pattern), pattern).toBe(false);
+      expect(matchesPattern(input, pattern), pattern).toBe(false);
   });
 
-  it('has the syntax of Go', () => {
+  it("uses Go's syntax", () => {
     expect(matchesPattern('WEB', '(?i)^web$')).toBe(true);
     expect(matchesPattern('ä', '^\\p{L}$')).toBe(true);
     expect(matchesPattern('a\n', '^a\\z')).toBe(false);
   });
 
-  it('that makes no sense is matched by nothing', () => {
-    expect(told('a', { type: 'string', pattern: '([' })).toEqual([
+  it('that is invalid matches nothing', () => {
+    expect(errorsFor('a', { type: 'string', pattern: '([' })).toEqual([
       'x: Invalid value: "a": x in body should match \'([\'',
     ]);
   });
 });
 
-// The texts are those of apiextensions-apiserver and of Go's regexp.
+// The messages come from apiextensions-apiserver and Go's regexp package.
 it.each<[string, Schema]>([
   [
     's.properties[a].pattern: Invalid value: "([": must be a valid regular expression, but isn\'t: error parsing regexp: missing closing ]: `[`',
@@ -62,8 +62,8 @@ it.each<[string, Schema]>([
     's.properties[a].default: Invalid value: "string": s.properties[a].default in body must be of type integer: "string"',
     root({ a: { type: 'integer', default: 'one' } }),
   ],
-])('a schema is refused: %s', (why, schema) => {
-  expect(checkSchema('s', schema).map(fieldErrorText)).toEqual([why]);
+])('rejects an invalid schema: %s', (message, schema) => {
+  expect(validateStructuralSchema('s', schema).map(fieldErrorText)).toEqual([message]);
 });
 
 it.each<[unknown, Schema, string]>([
@@ -84,11 +84,11 @@ it.each<[unknown, Schema, string]>([
     { not: { type: 'string' } },
     '<nil>: Invalid value: "": "x" must not validate the schema (not)',
   ],
-])('%j does not fit %j', (value, schema, why) => {
-  expect(told(value, schema)).toEqual([why]);
+])('%j is invalid for the schema %j', (value, schema, message) => {
+  expect(errorsFor(value, schema)).toEqual([message]);
 });
 
-it('a null that is not allowed counts as if nothing stood there', () => {
+it('treats null as missing unless the field is nullable', () => {
   const schema = root({
     a: { type: 'string' },
     b: { type: 'string', default: 'x' },

@@ -2,20 +2,20 @@ import type { FieldError } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
-import { checkListType } from './list-types.ts';
-import { findPatternMistake } from './pattern.ts';
+import { validateListType } from './list-types.ts';
+import { findPatternError } from './pattern.ts';
 
-/** Where a schema stands in another one. */
+/** A schema's position within its parent. */
 type Level = 'root' | 'item' | 'field';
 
-const missingTypes: Readonly<Record<Level, string>> = {
+const missingTypeMessages: Readonly<Record<Level, string>> = {
   root: 'must not be empty at the root',
   item: 'must not be empty for specified array items',
   field: 'must not be empty for specified object fields',
 };
 
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
-const unsupported = [
+const unsupportedKeywords = [
   'id',
   'additionalItems',
   'patternProperties',
@@ -25,69 +25,79 @@ const unsupported = [
 ];
 
 /**
- * What is wrong with the schema of a definition: the API must know each field and its type. Upstream: apiextensions-apiserver
- * pkg/apiserver/schema/validation.go and pkg/apis/apiextensions/validation/validation.go.
+ * Validates that a CRD's schema is structural: every field and its type must be known.
+ * Upstream: apiextensions-apiserver pkg/apiserver/schema/validation.go and
+ * pkg/apis/apiextensions/validation/validation.go.
  */
-export function checkSchema(field: string, schema: Schema, level: Level = 'root'): FieldError[] {
-  const { properties = {}, additionalProperties: others, items } = schema;
-  const inner = typeof others === 'object' ? others : undefined;
+export function validateStructuralSchema(
+  path: string,
+  schema: Schema,
+  level: Level = 'root',
+): FieldError[] {
+  const { properties = {}, additionalProperties: additional, items } = schema;
+  const valueSchema = typeof additional === 'object' ? additional : undefined;
   return [
-    ...checkType(field, schema, level),
-    ...checkFeatures(field, schema, level),
-    ...checkPattern(field, schema),
-    ...checkListType(field, schema),
+    ...validateType(path, schema, level),
+    ...validateKeywords(path, schema, level),
+    ...validatePattern(path, schema),
+    ...validateListType(path, schema),
     ...(schema.default === undefined
       ? []
-      : validateValue(schema.default, schema, `${field}.default`)),
+      : validateValue(schema.default, schema, `${path}.default`)),
     ...Object.entries(properties).flatMap(([name, each]) =>
-      checkSchema(`${field}.properties[${name}]`, each, 'field'),
+      validateStructuralSchema(`${path}.properties[${name}]`, each, 'field'),
     ),
-    ...(inner ? checkSchema(`${field}.additionalProperties`, inner, 'field') : []),
-    ...(items ? checkSchema(`${field}.items`, items, 'item') : []),
-    ...(['allOf', 'anyOf', 'oneOf'] as const).flatMap((list) =>
-      (schema[list] ?? []).flatMap((each, i) => checkPatterns(`${field}.${list}[${i}]`, each)),
-    ),
-    ...(schema.not ? checkPatterns(`${field}.not`, schema.not) : []),
-  ];
-}
-
-function checkType(field: string, schema: Schema, level: Level): FieldError[] {
-  const { type, items } = schema;
-  const isFree =
-    schema['x-kubernetes-int-or-string'] || schema['x-kubernetes-preserve-unknown-fields'];
-  if (!type) return isFree ? [] : [requiredValue(`${field}.type`, missingTypes[level])];
-  return [
-    ...validateEnum(`${field}.type`, type, types),
-    ...(level === 'root' && type !== 'object'
-      ? [invalidValue(`${field}.type`, type, 'must be object at the root')]
+    ...(valueSchema
+      ? validateStructuralSchema(`${path}.additionalProperties`, valueSchema, 'field')
       : []),
-    ...(type === 'array' && !items ? [requiredValue(`${field}.items`, 'must be specified')] : []),
+    ...(items ? validateStructuralSchema(`${path}.items`, items, 'item') : []),
+    ...(['allOf', 'anyOf', 'oneOf'] as const).flatMap((keyword) =>
+      (schema[keyword] ?? []).flatMap((each, i) =>
+        validateNestedPatterns(`${path}.${keyword}[${i}]`, each),
+      ),
+    ),
+    ...(schema.not ? validateNestedPatterns(`${path}.not`, schema.not) : []),
   ];
 }
 
-function checkFeatures(field: string, schema: Schema, level: Level): FieldError[] {
-  const { properties, additionalProperties: others, uniqueItems } = schema;
+function validateType(path: string, schema: Schema, level: Level): FieldError[] {
+  const { type, items } = schema;
+  const isTypeOptional =
+    schema['x-kubernetes-int-or-string'] || schema['x-kubernetes-preserve-unknown-fields'];
+  if (!type)
+    return isTypeOptional ? [] : [requiredValue(`${path}.type`, missingTypeMessages[level])];
+  return [
+    ...validateEnum(`${path}.type`, type, types),
+    ...(level === 'root' && type !== 'object'
+      ? [invalidValue(`${path}.type`, type, 'must be object at the root')]
+      : []),
+    ...(type === 'array' && !items ? [requiredValue(`${path}.items`, 'must be specified')] : []),
+  ];
+}
+
+function validateKeywords(path: string, schema: Schema, level: Level): FieldError[] {
+  const { properties, additionalProperties: additional, uniqueItems } = schema;
   const fields = schema as Readonly<Record<string, unknown>>;
   const preserves = schema['x-kubernetes-preserve-unknown-fields'];
   return [
-    ...unsupported
+    ...unsupportedKeywords
       .filter((name) => fields[name] !== undefined)
-      .map((name) => forbiddenValue(`${field}.${name}`, `${name} is not supported`)),
+      .map((name) => forbiddenValue(`${path}.${name}`, `${name} is not supported`)),
     ...(uniqueItems
       ? [
           forbiddenValue(
-            `${field}.uniqueItems`,
+            `${path}.uniqueItems`,
             'uniqueItems cannot be set to true since the runtime complexity becomes quadratic',
           ),
         ]
       : []),
-    ...(others && level === 'root'
-      ? [forbiddenValue(`${field}.additionalProperties`, 'must not be used at the root')]
+    ...(additional && level === 'root'
+      ? [forbiddenValue(`${path}.additionalProperties`, 'must not be used at the root')]
       : []),
-    ...(typeof others === 'object' && Object.keys(properties ?? {}).length > 0
+    ...(typeof additional === 'object' && Object.keys(properties ?? {}).length > 0
       ? [
           forbiddenValue(
-            `${field}.additionalProperties`,
+            `${path}.additionalProperties`,
             'additionalProperties and properties are mutual exclusive',
           ),
         ]
@@ -95,7 +105,7 @@ function checkFeatures(field: string, schema: Schema, level: Level): FieldError[
     ...(preserves === false
       ? [
           invalidValue(
-            `${field}.x-kubernetes-preserve-unknown-fields`,
+            `${path}.x-kubernetes-preserve-unknown-fields`,
             false,
             'must be true or undefined',
           ),
@@ -104,24 +114,29 @@ function checkFeatures(field: string, schema: Schema, level: Level): FieldError[
   ];
 }
 
-/** Schemas that only say more about a value need no types. */
-function checkPatterns(field: string, schema: Schema): FieldError[] {
+/**
+ * Validates only the patterns. Schemas under `allOf`, `anyOf`, `oneOf` and `not` just add
+ * constraints, so they need no types.
+ */
+function validateNestedPatterns(path: string, schema: Schema): FieldError[] {
   const { properties = {}, items } = schema;
   return [
-    ...checkPattern(field, schema),
+    ...validatePattern(path, schema),
     ...Object.entries(properties).flatMap(([name, each]) =>
-      checkPatterns(`${field}.properties[${name}]`, each),
+      validateNestedPatterns(`${path}.properties[${name}]`, each),
     ),
-    ...(items ? checkPatterns(`${field}.items`, items) : []),
-    ...(['allOf', 'anyOf', 'oneOf'] as const).flatMap((list) =>
-      (schema[list] ?? []).flatMap((each, i) => checkPatterns(`${field}.${list}[${i}]`, each)),
+    ...(items ? validateNestedPatterns(`${path}.items`, items) : []),
+    ...(['allOf', 'anyOf', 'oneOf'] as const).flatMap((keyword) =>
+      (schema[keyword] ?? []).flatMap((each, i) =>
+        validateNestedPatterns(`${path}.${keyword}[${i}]`, each),
+      ),
     ),
   ];
 }
 
-function checkPattern(field: string, { pattern }: Schema): FieldError[] {
-  const mistake = pattern === undefined ? undefined : findPatternMistake(pattern);
-  if (mistake === undefined) return [];
-  const detail = `must be a valid regular expression, but isn't: ${mistake}`;
-  return [invalidValue(`${field}.pattern`, pattern, detail)];
+function validatePattern(path: string, { pattern }: Schema): FieldError[] {
+  const problem = pattern === undefined ? undefined : findPatternError(pattern);
+  if (problem === undefined) return [];
+  const detail = `must be a valid regular expression, but isn't: ${problem}`;
+  return [invalidValue(`${path}.pattern`, pattern, detail)];
 }

@@ -2,76 +2,83 @@ import { type FieldError, isObject } from 'course/kit';
 import { duplicateValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
-/** What tells an entry from the others in its list: its keys, or all of it. */
-export function identifyEntry(entry: unknown, list: Schema): unknown {
+/**
+ * Returns what identifies a list entry: its key fields, or the whole entry if the list has no keys.
+ */
+export function getEntryKey(entry: unknown, list: Schema): unknown {
   const keys = list['x-kubernetes-list-map-keys'];
   return keys && isObject(entry)
     ? Object.fromEntries(keys.toSorted().map((key) => [key, entry[key]]))
     : entry;
 }
 
-/** Entries that are twice in a list of the type `set` or `map`. Upstream: apiextensions-apiserver pkg/apiserver/schema/listtype. */
-export function findRepeatedEntries(value: unknown, schema: Schema, field = ''): FieldError[] {
+/**
+ * Returns an error for each duplicate entry in a list of type `set` or `map`.
+ * Upstream: apiextensions-apiserver pkg/apiserver/schema/listtype.
+ */
+export function findDuplicateEntries(value: unknown, schema: Schema, path = ''): FieldError[] {
   if (isObject(value))
     return Object.entries(value).flatMap(([name, each]) =>
-      findRepeatedEntries(
+      findDuplicateEntries(
         each,
         findFieldSchema(schema, name) ?? {},
-        field ? `${field}.${name}` : name,
+        path ? `${path}.${name}` : name,
       ),
     );
   if (!Array.isArray(value)) return [];
-  const isUnique = ['set', 'map'].includes(schema['x-kubernetes-list-type'] ?? '');
+  const mustBeUnique = ['set', 'map'].includes(schema['x-kubernetes-list-type'] ?? '');
   const counts = new Map<string, number>();
-  const repeated = (isUnique ? value : []).flatMap((each, i) => {
-    const identity = identifyEntry(each, schema);
+  const duplicates = (mustBeUnique ? value : []).flatMap((each, i) => {
+    const identity = getEntryKey(each, schema);
     const key = JSON.stringify(identity);
     counts.set(key, (counts.get(key) ?? 0) + 1);
-    return counts.get(key) === 2 ? [duplicateValue(`${field}[${i}]`, identity)] : [];
+    return counts.get(key) === 2 ? [duplicateValue(`${path}[${i}]`, identity)] : [];
   });
   return [
-    ...repeated,
-    ...value.flatMap((each, i) => findRepeatedEntries(each, schema.items ?? {}, `${field}[${i}]`)),
+    ...duplicates,
+    ...value.flatMap((each, i) => findDuplicateEntries(each, schema.items ?? {}, `${path}[${i}]`)),
   ];
 }
 
-/** What is wrong with what a schema says about the type of a list. */
-export function checkListType(field: string, schema: Schema): FieldError[] {
+/** Validates a schema's `x-kubernetes-list-type` and `x-kubernetes-list-map-keys`. */
+export function validateListType(path: string, schema: Schema): FieldError[] {
   const {
     'x-kubernetes-list-type': type,
     'x-kubernetes-list-map-keys': keys = [],
     items = {},
   } = schema;
-  const [typeField, keysField] = [
-    `${field}.x-kubernetes-list-type`,
-    `${field}.x-kubernetes-list-map-keys`,
+  const [typePath, keysPath] = [
+    `${path}.x-kubernetes-list-type`,
+    `${path}.x-kubernetes-list-map-keys`,
   ];
-  const needsMap = 'must be map if x-kubernetes-list-map-keys is non-empty';
-  const isSure = (key: string) =>
+  const mustBeMapMessage = 'must be map if x-kubernetes-list-map-keys is non-empty';
+  const isAlwaysSet = (key: string) =>
     items.required?.includes(key) || items.properties?.[key]?.default !== undefined;
   const errors = [
     type &&
       schema.type !== 'array' &&
       invalidValue(
-        `${field}.type`,
+        `${path}.type`,
         schema.type,
         'must be array if x-kubernetes-list-type is specified',
       ),
-    ...validateEnum(typeField, type, ['atomic', 'set', 'map']),
+    ...validateEnum(typePath, type, ['atomic', 'set', 'map']),
     keys.length > 0 &&
       type !== 'map' &&
-      (type ? invalidValue(typeField, type, needsMap) : requiredValue(typeField, needsMap)),
+      (type
+        ? invalidValue(typePath, type, mustBeMapMessage)
+        : requiredValue(typePath, mustBeMapMessage)),
     type === 'map' &&
       keys.length === 0 &&
-      requiredValue(keysField, 'must not be empty if x-kubernetes-list-type is map'),
+      requiredValue(keysPath, 'must not be empty if x-kubernetes-list-type is map'),
     ...(type === 'map' ? keys : []).map((key) =>
       items.properties?.[key]
-        ? !isSure(key) &&
+        ? !isAlwaysSet(key) &&
           requiredValue(
-            `${field}.items.properties[${key}].default`,
+            `${path}.items.properties[${key}].default`,
             'this property is in x-kubernetes-list-map-keys, so it must have a default or be a required property',
           )
-        : invalidValue(keysField, keys, 'entries must all be names of item properties'),
+        : invalidValue(keysPath, keys, 'entries must all be names of item properties'),
     ),
   ];
   return errors.filter((each) => typeof each === 'object');

@@ -1,57 +1,58 @@
 import { RE2JS } from 're2js';
 
-/** More patterns than that are not in use at once. */
-const most = 1000;
-/** Those that make no sense have the reason. */
-const compiled = new Map<string, RE2JS | string>();
+/** More than are ever in use at once. The cache is cleared when it reaches this size. */
+const maxCachedPatterns = 1000;
+/** Maps each pattern to its compiled form, or to its error message if it's invalid. */
+const cache = new Map<string, RE2JS | string>();
 
 /**
- * Whether a text matches a pattern somewhere; without a pattern it does. Patterns have the syntax of Go, and are read by an engine that
- * needs no more time for evil ones: that of JavaScript could stand still for hours. Nothing matches what is no pattern.
+ * Returns true if a string contains a match, or if there is no pattern. An invalid pattern matches
+ * nothing. Patterns use Go's syntax and run on RE2, which takes linear time; JavaScript's engine
+ * could hang for hours on a malicious one.
  */
 export function matchesPattern(text: string, pattern: string | undefined): boolean {
   if (pattern === undefined) return true;
-  const found = compilePattern(pattern);
-  return typeof found !== 'string' && found.test(text);
+  const result = compilePattern(pattern);
+  return typeof result !== 'string' && result.test(text);
 }
 
 /**
- * What fits a pattern in a text, the first ones if `most` is less than all. Throws Error for what is no pattern. Each search can read
- * the rest of the text, and tells `spend` so.
+ * Returns up to `maxMatches` matches. Throws if the pattern is invalid. Each search may scan the
+ * rest of the string, so each is charged to `spend`.
  */
 export function findMatches(
   text: string,
   pattern: string,
-  most: number,
-  spend: (work: number) => void,
+  maxMatches: number,
+  spend: (cost: number) => void,
 ): string[] {
-  const compiled = compilePattern(pattern);
-  if (typeof compiled === 'string') throw new Error(compiled);
-  const matcher = compiled.matcher(text);
-  const found: string[] = [];
-  while (found.length < most && matcher.find()) {
-    found.push(matcher.group() ?? '');
+  const regex = compilePattern(pattern);
+  if (typeof regex === 'string') throw new Error(regex);
+  const matcher = regex.matcher(text);
+  const matches: string[] = [];
+  while (matches.length < maxMatches && matcher.find()) {
+    matches.push(matcher.group() ?? '');
     spend(text.length / 10);
   }
-  return found;
+  return matches;
 }
 
-/** Why a text is no pattern, in the words of Go; undefined if it is one. */
-export function findPatternMistake(pattern: string): string | undefined {
-  const found = compilePattern(pattern);
-  return typeof found === 'string' ? found : undefined;
+/** Returns Go's error message for an invalid pattern, or undefined if it's valid. */
+export function findPatternError(pattern: string): string | undefined {
+  const result = compilePattern(pattern);
+  return typeof result === 'string' ? result : undefined;
 }
 
 function compilePattern(pattern: string): RE2JS | string {
-  const known = compiled.get(pattern);
-  if (known !== undefined) return known;
-  if (compiled.size >= most) compiled.clear();
-  const found = readPattern(pattern);
-  compiled.set(pattern, found);
-  return found;
+  const cached = cache.get(pattern);
+  if (cached !== undefined) return cached;
+  if (cache.size >= maxCachedPatterns) cache.clear();
+  const result = tryCompile(pattern);
+  cache.set(pattern, result);
+  return result;
 }
 
-function readPattern(pattern: string): RE2JS | string {
+function tryCompile(pattern: string): RE2JS | string {
   try {
     return RE2JS.compile(pattern);
   } catch (error) {
