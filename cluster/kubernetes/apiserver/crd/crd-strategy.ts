@@ -1,9 +1,9 @@
 import type { ResourceStrategy, Unstructured } from 'course/kit';
 import { crdResource } from '../catalog/built-in.ts';
 import type { Crd, CrdStatus, StoredCrd } from './crd.ts';
-import { computeNamingStatus } from './lifecycle/judge-names.ts';
+import { computeNamingStatus } from './lifecycle/naming-status.ts';
 import type { RuleContext } from './rules/compile-rule.ts';
-import { validateCrd } from './validation/check-definition.ts';
+import { validateCrd } from './validation/validate-crd.ts';
 
 /**
  * Creates the strategy for CustomResourceDefinitions. It checks for name conflicts during the

@@ -1,6 +1,6 @@
 import { type FieldError, isObject } from 'course/kit';
 import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
-import { validateConstraints } from './validation/limits.ts';
+import { validateConstraints } from './validation/validate-constraints.ts';
 
 /**
  * Validates a value against its schema.

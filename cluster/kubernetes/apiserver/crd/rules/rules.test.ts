@@ -5,7 +5,7 @@ import { expressions } from '../../cel/compile.ts';
 import type { CrdVersion, StoredCrd } from '../crd.ts';
 import type { Schema } from '../schema.ts';
 import { validateCustomObject } from '../validate-custom-object.ts';
-import { validateCrd } from '../validation/check-definition.ts';
+import { validateCrd } from '../validation/validate-crd.ts';
 
 const compiler = new ExpressionCompiler(() => expressions);
 const withRule = (rule: string, schema: Schema): Schema => ({

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { applyDefaults } from '../apply-defaults.ts';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
-import { validateStructuralSchema } from './check-schema.ts';
 import { matchesPattern } from './pattern.ts';
+import { validateStructuralSchema } from './validate-structural-schema.ts';
 
 const root = (fields: Readonly<Record<string, object>>): Schema => ({
   type: 'object',

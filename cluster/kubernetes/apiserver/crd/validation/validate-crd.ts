@@ -10,15 +10,15 @@ import {
 import { dnsSubdomain, letterDnsLabel } from '../../defaults-and-validation/fields/text-formats.ts';
 import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../crd.ts';
 import { isConditionTrue } from '../lifecycle/conditions.ts';
-import { validateRuleCosts } from '../rules/check-costs.ts';
-import { validateRules } from '../rules/check-rules.ts';
 import { asResource, type RuleContext } from '../rules/compile-rule.ts';
+import { validateRuleCosts } from '../rules/validate-rule-costs.ts';
+import { validateRules } from '../rules/validate-rules.ts';
 import { validateScalePaths } from '../scale-paths.ts';
 import type { Schema } from '../schema.ts';
-import { validateApiApproval } from './check-approval.ts';
-import { validateColumns, validateSelectableFields } from './check-columns.ts';
-import { validateConversion } from './check-conversion.ts';
-import { validateStructuralSchema } from './check-schema.ts';
+import { validateApiApproval } from './validate-api-approval.ts';
+import { validateColumns, validateSelectableFields } from './validate-columns.ts';
+import { validateConversion } from './validate-conversion.ts';
+import { validateStructuralSchema } from './validate-structural-schema.ts';
 
 /**
  * Validates a CustomResourceDefinition. `old` is the stored CRD on an update.
