@@ -25,7 +25,7 @@ import { ObjectPool } from './manager/object-pool.ts';
 import { OperatorRunner } from './manager/operator-runner.ts';
 import { type Metrics, noMetrics } from './node/metrics/metrics-server.ts';
 import type { ClusterParts } from './parts.ts';
-import { countObjects, measureEtcd } from './prometheus/etcd-metrics.ts';
+import { instrumentEtcd, registerObjectCounts } from './prometheus/etcd-metrics.ts';
 import type { Meter } from './prometheus/meter.ts';
 import { type MeasureQueue, measureQueues } from './prometheus/queue-metrics.ts';
 import { type Program, StartedProgram, type StartProgram } from './started-program.ts';
@@ -90,11 +90,11 @@ export class Cluster {
       ...given,
       components: this.#components,
       random,
-      etcd: meter ? measureEtcd(this.etcd, meter) : this.etcd,
+      etcd: meter ? instrumentEtcd(this.etcd, meter) : this.etcd,
       known: this.#known,
       hasRoom: () => this.etcd.hasRoom,
     });
-    if (meter) countObjects(this.etcd, this.apiserver.catalog, meter);
+    if (meter) registerObjectCounts(this.etcd, this.apiserver.catalog, meter);
     this.#measureQueue = meter && measureQueues(meter);
     this.#control = [
       this.#start('controllers', (caches) => startControllers(this.#surround(caches))),

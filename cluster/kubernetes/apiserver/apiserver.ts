@@ -246,7 +246,7 @@ export class ApiServer implements Component, ApiBackend {
           this.admission.admitComponentRequest({ user, dryRun }, request, carryOut);
         return dryRun ? write() : this.#log.record(by, request, write);
       });
-    return new RelayClient(client, this.#requestMetrics?.ofComponent(relay, dryRun) ?? relay);
+    return new RelayClient(client, this.#requestMetrics?.instrumentRelay(relay, dryRun) ?? relay);
   }
 
   admit(user: User, resource: ApiResource, how: WriteOptions = {}): ResourceRegistry {
@@ -266,7 +266,7 @@ export class ApiServer implements Component, ApiBackend {
   }
 
   measure(request: WebRequest): FinishRequest | undefined {
-    return this.#requestMetrics?.ofClient(request, this);
+    return this.#requestMetrics?.startClientRequest(request, this);
   }
 
   checkSelection(resource: ApiResource, selection: ObjectSelection): void {

@@ -10,26 +10,37 @@ import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 
 const storedTypes = builtInResources.filter((each) => each.isStored && !each.otherVersion);
-const builtInNames = new Map(storedTypes.map((type) => [type.resource, nameType(type)]));
+const builtInNames = new Map(storedTypes.map((type) => [type.resource, formatResourceName(type)]));
 
-/** etcd as the apiserver uses it, with its requests about objects measured. Upstream: apiserver v0.32, pkg/storage/etcd3/metrics. */
-export function measureEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
+/**
+ * Wraps the apiserver's etcd client to record metrics for its requests about objects.
+ * Upstream: apiserver v0.32, pkg/storage/etcd3/metrics.
+ */
+export function instrumentEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const { registry } = meter;
-  const by = ['operation', 'type'] as const;
-  const total = registry.counter('etcd_requests_total', 'Requests from the apiserver to etcd.', by);
-  const errors = registry.counter('etcd_request_errors_total', 'Failed requests to etcd.', by);
+  const labelNames = ['operation', 'type'] as const;
+  const total = registry.counter(
+    'etcd_requests_total',
+    'Requests from the apiserver to etcd.',
+    labelNames,
+  );
+  const errors = registry.counter(
+    'etcd_request_errors_total',
+    'Failed requests to etcd.',
+    labelNames,
+  );
   const duration = registry.histogram(
     'etcd_request_duration_seconds',
     'Latency of requests to etcd, in seconds.',
-    by,
+    labelNames,
     requestBuckets,
   );
-  const measure = <T>(operation: string, key: string, ask: () => T): T => {
+  const measure = <T>(operation: string, key: string, call: () => T): T => {
     const type = findType(key);
-    if (!type) return ask();
+    if (!type) return call();
     const [labels, startedAt] = [{ operation, type }, meter.now()];
     try {
-      return ask();
+      return call();
     } catch (error) {
       errors.add(labels);
       throw error;
@@ -39,11 +50,14 @@ export function measureEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
     }
   };
   return {
-    range: (key, options) => measure(nameRead(options), key, () => etcd.range(key, options)),
+    range: (key, options) =>
+      measure(getReadOperation(options), key, () => etcd.range(key, options)),
     put: (key, ...rest) => measure('update', key, () => etcd.put(key, ...rest)),
     deleteRange: (key, ...rest) => measure('delete', key, () => etcd.deleteRange(key, ...rest)),
     txn: (request) =>
-      measure(nameWrite(request), request?.success?.[0]?.key ?? '', () => etcd.txn(request)),
+      measure(getWriteOperation(request), request?.success?.[0]?.key ?? '', () =>
+        etcd.txn(request),
+      ),
     compact: (...args) => etcd.compact(...args),
     watch: (...args) => etcd.watch(...args),
     drain: (...args) => etcd.drain(...args),
@@ -52,12 +66,16 @@ export function measureEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   };
 }
 
-/** Has the objects of each resource counted at each scrape. */
-export function countObjects(etcd: EtcdCluster, catalog: Catalog, { registry }: Meter): void {
+/** Registers a gauge that counts the stored objects of each resource on every scrape. */
+export function registerObjectCounts(
+  etcd: EtcdCluster,
+  catalog: Catalog,
+  { registry }: Meter,
+): void {
   const count = (type: ApiResource, prefix: string) => {
     const options = { rangeEnd: prefixEnd(prefix), countOnly: true };
     const objects = etcd.hasQuorum ? etcd.range(prefix, options).count : -1;
-    return [{ resource: nameType(type) }, objects] as const;
+    return [{ resource: formatResourceName(type) }, objects] as const;
   };
   const help = 'Number of objects stored in etcd per resource, or -1 if unknown.';
   registry.gauge('apiserver_storage_objects', help, ['resource'], () => [
@@ -68,23 +86,26 @@ export function countObjects(etcd: EtcdCluster, catalog: Catalog, { registry }: 
   ]);
 }
 
-function nameType({ resource, group }: ApiResource): string {
+function formatResourceName({ resource, group }: ApiResource): string {
   return group ? `${resource}.${group}` : resource;
 }
 
-/** The key comes from a learner's registry, so it can be anything. A group that people define has a dot. */
+/**
+ * Returns the `type` label for a key. The key comes from the learner's registry, so it can be
+ * anything. Custom resource groups contain a dot.
+ */
 function findType(key: string): string | undefined {
   const [, , first = '', second] = String(key).split('/', 4);
   return first.includes('.') ? `${second}.${first}` : builtInNames.get(first);
 }
 
-function nameRead(options: RangeOptions | undefined): string {
+function getReadOperation(options: RangeOptions | undefined): string {
   if (options?.countOnly) return 'listWithCount';
   return options?.rangeEnd ? 'list' : 'get';
 }
 
-/** etcd itself says what is wrong with a malformed request. */
-function nameWrite(request: TxnRequest): string {
+/** Tolerates a malformed request, so that etcd itself reports the error. */
+function getWriteOperation(request: TxnRequest): string {
   if (request?.success?.[0]?.op === 'deleteRange') return 'delete';
   return request?.compare?.[0]?.than === 0 ? 'create' : 'update';
 }

@@ -1,14 +1,15 @@
 import type { Registry } from './registry.ts';
 
-/** Those of upstream for requests to the apiserver and to etcd. */
+/** Upstream's histogram buckets for apiserver and etcd requests, in seconds. */
 export const requestBuckets = [
   0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
   60,
 ];
 
 /**
- * What parts measure with. The cluster's clock stands still during an exchange, so this one adds the real time since it was set.
- * No decision may depend on it, or the same seed would no longer give the same run.
+ * The metrics registry, plus a clock for measuring latency. The cluster's clock is frozen during an
+ * exchange, so this one adds the real time elapsed since it was set. Never base a decision on it,
+ * or the same seed would no longer reproduce a run.
  */
 export class Meter {
   readonly registry: Registry;
@@ -23,7 +24,7 @@ export class Meter {
     this.#offset = now - performance.now();
   }
 
-  /** Milliseconds since 1970, with fractions. */
+  /** Returns fractional epoch milliseconds. */
   now(): number {
     return this.#offset + performance.now();
   }

@@ -1,59 +1,65 @@
 import type { WorkQueue } from 'course/kit';
 import type { Meter } from './meter.ts';
 
-/** From 10 nanoseconds to 10 seconds. Multiplying gives the same rounding as upstream. */
+/** From 10 nanoseconds to 10 seconds. Repeated multiplication reproduces upstream's rounding. */
 const buckets = [1e-8];
 while (buckets.length < 10) buckets.push(buckets.at(-1)! * 10);
 
-/** Gives the same queue, measured under a name. It takes the place of an earlier queue of that name. */
+/**
+ * Wraps a work queue to record metrics under a name, replacing any earlier queue with that name.
+ */
 export type MeasureQueue = (name: string, queue: WorkQueue) => WorkQueue;
 
 /** Upstream: component-base v0.32, metrics/prometheus/workqueue/metrics.go, and client-go util/workqueue. */
 export function measureQueues(meter: Meter): MeasureQueue {
   const { registry } = meter;
   const queues = new Map<string, WorkQueue>();
-  const by = ['name'] as const;
-  registry.gauge('workqueue_depth', 'Keys currently waiting for a worker.', by, () =>
+  const labelNames = ['name'] as const;
+  registry.gauge('workqueue_depth', 'Keys currently waiting for a worker.', labelNames, () =>
     [...queues].map(([name, queue]) => [{ name }, queue.length()] as const),
   );
-  const count = (name: string, help: string) => registry.counter(name, help, by);
-  const time = (name: string, help: string) => registry.histogram(name, help, by, buckets);
+  const count = (name: string, help: string) => registry.counter(name, help, labelNames);
+  const time = (name: string, help: string) => registry.histogram(name, help, labelNames, buckets);
   const adds = count('workqueue_adds_total', 'Keys added to the queue.');
   const retries = count('workqueue_retries_total', 'Keys requeued with a delay.');
-  const waited = time('workqueue_queue_duration_seconds', 'Seconds a key spent in the queue.');
-  const worked = time('workqueue_work_duration_seconds', 'Seconds spent processing a key.');
+  const queueDuration = time(
+    'workqueue_queue_duration_seconds',
+    'Seconds a key spent in the queue.',
+  );
+  const workDuration = time('workqueue_work_duration_seconds', 'Seconds spent processing a key.');
 
   return (name, queue) => {
     const labels = { name };
     queues.set(name, queue);
-    for (const metric of [adds, retries, waited, worked]) metric.add(labels, 0);
+    for (const metric of [adds, retries, queueDuration, workDuration]) metric.add(labels, 0);
     const addedAt = new Map<string, number>();
     const dueAt = new Map<string, number>();
-    const takenAt = new Map<string, number>();
-    const noteAdd = (key: string) => {
+    const dequeuedAt = new Map<string, number>();
+    const recordAdd = (key: string) => {
       if (addedAt.has(key)) return;
       addedAt.set(key, meter.now());
       adds.add(labels);
     };
-    // A key that was put off shows only when it is taken. Only the queue knows when a back-off ended, so that wait is not timed.
-    const noteTaken = (key: string) => {
+    // A delayed key is only observed when it's dequeued. Only the queue knows when a backoff ended,
+    // so that wait isn't timed.
+    const recordDequeue = (key: string) => {
       const [now, added, due] = [meter.now(), addedAt.get(key), dueAt.get(key)];
       const since = added ?? due;
       if (added === undefined) adds.add(labels);
       if (added === undefined || (due ?? now) <= now) dueAt.delete(key);
-      if (since !== undefined) waited.observe(labels, meter.secondsSince(since));
+      if (since !== undefined) queueDuration.observe(labels, meter.secondsSince(since));
       addedAt.delete(key);
-      takenAt.set(key, now);
+      dequeuedAt.set(key, now);
     };
     return {
       add(key) {
         queue.add(key);
-        noteAdd(key);
+        recordAdd(key);
       },
       addAfter(key, ms) {
         queue.addAfter(key, ms);
         retries.add(labels);
-        if (ms <= 0) noteAdd(key);
+        if (ms <= 0) recordAdd(key);
         else dueAt.set(key, Math.min(meter.now() + ms, dueAt.get(key) ?? Infinity));
       },
       addRateLimited(key) {
@@ -62,13 +68,13 @@ export function measureQueues(meter: Meter): MeasureQueue {
       },
       get() {
         const key = queue.get();
-        if (key !== undefined) noteTaken(key);
+        if (key !== undefined) recordDequeue(key);
         return key;
       },
       done(key) {
-        const since = takenAt.get(key);
-        if (since !== undefined) worked.observe(labels, meter.secondsSince(since));
-        takenAt.delete(key);
+        const since = dequeuedAt.get(key);
+        if (since !== undefined) workDuration.observe(labels, meter.secondsSince(since));
+        dequeuedAt.delete(key);
         queue.done(key);
       },
       forget: (key) => queue.forget(key),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Registry } from './registry.ts';
 
-it('a bucket includes the smaller ones, and any text can be a label', () => {
+it('renders cumulative buckets and escapes label values', () => {
   const registry = new Registry();
   registry.counter('unused_total', 'Never.', ['name']);
   const waits = registry.histogram('wait_seconds', 'Waits.', ['name'], [1e-6, 1, 2]);
@@ -17,7 +17,7 @@ wait_seconds_count{name="a\"\\\n"} 3
 `);
 });
 
-it('a metric with too many series counts the rest together', () => {
+it('merges series beyond the limit into one', () => {
   const registry = new Registry();
   const calls = registry.counter('calls_total', 'Calls.', ['name']);
   for (let name = 0; name < 1500; name++) calls.add({ name: String(name) });

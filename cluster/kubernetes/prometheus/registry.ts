@@ -1,7 +1,10 @@
-/** Names that people choose, such as those of webhooks, can be many. Further series of a metric share one, with the labels `other`. */
-const mostSeries = 1000;
+/**
+ * Limits cardinality, because users choose label values such as webhook names. Any further series
+ * are merged into one with all labels set to `other`.
+ */
+const maxSeries = 1000;
 
-/** One metric: a number, or a histogram, for each combination of its labels. */
+/** A metric, which holds a number or a histogram for each combination of label values. */
 export class Metric<Label extends string = string> {
   readonly #series = new Map<string, { values: string[]; sum: number; counts: number[] }>();
   readonly #name: string;
@@ -14,15 +17,15 @@ export class Metric<Label extends string = string> {
     this.#buckets = buckets;
   }
 
-  /** For a counter or a gauge. With 0 it makes the series appear, also that of a histogram. */
+  /** Adds to a counter or gauge. Adding 0 creates the series, which works for histograms too. */
   add(labels: Record<Label, string>, amount = 1): void {
-    this.#find(labels).sum += amount;
+    this.#getSeries(labels).sum += amount;
   }
 
-  /** For a histogram. */
+  /** Records a value in a histogram. */
   observe(labels: Record<Label, string>, value: number): void {
-    const series = this.#find(labels);
-    const bucket = this.#buckets.findIndex((most) => value <= most);
+    const series = this.#getSeries(labels);
+    const bucket = this.#buckets.findIndex((upperBound) => value <= upperBound);
     series.counts[bucket < 0 ? this.#buckets.length : bucket]!++;
     series.sum += value;
   }
@@ -34,24 +37,26 @@ export class Metric<Label extends string = string> {
   lines(): string[] {
     return [...this.#series.keys()].sort().flatMap((key) => {
       const { values, sum, counts } = this.#series.get(key)!;
-      const pairs = this.#labels.map((label, at) => `${label}="${quote(values[at]!)}"`);
-      const line = (suffix: string, value: number, all = pairs) =>
-        `${this.#name}${suffix}${all.length > 0 ? `{${all.join(',')}}` : ''} ${value}`;
+      const pairs = this.#labels.map(
+        (label, index) => `${label}="${escapeLabelValue(values[index]!)}"`,
+      );
+      const line = (suffix: string, value: number, labelPairs = pairs) =>
+        `${this.#name}${suffix}${labelPairs.length > 0 ? `{${labelPairs.join(',')}}` : ''} ${value}`;
       if (this.#buckets.length === 0) return line('', sum);
       let total = 0;
-      const buckets = counts.map((count, at) => {
+      const buckets = counts.map((count, index) => {
         total += count;
-        return line('_bucket', total, [...pairs, `le="${writeBound(this.#buckets[at])}"`]);
+        return line('_bucket', total, [...pairs, `le="${formatBound(this.#buckets[index])}"`]);
       });
       return [...buckets, line('_sum', sum), line('_count', total)];
     });
   }
 
-  #find(labels: Record<Label, string>) {
-    const wanted = this.#labels.map((label) => labels[label]);
-    const known = this.#series.get(wanted.join('\0'));
-    if (known) return known;
-    const values = this.#series.size < mostSeries ? wanted : wanted.map(() => 'other');
+  #getSeries(labels: Record<Label, string>) {
+    const requested = this.#labels.map((label) => labels[label]);
+    const existing = this.#series.get(requested.join('\0'));
+    if (existing) return existing;
+    const values = this.#series.size < maxSeries ? requested : requested.map(() => 'other');
     const key = values.join('\0');
     const counts = [...this.#buckets.map(() => 0), 0];
     if (!this.#series.has(key)) this.#series.set(key, { values, sum: 0, counts });
@@ -59,7 +64,10 @@ export class Metric<Label extends string = string> {
   }
 }
 
-/** What `/metrics` shows, in the text format 0.0.4 of Prometheus. A name that is registered again gives the same metric. */
+/**
+ * Holds the metrics for `/metrics` and renders them in the Prometheus text format 0.0.4.
+ * Registering a name again returns the existing metric.
+ */
 export class Registry {
   readonly #metrics = new Map<string, { head: string; metric: Metric; refresh?: () => void }>();
 
@@ -67,7 +75,7 @@ export class Registry {
     return this.#register('counter', name, help, new Metric(name, labels));
   }
 
-  /** With `read`, it has at each scrape exactly the series that `read` gives. */
+  /** Registers a gauge. If `read` is provided, its result replaces all series on every scrape. */
   gauge<Label extends string>(
     name: string,
     help: string,
@@ -78,7 +86,7 @@ export class Registry {
     if (read)
       this.#metrics.get(name)!.refresh = () => {
         metric.clear();
-        for (const [each, value] of read()) metric.add(each, value);
+        for (const [labelValues, value] of read()) metric.add(labelValues, value);
       };
     return metric;
   }
@@ -109,12 +117,14 @@ export class Registry {
   }
 }
 
-/** As Go writes it, because a query compares `le` as text. */
-function writeBound(most: number | undefined): string {
-  if (most === undefined) return '+Inf';
-  return most > 0 && most < 1e-4 ? most.toExponential().replace(/-(\d)$/, '-0$1') : String(most);
+/** Formats a bucket bound as Go does, because queries compare `le` as a string. */
+function formatBound(upperBound: number | undefined): string {
+  if (upperBound === undefined) return '+Inf';
+  return upperBound > 0 && upperBound < 1e-4
+    ? upperBound.toExponential().replace(/-(\d)$/, '-0$1')
+    : String(upperBound);
 }
 
-function quote(value: string): string {
+function escapeLabelValue(value: string): string {
   return value.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
 }

@@ -8,7 +8,7 @@ import type { AnswerStream, WebRequest } from '../http/web-request.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 import type { Metric } from './registry.ts';
 
-const about = [
+const labelNames = [
   'verb',
   'group',
   'version',
@@ -17,8 +17,8 @@ const about = [
   'scope',
   'component',
 ] as const;
-type Labels = Record<(typeof about)[number] | 'dry_run', string>;
-type Door = Pick<ApiBackend, 'requests' | 'catalog'> & { readonly calls: ExternalCalls };
+type Labels = Record<(typeof labelNames)[number] | 'dry_run', string>;
+type Backend = Pick<ApiBackend, 'requests' | 'catalog'> & { readonly calls: ExternalCalls };
 
 const verbs: Readonly<Record<string, string>> = {
   get: 'GET',
@@ -32,16 +32,19 @@ const verbs: Readonly<Record<string, string>> = {
   delete: 'DELETE',
   deletecollection: 'DELETE',
 };
-const connections = ['log', 'exec', 'portforward', 'attach', 'proxy'];
-/** The paths without a resource that are counted. */
-const paths = ['/healthz', '/livez', '/readyz'];
+const connectSubresources = ['log', 'exec', 'portforward', 'attach', 'proxy'];
+/** The non-resource paths that are counted. */
+const countedPaths = ['/healthz', '/livez', '/readyz'];
 
-/** Counts and times the apiserver's requests. Upstream: apiserver v0.32, pkg/endpoints/metrics/metrics.go. */
+/**
+ * Counts and times the apiserver's requests.
+ * Upstream: apiserver v0.32, pkg/endpoints/metrics/metrics.go.
+ */
 export class RequestMetrics {
   readonly #meter: Meter;
   readonly #total: Metric<keyof Labels | 'code'>;
   readonly #duration: Metric<keyof Labels>;
-  readonly #open: Metric<(typeof about)[number]>;
+  readonly #openWatches: Metric<(typeof labelNames)[number]>;
 
   constructor(meter: Meter) {
     const { registry } = meter;
@@ -49,64 +52,75 @@ export class RequestMetrics {
     this.#total = registry.counter(
       'apiserver_request_total',
       'Completed requests, by verb, resource and status code.',
-      [...about, 'dry_run', 'code'],
+      [...labelNames, 'dry_run', 'code'],
     );
     this.#duration = registry.histogram(
       'apiserver_request_duration_seconds',
       'Request latency in seconds, including time spent waiting.',
-      [...about, 'dry_run'],
+      [...labelNames, 'dry_run'],
       requestBuckets,
     );
-    this.#open = registry.gauge('apiserver_longrunning_requests', 'Currently open watches.', about);
+    this.#openWatches = registry.gauge(
+      'apiserver_longrunning_requests',
+      'Currently open watches.',
+      labelNames,
+    );
   }
 
-  /** Begins to time a client's request. A watch is counted when it ends, and what is not served is not counted. */
-  ofClient(request: WebRequest, door: Door): FinishRequest {
+  /**
+   * Starts timing a client's request. A watch is counted when it ends. Requests for unknown paths
+   * aren't counted.
+   */
+  startClientRequest(request: WebRequest, backend: Backend): FinishRequest {
     const startedAt = request.receivedAt ?? this.#meter.now();
-    return (info, answer) => {
+    return (info, response) => {
       const isKnown = info.isResourceRequest
-        ? answer.status < 400 || isServed(info, door)
-        : paths.includes(info.path);
-      // A request that waits for a webhook comes again.
-      if (!isKnown || door.calls.hasPendingCalls) return answer;
-      const labels = labelClient(info, request);
-      const count = () => this.#count(labels, answer.status, startedAt);
-      if (answer.stream) return { ...answer, stream: this.#follow(answer.stream, labels, count) };
+        ? response.status < 400 || isServed(info, backend)
+        : countedPaths.includes(info.path);
+      // A request that's waiting for a webhook will be retried and counted then.
+      if (!isKnown || backend.calls.hasPendingCalls) return response;
+      const labels = getClientLabels(info, request);
+      const count = () => this.#record(labels, response.status, startedAt);
+      if (response.stream)
+        return { ...response, stream: this.#trackStream(response.stream, labels, count) };
       count();
-      return answer;
+      return response;
     };
   }
 
-  /** The same relay, which also counts. A component's watch is polled and is no request that ends, so it is left out. */
-  ofComponent(relay: Relay, dryRun: boolean): Relay {
-    return (request, carryOut) => {
-      if (request.verb === 'watch') return relay(request, carryOut);
+  /**
+   * Wraps a component's relay to record its requests. Watches are skipped, because components poll
+   * them and they never finish.
+   */
+  instrumentRelay(relay: Relay, dryRun: boolean): Relay {
+    return (request, send) => {
+      if (request.verb === 'watch') return relay(request, send);
       const startedAt = this.#meter.now();
-      const labels = labelComponent(request, dryRun);
+      const labels = getComponentLabels(request, dryRun);
       let code = labels?.verb === 'POST' ? 201 : 200;
       try {
-        return relay(request, carryOut);
+        return relay(request, send);
       } catch (error) {
         code = error instanceof ApiError ? error.code : 500;
         throw error;
       } finally {
-        if (labels) this.#count(labels, code, startedAt);
+        if (labels) this.#record(labels, code, startedAt);
       }
     };
   }
 
-  #count(labels: Labels, code: number, startedAt: number): void {
+  #record(labels: Labels, code: number, startedAt: number): void {
     this.#total.add({ ...labels, code: String(code) });
     this.#duration.observe(labels, this.#meter.secondsSince(startedAt));
   }
 
-  #follow(stream: AnswerStream, labels: Labels, count: () => void): AnswerStream {
+  #trackStream(stream: AnswerStream, labels: Labels, count: () => void): AnswerStream {
     let isOpen = true;
-    this.#open.add(labels);
+    this.#openWatches.add(labels);
     const close = () => {
       if (!isOpen) return;
       isOpen = false;
-      this.#open.add(labels, -1);
+      this.#openWatches.add(labels, -1);
       count();
     };
     return {
@@ -128,39 +142,42 @@ export class RequestMetrics {
   }
 }
 
-/** The common case comes first, because the refusals of a flood have to be cheap. */
-function isServed(info: RequestInfo, door: Door): boolean {
+/** Checks the common case first, because rejections have to be cheap during a flood. */
+function isServed(info: RequestInfo, backend: Backend): boolean {
   const type = apiResources[info.resource as ResourceName];
   if (type?.group === info.apiGroup && type.version === info.apiVersion && !info.subresource)
     return true;
   try {
-    return Boolean(findDiscoveryEntry(info, door));
+    return Boolean(findDiscoveryEntry(info, backend));
   } catch {
     return false;
   }
 }
 
-function labelClient(info: RequestInfo, request: WebRequest): Labels {
+function getClientLabels(info: RequestInfo, request: WebRequest): Labels {
   const { apiGroup: group, apiVersion: version, resource, subresource, isResourceRequest } = info;
-  const isDry =
+  const isDryRun =
     request.url.includes('dryRun') && readUrl(request.url).query.get('dryRun') === 'All';
-  const common = { verb: nameVerb(info, request), dry_run: isDry ? 'All' : '' };
+  const common = { verb: getVerbLabel(info, request), dry_run: isDryRun ? 'All' : '' };
   if (isResourceRequest) {
     const scope = findScope(info);
     return { ...common, group, version, resource, subresource, scope, component: 'apiserver' };
   }
-  const none = { group: '', version: '', resource: '', scope: '', component: '' };
-  return { ...common, ...none, subresource: info.path };
+  const emptyLabels = { group: '', version: '', resource: '', scope: '', component: '' };
+  return { ...common, ...emptyLabels, subresource: info.path };
 }
 
-function nameVerb(info: RequestInfo, request: WebRequest): string {
-  if (connections.includes(info.subresource)) return 'CONNECT';
+function getVerbLabel(info: RequestInfo, request: WebRequest): string {
+  if (connectSubresources.includes(info.subresource)) return 'CONNECT';
   if (isApply({ info, request })) return 'APPLY';
   return Object.hasOwn(verbs, info.verb) ? verbs[info.verb]! : 'other';
 }
 
-/** Components name what people have defined like `widgets.example.com`, without a version. They are left out. */
-function labelComponent(request: ClientRequest, dryRun: boolean): Labels | undefined {
+/**
+ * Returns undefined for custom resources, which components address without a version, as in
+ * `widgets.example.com`.
+ */
+function getComponentLabels(request: ClientRequest, dryRun: boolean): Labels | undefined {
   const { verb, resource, subresource = verb === 'updateStatus' ? 'status' : '' } = request;
   const type = apiResources[resource];
   return (

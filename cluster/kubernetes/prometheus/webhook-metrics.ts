@@ -1,16 +1,22 @@
 import type { ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { Meter } from './meter.ts';
 
-/** More answers than waiting requests have at one time. */
-const mostRemembered = 1000;
+/** More webhook responses than the waiting requests can hold at once. */
+const maxTrackedResponses = 1000;
 
-/** Hears of a webhook's answer each time that its request is carried out. `type` is `admit` for a mutating one. */
+/**
+ * Called with a webhook's response every time its request is run, including retries. `type` is
+ * `admit` for a mutating webhook.
+ */
 export type TimeWebhook = (
   labels: Record<'name' | 'type' | 'operation' | 'rejected', string>,
-  answer: ExternalResponse,
+  response: ExternalResponse,
 ) => void;
 
-/** Counts each answer once. Upstream: apiserver v0.32, pkg/admission/metrics/metrics.go. */
+/**
+ * Creates a recorder that counts each webhook response once.
+ * Upstream: apiserver v0.32, pkg/admission/metrics/metrics.go.
+ */
 export function timeWebhooks({ registry }: Meter): TimeWebhook {
   const duration = registry.histogram(
     'apiserver_admission_webhook_admission_duration_seconds',
@@ -21,7 +27,7 @@ export function timeWebhooks({ registry }: Meter): TimeWebhook {
   const counted = new Set<string>();
   return (labels, { uid, seconds }) => {
     if (seconds === undefined || counted.has(uid)) return;
-    if (counted.size >= mostRemembered) counted.delete(counted.values().next().value!);
+    if (counted.size >= maxTrackedResponses) counted.delete(counted.values().next().value!);
     counted.add(uid);
     duration.observe(labels, seconds);
   };

@@ -1,5 +1,5 @@
 import type { Cell } from './column.ts';
-import { tellLabels } from './resources/selector-text.ts';
+import { formatLabels } from './resources/selector-text.ts';
 import type { Table, TableRow } from './to-table.ts';
 
 /** The output flags of `kubectl get`. */
@@ -60,7 +60,7 @@ function listLabelCells(
 ): string[] {
   const labels = object?.metadata?.labels ?? {};
   const values = labelColumns.map((key) => (Object.hasOwn(labels, key) ? labels[key]! : ''));
-  return showLabels ? [...values, tellLabels(labels)] : values;
+  return showLabels ? [...values, formatLabels(labels)] : values;
 }
 
 /** Truncates a cell to its first line and escapes terminal control sequences. */

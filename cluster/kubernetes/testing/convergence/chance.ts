@@ -1,6 +1,6 @@
 import { type Random, seededRandom } from 'course/kit';
 
-/** Random choices that depend only on the seed. */
+/** Makes random choices that are reproducible from a seed. */
 export class Chance {
   readonly #random: Random;
 
@@ -12,7 +12,7 @@ export class Chance {
     return choices[this.#random.intn(choices.length)]!;
   }
 
-  /** Returns the fields once in `times` calls on average, and otherwise an empty object. */
+  /** Returns `fields` with a probability of 1 in `times`, and otherwise an empty object. */
   oneIn(times: number, fields: object): object {
     return this.#random.intn(times) === 0 ? fields : {};
   }

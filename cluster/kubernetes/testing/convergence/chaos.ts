@@ -12,11 +12,11 @@ export const namespaces = ['red', 'blue'];
 const nodes = ['node-1', 'node-2'];
 const scalable = ['deployments', 'statefulsets', 'replicasets', 'replicationcontrollers'] as const;
 const controllers = components.filter((each) => 'start' in each).map(({ name }) => name);
-const hold = 'example.com/hold';
+const holdFinalizer = 'example.com/hold';
 const settings = (namespace: string) => ({ metadata: { namespace, name: 'settings' } });
 const named = (name: string) => ({ metadata: { name } });
 
-/** Does random things to a cluster, and can lift every fault that it has caused. */
+/** Applies random changes and faults to a cluster, and can revert every fault that it injected. */
 export class Chaos {
   readonly #session: Session;
   readonly #chance: Chance;
@@ -66,8 +66,8 @@ export class Chaos {
     await this.#chance.pick(weighted.flatMap(([weight, action]) => Array(weight).fill(action)))();
   }
 
-  /** Lifts all faults. It repairs nothing that Kubernetes would repair by itself. */
-  async liftFaults(): Promise<void> {
+  /** Reverts all faults, without repairing anything that Kubernetes should repair by itself. */
+  async revertFaults(): Promise<void> {
     const session = this.#session;
     for (const component of this.#stopped)
       await session.interfere({ do: 'start-component', component });
@@ -86,15 +86,16 @@ export class Chaos {
     // Otherwise the cluster would never be idle.
     await patchAll('cronjobs', { suspend: true });
     for (const pod of await session.list('pods')) {
-      const index = pod.metadata.finalizers?.indexOf(hold) ?? -1;
+      const index = pod.metadata.finalizers?.indexOf(holdFinalizer) ?? -1;
       if (index >= 0)
         await session.patch('pods', pod, [{ op: 'remove', path: `/metadata/finalizers/${index}` }]);
-      // A Pod without labels takes up a whole node, or may hold a name that its former StatefulSet needs.
+      // A Pod without labels either occupies a whole node or may hold a name that its former
+      // StatefulSet needs.
       if (!pod.metadata.labels) await session.delete('pods', pod);
     }
   }
 
-  /** Names and specs repeat, so a new workload often meets what an earlier one has left behind. */
+  /** Names and specs repeat, so a new workload often runs into the leftovers of an earlier one. */
   async #createWorkload(): Promise<void> {
     const resource = this.#chance.pick(this.#workloads);
     const namespace = this.#chance.pick(namespaces);
@@ -167,8 +168,10 @@ export class Chaos {
   #holdPod(): Promise<void> {
     return this.#withAny(['pods'], async (_, pod) => {
       const { deletionTimestamp, finalizers = [] } = pod.metadata;
-      if (deletionTimestamp || finalizers.includes(hold)) return;
-      await this.#session.patch('pods', pod, { metadata: { finalizers: [...finalizers, hold] } });
+      if (deletionTimestamp || finalizers.includes(holdFinalizer)) return;
+      await this.#session.patch('pods', pod, {
+        metadata: { finalizers: [...finalizers, holdFinalizer] },
+      });
     });
   }
 
@@ -215,22 +218,22 @@ export class Chaos {
     const image = this.#chance.pick(images);
     const crash = () =>
       backend.exchange([], [], { [node]: machine.running.map((id) => machine.crash(id)) });
-    const [what, disturb] = this.#chance.pick<[string, (machine: TimedMachine) => unknown]>([
+    const [description, disturb] = this.#chance.pick<[string, (machine: TimedMachine) => unknown]>([
       [`can't pull ${image}`, () => machine.images.delete(image)],
       ["can't pull any image", () => machine.images.clear()],
-      ['fails all probes and hooks', () => Object.assign(machine, { complaint: 'refused' })],
+      ['fails all probes and hooks', () => Object.assign(machine, { probeFailure: 'refused' })],
       ['fails all tasks', () => Object.assign(machine, { exitCode: 42 })],
-      ['has a frozen runtime', () => Object.assign(machine, { isSlow: true })],
+      ['has a frozen runtime', () => Object.assign(machine, { isStalled: true })],
       ['crashes all containers', crash],
       ['is healthy again', () => this.#repairMachine(node)],
     ]);
-    this.#session.note(`${node} ${what}`);
+    this.#session.note(`${node} ${description}`);
     return disturb(machine);
   }
 
   #repairMachine(node: string): void {
     const machine = this.#session.backend.machines[node]!;
-    Object.assign(machine, { complaint: '', exitCode: 0, isSlow: false });
+    Object.assign(machine, { probeFailure: '', exitCode: 0, isStalled: false });
     for (const image of images) machine.images.add(image);
   }
 
@@ -255,10 +258,12 @@ export class Chaos {
   async #repairNode(node: string): Promise<void> {
     const session = this.#session;
     await session.interfere({ do: 'reconnect-node', node });
-    const found = (await session.list('nodes')).find(({ metadata }) => metadata.name === node);
-    if (!found) return session.interfere({ do: 'start-component', component: node });
-    const taints = found.spec.taints?.filter(({ key }: Json) => !/repair|out-of-service/.test(key));
-    await session.patch('nodes', found, { spec: { unschedulable: false, taints } });
+    const nodeObject = (await session.list('nodes')).find(({ metadata }) => metadata.name === node);
+    if (!nodeObject) return session.interfere({ do: 'start-component', component: node });
+    const taints = nodeObject.spec.taints?.filter(
+      ({ key }: Json) => !/repair|out-of-service/.test(key),
+    );
+    await session.patch('nodes', nodeObject, { spec: { unschedulable: false, taints } });
   }
 
   #toggleComponent(): Promise<void> {

@@ -6,8 +6,8 @@ import { nameOf, type Session } from './session.ts';
 /** The objects of a cluster at one moment, by resource. */
 type Snapshot = Record<string, Json[]>;
 
-/** What must hold for one object: for each fact, the actual value and the expected one. */
-type Facts = Record<string, readonly [actual: unknown, expected: unknown]>;
+/** The checks for one object: an actual and an expected value for each label. */
+type Checks = Record<string, readonly [actual: unknown, expected: unknown]>;
 
 const invariants = {
   nodes: ({ spec, status }) => ({
@@ -29,13 +29,13 @@ const invariants = {
           'still running its task': [pod.spec.restartPolicy !== 'Always', false],
         }),
   }),
-  replicationcontrollers: (owner, all) => replicaFacts(owner, activePods(owner, all)),
-  replicasets: (owner, all) => replicaFacts(owner, activePods(owner, all)),
+  replicationcontrollers: (owner, all) => replicaChecks(owner, activePods(owner, all)),
+  replicasets: (owner, all) => replicaChecks(owner, activePods(owner, all)),
   deployments(owner, all) {
     const pods = dependents(owner, all.replicasets!).flatMap((set) => activePods(set, all));
     return {
-      ...replicaFacts(owner, pods),
-      ...statusFacts(owner, { updatedReplicas: pods.length, unavailableReplicas: 0 }),
+      ...replicaChecks(owner, pods),
+      ...statusChecks(owner, { updatedReplicas: pods.length, unavailableReplicas: 0 }),
       Available: [hasCondition(owner.status, 'Available'), true],
     };
   },
@@ -47,8 +47,8 @@ const invariants = {
     const { partition = spec.replicas } = spec.updateStrategy.rollingUpdate ?? {};
     const outdated = names.slice(partition).filter((name) => !namesOf(updated).includes(name));
     return {
-      ...replicaFacts(owner, pods),
-      ...statusFacts(owner, { updatedReplicas: updated.length }),
+      ...replicaChecks(owner, pods),
+      ...statusChecks(owner, { updatedReplicas: updated.length }),
       Pods: [namesOf(pods), names],
       'outdated Pods': [outdated, []],
     };
@@ -58,7 +58,7 @@ const invariants = {
     const count = all.nodes!.length;
     return {
       nodes: [pods.map(({ spec }) => spec.nodeName).sort(), namesOf(all.nodes!)],
-      ...statusFacts(owner, {
+      ...statusChecks(owner, {
         observedGeneration: owner.metadata.generation,
         desiredNumberScheduled: count,
         currentNumberScheduled: count,
@@ -77,11 +77,11 @@ const invariants = {
       'either Complete or Failed': [isComplete !== hasCondition(status, 'Failed'), true],
       'active Pods': [namesOf(activePods(job, all)), []],
       'uncounted Pods': [Object.values(status.uncountedTerminatedPods ?? {}).flat(), []],
-      ...statusFacts(job, { active: 0, ready: 0, terminating: 0 }),
+      ...statusChecks(job, { active: 0, ready: 0, terminating: 0 }),
       ...(isComplete && { 'enough successes': [status.succeeded >= completions, true] }),
       ...(isComplete &&
         spec.completionMode === 'Indexed' &&
-        statusFacts(job, { succeeded: completions, completedIndexes: `0-${completions - 1}` })),
+        statusChecks(job, { succeeded: completions, completedIndexes: `0-${completions - 1}` })),
     };
   },
   cronjobs: ({ status }) => ({ 'status.active': [status?.active ?? [], []] }),
@@ -92,7 +92,7 @@ const invariants = {
     const inSlices = dependents(service, all.endpointslices!)
       .flatMap(({ endpoints }) => endpoints ?? [])
       .flatMap(({ addresses }) => addresses);
-    const inEndpoints = neighbors(service, all.endpoints!)
+    const inEndpoints = inSameNamespace(service, all.endpoints!)
       .filter(({ metadata }) => metadata.name === name)
       .flatMap(({ subsets }) => subsets ?? [])
       .flatMap(({ addresses }) => addresses ?? [])
@@ -104,30 +104,30 @@ const invariants = {
   },
   poddisruptionbudgets(budget, all) {
     const pods = selectPods(budget, budget.spec.selector.matchLabels, all);
-    return statusFacts(budget, {
+    return statusChecks(budget, {
       currentHealthy: pods.filter(isPodReady).length,
       disruptedPods: 0,
     });
   },
   resourcequotas(quota, all) {
-    const pods = neighbors(quota, all.pods!).filter((pod) => !isFinished(pod));
+    const pods = inSameNamespace(quota, all.pods!).filter((pod) => !isFinished(pod));
     return { 'status.used.pods': [quota.status?.used?.pods, String(pods.length)] };
   },
   horizontalpodautoscalers(autoscaler, all) {
     const { scaleTargetRef, minReplicas, maxReplicas } = autoscaler.spec;
-    const targets = neighbors(autoscaler, all[`${scaleTargetRef.kind.toLowerCase()}s`]!);
+    const targets = inSameNamespace(autoscaler, all[`${scaleTargetRef.kind.toLowerCase()}s`]!);
     const target = targets.find(({ metadata }) => metadata.name === scaleTargetRef.name);
-    // An autoscaler leaves zero replicas alone.
+    // An autoscaler doesn't scale a workload that has zero replicas.
     if (!target?.spec.replicas) return {};
     const { replicas } = target.spec;
     return {
       replicas: [replicas, Math.min(Math.max(replicas, minReplicas), maxReplicas)],
-      ...statusFacts(autoscaler, { currentReplicas: replicas }),
+      ...statusChecks(autoscaler, { currentReplicas: replicas }),
     };
   },
   persistentvolumeclaims: () => ({}),
-  persistentvolumes: (volume) => statusFacts(volume, { phase: 'Bound' }),
-} satisfies Partial<Record<ResourceName, (object: Json, all: Snapshot) => Facts>>;
+  persistentvolumes: (volume) => statusChecks(volume, { phase: 'Bound' }),
+} satisfies Partial<Record<ResourceName, (object: Json, all: Snapshot) => Checks>>;
 
 /** Describes every way in which the cluster hasn't converged yet. */
 export async function findViolations(session: Session): Promise<string[]> {
@@ -137,7 +137,7 @@ export async function findViolations(session: Session): Promise<string[]> {
       ({ metadata }) => !metadata.namespace || namespaces.includes(metadata.namespace),
     );
   const uids = new Set(Object.values(all).flatMap((list) => list.map((each) => each.metadata.uid)));
-  const violations = Object.entries(invariants).flatMap(([resource, getFacts]) =>
+  const violations = Object.entries(invariants).flatMap(([resource, getChecks]) =>
     all[resource]!.flatMap((object) => {
       const { deletionTimestamp, finalizers = [], ownerReferences = [] } = object.metadata;
       const subject = `${resource} ${nameOf(object)}`;
@@ -145,7 +145,7 @@ export async function findViolations(session: Session): Promise<string[]> {
       const missing = ownerReferences.filter(({ uid }: Json) => !uids.has(uid));
       return formatViolations(subject, {
         'missing owners': [missing, []],
-        ...getFacts(object, all),
+        ...getChecks(object, all),
       });
     }),
   );
@@ -157,19 +157,19 @@ export async function findViolations(session: Session): Promise<string[]> {
   return [...violations, ...onMachines];
 }
 
-function formatViolations(subject: string, facts: Facts): string[] {
-  return Object.entries(facts)
+function formatViolations(subject: string, checks: Checks): string[] {
+  return Object.entries(checks)
     .filter(([, [actual, expected]]) => !deepEqual(actual, expected))
     .map(
-      ([fact, [actual, expected]]) =>
-        `${subject}: ${fact} is ${JSON.stringify(actual)}, expected ${JSON.stringify(expected)}`,
+      ([label, [actual, expected]]) =>
+        `${subject}: ${label} is ${JSON.stringify(actual)}, expected ${JSON.stringify(expected)}`,
     );
 }
 
-function replicaFacts(owner: Json, pods: readonly Json[]): Facts {
+function replicaChecks(owner: Json, pods: readonly Json[]): Checks {
   return {
     'number of Pods': [pods.length, owner.spec.replicas],
-    ...statusFacts(owner, {
+    ...statusChecks(owner, {
       observedGeneration: owner.metadata.generation,
       replicas: pods.length,
       readyReplicas: pods.length,
@@ -178,8 +178,8 @@ function replicaFacts(owner: Json, pods: readonly Json[]): Facts {
   };
 }
 
-/** A field that is absent counts as 0. */
-function statusFacts({ status }: Json, expected: object): Facts {
+/** A missing field counts as 0. */
+function statusChecks({ status }: Json, expected: object): Checks {
   return Object.fromEntries(
     Object.entries(expected).map(([field, value]) => [
       `status.${field}`,
@@ -194,7 +194,7 @@ function dependents(owner: Json, objects: readonly Json[]): Json[] {
   );
 }
 
-function neighbors(object: Json, objects: readonly Json[]): Json[] {
+function inSameNamespace(object: Json, objects: readonly Json[]): Json[] {
   return objects.filter(({ metadata }) => metadata.namespace === object.metadata.namespace);
 }
 
@@ -203,7 +203,7 @@ function activePods(owner: Json, all: Snapshot): Json[] {
 }
 
 function selectPods(object: Json, { app }: Json, all: Snapshot): Json[] {
-  return neighbors(object, all.pods!).filter(({ metadata }) => metadata.labels?.app === app);
+  return inSameNamespace(object, all.pods!).filter(({ metadata }) => metadata.labels?.app === app);
 }
 
 function namesOf(objects: readonly Json[]): string[] {

@@ -4,7 +4,7 @@ import type { Chance } from './chance.ts';
 /** The images that a healthy machine can pull. */
 export const images = ['web:1', 'web:2', 'web:3', 'tool:1'];
 
-/** For each kind of workload, a random spec. Its Pods have the label `app`. */
+/** Generates a random spec for each kind of workload. Its Pods have the label `app`. */
 export const workloadSpecs = {
   pods(chance) {
     const restartPolicy = chance.pick(['Always', 'OnFailure', 'Never']);
@@ -36,7 +36,7 @@ export const workloadSpecs = {
 /** The resource name of a kind of workload. */
 export type Workload = keyof typeof workloadSpecs;
 
-/** Random values for the fields of a spec that can be changed later, as a merge patch. */
+/** Generates random values for a spec's mutable fields, as a merge patch. */
 export const policies = {
   deployments: (chance: Chance) => ({
     revisionHistoryLimit: chance.pick([0, 10]),
@@ -111,7 +111,10 @@ const probe = { httpGet: { port: 80 }, periodSeconds: 5 };
 const setup = { name: 'setup', image: 'tool:1', command: ['sleep', '3'] };
 const sidecar = { name: 'sidecar', image: 'tool:1', restartPolicy: 'Always' };
 
-/** A Pod that doesn't always restart runs a task that finishes. The ConfigMap `settings` may be missing. */
+/**
+ * Unless the restart policy is Always, the Pod runs a task that finishes. The ConfigMap `settings`
+ * may be missing.
+ */
 function podSpec(chance: Chance, restartPolicy: string): object {
   const main = {
     name: 'main',

@@ -49,7 +49,7 @@ export async function runScenario(
     for (const pod of await session.list('pods'))
       if (chance.pick([true, false])) await session.delete('pods', pod);
     session.note('LIFT ALL FAULTS');
-    await chaos.liftFaults();
+    await chaos.revertFaults();
     await waitForConvergence(session);
     for (const name of namespaces) await session.delete('namespaces', { metadata: { name } });
     await waitForConvergence(session);

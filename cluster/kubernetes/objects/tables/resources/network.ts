@@ -8,16 +8,16 @@ import type {
 } from 'course/kit';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
 import { formatTruncatedList } from './format-truncated-list.ts';
-import { tellLabels, tellSelector } from './selector-text.ts';
+import { formatLabels, formatSelector } from './selector-text.ts';
 
 export const serviceColumns: readonly Column<Service>[] = [
   nameColumn,
   textColumn('Type', ({ spec }) => spec?.type),
   textColumn('Cluster-IP', ({ spec }) => spec?.clusterIPs?.[0] || spec?.clusterIP || '<none>'),
-  textColumn('External-IP', tellExternalIP),
-  textColumn('Port(s)', ({ spec }) => spec?.ports?.map(tellPort).join(',') || '<none>'),
+  textColumn('External-IP', formatExternalIP),
+  textColumn('Port(s)', ({ spec }) => spec?.ports?.map(formatPort).join(',') || '<none>'),
   ageColumn,
-  { ...textColumn('Selector', ({ spec }) => tellLabels(spec?.selector)), priority: 1 },
+  { ...textColumn('Selector', ({ spec }) => formatLabels(spec?.selector)), priority: 1 },
 ];
 
 export const endpointsColumns: readonly Column<Endpoints>[] = [
@@ -32,8 +32,8 @@ export const endpointSliceColumns: readonly Column<EndpointSlice>[] = [
   nameColumn,
   textColumn('AddressType', ({ addressType }) => addressType),
   textColumn('Ports', ({ ports = [] }) => {
-    const texts = ports.map(({ port, name }) => String(port ?? name ?? '*'));
-    return formatTruncatedList(texts, 3) || '<unset>';
+    const labels = ports.map(({ port, name }) => String(port ?? name ?? '*'));
+    return formatTruncatedList(labels, 3) || '<unset>';
   }),
   textColumn(
     'Endpoints',
@@ -49,8 +49,8 @@ export const endpointSliceColumns: readonly Column<EndpointSlice>[] = [
 export const ingressColumns: readonly Column<Ingress>[] = [
   nameColumn,
   textColumn('Class', ({ spec }) => spec?.ingressClassName ?? '<none>'),
-  textColumn('Hosts', tellHosts),
-  textColumn('Address', ({ status }) => tellBalancer(status?.loadBalancer)),
+  textColumn('Hosts', formatHosts),
+  textColumn('Address', ({ status }) => formatLoadBalancer(status?.loadBalancer)),
   textColumn('Ports', ({ spec }) => (spec?.tls?.length ? '80, 443' : '80')),
   ageColumn,
 ];
@@ -67,24 +67,28 @@ export const ingressClassColumns: readonly Column<IngressClass>[] = [
 
 export const networkPolicyColumns: readonly Column<NetworkPolicy>[] = [
   nameColumn,
-  textColumn('Pod-Selector', ({ spec }) => tellSelector(spec?.podSelector) || '<none>'),
+  textColumn('Pod-Selector', ({ spec }) => formatSelector(spec?.podSelector) || '<none>'),
   ageColumn,
 ];
 
-function tellExternalIP({ spec = {}, status }: Service): string {
-  const own = spec.externalIPs ?? [];
+function formatExternalIP({ spec = {}, status }: Service): string {
+  const externalIPs = spec.externalIPs ?? [];
   if (spec.type === 'ExternalName') return spec.externalName ?? '';
-  if (spec.type !== 'LoadBalancer') return own.join(',') || '<none>';
-  const balancer = tellBalancer(status?.loadBalancer);
-  return [...(balancer ? [balancer] : []), ...own].join(',') || '<pending>';
+  if (spec.type !== 'LoadBalancer') return externalIPs.join(',') || '<none>';
+  const balancer = formatLoadBalancer(status?.loadBalancer);
+  return [...(balancer ? [balancer] : []), ...externalIPs].join(',') || '<pending>';
 }
 
-function tellBalancer({ ingress = [] }: { ingress?: { ip?: string; hostname?: string }[] } = {}) {
+function formatLoadBalancer({
+  ingress = [],
+}: {
+  ingress?: { ip?: string; hostname?: string }[];
+} = {}) {
   const addresses = ingress.map(({ ip, hostname }) => ip || hostname || '').filter(Boolean);
   return [...new Set(addresses)].sort().join(',');
 }
 
-function tellPort({ port, nodePort, protocol = 'TCP' }: ServicePort): string {
+function formatPort({ port, nodePort, protocol = 'TCP' }: ServicePort): string {
   return nodePort ? `${port}:${nodePort}/${protocol}` : `${port}/${protocol}`;
 }
 
@@ -100,11 +104,11 @@ function listAddresses({ addresses = [], ports = [] }: EndpointSubset): string[]
 
 type EndpointSubset = NonNullable<Endpoints['subsets']>[number];
 
-/** The rules after the third host are counted, those without a host too. */
-function tellHosts({ spec }: Ingress): string {
+/** Shows up to three hosts. The count of the remaining rules includes those without a host. */
+function formatHosts({ spec }: Ingress): string {
   const rules = spec?.rules ?? [];
   const hosts = rules.filter(({ host }) => host).slice(0, 3);
   const shown = hosts.map(({ host }) => host).join(',') || '*';
-  const isMore = hosts.length === 3 && rules.at(-1) !== hosts[2];
-  return isMore ? `${shown} + ${rules.length - 3} more...` : shown;
+  const hasMore = hosts.length === 3 && rules.at(-1) !== hosts[2];
+  return hasMore ? `${shown} + ${rules.length - 3} more...` : shown;
 }

@@ -5,7 +5,7 @@ const rolePrefix = 'node-role.kubernetes.io/';
 
 export const nodeColumns: readonly Column<Node>[] = [
   nameColumn,
-  textColumn('Status', tellStatus),
+  textColumn('Status', formatStatus),
   textColumn('Roles', ({ metadata }) => listRoles(metadata?.labels).join(',') || '<none>'),
   ageColumn,
   textColumn('Version', ({ status }) => status?.nodeInfo?.kubeletVersion),
@@ -13,7 +13,7 @@ export const nodeColumns: readonly Column<Node>[] = [
     textColumn('Internal-IP', (node) => findAddress(node, 'InternalIP')),
     textColumn('External-IP', (node) => findAddress(node, 'ExternalIP')),
     textColumn('OS-Image', ({ status }) => status?.nodeInfo?.osImage || '<unknown>'),
-    textColumn('Kernel-Version', tellKernel),
+    textColumn('Kernel-Version', formatKernel),
     textColumn(
       'Container-Runtime',
       ({ status }) => status?.nodeInfo?.containerRuntimeVersion || '<unknown>',
@@ -21,7 +21,7 @@ export const nodeColumns: readonly Column<Node>[] = [
   ),
 ];
 
-function tellStatus({ spec, status }: Node): string {
+function formatStatus({ spec, status }: Node): string {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   const state = ready === undefined ? 'Unknown' : ready === 'True' ? 'Ready' : 'NotReady';
   return spec?.unschedulable ? `${state},SchedulingDisabled` : state;
@@ -39,7 +39,7 @@ function findAddress({ status }: Node, type: string): string {
   return status?.addresses?.find((each) => each.type === type)?.address ?? '<none>';
 }
 
-function tellKernel({ status }: Node): string {
+function formatKernel({ status }: Node): string {
   const { kernelVersion, architecture } = status?.nodeInfo ?? {};
   return `${kernelVersion || '<unknown>'}${architecture ? ` (${architecture})` : ''}`;
 }

@@ -3,7 +3,6 @@ import { formatAge } from '../age.ts';
 import { ageColumn, type Column, nameColumn, textColumn, wideColumns } from '../column.ts';
 import { hasCondition, summarizePod } from './pod-status.ts';
 
-/** The table of Pods. */
 export const podColumns: readonly Column<Pod>[] = [
   nameColumn,
   textColumn('Ready', (pod) => {
@@ -11,25 +10,25 @@ export const podColumns: readonly Column<Pod>[] = [
     return `${ready}/${containers}`;
   }),
   textColumn('Status', (pod) => summarizePod(pod).reason),
-  textColumn('Restarts', tellRestarts),
+  textColumn('Restarts', formatRestarts),
   ageColumn,
   ...wideColumns<Pod>(
     textColumn('IP', ({ status }) => status?.podIPs?.[0]?.ip || status?.podIP || '<none>'),
     textColumn('Node', ({ spec }) => spec?.nodeName || '<none>'),
     textColumn('Nominated Node', ({ status }) => status?.nominatedNodeName || '<none>'),
-    textColumn('Readiness Gates', tellGates),
+    textColumn('Readiness Gates', formatReadinessGates),
   ),
 ];
 
-function tellRestarts(pod: Pod, now: number): string {
+function formatRestarts(pod: Pod, now: number): string {
   const { restarts, restartedAt } = summarizePod(pod);
   return restarts > 0 && restartedAt
     ? `${restarts} (${formatAge(restartedAt, now)} ago)`
     : String(restarts);
 }
 
-function tellGates(pod: Pod): string {
+function formatReadinessGates(pod: Pod): string {
   const gates = pod.spec?.readinessGates ?? [];
-  const open = gates.filter(({ conditionType }) => hasCondition(pod, conditionType));
-  return gates.length === 0 ? '<none>' : `${open.length}/${gates.length}`;
+  const satisfied = gates.filter(({ conditionType }) => hasCondition(pod, conditionType));
+  return gates.length === 0 ? '<none>' : `${satisfied.length}/${gates.length}`;
 }

@@ -15,10 +15,10 @@ export const autoscalerColumns: readonly Column<HorizontalPodAutoscaler>[] = [
     ({ spec }) => `${spec?.scaleTargetRef.kind}/${spec?.scaleTargetRef.name}`,
   ),
   textColumn('Targets', ({ spec, status }) => {
-    const texts = spec?.metrics?.map((metric, i) =>
-      tellMetric(metric, status?.currentMetrics?.[i]),
+    const targets = spec?.metrics?.map((metric, i) =>
+      formatMetric(metric, status?.currentMetrics?.[i]),
     );
-    return formatTruncatedList(texts ?? [], 2, ', ') || '<none>';
+    return formatTruncatedList(targets ?? [], 2, ', ') || '<none>';
   }),
   textColumn('MinPods', ({ spec }) => String(spec?.minReplicas ?? '<unset>')),
   textColumn('MaxPods', ({ spec }) => spec?.maxReplicas),
@@ -31,7 +31,7 @@ interface Scale extends KubernetesObject {
   readonly status?: { readonly replicas?: number };
 }
 
-/** Those of `kubectl get deployment web --subresource=scale`. */
+/** The columns of `kubectl get deployment web --subresource=scale`. */
 export const scaleColumns: readonly Column<Scale>[] = [
   nameColumn,
   countColumn('Desired', ({ spec }) => spec?.replicas),
@@ -47,8 +47,8 @@ export const disruptionBudgetColumns: readonly Column<PodDisruptionBudget>[] = [
   ageColumn,
 ];
 
-/** Where a metric of this type is described, in the specification and in the status. */
-const fields = {
+/** The field that holds each metric type, in both the spec and the status. */
+const metricFields = {
   Resource: 'resource',
   ContainerResource: 'containerResource',
   Pods: 'pods',
@@ -56,9 +56,12 @@ const fields = {
   External: 'external',
 } as const;
 
-/** What is and what should be: `cpu: 40%/80%`. Upstream: printers.go, formatHPAMetrics. */
-function tellMetric(spec: MetricSpec, status?: MetricStatus): string {
-  const field = fields[spec.type as keyof typeof fields];
+/**
+ * Formats a metric's current and target values, as in `cpu: 40%/80%`.
+ * Upstream: printers.go, formatHPAMetrics.
+ */
+function formatMetric(spec: MetricSpec, status?: MetricStatus): string {
+  const field = metricFields[spec.type as keyof typeof metricFields];
   if (!field) return '<unknown type>';
   const { target } = spec[field]!;
   const current = status?.[field]?.current;
@@ -75,6 +78,6 @@ function tellMetric(spec: MetricSpec, status?: MetricStatus): string {
     : `${current?.value ?? '<unknown>'}/${target.value}`;
 }
 
-function percent(value: number | undefined, unknown: string): string {
-  return value === undefined ? unknown : `${value}%`;
+function percent(value: number | undefined, fallback: string): string {
+  return value === undefined ? fallback : `${value}%`;
 }

@@ -1,26 +1,32 @@
 import type { LabelSelector, LabelSelectorRequirement, StringMap } from 'course/kit';
 
-/** Labels as people write them, in order: `app=web,tier=front`; `<none>` without any. */
-export function tellLabels(labels: StringMap = {}): string {
-  const texts = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
-  return texts.sort().join(',') || '<none>';
+/** Formats labels in sorted order, as in `app=web,tier=front`, or `<none>` if there are none. */
+export function formatLabels(labels: StringMap = {}): string {
+  const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+  return pairs.sort().join(',') || '<none>';
 }
 
 /**
- * A selector as people write it: `app=web,tier in (back,front)`. One that selects everything, or is missing, is empty.
+ * Formats a selector, as in `app=web,tier in (back,front)`. Returns '' for an empty or missing
+ * selector.
  * Upstream: apimachinery pkg/labels/selector.go, Requirement.String.
  */
-export function tellSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}) {
-  const equal = Object.entries(matchLabels).map(([key, value]) => ({
+export function formatSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}) {
+  const equalities = Object.entries(matchLabels).map(([key, value]) => ({
     key,
     text: `${key}=${value}`,
   }));
-  const others = matchExpressions.map((each) => ({ key: each.key, text: tellRequirement(each) }));
-  const inOrder = [...equal, ...others].sort((a, b) => (a.key < b.key ? -1 : +(a.key > b.key)));
-  return inOrder.map(({ text }) => text).join(',');
+  const expressions = matchExpressions.map((each) => ({
+    key: each.key,
+    text: formatRequirement(each),
+  }));
+  const sorted = [...equalities, ...expressions].sort((a, b) =>
+    a.key < b.key ? -1 : +(a.key > b.key),
+  );
+  return sorted.map(({ text }) => text).join(',');
 }
 
-function tellRequirement({ key, operator, values = [] }: LabelSelectorRequirement): string {
+function formatRequirement({ key, operator, values = [] }: LabelSelectorRequirement): string {
   if (operator === 'Exists') return key;
   if (operator === 'DoesNotExist') return `!${key}`;
   return `${key} ${operator === 'In' ? 'in' : 'notin'} (${[...values].sort().join(',')})`;

@@ -24,7 +24,7 @@ const classColumns: readonly Column<Volume>[] = [
     ({ metadata, spec }) =>
       metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec?.storageClassName,
   ),
-  // Newer than the types that we have.
+  // This field is newer than our types.
   textColumn(
     'VolumeAttributesClass',
     ({ spec }) =>
@@ -40,9 +40,9 @@ const modeColumn: Column<Volume> = {
 export const volumeColumns: readonly Column<PersistentVolume>[] = [
   nameColumn,
   textColumn('Capacity', ({ spec }) => spec?.capacity?.storage ?? '0'),
-  textColumn('Access Modes', ({ spec }) => listModes(spec?.accessModes)),
+  textColumn('Access Modes', ({ spec }) => formatAccessModes(spec?.accessModes)),
   textColumn('Reclaim Policy', ({ spec }) => spec?.persistentVolumeReclaimPolicy),
-  textColumn('Status', tellPhase),
+  textColumn('Status', formatPhase),
   textColumn('Claim', ({ spec }) =>
     spec?.claimRef ? `${spec.claimRef.namespace ?? ''}/${spec.claimRef.name ?? ''}` : '',
   ),
@@ -54,13 +54,13 @@ export const volumeColumns: readonly Column<PersistentVolume>[] = [
 
 export const claimColumns: readonly Column<PersistentVolumeClaim>[] = [
   nameColumn,
-  textColumn('Status', tellPhase),
+  textColumn('Status', formatPhase),
   textColumn('Volume', ({ spec }) => spec?.volumeName),
   textColumn('Capacity', ({ spec, status }) =>
     spec?.volumeName ? (status?.capacity?.storage ?? '0') : '',
   ),
   textColumn('Access Modes', ({ spec, status }) =>
-    spec?.volumeName ? listModes(status?.accessModes) : '',
+    spec?.volumeName ? formatAccessModes(status?.accessModes) : '',
   ),
   ...classColumns,
   ageColumn,
@@ -68,7 +68,7 @@ export const claimColumns: readonly Column<PersistentVolumeClaim>[] = [
 ];
 
 export const storageClassColumns: readonly Column<StorageClass>[] = [
-  { ...nameColumn, cell: tellClassName },
+  { ...nameColumn, cell: formatClassName },
   textColumn('Provisioner', ({ provisioner }) => provisioner),
   textColumn('ReclaimPolicy', ({ reclaimPolicy }) => reclaimPolicy ?? 'Delete'),
   textColumn('VolumeBindingMode', ({ volumeBindingMode }) => volumeBindingMode ?? 'Immediate'),
@@ -118,16 +118,16 @@ const shortModes = {
   ReadWriteOncePod: 'RWOP',
 };
 
-function listModes(modes: readonly string[] = []): string {
-  const known = Object.entries(shortModes).filter(([mode]) => modes.includes(mode));
-  return known.map(([, short]) => short).join(',');
+function formatAccessModes(modes: readonly string[] = []): string {
+  const present = Object.entries(shortModes).filter(([mode]) => modes.includes(mode));
+  return present.map(([, short]) => short).join(',');
 }
 
-function tellPhase({ metadata, status }: Volume): string | undefined {
+function formatPhase({ metadata, status }: Volume): string | undefined {
   return metadata?.deletionTimestamp ? 'Terminating' : status?.phase;
 }
 
-function tellClassName({ metadata }: StorageClass): string {
+function formatClassName({ metadata }: StorageClass): string {
   const { annotations = {}, name = '' } = metadata ?? {};
   const isDefault = ['storageclass', 'storageclass.beta'].some(
     (group) => annotations[`${group}.kubernetes.io/is-default-class`] === 'true',

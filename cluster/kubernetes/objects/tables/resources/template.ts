@@ -1,33 +1,36 @@
 import type { KubernetesObject, LabelSelector, PodSpec } from 'course/kit';
 import { type Column, textColumn, wideColumns } from '../column.ts';
-import { tellSelector } from './selector-text.ts';
+import { formatSelector } from './selector-text.ts';
 
-/** What makes Pods from a template. */
+/** An object that creates Pods from a template. */
 interface Workload extends KubernetesObject {
   spec?: { template?: { spec?: PodSpec }; selector?: LabelSelector };
 }
 
-/** Names and images of the containers of a Pod that will be. */
+/** Creates the columns for the container names and images of a Pod template. */
 export function containerColumns<T extends object>(
-  findPod: (workload: T) => PodSpec | undefined,
+  getPodSpec: (workload: T) => PodSpec | undefined,
 ): Column<T>[] {
   const list = (field: 'name' | 'image') => (workload: T) =>
-    findPod(workload)
+    getPodSpec(workload)
       ?.containers?.map((container) => container[field] ?? '')
       .join(',');
   return [textColumn('Containers', list('name')), textColumn('Images', list('image'))];
 }
 
-/** The containers of a workload, for `-o wide`. */
+/** The container columns of a workload, shown with `-o wide`. */
 export const templateColumns: readonly Column<Workload>[] = wideColumns(
   ...containerColumns<Workload>(({ spec }) => spec?.template?.spec),
 );
 
-/** By which labels a workload knows its Pods, for `-o wide`. `nothing`: what stands for a selector without any. */
+/**
+ * Creates a workload's Selector column, shown with `-o wide`. An empty selector is shown as
+ * `placeholder`.
+ */
 export function selectorColumn<T extends object>(
   findSelector: (workload: T) => LabelSelector | undefined,
-  nothing = '<none>',
+  placeholder = '<none>',
 ): Column<T> {
-  const toCell = (workload: T) => tellSelector(findSelector(workload)) || nothing;
+  const toCell = (workload: T) => formatSelector(findSelector(workload)) || placeholder;
   return { ...textColumn('Selector', toCell), priority: 1 };
 }

@@ -8,7 +8,7 @@ import type {
   StatefulSet,
 } from 'course/kit';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
-import { tellLabels } from './selector-text.ts';
+import { formatLabels } from './selector-text.ts';
 import { containerColumns, selectorColumn, templateColumns } from './template.ts';
 
 const readyColumn = textColumn<Deployment | StatefulSet>(
@@ -19,7 +19,7 @@ const readyColumn = textColumn<Deployment | StatefulSet>(
 export const deploymentColumns: readonly Column<Deployment>[] = [
   nameColumn,
   readyColumn,
-  // Both are said to be text, and hold numbers.
+  // These two are declared as strings, although their cells are numbers.
   textColumn('Up-to-date', ({ status }) => status?.updatedReplicas ?? 0),
   textColumn('Available', ({ status }) => status?.availableReplicas ?? 0),
   ageColumn,
@@ -61,7 +61,7 @@ export const daemonSetColumns: readonly Column<DaemonSet>[] = [
   countColumn('Ready', ({ status }) => status?.numberReady),
   countColumn('Up-to-date', ({ status }) => status?.updatedNumberScheduled),
   countColumn('Available', ({ status }) => status?.numberAvailable),
-  textColumn('Node Selector', ({ spec }) => tellLabels(spec?.template.spec?.nodeSelector)),
+  textColumn('Node Selector', ({ spec }) => formatLabels(spec?.template.spec?.nodeSelector)),
   ageColumn,
   ...templateColumns,
   selectorColumn(({ spec }) => spec?.selector),
@@ -70,17 +70,17 @@ export const daemonSetColumns: readonly Column<DaemonSet>[] = [
 export const podTemplateColumns: readonly Column<PodTemplate>[] = [
   nameColumn,
   ...containerColumns<PodTemplate>(({ template }) => template?.spec),
-  textColumn('Pod Labels', ({ template }) => tellLabels(template?.metadata?.labels)),
+  textColumn('Pod Labels', ({ template }) => formatLabels(template?.metadata?.labels)),
 ];
 
 export const controllerRevisionColumns: readonly Column<ControllerRevision>[] = [
   nameColumn,
-  textColumn('Controller', tellController),
+  textColumn('Controller', formatController),
   textColumn('Revision', ({ revision }) => revision),
   ageColumn,
 ];
 
-function tellController({ metadata }: ControllerRevision): string {
+function formatController({ metadata }: ControllerRevision): string {
   const owner = metadata?.ownerReferences?.find(({ controller }) => controller);
   if (!owner) return '<none>';
   const group = owner.apiVersion.includes('/') ? `.${owner.apiVersion.split('/')[0]}` : '';
