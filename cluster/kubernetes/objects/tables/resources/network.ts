@@ -7,8 +7,8 @@ import type {
   Service,
 } from 'course/kit';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
+import { formatLabels, formatSelector } from './format-selector.ts';
 import { formatTruncatedList } from './format-truncated-list.ts';
-import { formatLabels, formatSelector } from './selector-text.ts';
 
 export const serviceColumns: readonly Column<Service>[] = [
   nameColumn,

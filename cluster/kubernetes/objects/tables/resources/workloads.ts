@@ -8,7 +8,7 @@ import type {
   StatefulSet,
 } from 'course/kit';
 import { ageColumn, type Column, countColumn, nameColumn, textColumn } from '../column.ts';
-import { formatLabels } from './selector-text.ts';
+import { formatLabels } from './format-selector.ts';
 import { containerColumns, selectorColumn, templateColumns } from './template.ts';
 
 const readyColumn = textColumn<Deployment | StatefulSet>(
