@@ -21,7 +21,7 @@ import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { runProbe } from './probe/run-probe.ts';
-import { joinContainer } from './terminal/join-container.ts';
+import { attachToContainer } from './terminal/join-container.ts';
 import { openCommand } from './terminal/open-command.ts';
 
 /** What a machine is made with. */
@@ -119,7 +119,7 @@ class LocalMachine implements Machine {
 
   async openTerminal(connection: TerminalConnection): Promise<TerminalProcess> {
     const { pod, run } = this.#find(connection.at);
-    if (connection.to === 'attach') return joinContainer(run, run.running!);
+    if (connection.to === 'attach') return attachToContainer(run, run.running!);
     return openCommand(pod.process, run, connection);
   }
 

@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import { imageName } from '#small-cluster';
-import { tagOf } from '../shim/web/site.ts';
+import { getImageTag } from '../shim/web/site.ts';
 import { findMissingPath } from './bitnami.ts';
 import type { Image } from './image.ts';
 import { images } from './images.ts';
@@ -39,7 +39,7 @@ export function explainMissingImage(
     const names = images.flatMap((each) => each.names).join(', ');
     return `there is no image "${reference}" in this cluster. Available images: ${names}.`;
   }
-  const tag = tagOf(reference);
+  const tag = getImageTag(reference);
   if (tag && image.hasTag && !image.hasTag(tag))
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
   const path = publisherOf(reference) === 'bitnami' && findMissingPath(container, image);

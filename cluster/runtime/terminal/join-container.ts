@@ -3,53 +3,59 @@ import type { TerminalProcess } from '../machine.ts';
 import type { ContainerRun } from '../pod/container-run.ts';
 import type { RunningCommand } from '../pod/pod-process.ts';
 
-/** What somebody who joined has not read yet. Whoever is slower than that loses lines; the log has them. */
-const longestBacklog = 1_000_000;
+/**
+ * How much unread output is buffered for an attached client. A slower client loses lines, but
+ * they're still in the log.
+ */
+const maxBacklogBytes = 1_000_000;
 
-/** Joins a container's own command: what it prints from now on, and its input if it has one. */
-export function joinContainer(run: ContainerRun, running: RunningCommand): TerminalProcess {
+/** Attaches to a container's main process: its output from now on, and its stdin if it has one. */
+export function attachToContainer(run: ContainerRun, running: RunningCommand): TerminalProcess {
   const { stdin, stdinOnce } = run.container;
-  const stdout = copyOf(running.stdout);
-  const stderr = running.stderr ? copyOf(running.stderr) : new PassThrough().end();
-  const leave = () => {
+  const stdout = teeStream(running.stdout);
+  const stderr = running.stderr ? teeStream(running.stderr) : new PassThrough().end();
+  const detach = () => {
     stdout.end();
     stderr.end();
   };
   return {
-    stdin: stdin ? inputOf(running, stdinOnce ? () => running.stdin.end() : leave) : nowhere(),
+    stdin: stdin
+      ? forwardStdin(running, stdinOnce ? () => running.stdin.end() : detach)
+      : createNullSink(),
     stdout,
     stderr,
     resize: (columns, rows) => running.resize(columns, rows),
     exitCode: running.exitCode,
-    // Who leaves does not end the container.
+    // Detaching doesn't stop the container.
     kill: () => {},
   };
 }
 
 /**
- * The container's input. It ends with that of the person for whom alone it is. Otherwise it stays open for the next, and who has no
- * more to say leaves. Upstream: containerd internal/cri/io/container_io.go, Attach.
+ * Forwards to the container's stdin. When the client's input ends, `onEnd` closes stdin for
+ * `stdinOnce`, and otherwise detaches and leaves it open for the next client. Upstream: containerd
+ * internal/cri/io/container_io.go, Attach.
  */
-function inputOf({ stdin }: RunningCommand, end: () => void): Writable {
+function forwardStdin({ stdin }: RunningCommand, onEnd: () => void): Writable {
   return new Writable({
     write: (chunk, _, done) => {
       stdin.write(chunk, () => done());
     },
     final: (done) => {
-      end();
+      onEnd();
       done();
     },
   });
 }
 
-function nowhere(): Writable {
+function createNullSink(): Writable {
   return new Writable({ write: (_chunk, _encoding, done) => done() });
 }
 
-function copyOf(stream: Readable): PassThrough {
+function teeStream(stream: Readable): PassThrough {
   const copy = new PassThrough();
   const add = (chunk: Buffer) => {
-    if (!copy.writableEnded && copy.writableLength < longestBacklog) copy.write(chunk);
+    if (!copy.writableEnded && copy.writableLength < maxBacklogBytes) copy.write(chunk);
   };
   stream.on('data', add);
   finished(stream, { writable: false }, () => copy.end());

@@ -1,4 +1,4 @@
-import { readPage } from './call-others.ts';
+import { fetchText } from './call-others.ts';
 import type { Site } from './site.ts';
 
 /**
@@ -12,7 +12,7 @@ export function agnhostGuestbook(flags: Readonly<Record<string, string>>): Site 
   const entries = new Map<string, string>();
   const forward = async (host: string, url: string) => {
     try {
-      return { body: await readPage(`http://${host}:${port}${url}`) };
+      return { body: await fetchText(`http://${host}:${port}${url}`) };
     } catch (error) {
       return { status: 417, body: `encountered error: ${(error as Error).message}\n` };
     }

@@ -10,24 +10,24 @@ import { serveDatagrams } from './netexec-datagrams.ts';
 import { netexecSite } from './netexec-site.ts';
 import { nettestSite } from './nettest-site.ts';
 import { servePorts } from './porter.ts';
-import { type Identity, serve } from './serve-site.ts';
+import { serve, type TlsFiles } from './serve-site.ts';
 import type { WebOptions } from './serve-web.ts';
 import type { Site } from './site.ts';
 import { hostnameSite } from './small-sites.ts';
 import { testIssuer } from './test-issuer.ts';
 import { webhookSite } from './webhook-site.ts';
 
-/** Where and as what it runs. Ports follow from its arguments. */
+/** The ports aren't among these options, because they come from agnhost's arguments. */
 export type AgnhostOptions = Pick<WebOptions, 'image' | 'hosts' | 'sockets' | 'root'>;
 
-/** So long the server of `liveness` is well. */
-const wellMs = 10_000;
+/** How long the `liveness` server stays healthy. */
+const healthyMs = 10_000;
 
-/** What its servers answer, by its first argument. */
-const sites: Readonly<Record<string, (given: AgnhostOptions, flags: Flags) => Site>> = {
+/** The HTTP servers, by subcommand. */
+const sites: Readonly<Record<string, (options: AgnhostOptions, flags: Flags) => Site>> = {
   'crd-conversion-webhook': () => conversionSite,
   guestbook: (_, flags) => agnhostGuestbook(flags),
-  liveness: beWell,
+  liveness: createLivenessSite,
   netexec: () => netexecSite,
   nettest: nettestSite,
   'serve-hostname': () => hostnameSite,
@@ -37,78 +37,85 @@ const sites: Readonly<Record<string, (given: AgnhostOptions, flags: Flags) => Si
 
 type Flags = Readonly<Record<string, string>>;
 
-/** What else it can do, as far as tutorials and tests use it. */
+/** The other subcommands, as far as tutorials and tests use them. */
 const commands: Readonly<
-  Record<string, (words: readonly string[], given: AgnhostOptions) => void>
+  Record<string, (args: readonly string[], options: AgnhostOptions) => void>
 > = {
-  'dns-server-list': () => console.log(readResolver('nameserver').join(',')),
-  'dns-suffix': () => console.log(readResolver('search').join(',')),
-  'entrypoint-tester': (words) =>
-    console.log(`[${[process.env[nameVariable] ?? '/agnhost', ...words].join(' ')}]`),
+  'dns-server-list': () => console.log(readResolvConf('nameserver').join(',')),
+  'dns-suffix': () => console.log(readResolvConf('search').join(',')),
+  'entrypoint-tester': (args) =>
+    console.log(`[${[process.env[nameVariable] ?? '/agnhost', ...args].join(' ')}]`),
   'etc-hosts': () => process.stdout.write(readFileSync('/etc/hosts')),
-  'grpc-health-checking': (words, given) => void serveHealth(given, parseFlags(words)),
-  'logs-generator': (words) => void writeLines(parseFlags(words)),
-  mounttest: (words, { root }) => void testMounts(parseFlags(words), root),
-  porter: (words, given) => servePorts(given, words.includes('--json-response')),
-  'test-service-account-issuer-discovery': (words, { root }) =>
-    void testIssuer(parseFlags(words), root),
+  'grpc-health-checking': (args, options) => void serveHealth(options, parseFlags(args)),
+  'logs-generator': (args) => void generateLogs(parseFlags(args)),
+  mounttest: (args, { root }) => void testMounts(parseFlags(args), root),
+  porter: (args, options) => servePorts(options, args.includes('--json-response')),
+  'test-service-account-issuer-discovery': (args, { root }) =>
+    void testIssuer(parseFlags(args), root),
   pause() {
     console.log('Paused');
     setInterval(() => {}, 2 ** 30);
   },
 };
 
-/** Runs `/agnhost`, the helper of Kubernetes' own tests. Upstream: kubernetes test/images/agnhost. */
-export function runAgnhost(given: AgnhostOptions, words: readonly string[]): void {
+/**
+ * Runs `/agnhost`, the helper program of the Kubernetes e2e tests. Upstream: kubernetes
+ * test/images/agnhost.
+ */
+export function runAgnhost(options: AgnhostOptions, args: readonly string[]): void {
   process.once('SIGTERM', () => process.exit(0));
-  const [name = 'pause'] = words;
+  const [name = 'pause'] = args;
   const [site, command] = [sites[name], commands[name]];
-  const flags = parseFlags(words);
-  const port = findAgnhostPort(words)!;
+  const flags = parseFlags(args);
+  const port = findAgnhostPort(args)!;
   if (site)
-    serve(site(given, flags), { ...given, ports: [port], ...findIdentity(given, flags, port) });
-  else if (command) command(words, given);
-  for (const port of listAgnhostUdpPorts(words)) serveDatagrams(given.hosts ?? [], port);
+    serve(site(options, flags), {
+      ...options,
+      ports: [port],
+      ...findTlsFiles(options, flags, port),
+    });
+  else if (command) command(args, options);
+  for (const port of listAgnhostUdpPorts(args)) serveDatagrams(options.hosts ?? [], port);
   if (site || command) return;
-  const known = [...Object.keys(sites), ...Object.keys(commands)].sort().join(', ');
-  console.error(`unknown command "${name}": this agnhost supports ${known}`);
+  const supported = [...Object.keys(sites), ...Object.keys(commands)].sort().join(', ');
+  console.error(`unknown command "${name}": this agnhost supports ${supported}`);
   process.exit(1);
 }
 
-/** Webhooks speak HTTPS, with the certificate that their flags name. */
-function findIdentity(
+/** Returns the TLS files named by the flags. Webhooks use them to serve HTTPS. */
+function findTlsFiles(
   { root = '' }: AgnhostOptions,
   flags: Flags,
   port: number,
-): { readonly identity?: Identity } {
+): { readonly identity?: TlsFiles } {
   const { 'tls-cert-file': certificate, 'tls-private-key-file': key } = flags;
   if (!certificate || !key) return {};
   return { identity: { port, certificate: `${root}${certificate}`, key: `${root}${key}` } };
 }
 
-/** What /etc/resolv.conf says under a name. */
-function readResolver(name: string): string[] {
+/** Returns the values of a keyword in /etc/resolv.conf. */
+function readResolvConf(name: string): string[] {
   const lines = readFileSync('/etc/resolv.conf', 'utf8').split('\n');
   return lines
     .map((line) => line.split(/\s+/))
-    .flatMap(([first, ...words]) => (first === name ? words : []));
+    .flatMap(([first, ...args]) => (first === name ? args : []));
 }
 
-/** Is well for a while, and then ill, so that a liveness probe notices it. */
-function beWell(): Site {
+/** Creates a site that's healthy for a while and then fails, for a liveness probe to detect. */
+function createLivenessSite(): Site {
   const start = Date.now();
   return ({ url }) => {
     const ms = Date.now() - start;
     if (url === '/started') return { body: `${ms / 1000}s` };
-    return ms < wellMs ? { body: 'ok' } : { status: 500, body: `error: ${ms / 1000}` };
+    return ms < healthyMs ? { body: 'ok' } : { status: 500, body: `error: ${ms / 1000}` };
   };
 }
 
-/** What the lines of `logs-generator` speak of, in turns. */
+/** The values that `logs-generator` cycles through. */
 const verbs = ['GET', 'POST', 'PUT'];
 const namespaces = ['default', 'kube-system', 'ns'];
 
-async function writeLines(flags: Readonly<Record<string, string>>): Promise<void> {
+async function generateLogs(flags: Readonly<Record<string, string>>): Promise<void> {
   const total = Number(flags['log-lines-total'] ?? 0);
   const ms = Number.parseFloat(flags['run-duration'] ?? '0') * 1000;
   let line = 0;

@@ -1,38 +1,46 @@
-import { connectOther } from './call-others.ts';
+import { connectToPeer } from './call-others.ts';
 
-const patienceMs = 3000;
+const timeoutMs = 3000;
 
-/** Sends one command to a redis server, and gives its answer; null for a key without a value. Rejects if nobody answers, or with its error. */
-export async function askRedis(host: string, words: readonly string[]): Promise<string | null> {
-  const command = words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('');
-  const socket = await connectOther(host, 6379);
+/**
+ * Sends one command to a Redis server and returns the reply, or null for a missing key. Rejects on
+ * an error reply or if the server doesn't respond.
+ */
+export async function sendRedisCommand(
+  host: string,
+  args: readonly string[],
+): Promise<string | null> {
+  const command = args.map((arg) => `$${Buffer.byteLength(arg)}\r\n${arg}\r\n`).join('');
+  const socket = await connectToPeer(host, 6379);
   return new Promise((resolve, reject) => {
-    let said = Buffer.alloc(0);
-    socket.setTimeout(patienceMs).write(`*${words.length}\r\n${command}`);
+    let received = Buffer.alloc(0);
+    socket.setTimeout(timeoutMs).write(`*${args.length}\r\n${command}`);
     socket.once('timeout', () => socket.destroy(new Error(`${host} isn't responding`)));
     socket.once('error', reject);
     socket.once('end', () => reject(new Error(`${host} closed the connection`)));
     socket.on('data', (chunk) => {
-      said = Buffer.concat([said, chunk]);
-      const answer = readReply(said);
-      if (answer === undefined) return;
-      if (answer instanceof Error) reject(answer);
-      else resolve(answer);
+      received = Buffer.concat([received, chunk]);
+      const reply = parseReply(received);
+      if (reply === undefined) return;
+      if (reply instanceof Error) reject(reply);
+      else resolve(reply);
       socket.destroy();
     });
   });
 }
 
-/** Undefined while it is not whole. The first character says what it is. */
-function readReply(said: Buffer): string | null | Error | undefined {
-  const end = said.indexOf('\r\n');
+/**
+ * Parses a reply, whose first character gives its type. Returns undefined while it's incomplete.
+ */
+function parseReply(received: Buffer): string | null | Error | undefined {
+  const end = received.indexOf('\r\n');
   if (end < 0) return undefined;
-  const [kind, line] = [said.toString('latin1', 0, 1), said.toString('utf8', 1, end)];
+  const [kind, line] = [received.toString('latin1', 0, 1), received.toString('utf8', 1, end)];
   if (kind === '-') return new Error(line);
   if (kind !== '$') return line;
   const [length, start] = [Number(line), end + 2];
   if (length < 0) return null;
-  return said.length < start + length + 2
+  return received.length < start + length + 2
     ? undefined
-    : said.toString('utf8', start, start + length);
+    : received.toString('utf8', start, start + length);
 }

@@ -1,9 +1,9 @@
 import type { Site } from './site.ts';
 
-/** `http-echo`: what it was told to say. */
-export const toldSite: Site = (_, { flags }) => ({ body: `${flags.text ?? 'hello-world'}\n` });
+/** `http-echo`: responds with the value of its `-text` flag. */
+export const httpEchoSite: Site = (_, { flags }) => ({ body: `${flags.text ?? 'hello-world'}\n` });
 
-/** `whoami`: who answers, and what was asked. */
+/** `whoami`: responds with the Pod's name and address and the request headers. */
 export const whoamiSite: Site = ({ socket, method, url, httpVersion, rawHeaders }, { name }) => {
   const headers = rawHeaders.flatMap((key, i) => (i % 2 ? [] : `${key}: ${rawHeaders[i + 1]}`));
   const { localAddress, remoteAddress, remotePort } = socket;
@@ -26,7 +26,7 @@ const colors: Readonly<Record<string, string>> = {
   darkblue: '#130f40',
 };
 
-/** `webapp-color`: a page in the color that it was given. */
+/** `webapp-color`: responds with a page in the configured color. */
 export const colorSite: Site = (_, { name, flags }) => {
   const color = colors[flags.color ?? process.env.APP_COLOR ?? ''] ?? colors.red;
   const body = `<!doctype html>\n<title>Hello</title>\n<body style="background: ${color}">\n<h1>Hello from ${name}!</h1>\n</body>\n`;

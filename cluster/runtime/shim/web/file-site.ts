@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import type { Page, Site } from './site.ts';
 
-const types: Readonly<Record<string, string>> = {
+const mimeTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
   '.gif': 'image/gif',
   '.htm': 'text/html',
@@ -15,31 +15,37 @@ const types: Readonly<Record<string, string>> = {
   '.xml': 'text/xml',
 };
 
-/** Answers with the files of a folder, as nginx and Apache do it. A folder without a page of its own is not shown. */
+/**
+ * Serves the files in a directory, like nginx and Apache. By default, a directory without an
+ * index.html is forbidden.
+ */
 export function fileSite(
   folder: string,
   server: string,
-  showFolder = (_path: string): Page => tellProblem(403, 'Forbidden', server),
+  renderFolder = (_path: string): Page => createErrorPage(403, 'Forbidden', server),
 ): Site {
   return ({ url = '/' }) => {
-    const path = readPath(url);
-    if (path === undefined) return tellProblem(400, 'Bad Request', server);
+    const path = parsePath(url);
+    if (path === undefined) return createErrorPage(400, 'Bad Request', server);
     const file = join(folder, path);
     try {
       const isFolder = statSync(file).isDirectory();
       const page = isFolder ? join(file, 'index.html') : file;
-      if (isFolder && !existsSync(page)) return showFolder(file);
-      return { type: types[extname(page)] ?? 'application/octet-stream', body: readFileSync(page) };
+      if (isFolder && !existsSync(page)) return renderFolder(file);
+      return {
+        type: mimeTypes[extname(page)] ?? 'application/octet-stream',
+        body: readFileSync(page),
+      };
     } catch (error) {
       const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
       return isMissing
-        ? tellProblem(404, 'Not Found', server)
-        : tellProblem(403, 'Forbidden', server);
+        ? createErrorPage(404, 'Not Found', server)
+        : createErrorPage(403, 'Forbidden', server);
     }
   };
 }
 
-/** What is in a folder, as links. */
+/** Renders a directory listing. */
 export function listFolder(path: string): Page {
   const links = readdirSync(path).map(
     (name) => `<a href="${encodeURIComponent(name)}">${name}</a>`,
@@ -47,8 +53,11 @@ export function listFolder(path: string): Page {
   return { type: 'text/html', body: `<pre>\n${links.join('\n')}\n</pre>\n` };
 }
 
-/** Without `..`, so that it stays in the folder. Undefined for one that makes no sense. */
-function readPath(url: string): string | undefined {
+/**
+ * Normalizes a URL's path so that `..` can't escape the directory. Returns undefined if it's
+ * malformed.
+ */
+function parsePath(url: string): string | undefined {
   try {
     return join('/', decodeURIComponent(url.split('?')[0]!));
   } catch {
@@ -56,7 +65,7 @@ function readPath(url: string): string | undefined {
   }
 }
 
-function tellProblem(status: number, title: string, server: string): Page {
+function createErrorPage(status: number, title: string, server: string): Page {
   const heading = `${status} ${title}`;
   return {
     status,

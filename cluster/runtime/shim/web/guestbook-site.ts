@@ -1,4 +1,4 @@
-import { askRedis } from './ask-redis.ts';
+import { sendRedisCommand } from './ask-redis.ts';
 import type { Page, Site } from './site.ts';
 
 const page = `<!DOCTYPE html>
@@ -34,7 +34,10 @@ document.getElementById('form').addEventListener('submit', (event) => {
 </html>
 `;
 
-/** The front of the guestbook tutorial: writes to the Service of the redis leader, and reads from that of its followers. */
+/**
+ * The frontend of the guestbook tutorial. It writes to the Redis leader's Service and reads from
+ * the followers' Service.
+ */
 export const guestbookSite: Site = async ({ url = '/' }) => {
   const { pathname, searchParams } = new URL(url, 'http://guestbook');
   if (pathname === '/' || pathname === '/index.html') return { type: 'text/html', body: page };
@@ -42,14 +45,14 @@ export const guestbookSite: Site = async ({ url = '/' }) => {
   const { cmd, key = 'messages', value = '' } = Object.fromEntries(searchParams);
   try {
     if (cmd !== 'set')
-      return tell({ data: (await askRedis('redis-follower', ['GET', key])) ?? '' });
-    await askRedis('redis-leader', ['SET', key, value]);
-    return tell({ message: 'Updated' });
+      return jsonPage({ data: (await sendRedisCommand('redis-follower', ['GET', key])) ?? '' });
+    await sendRedisCommand('redis-leader', ['SET', key, value]);
+    return jsonPage({ message: 'Updated' });
   } catch (error) {
     return { status: 500, body: `The guestbook can't reach redis: ${(error as Error).message}\n` };
   }
 };
 
-function tell(answer: object): Page {
-  return { type: 'application/json', body: JSON.stringify(answer) };
+function jsonPage(value: object): Page {
+  return { type: 'application/json', body: JSON.stringify(value) };
 }

@@ -5,51 +5,53 @@ import {
   encodeHealthResponse,
   healthPath,
 } from '../../probe/health-message.ts';
-import { listPlaces, type ServeOptions, serve } from './serve-site.ts';
+import { getListenAddresses, type ServeOptions, serve } from './serve-site.ts';
 
 const [notFound, unimplemented] = [5, 12];
 
 /**
- * `agnhost grpc-health-checking`: tells over gRPC whether it is well. That changes with its age, or when somebody asks for one of two
- * pages. Upstream: kubernetes test/images/agnhost/grpc-health-checking.
+ * Implements `agnhost grpc-health-checking`, which reports its health over gRPC. The status changes
+ * after a delay, or on a request to `/make-serving` or `/make-not-serving`. Upstream: kubernetes
+ * test/images/agnhost/grpc-health-checking.
  */
 export async function serveHealth(
-  given: Omit<ServeOptions, 'ports'>,
+  options: Omit<ServeOptions, 'ports'>,
   flags: Readonly<Record<string, string>>,
 ): Promise<void> {
   const startedAt = Date.now();
-  const wellSeconds = Number(flags['delay-unhealthy-sec'] ?? -1);
-  let told: boolean | undefined;
-  const isWell = () => told ?? (wellSeconds < 0 || Date.now() - startedAt < wellSeconds * 1000);
+  const healthySeconds = Number(flags['delay-unhealthy-sec'] ?? -1);
+  let override: boolean | undefined;
+  const isServing = () =>
+    override ?? (healthySeconds < 0 || Date.now() - startedAt < healthySeconds * 1000);
   serve(
     ({ url }) => {
-      const wish = /^\/make-(not-)?serving$/.exec(url ?? '');
-      if (!wish) return { status: 404, body: '404 page not found\n' };
-      told = wish[1] === undefined;
+      const match = /^\/make-(not-)?serving$/.exec(url ?? '');
+      if (!match) return { status: 404, body: '404 page not found\n' };
+      override = match[1] === undefined;
       return { body: `${(Date.now() - startedAt) / 1000}s` };
     },
-    { ...given, ports: [Number(flags['http-port'] ?? 8080)] },
+    { ...options, ports: [Number(flags['http-port'] ?? 8080)] },
   );
-  // Only this server needs it, and it costs each program some memory.
+  // Loaded lazily to save memory, because only this server needs it.
   const { createServer } = await import('node:http2');
-  for (const place of listPlaces({ ...given, ports: [Number(flags.port ?? 5000)] }))
+  for (const address of getListenAddresses({ ...options, ports: [Number(flags.port ?? 5000)] }))
     createServer()
       .on('stream', async (stream, { ':path': path }) => {
         const service = decodeHealthRequest(await buffer(stream));
-        if (path !== healthPath) refuse(stream, unimplemented, 'unimplemented');
-        else if (service !== (flags.service ?? '')) refuse(stream, notFound, 'unknown service');
-        else answer(stream, isWell());
+        if (path !== healthPath) sendError(stream, unimplemented, 'unimplemented');
+        else if (service !== (flags.service ?? '')) sendError(stream, notFound, 'unknown service');
+        else sendStatus(stream, isServing());
       })
-      .listen(place);
+      .listen(address);
 }
 
-function answer(stream: ServerHttp2Stream, isWell: boolean): void {
+function sendStatus(stream: ServerHttp2Stream, isServing: boolean): void {
   stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true });
   stream.once('wantTrailers', () => stream.sendTrailers({ 'grpc-status': 0 }));
-  stream.end(encodeHealthResponse(isWell));
+  stream.end(encodeHealthResponse(isServing));
 }
 
-function refuse(stream: ServerHttp2Stream, status: number, message: string): void {
+function sendError(stream: ServerHttp2Stream, status: number, message: string): void {
   const headers = { 'content-type': 'application/grpc' };
   stream.respond({ ...headers, 'grpc-status': status, 'grpc-message': message });
   stream.end();

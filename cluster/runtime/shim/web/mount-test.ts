@@ -2,32 +2,38 @@ import { readFileSync, type Stats, statfsSync, statSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** What `mounttest` writes into new files. */
-const newText = 'mount-tester new file\n';
+/** The content that `mounttest` writes to new files. */
+const newFileContent = 'mount-tester new file\n';
 
-/** So often it reads a file again. */
-const everyMs = 2000;
+const retryIntervalMs = 2000;
 
-/** As the kernel calls a file system in memory. */
-const inMemory = 0x01021994;
+/** The kernel's TMPFS_MAGIC file system type. */
+const tmpfsMagic = 0x01021994;
 
-type Look = (path: string, root: string) => string;
+type Check = (path: string, root: string) => string;
 
-/** What it does with the path behind each flag, in this order. A failure is told, and the others go on. */
-const looks: readonly (readonly [flag: string, look: Look])[] = [
-  ['fs_type', (path, root) => `mount type of "${path}": ${tellType(join(root, path))}`],
+/**
+ * The check behind each flag, in the order they run. A failure is printed and doesn't stop the
+ * others.
+ */
+const checks: readonly (readonly [flag: string, check: Check])[] = [
+  ['fs_type', (path, root) => `mount type of "${path}": ${getFsType(join(root, path))}`],
   ...['0644', '0666', '0660', '0777'].map(
     (mode) =>
-      [`new_file_${mode}`, (path: string, root: string) => writeNew(path, root, mode)] as const,
+      [`new_file_${mode}`, (path: string, root: string) => writeNewFile(path, root, mode)] as const,
   ),
-  ['file_mode', (path, root) => `mode of file "${path}": ${tellMode(statSync(join(root, path)))}`],
-  ['file_perm', (path, root) => `perms of file "${path}": -${tellRights(join(root, path))}`],
-  ['file_owner', tellOwner],
+  [
+    'file_mode',
+    (path, root) => `mode of file "${path}": ${formatMode(statSync(join(root, path)))}`,
+  ],
+  ['file_perm', (path, root) => `perms of file "${path}": -${readPermissions(join(root, path))}`],
+  ['file_owner', describeOwner],
   ['file_content', readContent],
 ];
 
 /**
- * `agnhost mounttest`, with which Kubernetes' own tests look at volumes from inside a container.
+ * Implements `agnhost mounttest`, which the Kubernetes e2e tests use to inspect volumes from inside
+ * a container.
  * Upstream: kubernetes test/images/agnhost/mounttest.
  */
 export async function testMounts(
@@ -36,16 +42,16 @@ export async function testMounts(
 ): Promise<void> {
   process.umask(0);
   let hasFailed = false;
-  for (const [flag, look] of looks)
-    if (flags[flag]) hasFailed = !tellLook(() => look(flags[flag]!, root)) || hasFailed;
+  for (const [flag, check] of checks)
+    if (flags[flag]) hasFailed = !runCheck(() => check(flags[flag]!, root)) || hasFailed;
   const path = flags.file_content_in_loop;
-  if (path) hasFailed = !(await readAgain(path, root, flags)) || hasFailed;
+  if (path) hasFailed = !(await pollContent(path, root, flags)) || hasFailed;
   process.exit(hasFailed ? 1 : 0);
 }
 
-function tellLook(look: () => string): boolean {
+function runCheck(check: () => string): boolean {
   try {
-    console.log(look());
+    console.log(check());
     return true;
   } catch (error) {
     console.log(`error: ${(error as Error).message}`);
@@ -53,32 +59,35 @@ function tellLook(look: () => string): boolean {
   }
 }
 
-/** Reads a file until it has the text of new files, or until the time is over. False if it could not be read at last. */
-async function readAgain(
+/**
+ * Rereads a file until it has the expected content or the time is up. Returns false if the last
+ * read failed.
+ */
+async function pollContent(
   path: string,
   root: string,
   flags: Readonly<Record<string, string>>,
 ): Promise<boolean> {
-  const end = Date.now() + Number(flags.retry_time ?? 180) * 1000;
-  let isRead = true;
-  for (; Date.now() < end; await pause(everyMs)) {
+  const deadline = Date.now() + Number(flags.retry_time ?? 180) * 1000;
+  let wasReadable = true;
+  for (; Date.now() < deadline; await pause(retryIntervalMs)) {
     try {
       const text = readFileSync(join(root, path), 'utf8');
       console.log(`content of file "${path}": ${text}`);
-      isRead = true;
+      wasReadable = true;
       if (flags.break_on_expected_content === 'false') continue;
-      if (text === newText) break;
-      console.log(`Unexpected content. Expected: ${newText}. Retrying`);
+      if (text === newFileContent) break;
+      console.log(`Unexpected content. Expected: ${newFileContent}. Retrying`);
     } catch (error) {
       console.log(`Error reading file ${path}: ${(error as Error).message}, retrying`);
-      isRead = false;
+      wasReadable = false;
     }
   }
-  return isRead;
+  return wasReadable;
 }
 
-function writeNew(path: string, root: string, mode: string): string {
-  writeFileSync(join(root, path), newText, { mode: Number.parseInt(mode, 8) });
+function writeNewFile(path: string, root: string, mode: string): string {
+  writeFileSync(join(root, path), newFileContent, { mode: Number.parseInt(mode, 8) });
   return readContent(path, root);
 }
 
@@ -86,31 +95,31 @@ function readContent(path: string, root: string): string {
   return `content of file "${path}": ${readFileSync(join(root, path), 'utf8')}`;
 }
 
-function tellOwner(path: string, root: string): string {
+function describeOwner(path: string, root: string): string {
   const { uid, gid } = statSync(join(root, path));
   return `owner UID of "${path}": ${uid}\nowner GID of "${path}": ${gid}`;
 }
 
-function tellType(path: string): string {
+function getFsType(path: string): string {
   const { type } = statfsSync(path);
-  return type === inMemory ? 'tmpfs' : String(type);
+  return type === tmpfsMagic ? 'tmpfs' : String(type);
 }
 
-/** As Go writes it: `drwxr-xr-x`, and `dgtrwxrwxrwx` for a folder whose files get its group and only leave with their owner. */
-function tellMode(stats: Stats): string {
+/** Formats a mode as Go does: `drwxr-xr-x`, or `dgtrwxrwxrwx` for a setgid, sticky directory. */
+function formatMode(stats: Stats): string {
   const marks = [
     stats.isDirectory() && 'd',
     stats.mode & 0o4000 && 'u',
     stats.mode & 0o2000 && 'g',
     stats.mode & 0o1000 && 't',
   ];
-  return `${marks.filter(Boolean).join('') || '-'}${rightsOf(stats)}`;
+  return `${marks.filter(Boolean).join('') || '-'}${formatPermissions(stats)}`;
 }
 
-function tellRights(path: string): string {
-  return rightsOf(statSync(path));
+function readPermissions(path: string): string {
+  return formatPermissions(statSync(path));
 }
 
-function rightsOf({ mode }: Stats): string {
-  return Array.from('rwxrwxrwx', (letter, i) => (mode & (0o400 >> i) ? letter : '-')).join('');
+function formatPermissions({ mode }: Stats): string {
+  return Array.from('rwxrwxrwx', (char, i) => (mode & (0o400 >> i) ? char : '-')).join('');
 }

@@ -1,21 +1,21 @@
 import { createSocket } from 'node:dgram';
 
 /**
- * Answers datagrams as `agnhost netexec` does: `hostname`, `echo <words>`, `clientip`.
+ * Serves the UDP commands of `agnhost netexec`: `hostname`, `echo <text>` and `clientip`.
  * Upstream: kubernetes test/images/agnhost/netexec/netexec.go, startUDPServer.
  */
 export function serveDatagrams(hosts: readonly string[], port: number): void {
   for (const host of hosts) {
     const socket = createSocket('udp4');
     socket.on('message', (data, sender) => {
-      const [command = '', ...words] = data.toString().trim().split(' ');
-      const answers: Readonly<Record<string, string>> = {
+      const [command = '', ...args] = data.toString().trim().split(' ');
+      const replies: Readonly<Record<string, string>> = {
         clientip: `${sender.address}:${sender.port}`,
-        echo: words.join(' '),
+        echo: args.join(' '),
         hostname: process.env.HOSTNAME ?? '',
       };
-      const answer = answers[command.toLowerCase()];
-      if (answer) socket.send(answer, sender.port, sender.address);
+      const reply = replies[command.toLowerCase()];
+      if (reply) socket.send(reply, sender.port, sender.address);
     });
     socket.once('error', ({ message }) => console.error(message));
     socket.bind(port, host);

@@ -1,36 +1,35 @@
 import { exec } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import { dialOthers } from './dial-others.ts';
+import { handleDial } from './dial-others.ts';
 import type { Page, Site } from './site.ts';
 
-/** When `netexec` began to answer. */
 const startedAt = new Date();
 let exitCode: number | undefined;
 
 /**
- * The pages of `agnhost netexec`, the helper of Kubernetes' own tests and of some tutorials.
+ * The HTTP endpoints of `agnhost netexec`, used by the Kubernetes e2e tests and some tutorials.
  * Upstream: kubernetes test/images/agnhost/netexec/netexec.go.
  */
 export const netexecSite: Site = async (request, { name }) => {
   const { pathname, searchParams } = new URL(request.url ?? '/', 'http://agnhost');
-  const answer = pages[pathname === '/' ? 'now' : pathname.slice(1).toLowerCase()];
-  if (!answer) return { status: 404, body: '404 page not found\n' };
-  return answer({ name, query: searchParams, request });
+  const handler = handlers[pathname === '/' ? 'now' : pathname.slice(1).toLowerCase()];
+  if (!handler) return { status: 404, body: '404 page not found\n' };
+  return handler({ name, query: searchParams, request });
 };
 
-interface Asked {
+interface HandlerContext {
   readonly name: string;
   readonly query: URLSearchParams;
   readonly request: Parameters<Site>[0];
 }
 
-const pages: Readonly<Record<string, (asked: Asked) => Page | Promise<Page>>> = {
+const handlers: Readonly<Record<string, (context: HandlerContext) => Page | Promise<Page>>> = {
   now: () => ({ body: `NOW: ${new Date().toISOString()}` }),
   clientip: ({ request }) => ({
     body: `${request.socket.remoteAddress ?? '127.0.0.1'}:${request.socket.remotePort ?? 0}`,
   }),
-  dial: ({ query }) => dialOthers(query),
+  dial: ({ query }) => handleDial(query),
   echo: async ({ query, request }) => ({
     status: Number(query.get('code') || 200),
     body: query.get('msg') || (await text(request)),
@@ -53,13 +52,13 @@ const pages: Readonly<Record<string, (asked: Asked) => Page | Promise<Page>>> = 
   uptime: () => ({ body: `${(Date.now() - startedAt.getTime()) / 1000}s` }),
 };
 
-/** All that a command prints, and why it failed. */
+/** Runs a shell command, and responds with its combined output and any error. */
 function runShell(command: string): Promise<Page> {
   return new Promise((resolve) =>
     exec(`exec 2>&1; ${command}`, (error, output) => {
       const reason = error && `exit status ${error.code ?? 1}`;
-      const told = { ...(output && { output }), ...(reason && { error: reason }) };
-      resolve({ body: JSON.stringify(told) });
+      const result = { ...(output && { output }), ...(reason && { error: reason }) };
+      resolve({ body: JSON.stringify(result) });
     }),
   );
 }

@@ -2,7 +2,8 @@ import { text } from 'node:stream/consumers';
 import type { Site } from './site.ts';
 
 /**
- * The pages of `agnhost nettest` by which others say that they have reached it, and how often each has. It calls nobody itself.
+ * Implements the server side of `agnhost nettest`: peers report to `/write`, and `/read` shows how
+ * often each one did. It makes no requests itself.
  * Upstream: kubernetes test/images/agnhost/nettest.
  */
 export function nettestSite(): Site {
@@ -11,15 +12,15 @@ export function nettestSite(): Site {
     if (request.url === '/read')
       return { body: JSON.stringify({ Hostname: name, Received: received }) };
     if (request.url !== '/write') return { status: 404, body: '404 page not found\n' };
-    const source = readSource(await text(request));
+    const source = parseSource(await text(request));
     if (source) received[source] = (received[source] ?? 0) + 1;
     return { body: `${JSON.stringify({ Hostname: name })}\n` };
   };
 }
 
-function readSource(said: string): string | undefined {
+function parseSource(body: string): string | undefined {
   try {
-    return JSON.parse(said).Source;
+    return JSON.parse(body).Source;
   } catch {
     return undefined;
   }

@@ -1,12 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Host, type Page, type Site, tagOf } from './site.ts';
+import { getImageTag, type Host, type Page, type Site } from './site.ts';
 
 type Route = (request: IncomingMessage, host: Host, number: number) => Page | Promise<Page>;
 
-/** The flags on which this podinfo acts. */
-const followed = [
+const supportedFlags = [
   'port',
   'port-metrics',
   'prefix',
@@ -17,13 +16,18 @@ const followed = [
   'unready',
 ];
 
-/** The pages of stefanprodan/podinfo that tutorials and its chart ask for. It says in its log which flags it ignores. */
+/**
+ * Implements the endpoints of stefanprodan/podinfo that tutorials and its chart use. It logs any
+ * flags that it ignores.
+ */
 export function podinfoSite(flags: Host['flags']): Site {
-  const isOn = (flag: string) => (flags[flag] ?? 'false') !== 'false';
-  const ignored = Object.keys(flags).filter((flag) => isOn(flag) && !followed.includes(flag));
+  const isSet = (flag: string) => (flags[flag] ?? 'false') !== 'false';
+  const ignored = Object.keys(flags).filter(
+    (flag) => isSet(flag) && !supportedFlags.includes(flag),
+  );
   if (ignored.length > 0)
     console.error(`The course's simplified podinfo ignores --${ignored.join(', --')}.`);
-  const routes = { ...pages, ...healthPages(!isOn('unhealthy'), !isOn('unready')) };
+  const routes = { ...baseRoutes, ...createHealthRoutes(!isSet('unhealthy'), !isSet('unready')) };
   const prefix = (flags.prefix ?? '').replace(/\/$/, '');
   return (request, host) => {
     const path = (request.url ?? '/').split('?')[0]!;
@@ -36,15 +40,15 @@ export function podinfoSite(flags: Host['flags']): Site {
 }
 
 const info: Route = (_, { name, image, flags }) => {
-  const version = tagOf(image);
-  const shown = (key: string) =>
+  const version = getImageTag(image);
+  const getUiSetting = (key: string) =>
     flags[`ui-${key}`] ?? process.env[`PODINFO_UI_${key.toUpperCase()}`];
   return json({
     hostname: name,
     version,
-    color: shown('color') ?? '#34577c',
-    logo: shown('logo') ?? '',
-    message: shown('message') ?? `greetings from podinfo v${version}`,
+    color: getUiSetting('color') ?? '#34577c',
+    logo: getUiSetting('logo') ?? '',
+    message: getUiSetting('message') ?? `greetings from podinfo v${version}`,
   });
 };
 
@@ -58,8 +62,8 @@ process_resident_memory_bytes ${process.memoryUsage.rss()}
 `,
 });
 
-/** `N` is a number in the path. */
-const pages: Readonly<Record<string, Route>> = {
+/** `N` matches a number in the path. */
+const baseRoutes: Readonly<Record<string, Route>> = {
   '/': info,
   '/api/echo': echo,
   '/api/info': info,
@@ -71,19 +75,19 @@ const pages: Readonly<Record<string, Route>> = {
   '/panic': () => process.exit(255),
   '/status/N': (_request, _host, status) =>
     json({ status }, status >= 200 && status < 1000 ? status : 400),
-  '/version': (_, { image }) => json({ version: tagOf(image) }),
+  '/version': (_, { image }) => json({ version: getImageTag(image) }),
 };
 
-function healthPages(isHealthy: boolean, isReadyAtFirst: boolean): Record<string, Route> {
-  let isReady = isReadyAtFirst;
-  const tell = (isWell: boolean) => (isWell ? json({ status: 'OK' }) : { status: 503, body: '' });
+function createHealthRoutes(isHealthy: boolean, isInitiallyReady: boolean): Record<string, Route> {
+  let isReady = isInitiallyReady;
+  const statusPage = (isOk: boolean) => (isOk ? json({ status: 'OK' }) : { status: 503, body: '' });
   const setReady = (value: boolean) => () => {
     isReady = value;
     return { status: 202, body: '' };
   };
   return {
-    '/healthz': () => tell(isHealthy),
-    '/readyz': () => tell(isReady),
+    '/healthz': () => statusPage(isHealthy),
+    '/readyz': () => statusPage(isReady),
     '/readyz/disable': setReady(false),
     '/readyz/enable': setReady(true),
   };

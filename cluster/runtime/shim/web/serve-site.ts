@@ -5,73 +5,78 @@ import { formatAccessLog } from './format-access-log.ts';
 import type { LayoutName } from './nginx/layouts.ts';
 import type { Site } from './site.ts';
 
-/** The files with which a server proves who it is, and the port on which it does. */
-export interface Identity {
+/** A server's TLS certificate and key files, and the port that uses them. */
+export interface TlsFiles {
   readonly port: number;
   readonly certificate: string;
   readonly key: string;
 }
 
-/** Where a server listens, and as whom. */
 export interface ServeOptions {
-  /** As people wrote it: `nginx:1.27`. */
+  /** The image reference as written in the spec: `nginx:1.27`. */
   readonly image: string;
   readonly ports: readonly number[];
-  readonly identity?: Identity;
-  /** On which addresses it listens. */
+  readonly identity?: TlsFiles;
+  /** The addresses to listen on. */
   readonly hosts?: readonly string[];
-  /** Or the folder of the socket files on which it listens, so that many can have the same port. */
+  /**
+   * If set, listen on Unix sockets in this directory instead, so that several Pods can use the same
+   * port.
+   */
   readonly sockets?: string;
-  /** Where nginx has its settings. */
+  /** Where nginx looks for its configuration. */
   readonly layout?: LayoutName;
 }
 
-/** Node's servers look for slow clients every 30 seconds. In an idle cluster, each Pod would wake for it. */
-const restful = { connectionsCheckingInterval: 2 ** 31 - 1 };
+/**
+ * Node's servers check for slow clients every 30 seconds, which would wake every Pod in an idle
+ * cluster.
+ */
+const idleOptions = { connectionsCheckingInterval: 2 ** 31 - 1 };
 
-/** Listens, and answers with the pages of a site. What was asked is written to the log. */
+/** Serves a site and writes each request to the access log. */
 export async function serve(
   site: Site,
   options: ServeOptions,
-  words: readonly string[] = [],
+  args: readonly string[] = [],
 ): Promise<void> {
   const { image, identity } = options;
-  // Few servers need it, and it costs memory.
+  // Loaded lazily to save memory, because few servers need it.
   const https = identity && (await import('node:https'));
-  const host = { name: process.env.HOSTNAME ?? '', image, flags: parseFlags(words) };
-  for (const place of listPlaces(options)) {
-    const answer = async (request: IncomingMessage, response: ServerResponse) => {
+  const host = { name: process.env.HOSTNAME ?? '', image, flags: parseFlags(args) };
+  for (const address of getListenAddresses(options)) {
+    const handler = async (request: IncomingMessage, response: ServerResponse) => {
       const { status = 200, type = 'text/plain', headers, body } = await site(request, host);
       const length = Buffer.byteLength(body);
       console.log(formatAccessLog(request, { image, status, length }));
       response.writeHead(status, { 'Content-Type': type, 'Content-Length': length, ...headers });
       response.end(request.method === 'HEAD' ? undefined : body);
     };
-    const port = typeof place === 'string' ? Number(place.split('/').at(-1)) : place.port;
+    const port = typeof address === 'string' ? Number(address.split('/').at(-1)) : address.port;
     const server =
       https && port === identity.port
-        ? https.createServer({ ...readIdentity(identity), ...restful }, answer)
-        : createServer(restful, answer);
+        ? https.createServer({ ...readTlsFiles(identity), ...idleOptions }, handler)
+        : createServer(idleOptions, handler);
     server.once('error', ({ message }) => {
       console.error(message);
       process.exit(1);
     });
-    // A server that was killed has left its socket file.
-    if (typeof place === 'string') rmSync(place, { force: true });
-    server.listen(place);
+    // A killed server leaves its socket file behind.
+    if (typeof address === 'string') rmSync(address, { force: true });
+    server.listen(address);
   }
 }
 
-/** Throws, as nginx ends, if a file is missing. */
-function readIdentity({ certificate, key }: Identity): {
+/** Throws if a file is missing, just as nginx would exit. */
+function readTlsFiles({ certificate, key }: TlsFiles): {
   readonly cert: Buffer;
   readonly key: Buffer;
 } {
   return { cert: readFileSync(certificate), key: readFileSync(key) };
 }
 
-/** Where a server listens: on addresses, or on socket files. */
-export function listPlaces({
+/** Lists the TCP addresses or Unix socket paths that a server listens on. */
+export function getListenAddresses({
   ports,
   hosts = [],
   sockets,

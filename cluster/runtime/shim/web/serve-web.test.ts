@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { askRedis } from './ask-redis.ts';
+import { sendRedisCommand } from './ask-redis.ts';
 import { serveWeb, type WebOptions } from './serve-web.ts';
 
-// Each server waits for SIGTERM.
+// Every server adds a SIGTERM listener.
 process.setMaxListeners(20);
 
 let folder: string;
@@ -18,16 +18,19 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-let ports = 0;
+let lastPort = 0;
 
-/** Asks a server, and gives the status, the body and what the answer cost, in milliseconds of work. */
-async function ask(
+/**
+ * Starts a server and sends it one request. Returns the response and the CPU time it took in
+ * milliseconds.
+ */
+async function serveAndGet(
   options: Pick<WebOptions, 'image' | 'site' | 'pages'>,
   path: string,
-  words: readonly string[] = [],
+  args: readonly string[] = [],
 ) {
-  const port = ++ports;
-  serveWeb({ ...options, ports: [port], sockets: folder, root: folder }, words);
+  const port = ++lastPort;
+  serveWeb({ ...options, ports: [port], sockets: folder, root: folder }, args);
   const before = process.cpuUsage();
   const [status, body, server] = await new Promise<[number, string, unknown]>((done, fail) => {
     const request = get({ socketPath: join(folder, String(port)), path }, async (response) => {
@@ -41,88 +44,90 @@ async function ask(
 
 const web = { image: 'web', site: 'course' } as const;
 
-it('a page can cost as much work as a client asks for', async () => {
-  const { status, workMs } = await ask(web, '/busy/300');
+it('/busy uses as much CPU time as the client requests', async () => {
+  const { status, workMs } = await serveAndGet(web, '/busy/300');
   expect(status).toBe(200);
   expect(workMs).toBeGreaterThanOrEqual(300);
 });
 
-it('each page of hpa-example costs a little', async () => {
-  const { workMs } = await ask({ image: 'hpa-example', site: 'working' }, '/');
+it('hpa-example uses some CPU time for every request', async () => {
+  const { workMs } = await serveAndGet({ image: 'hpa-example', site: 'working' }, '/');
   expect(workMs).toBeGreaterThanOrEqual(20);
 });
 
-it('a page answers with the status that a client asks for', async () => {
-  expect((await ask(web, '/status/503')).status).toBe(503);
+it('/status responds with the requested status', async () => {
+  expect((await serveAndGet(web, '/status/503')).status).toBe(503);
 });
 
-it('nginx serves the files of its folder, and nothing else', async () => {
+it('nginx serves the files in its document root and nothing outside it', async () => {
   const html = join(folder, 'usr/share/nginx/html');
   mkdirSync(join(html, 'empty'), { recursive: true });
   writeFileSync(join(html, 'index.html'), 'hello');
   const nginx = { image: 'nginx:1.27', site: 'nginx' } as const;
-  expect(await ask(nginx, '/')).toMatchObject({ body: 'hello', server: 'nginx/1.27' });
-  expect(await ask(nginx, '/index.html?x=1')).toMatchObject({ status: 200, body: 'hello' });
-  expect((await ask(nginx, '/missing')).status).toBe(404);
-  // As tutorials show its log.
+  expect(await serveAndGet(nginx, '/')).toMatchObject({ body: 'hello', server: 'nginx/1.27' });
+  expect(await serveAndGet(nginx, '/index.html?x=1')).toMatchObject({ status: 200, body: 'hello' });
+  expect((await serveAndGet(nginx, '/missing')).status).toBe(404);
+  // The log format that tutorials show.
   expect(console.log).toHaveBeenLastCalledWith(
     expect.stringMatching(
       /^\S+ - - \[\d\d\/\w{3}\/\d{4}:[\d:]{8} \+0000\] "GET \/missing HTTP\/1.1" 404 \d+ "-" "-" "-"$/,
     ),
   );
-  expect((await ask(nginx, '/empty/')).status).toBe(403);
-  expect((await ask(nginx, '/../../../../etc/passwd')).status).toBe(404);
-  expect((await ask(nginx, '/%2e%2e/%2e%2e/%2e%2e/%2e%2e/etc/passwd')).status).toBe(404);
+  expect((await serveAndGet(nginx, '/empty/')).status).toBe(403);
+  expect((await serveAndGet(nginx, '/../../../../etc/passwd')).status).toBe(404);
+  expect((await serveAndGet(nginx, '/%2e%2e/%2e%2e/%2e%2e/%2e%2e/etc/passwd')).status).toBe(404);
 });
 
-it('the pages of tutorials are those that they show', async () => {
+it('tutorial images respond with the text that their tutorials show', async () => {
   const bootcamp = {
     image: 'gcr.io/k8s-minikube/kubernetes-bootcamp:v2',
     site: 'bootcamp',
   } as const;
-  expect((await ask(bootcamp, '/')).body).toMatch(
+  expect((await serveAndGet(bootcamp, '/')).body).toMatch(
     /^Hello Kubernetes bootcamp! \| Running on: .* \| v=2\n$/,
   );
   const hello = { image: 'hello-app:1.0', site: 'hello' } as const;
-  expect((await ask(hello, '/')).body).toMatch(/^Hello, world!\nVersion: 1.0.0\nHostname: /);
+  expect((await serveAndGet(hello, '/')).body).toMatch(
+    /^Hello, world!\nVersion: 1.0.0\nHostname: /,
+  );
   const agnhost = { image: 'agnhost:2.53', site: 'netexec' } as const;
-  expect((await ask(agnhost, '/')).body).toMatch(/^NOW: 20/);
-  expect((await ask(agnhost, '/echo?msg=hi&code=201')).status).toBe(201);
+  expect((await serveAndGet(agnhost, '/')).body).toMatch(/^NOW: 20/);
+  expect((await serveAndGet(agnhost, '/echo?msg=hi&code=201')).status).toBe(201);
 });
 
-it('an image can bring its pages along, one for all paths or one for each', async () => {
+it("serves an image's fixed pages, either one for all paths or one per path", async () => {
   const all = { image: 'kubia:v1', site: 'pages', pages: 'This is $(TAG)' } as const;
-  expect(await ask(all, '/any')).toMatchObject({ status: 200, body: 'This is v1' });
+  expect(await serveAndGet(all, '/any')).toMatchObject({ status: 200, body: 'This is v1' });
   const some = { ...all, pages: { '/ready': 'ok' } };
-  expect(await ask(some, '/ready?x=1')).toMatchObject({ status: 200, body: 'ok' });
-  expect((await ask(some, '/')).status).toBe(404);
+  expect(await serveAndGet(some, '/ready?x=1')).toMatchObject({ status: 200, body: 'ok' });
+  expect((await serveAndGet(some, '/')).status).toBe(404);
 });
 
-it('http-echo says what it was told', async () => {
-  const said = await ask({ image: 'http-echo', site: 'told' }, '/', ['-text=hi']);
-  expect(said).toMatchObject({ status: 200, body: 'hi\n' });
+it('http-echo responds with its -text flag', async () => {
+  const response = await serveAndGet({ image: 'http-echo', site: 'told' }, '/', ['-text=hi']);
+  expect(response).toMatchObject({ status: 200, body: 'hi\n' });
 });
 
-it('the guestbook tells what it lacks', async () => {
+it("the guestbook reports that it can't reach Redis", async () => {
   const guestbook = { image: 'gb-frontend:v5', site: 'guestbook' } as const;
-  expect(await ask(guestbook, '/')).toMatchObject({ status: 200 });
-  const { status, body } = await ask(guestbook, '/guestbook.php?cmd=get&key=messages');
+  expect(await serveAndGet(guestbook, '/')).toMatchObject({ status: 200 });
+  const { status, body } = await serveAndGet(guestbook, '/guestbook.php?cmd=get&key=messages');
   expect([status, body]).toEqual([500, expect.stringContaining("The guestbook can't reach redis")]);
 });
 
-it('redis is asked in its own language', async () => {
-  const heard: string[] = [];
+it('speaks the Redis protocol, even when a reply arrives in pieces', async () => {
+  const received: string[] = [];
   const redis = createServer((socket) =>
     socket.on('data', (chunk) => {
-      heard.push(chunk.toString());
+      received.push(chunk.toString());
       const isRead = chunk.includes('GET');
       socket.write(isRead ? '$7\r\nhé' : '+OK\r\n');
       if (isRead) setTimeout(() => socket.write(' you\r\n'), 20);
     }),
   );
   await new Promise<void>((done) => redis.listen(6379, '127.0.0.9', done));
-  expect(await askRedis('127.0.0.9', ['SET', 'messages', 'hé'])).toBe('OK');
-  expect(await askRedis('127.0.0.9', ['GET', 'messages'])).toBe('hé you');
-  expect(heard[0]).toBe('*3\r\n$3\r\nSET\r\n$8\r\nmessages\r\n$3\r\nhé\r\n');
+  expect(await sendRedisCommand('127.0.0.9', ['SET', 'messages', 'hé'])).toBe('OK');
+  expect(await sendRedisCommand('127.0.0.9', ['GET', 'messages'])).toBe('hé you');
+  expect(received[0]).toBe('*3\r\n$3\r\nSET\r\n$8\r\nmessages\r\n$3\r\nhé\r\n');
   redis.close();
 });

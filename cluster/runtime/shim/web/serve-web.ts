@@ -1,58 +1,59 @@
 import { existsSync } from 'node:fs';
 import { parseFlags } from './agnhost-ports.ts';
 import { courseSite } from './course-site.ts';
-import { colorSite, toldSite, whoamiSite } from './exercise-sites.ts';
+import { colorSite, httpEchoSite, whoamiSite } from './exercise-sites.ts';
 import { fileSite } from './file-site.ts';
 import { guestbookSite } from './guestbook-site.ts';
 import { netexecSite } from './netexec-site.ts';
 import { type Pages, pagesSite } from './pages-site.ts';
 import { podinfoSite } from './podinfo-site.ts';
 import { type ServeOptions, serve } from './serve-site.ts';
-import { signPages } from './sign-pages.ts';
+import { withServerHeader } from './sign-pages.ts';
 import type { Host, Site } from './site.ts';
 import {
   bootcampSite,
   echoSite,
-  frontSite,
+  frontendSite,
   helloSite,
   hostnameSite,
-  workingSite,
+  hpaExampleSite,
 } from './small-sites.ts';
 
-/** What a supplied web server is told on its command line. */
+/** The options that a built-in web server receives on its command line. */
 export interface WebOptions extends Omit<ServeOptions, 'identity'> {
   readonly site: SiteName;
-  /** Where `tls.crt` and `tls.key` lie, with which it speaks HTTPS on port 443. */
+  /** The directory with `tls.crt` and `tls.key`, for HTTPS on port 443. */
   readonly identity?: string;
-  /** What it says in its log when it starts. */
+  /** A line to log at startup. */
   readonly greeting?: string;
-  /** What the site `pages` says. */
+  /** The content for the `pages` site. */
   readonly pages?: Pages;
-  /** The container's root, where it is not that of its process. */
+  /** The container's rootfs directory, if the process doesn't see it as `/`. */
   readonly root?: string;
 }
 
-/** What supplied images answer, by their kinds. */
+/** The sites that built-in images can serve, by name. */
 const sites = {
   apache: (root: string) =>
-    signPages(fileSite(`${root}/usr/local/apache2/htdocs`, 'Apache'), 'Apache'),
-  bitnamiApache: (root: string) => signPages(fileSite(`${root}/app`, 'Apache'), 'Apache'),
+    withServerHeader(fileSite(`${root}/usr/local/apache2/htdocs`, 'Apache'), 'Apache'),
+  bitnamiApache: (root: string) => withServerHeader(fileSite(`${root}/app`, 'Apache'), 'Apache'),
   bootcamp: () => bootcampSite,
   color: () => colorSite,
   course: () => courseSite,
   echo: () => echoSite,
-  front: () => frontSite,
+  front: () => frontendSite,
   guestbook: () => guestbookSite,
   hello: () => helloSite,
   hostname: () => hostnameSite,
   netexec: () => netexecSite,
-  nginx: (root: string) => signPages(fileSite(`${root}/usr/share/nginx/html`, 'nginx'), 'nginx'),
+  nginx: (root: string) =>
+    withServerHeader(fileSite(`${root}/usr/share/nginx/html`, 'nginx'), 'nginx'),
   pages: (_, { pages }) => pagesSite(pages),
   podinfo: (_, { flags }) => podinfoSite(flags),
-  told: () => toldSite,
+  told: () => httpEchoSite,
   whoami: () => whoamiSite,
-  working: () => workingSite,
-} satisfies Readonly<Record<string, (root: string, given: SiteInput) => Site>>;
+  working: () => hpaExampleSite,
+} satisfies Readonly<Record<string, (root: string, input: SiteInput) => Site>>;
 
 interface SiteInput {
   readonly pages: Pages | undefined;
@@ -61,14 +62,14 @@ interface SiteInput {
 
 export type SiteName = keyof typeof sites;
 
-/** Serves a site until it is told to end. */
-export function serveWeb(given: WebOptions, words: readonly string[] = []): void {
-  const { site, root = '', identity, greeting, pages, ...options } = given;
+/** Serves a site until SIGTERM. */
+export function serveWeb(input: WebOptions, args: readonly string[] = []): void {
+  const { site, root = '', identity, greeting, pages, ...options } = input;
   process.once('SIGTERM', () => process.exit(0));
-  const flags = parseFlags(words);
+  const flags = parseFlags(args);
   const hasFlags = Object.keys(flags).some((flag) => flag !== 'g');
-  if (site === 'nginx' && (options.layout || hasFlags || hasSettings(root))) {
-    // Few servers have settings of their own.
+  if (site === 'nginx' && (options.layout || hasFlags || hasNginxConfig(root))) {
+    // Loaded lazily, because few servers have a custom configuration.
     void import('./nginx/run-nginx.ts').then(({ runNginx }) => runNginx(root, options, flags));
     return;
   }
@@ -77,12 +78,12 @@ export function serveWeb(given: WebOptions, words: readonly string[] = []): void
   serve(
     sites[site](root, { pages, flags }),
     { ...options, ...(identity && { identity: files }) },
-    words,
+    args,
   );
   if (greeting) console.log(greeting);
 }
 
-function hasSettings(root: string): boolean {
+function hasNginxConfig(root: string): boolean {
   return ['nginx.conf', 'conf.d', 'templates'].some((each) =>
     existsSync(`${root}/etc/nginx/${each}`),
   );

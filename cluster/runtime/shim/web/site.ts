@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 
-/** What a page says. */
+/** An HTTP response from a built-in site. */
 export interface Page {
   readonly status?: number;
   readonly type?: string;
@@ -8,20 +8,20 @@ export interface Page {
   readonly body: string | Uint8Array;
 }
 
-/** Who answers, for pages that tell it. */
+/** The container that serves a request. */
 export interface Host {
-  /** The name of the Pod. */
+  /** The Pod's name. */
   readonly name: string;
-  /** As people wrote it: `nginx:1.27`. */
+  /** The image reference as written in the spec: `nginx:1.27`. */
   readonly image: string;
-  /** Its arguments: `-text=hi` is `{ text: 'hi' }`. */
+  /** The parsed arguments: `-text=hi` becomes `{ text: 'hi' }`. */
   readonly flags: Readonly<Record<string, string>>;
 }
 
-/** What a supplied web server answers. */
+/** The request handler of a built-in web server. */
 export type Site = (request: IncomingMessage, host: Host) => Page | Promise<Page>;
 
-/** The tag of an image, '' if it has none. */
-export function tagOf(image: string): string {
+/** Returns an image's tag, or '' if it has none. */
+export function getImageTag(image: string): string {
   return /:([^:/@]+)(?:@.*)?$/.exec(image)?.[1] ?? '';
 }

@@ -1,29 +1,29 @@
 import { text } from 'node:stream/consumers';
-import { readPage } from './call-others.ts';
-import { work } from './course-site.ts';
-import { type Site, tagOf } from './site.ts';
+import { fetchText } from './call-others.ts';
+import { burnCpu } from './course-site.ts';
+import { getImageTag, type Site } from './site.ts';
 
-/** What an answer of the image `hpa-example` costs: about as much as that of the real one. */
-const exampleMs = 20;
+/** The CPU time per request of `hpa-example`, about the same as in the real image. */
+const hpaExampleCpuMs = 20;
 
-/** For tutorials about autoscaling. */
-export const workingSite: Site = () => {
-  work(exampleMs);
+/** For autoscaling tutorials. */
+export const hpaExampleSite: Site = () => {
+  burnCpu(hpaExampleCpuMs);
   return { body: 'OK!' };
 };
 
 /** For tutorials about Services: `hello-app:2.0`. */
 export const helloSite: Site = (_, { name, image }) => ({
-  body: `Hello, world!\nVersion: ${tagOf(image) || '1.0'}.0\nHostname: ${name}\n`,
+  body: `Hello, world!\nVersion: ${getImageTag(image) || '1.0'}.0\nHostname: ${name}\n`,
 });
 
-/** Tells only the name of its Pod. */
+/** Responds with just the Pod's name. */
 export const hostnameSite: Site = (_, { name }) => ({ body: name });
 
-/** For the tutorial about a front and a back: hands on what the Service `hello` says. */
-export const frontSite: Site = async () => {
+/** For the frontend and backend tutorial: proxies to the Service `hello`. */
+export const frontendSite: Site = async () => {
   try {
-    return { type: 'application/json', body: await readPage('http://hello') };
+    return { type: 'application/json', body: await fetchText('http://hello') };
   } catch {
     return { status: 502, body: 'The Service "hello" is not responding.\n' };
   }
@@ -31,13 +31,13 @@ export const frontSite: Site = async () => {
 
 /** For the first tutorial of the Kubernetes documentation: `kubernetes-bootcamp:v2`. */
 export const bootcampSite: Site = (_, { name, image }) => ({
-  body: `Hello Kubernetes bootcamp! | Running on: ${name} | v=${tagOf(image).replace(/^v/, '') || '1'}\n`,
+  body: `Hello Kubernetes bootcamp! | Running on: ${name} | v=${getImageTag(image).replace(/^v/, '') || '1'}\n`,
 });
 
-/** Tells what was asked. */
+/** Echoes the request. */
 export const echoSite: Site = async (request, { name }) => {
   const { method, url, httpVersion, headers, socket } = request;
-  const told = Object.entries(headers).map(([key, value]) => `\t${key}=${value}`);
+  const headerLines = Object.entries(headers).map(([key, value]) => `\t${key}=${value}`);
   const body = await text(request);
   return {
     body: [
@@ -52,7 +52,7 @@ export const echoSite: Site = async (request, { name }) => {
       `\trequest_version=${httpVersion}`,
       '',
       'Request Headers:',
-      ...told,
+      ...headerLines,
       '',
       'Request Body:',
       body || '\t-no body in request-',

@@ -13,8 +13,9 @@ interface Claims {
 }
 
 /**
- * Checks the token of a file as somebody else would: with the key that its issuer publishes. `flags` name the file and for whom the
- * token is meant. Upstream: kubernetes test/images/agnhost/openidmetadata.
+ * Verifies a service account token as a third party would, using the keys that its issuer
+ * publishes. `flags` specify the token file and the audience. Upstream: kubernetes
+ * test/images/agnhost/openidmetadata.
  */
 export async function testIssuer(
   flags: Readonly<Record<string, string>>,
@@ -24,12 +25,12 @@ export async function testIssuer(
     const token = readFileSync(`${root}${flags['token-path']}`, 'utf8').trim();
     console.log('OK: Got token');
     const [header = '', claims = '', signature = ''] = token.split('.');
-    const { iss, aud, exp }: Claims = readPart(claims);
+    const { iss, aud, exp }: Claims = decodeJwtPart(claims);
     console.log(`OK: got issuer ${iss}`);
-    const options = readOptions(root);
-    const { issuer, jwks_uri } = await get(`${iss}/.well-known/openid-configuration`, options);
+    const options = readCredentials(root);
+    const { issuer, jwks_uri } = await getJson(`${iss}/.well-known/openid-configuration`, options);
     if (issuer !== iss) throw new Error(`the issuer identifies itself as ${issuer}`);
-    const { keys } = await get(jwks_uri, options);
+    const { keys } = await getJson(jwks_uri, options);
     console.log(`OK: Constructed OIDC provider for issuer ${iss}`);
     const signed = Buffer.from(`${header}.${claims}`);
     if (!keys.some((key: JsonWebKey) => isSignedWith(key, signed, signature)))
@@ -45,24 +46,24 @@ export async function testIssuer(
   }
 }
 
-function readPart(part: string) {
+function decodeJwtPart(part: string) {
   return JSON.parse(Buffer.from(part, 'base64url').toString());
 }
 
-/** With them, a program in a Pod speaks to the apiserver. */
-function readOptions(root: string): RequestOptions {
+/** Loads the service account credentials that a Pod uses to call the apiserver. */
+function readCredentials(root: string): RequestOptions {
   const [ca, token] = ['ca.crt', 'token'].map((name) =>
     readFileSync(`${root}${accountFolder}/${name}`, 'utf8'),
   );
   return { ca, headers: { authorization: `Bearer ${token}` } };
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: the caller looks at what has come.
-async function get(url: string, options: RequestOptions): Promise<any> {
-  const [answer] = await once(request(url, options).end(), 'response');
-  const body = await json(answer);
-  if (answer.statusCode === 200) return body;
-  throw new Error(`${url}: ${answer.statusCode} ${(body as { message?: string }).message}`);
+// biome-ignore lint/suspicious/noExplicitAny: the caller inspects the response.
+async function getJson(url: string, options: RequestOptions): Promise<any> {
+  const [response] = await once(request(url, options).end(), 'response');
+  const body = await json(response);
+  if (response.statusCode === 200) return body;
+  throw new Error(`${url}: ${response.statusCode} ${(body as { message?: string }).message}`);
 }
 
 function isSignedWith(key: JsonWebKey, signed: Buffer, signature: string): boolean {

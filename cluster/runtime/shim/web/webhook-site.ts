@@ -1,26 +1,26 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { answerReview } from './answer-review.ts';
+import { handleReview } from './answer-review.ts';
 import type { Site } from './site.ts';
 
-/** What is known of an object that somebody wants to write. */
-interface Reviewed {
+/** The fields of an object under review that these webhooks read. */
+interface ReviewedObject {
   readonly metadata?: {
     readonly name?: string;
     readonly labels?: Readonly<Record<string, string>>;
   };
   readonly data?: Readonly<Record<string, unknown>>;
   readonly spec?: { readonly containers?: readonly { readonly name: string }[] };
-  /** Of the options of an `attach`. */
+  /** From the options of an `attach` request. */
   readonly stdin?: boolean;
   readonly container?: string;
 }
 
-interface Asked {
+interface AdmissionRequest {
   readonly uid: string;
   readonly name?: string;
   readonly operation: string;
-  readonly object: Reviewed | null;
-  readonly oldObject: Reviewed | null;
+  readonly object: ReviewedObject | null;
+  readonly oldObject: ReviewedObject | null;
 }
 
 interface Operation {
@@ -29,53 +29,58 @@ interface Operation {
   readonly value: unknown;
 }
 
-/** What a webhook says: why it refuses, or how it wants the object. Nothing: it agrees. */
-interface Opinion {
-  readonly refusal?: string;
+/** A webhook's decision: a reason to deny, or a patch. An empty decision allows the request. */
+interface Decision {
+  readonly denial?: string;
   readonly patch?: readonly Operation[];
 }
 
-const fine: Opinion = {};
-const mark = 'webhook-e2e-test';
+const allow: Decision = {};
+const testKey = 'webhook-e2e-test';
 
 /**
- * The webhooks of `agnhost webhook`, by their paths: they refuse what is marked, or add a little. `sidecar` is the image of the
- * container that one of them adds. Upstream: kubernetes test/images/agnhost/webhook.
+ * Creates the webhooks of `agnhost webhook`, by path. They deny marked objects or make small
+ * changes. `sidecar` is the image of the container that one of them adds. Upstream: kubernetes
+ * test/images/agnhost/webhook.
  */
 export function webhookSite(sidecar: string | undefined): Site {
-  const opinions: Readonly<Record<string, (asked: Asked) => Opinion | Promise<Opinion>>> = {
-    '/always-allow-delay-5s': () => pause(5000, fine),
-    '/always-deny': () => ({ refusal: 'this webhook denies all requests' }),
+  const webhooks: Readonly<
+    Record<string, (review: AdmissionRequest) => Decision | Promise<Decision>>
+  > = {
+    '/always-allow-delay-5s': () => pause(5000, allow),
+    '/always-deny': () => ({ denial: 'this webhook denies all requests' }),
     '/add-label': ({ object }) => ({ patch: addLabel(object) }),
-    '/pods': judgePod,
-    '/pods/attach': judgeAttachment,
+    '/pods': reviewPod,
+    '/pods/attach': reviewAttach,
     '/mutating-pods': ({ object }) => ({ patch: addInitContainer(object) }),
     '/mutating-pods-sidecar': () => ({ patch: sidecar ? addSidecar(sidecar) : [] }),
     '/configmaps': ({ object }) =>
-      object?.data?.[mark] === 'webhook-disallow'
-        ? { refusal: 'the configmap contains unwanted key and value' }
-        : fine,
+      object?.data?.[testKey] === 'webhook-disallow'
+        ? { denial: 'the configmap contains unwanted key and value' }
+        : allow,
     '/mutating-configmaps': ({ object }) => ({ patch: addStages(object) }),
-    '/custom-resource': judgeCustom,
+    '/custom-resource': reviewCustomResource,
     '/mutating-custom-resource': ({ object }) => ({ patch: addStages(object) }),
     '/crd': ({ object }) =>
-      object?.metadata?.labels?.[mark] === 'webhook-disallow'
-        ? { refusal: 'the crd contains unwanted label' }
-        : fine,
+      object?.metadata?.labels?.[testKey] === 'webhook-disallow'
+        ? { denial: 'the crd contains unwanted label' }
+        : allow,
   };
   return async (request) => {
     const { pathname } = new URL(request.url ?? '/', 'https://agnhost');
     if (pathname === '/readyz') return { body: 'ok' };
-    const judge = opinions[pathname];
-    if (!judge) return { status: 404, body: '404 page not found\n' };
-    return answerReview(request, async (asked: Asked) => tellOpinion(await judge(asked)));
+    const webhook = webhooks[pathname];
+    if (!webhook) return { status: 404, body: '404 page not found\n' };
+    return handleReview(request, async (review: AdmissionRequest) =>
+      toAdmissionResponse(await webhook(review)),
+    );
   };
 }
 
-function tellOpinion({ refusal, patch = [] }: Opinion): object {
+function toAdmissionResponse({ denial, patch = [] }: Decision): object {
   return {
-    allowed: refusal === undefined,
-    ...(refusal !== undefined && { status: { message: refusal } }),
+    allowed: denial === undefined,
+    ...(denial !== undefined && { status: { message: denial } }),
     ...(patch.length > 0 && {
       patchType: 'JSONPatch',
       patch: Buffer.from(JSON.stringify(patch)).toString('base64'),
@@ -83,9 +88,9 @@ function tellOpinion({ refusal, patch = [] }: Opinion): object {
   };
 }
 
-/** The label `wait-forever` means it: nobody hears from the webhook again. */
-function judgePod({ object }: Asked): Opinion | Promise<Opinion> {
-  const label = object?.metadata?.labels?.[mark];
+/** With the label value `wait-forever`, the webhook never responds. */
+function reviewPod({ object }: AdmissionRequest): Decision | Promise<Decision> {
+  const label = object?.metadata?.labels?.[testKey];
   if (label === 'wait-forever') return new Promise(() => {});
   const unwanted = [
     ...(label === 'webhook-disallow' ? ['the pod contains unwanted label; '] : []),
@@ -93,27 +98,27 @@ function judgePod({ object }: Asked): Opinion | Promise<Opinion> {
       .filter(({ name }) => name.includes('webhook-disallow'))
       .map(() => 'the pod contains unwanted container name; '),
   ];
-  return unwanted.length > 0 ? { refusal: unwanted.join('') } : fine;
+  return unwanted.length > 0 ? { denial: unwanted.join('') } : allow;
 }
 
-function judgeAttachment({ name, object }: Asked): Opinion {
-  const isMeant =
+function reviewAttach({ name, object }: AdmissionRequest): Decision {
+  const isTarget =
     name === 'to-be-attached-pod' && object?.stdin && object.container === 'container1';
-  return isMeant ? { refusal: "attaching to pod 'to-be-attached-pod' is not allowed" } : fine;
+  return isTarget ? { denial: "attaching to pod 'to-be-attached-pod' is not allowed" } : allow;
 }
 
-function judgeCustom({ operation, object, oldObject }: Asked): Opinion {
-  const value = (operation === 'DELETE' ? oldObject : object)?.data?.[mark];
+function reviewCustomResource({ operation, object, oldObject }: AdmissionRequest): Decision {
+  const value = (operation === 'DELETE' ? oldObject : object)?.data?.[testKey];
   if (operation !== 'DELETE' && value === 'webhook-disallow')
-    return { refusal: 'the custom resource contains unwanted data' };
+    return { denial: 'the custom resource contains unwanted data' };
   if (operation === 'DELETE' && value === 'webhook-nondeletable')
     return {
-      refusal: 'the custom resource cannot be deleted because it contains unwanted key and value',
+      denial: 'the custom resource cannot be deleted because it contains unwanted key and value',
     };
-  return fine;
+  return allow;
 }
 
-function addLabel(object: Reviewed | null): Operation[] {
+function addLabel(object: ReviewedObject | null): Operation[] {
   const { labels } = object?.metadata ?? {};
   const [name, value] = ['added-label', 'yes'];
   if (!labels) return [{ op: 'add', path: '/metadata/labels', value: { [name]: value } }];
@@ -122,7 +127,7 @@ function addLabel(object: Reviewed | null): Operation[] {
   return [{ op, path: `/metadata/labels/${name}`, value }];
 }
 
-function addInitContainer(object: Reviewed | null): Operation[] {
+function addInitContainer(object: ReviewedObject | null): Operation[] {
   if (object?.metadata?.name !== 'webhook-to-be-mutated') return [];
   const added = {
     name: 'webhook-added-init-container',
@@ -137,8 +142,8 @@ function addSidecar(image: string): Operation[] {
   return [{ op: 'add', path: '/spec/containers/-', value }];
 }
 
-/** Each stage needs the one before, so the order of webhooks shows. */
-function addStages(object: Reviewed | null): Operation[] {
+/** Each stage requires the previous one, which reveals the order that webhooks ran in. */
+function addStages(object: ReviewedObject | null): Operation[] {
   const stages = ['mutation-start', 'mutation-stage-1', 'mutation-stage-2'];
   return stages.slice(1).flatMap((stage, i) => {
     const isDue = object?.data?.[stages[i]!] === 'yes';

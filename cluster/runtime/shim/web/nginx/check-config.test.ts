@@ -5,7 +5,7 @@ import { parseConfig } from './parse-config.ts';
 const check = (text: string) => checkConfig(parseConfig(text, 'my.conf'));
 const inServer = (text: string) => `events {} http { server {\n${text}\n} }`;
 
-it('nginx names each setting that it ignores, with its line', () => {
+it('reports each ignored directive with its line number', () => {
   const text = `events {} http { sendfile on; root /site; map $a $b { default 1; }
     server { listen 80 default_server; ssl_protocols TLSv1.3;
       location / { return 200 \${host}; if ($b = 1) { return 403; } } } }`;
@@ -25,10 +25,10 @@ it.each([
   [inServer('http {}'), '"http" directive is not allowed here'],
   ['events {} server { listen 80; }', '"server" directive is not allowed here'],
   ['http {}', 'no "events" section in configuration'],
-])('%s is refused as by nginx', (text, why) => {
-  expect(() => check(text)).toThrow(why);
+])('rejects %s as nginx does', (text, message) => {
+  expect(() => check(text)).toThrow(message);
 });
 
-it('the directives of a module are ignored, and not refused', () => {
+it("ignores a module's directives instead of rejecting them", () => {
   expect(check(`load_module js.so; ${inServer('js_import a.js;')}`)).toHaveLength(2);
 });

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, vi } from 'vitest';
 import { configuredSite } from './configured-site.ts';
-import { listServers, valuesOf } from './list-servers.ts';
+import { getDirectiveArgs, listServers } from './list-servers.ts';
 import { loadConfig } from './load-config.ts';
 
-const settings = `
+const config = `
 upstream others { server 127.0.0.9:1; }
 server {
   listen 7001;
@@ -19,29 +19,29 @@ server {
   location /files { alias /site; try_files $uri /index.html; }
 }`;
 
-it('nginx does what the files in its folder of settings say', async () => {
+it('serves requests according to the files in conf.d', async () => {
   const root = mkdtempSync(join(tmpdir(), 'nginx-'));
   for (const each of ['etc/nginx/conf.d', 'site']) mkdirSync(join(root, each), { recursive: true });
-  writeFileSync(join(root, 'etc/nginx/conf.d/default.conf'), settings);
+  writeFileSync(join(root, 'etc/nginx/conf.d/default.conf'), config);
   writeFileSync(join(root, 'site/index.html'), 'app');
   const servers = listServers(loadConfig(root));
   expect([...servers.byPort.keys()]).toEqual([7001]);
   vi.spyOn(console, 'error').mockImplementation(() => {});
   const site = configuredSite(servers, 7001, root);
-  const ask = (url: string) => {
+  const get = (url: string) => {
     const request = Object.assign(Readable.from([]), { url, headers: {}, socket: {} });
     const host = { name: 'web-1', image: 'nginx', flags: {} };
     return site(request as unknown as IncomingMessage, host);
   };
   const headers = { 'X-By': 'web-1' };
-  expect(await ask('/any')).toEqual({ status: 200, body: 'hello from web-1\n', headers });
-  expect(await ask('/old')).toMatchObject({ status: 301, headers: { location: '/new' } });
-  expect(await ask('/down')).toMatchObject({ status: 502 });
-  expect(String((await ask('/files/deep')).body)).toBe('app');
+  expect(await get('/any')).toEqual({ status: 200, body: 'hello from web-1\n', headers });
+  expect(await get('/old')).toMatchObject({ status: 301, headers: { location: '/new' } });
+  expect(await get('/down')).toMatchObject({ status: 502 });
+  expect(String((await get('/files/deep')).body)).toBe('app');
   rmSync(root, { recursive: true });
 });
 
-it('a server comes from a template with variables, and has what the block http says', () => {
+it('loads a server from a template with variables, and inherits from the http block', () => {
   const root = mkdtempSync(join(tmpdir(), 'nginx-'));
   const write = (path: string, text: string) => writeFileSync(join(root, 'etc/nginx', path), text);
   mkdirSync(join(root, 'etc/nginx/templates'), { recursive: true });
@@ -50,7 +50,7 @@ it('a server comes from a template with variables, and has what the block http s
   vi.stubEnv('SITE_PORT', '7002');
   const [server] = listServers(loadConfig(root)).byPort.get(7002)!;
   vi.unstubAllEnvs();
-  expect(valuesOf(server!, 'return')).toEqual([['200', '$uri']]);
-  expect(valuesOf(server!, 'root')).toEqual([['/site']]);
+  expect(getDirectiveArgs(server!, 'return')).toEqual([['200', '$uri']]);
+  expect(getDirectiveArgs(server!, 'root')).toEqual([['/site']]);
   rmSync(root, { recursive: true });
 });

@@ -1,92 +1,100 @@
 import type { IncomingMessage } from 'node:http';
 import { fileSite } from '../file-site.ts';
 import type { Host, Page, Site } from '../site.ts';
-import { type Servers, valuesOf } from './list-servers.ts';
+import { getDirectiveArgs, type Servers } from './list-servers.ts';
 import type { Directive } from './parse-config.ts';
-import { passOn } from './pass-on.ts';
+import { proxyPass } from './pass-on.ts';
 
-/** Answers as the `server` blocks of a port say: with `return`, with `proxy_pass`, or with the files of a folder. */
+/**
+ * Creates the site for a port's `server` blocks, which respond with `return`, `proxy_pass` or
+ * static files.
+ */
 export function configuredSite({ byPort, upstreams }: Servers, port: number, root: string): Site {
   const servers = byPort.get(port)!;
   return async (request, host) => {
     const name = request.headers.host?.replace(/:\d+$/, '') ?? '';
-    const isMeant = (each: Directive) => valuesOf(each, 'server_name').flat().includes(name);
-    const server = servers.find(isMeant) ?? servers[0]!;
-    const location = findLocation(server, pathOf(request)) ?? {
+    const matchesHost = (each: Directive) =>
+      getDirectiveArgs(each, 'server_name').flat().includes(name);
+    const server = servers.find(matchesHost) ?? servers[0]!;
+    const location = findLocation(server, getPath(request)) ?? {
       name: 'location',
-      words: ['/'],
-      place: server.place,
+      args: ['/'],
+      position: server.position,
     };
-    // What a location does not say, its server says for it.
+    // A location inherits from its server any directive that it doesn't set.
     const read = (key: string) => {
-      const own = valuesOf(location, key);
-      return (own.length > 0 ? own : valuesOf(server, key)).map((words) =>
-        words.map((word) => fillVariables(word, request, host)),
+      const locationValues = getDirectiveArgs(location, key);
+      return (locationValues.length > 0 ? locationValues : getDirectiveArgs(server, key)).map(
+        (args) => args.map((arg) => expandVariables(arg, request, host)),
       );
     };
-    const page = await answer(request, host, {
+    const page = await respond(request, host, {
       read,
       upstreams,
       root,
-      prefix: location.words.at(-1)!,
+      prefix: location.args.at(-1)!,
     });
-    const added = read('add_header').map(([key = '', value = '']) => [key, value]);
-    return { ...page, headers: { ...page.headers, ...Object.fromEntries(added) } };
+    const extraHeaders = read('add_header').map(([key = '', value = '']) => [key, value]);
+    return { ...page, headers: { ...page.headers, ...Object.fromEntries(extraHeaders) } };
   };
 }
 
-interface Rules {
+interface LocationRules {
   readonly read: (key: string) => string[][];
   readonly upstreams: Servers['upstreams'];
   readonly root: string;
-  /** The beginning of the paths for which the rules are. */
+  /** The path prefix of the matching location. */
   readonly prefix: string;
 }
 
-function answer(request: IncomingMessage, host: Host, rules: Rules): Page | Promise<Page> {
+function respond(request: IncomingMessage, host: Host, rules: LocationRules): Page | Promise<Page> {
   const { read, upstreams, prefix } = rules;
-  const [said] = read('return');
-  if (said) return sayIt(said);
+  const [returnArgs] = read('return');
+  if (returnArgs) return handleReturn(returnArgs);
   const target = read('proxy_pass')[0]?.[0];
   if (!target) return serveFiles(request, host, rules);
-  return passOn(request, { target, prefix, upstreams, headers: read('proxy_set_header') });
+  return proxyPass(request, { target, prefix, upstreams, headers: read('proxy_set_header') });
 }
 
-/** `return 200 "text"`, `return 301 https://...`, or only one of the two. */
-function sayIt([code = '', text = '']: readonly string[]): Page {
+/** Handles `return 200 "text"` and `return 301 https://...`, or a status or URL alone. */
+function handleReturn([code = '', text = '']: readonly string[]): Page {
   const status = /^\d+$/.test(code) ? Number(code) : 302;
-  const said = status === 302 && !text ? code : text;
-  if (status < 300 || status >= 400) return { status, body: said };
-  return { status, headers: { location: said }, body: '' };
+  const value = status === 302 && !text ? code : text;
+  if (status < 300 || status >= 400) return { status, body: value };
+  return { status, headers: { location: value }, body: '' };
 }
 
-async function serveFiles(request: IncomingMessage, host: Host, rules: Rules): Promise<Page> {
+async function serveFiles(
+  request: IncomingMessage,
+  host: Host,
+  rules: LocationRules,
+): Promise<Page> {
   const { read, root, prefix } = rules;
   const [folder = '/usr/share/nginx/html'] = read('root')[0] ?? [];
   const alias = read('alias')[0]?.[0];
   const site = fileSite(`${root}${alias ?? folder}`, 'nginx');
-  const ask = (url: string) => site({ url } as IncomingMessage, host);
-  const path = pathOf(request);
-  const page = await ask(alias ? `/${path.slice(prefix.length)}` : path);
-  const otherwise = read('try_files')[0]?.at(-1);
-  return page.status === 404 && otherwise?.startsWith('/') ? ask(otherwise) : page;
+  const serveUrl = (url: string) => site({ url } as IncomingMessage, host);
+  const path = getPath(request);
+  const page = await serveUrl(alias ? `/${path.slice(prefix.length)}` : path);
+  const fallback = read('try_files')[0]?.at(-1);
+  return page.status === 404 && fallback?.startsWith('/') ? serveUrl(fallback) : page;
 }
 
-/** The same path wins, then a pattern, then the longest beginning. */
+/** An exact match wins, then a regular expression, then the longest prefix. */
 function findLocation(server: Directive, path: string): Directive | undefined {
   const locations = (server.block ?? []).filter(({ name }) => name === 'location');
-  const fits = ({ words }: Directive) => {
-    const [kind, pattern] = words.length > 1 ? words : ['', words[0]];
+  const matches = ({ args }: Directive) => {
+    const [kind, pattern] = args.length > 1 ? args : ['', args[0]];
     if (kind === '=') return path === pattern;
     if (kind?.startsWith('~')) return new RegExp(pattern!, kind === '~*' ? 'i' : '').test(path);
     return path.startsWith(pattern!);
   };
-  const rank = ({ words }: Directive) =>
-    words[0] === '=' ? 1e6 : words[0]!.startsWith('~') ? 1e5 : words.at(-1)!.length;
-  return locations.filter(fits).sort((a, b) => rank(b) - rank(a))[0];
+  const rank = ({ args }: Directive) =>
+    args[0] === '=' ? 1e6 : args[0]!.startsWith('~') ? 1e5 : args.at(-1)!.length;
+  return locations.filter(matches).sort((a, b) => rank(b) - rank(a))[0];
 }
 
-function fillVariables(text: string, request: IncomingMessage, { name }: Host): string {
+function expandVariables(text: string, request: IncomingMessage, { name }: Host): string {
   const { headers, socket, url = '/' } = request;
   const values: Readonly<Record<string, string | undefined>> = {
     host: headers.host?.replace(/:\d+$/, ''),
@@ -96,13 +104,13 @@ function fillVariables(text: string, request: IncomingMessage, { name }: Host): 
     request_uri: url,
     scheme: 'http',
     server_addr: socket.localAddress,
-    uri: pathOf(request),
+    uri: getPath(request),
   };
   return text.replace(/\$\{?(\w+)\}?/g, (_, key: string) =>
     Object.hasOwn(values, key) ? (values[key] ?? '') : '',
   );
 }
 
-function pathOf({ url = '/' }: IncomingMessage): string {
+function getPath({ url = '/' }: IncomingMessage): string {
   return url.split('?')[0]!;
 }

@@ -1,14 +1,15 @@
-// What nginx knows, and what of it the supplied one follows. Upstream: nginx.org/en/docs/dirindex.html.
+// The directives of nginx, and which of them the built-in one supports. Upstream:
+// nginx.org/en/docs/dirindex.html.
 
 const list = (names: string): readonly string[] => names.trim().split(/\s+/);
 
-/** What the block `http` says for each of its servers that does not say it itself. */
+/** The directives that a server inherits from the `http` block unless it sets them itself. */
 export const inherited = list(
   'add_header proxy_set_header root ssl_certificate ssl_certificate_key',
 );
 
-/** The directives on which the supplied nginx acts, by the block in which they are. */
-export const followed: Readonly<Record<string, readonly string[]>> = {
+/** The directives that the built-in nginx supports, by context. */
+export const supportedDirectives: Readonly<Record<string, readonly string[]>> = {
   main: list('events http'),
   events: [],
   http: ['server', 'upstream', ...inherited],
@@ -19,18 +20,18 @@ export const followed: Readonly<Record<string, readonly string[]>> = {
   location: list('add_header alias proxy_pass proxy_set_header return root try_files'),
 };
 
-/** Where a directive can be, and how many words follow its name. */
+/** The contexts that allow a directive, and how many arguments it takes. */
 export interface Grammar {
-  readonly within: readonly string[];
-  readonly words: readonly [least: number, most: number];
+  readonly contexts: readonly string[];
+  readonly argCount: readonly [min: number, max: number];
 }
 
-const rule = (within: string, least: number, most = Infinity): Grammar => ({
-  within: list(within),
-  words: [least, most],
+const rule = (contexts: string, min: number, max = Infinity): Grammar => ({
+  contexts: list(contexts),
+  argCount: [min, max],
 });
 
-/** The grammar of the directives that people misplace, or behind which they forget the semicolon. */
+/** The grammar of the directives that users tend to misplace or leave without a semicolon. */
 export const grammar: ReadonlyMap<string, Grammar> = new Map(
   Object.entries({
     add_header: rule('http server location if', 2, 3),
@@ -56,18 +57,18 @@ export const grammar: ReadonlyMap<string, Grammar> = new Map(
   }),
 );
 
-/** Blocks that hold data, and no directives. */
-export const tables = list('charset_map geo map split_clients types');
+/** Blocks that contain data instead of directives. */
+export const dataBlocks = list('charset_map geo map split_clients types');
 
-/** Beginnings that many directives share. Each name with such a beginning counts as known. */
-const families = list(`
+/** Prefixes shared by many directives. Any name with one of them counts as known. */
+const knownPrefixes = list(`
   accept_mutex add_ addition_ aio ancient_browser auth_ autoindex charset client_ dav_ debug_ directio early_hints epoll_
   fastcgi_ grpc_ gunzip gzip http2 http3 imap_ keepalive large_client_ least_ limit_ lingering_ log_ max_ memcached_ mirror
   modern_browser mp4 msie_ open_ pop3_ postpone_ preread_ proxy_ quic_ real_ip_ referer_hash_ resolver scgi_ secure_link
   send_ sendfile server_name_ server_names_ smtp_ ssi ssl sub_filter tcp_ types_hash_ userid uwsgi_ variables_hash_ worker_
 `);
 
-const others = list(`
+const otherDirectives = list(`
   absolute_redirect access_log allow break chunked_transfer_encoding connection_pool_size create_full_put_path daemon
   default_type deny disable_symlinks empty_gif env error_log error_page etag expires flv hash if if_modified_since
   ignore_invalid_headers internal ip_hash load_module lock_file mail map_hash_bucket_size map_hash_max_size master_process
@@ -78,11 +79,11 @@ const others = list(`
   valid_referers working_directory xclient zone
 `);
 
-/** Whether the real nginx can have a directive of this name, without further modules. */
-export function isKnown(name: string): boolean {
+/** Returns true if the real nginx may have this directive without extra modules. */
+export function isKnownDirective(name: string): boolean {
   return (
     grammar.has(name) ||
-    [...tables, ...others].includes(name) ||
-    families.some((start) => name.startsWith(start))
+    [...dataBlocks, ...otherDirectives].includes(name) ||
+    knownPrefixes.some((prefix) => name.startsWith(prefix))
   );
 }

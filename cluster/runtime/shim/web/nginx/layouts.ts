@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs';
 
-/** Where an image of nginx has its settings. */
+/** Where an nginx image keeps its configuration. */
 export interface Layout {
   readonly main: string;
-  /** What the image has in that file, and so what counts unless people mount their own. */
-  usual(root: string): string;
+  /** Returns the image's content of that file, which applies unless the user mounts their own. */
+  getDefaultConfig(root: string): string;
 }
 
 export const layouts = {
   official: {
     main: '/etc/nginx/nginx.conf',
-    usual: () => 'events {} http { include conf.d/*.conf; }',
+    getDefaultConfig: () => 'events {} http { include conf.d/*.conf; }',
   },
   bitnami: {
     main: '/opt/bitnami/nginx/conf/nginx.conf',
-    usual(root) {
+    getDefaultConfig(root) {
       const { NGINX_HTTP_PORT_NUMBER: http = 8080, NGINX_HTTPS_PORT_NUMBER: https = 8443 } =
         process.env;
       const tls = `listen ${https} ssl; ssl_certificate /certs/tls.crt; ssl_certificate_key /certs/tls.key;`;

@@ -1,11 +1,11 @@
 import { inherited } from './directives.ts';
 import type { Directive } from './parse-config.ts';
 
-/** What nginx' settings say about its servers. */
+/** The servers defined by an nginx configuration. */
 export interface Servers {
-  /** The `server` blocks, by the ports on which they listen. */
+  /** The `server` blocks, by listening port. */
   readonly byPort: ReadonlyMap<number, readonly Directive[]>;
-  /** The addresses behind each `upstream`. */
+  /** The addresses in each `upstream` block. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -15,25 +15,31 @@ export function listServers(config: readonly Directive[]): Servers {
   for (const server of http
     .filter(({ name }) => name === 'server')
     .map((each) => inherit(each, http)))
-    for (const port of portsOf(server)) byPort.set(port, [...(byPort.get(port) ?? []), server]);
+    for (const port of getListenPorts(server))
+      byPort.set(port, [...(byPort.get(port) ?? []), server]);
   const upstreams = http
     .filter(({ name }) => name === 'upstream')
-    .map((each) => [each.words[0] ?? '', valuesOf(each, 'server').map(([host = '']) => host)]);
+    .map((each) => [
+      each.args[0] ?? '',
+      getDirectiveArgs(each, 'server').map(([host = '']) => host),
+    ]);
   return { byPort, upstreams: new Map(upstreams as [string, string[]][]) };
 }
 
-/** The words of each directive of this name in a block. */
-export function valuesOf({ block = [] }: Directive, name: string): (readonly string[])[] {
-  return block.filter((each) => each.name === name).map(({ words }) => words);
+/** Returns the arguments of every directive with this name in a block. */
+export function getDirectiveArgs({ block = [] }: Directive, name: string): (readonly string[])[] {
+  return block.filter((each) => each.name === name).map(({ args }) => args);
 }
 
 function inherit(server: Directive, http: readonly Directive[]): Directive {
-  const isTaken = ({ name }: Directive) =>
-    inherited.includes(name) && valuesOf(server, name).length === 0;
-  return { ...server, block: [...(server.block ?? []), ...http.filter(isTaken)] };
+  const isInherited = ({ name }: Directive) =>
+    inherited.includes(name) && getDirectiveArgs(server, name).length === 0;
+  return { ...server, block: [...(server.block ?? []), ...http.filter(isInherited)] };
 }
 
-function portsOf(server: Directive): Set<number> {
-  const ports = valuesOf(server, 'listen').map(([door = '']) => Number(/(\d+)$/.exec(door)?.[1]));
+function getListenPorts(server: Directive): Set<number> {
+  const ports = getDirectiveArgs(server, 'listen').map(([address = '']) =>
+    Number(/(\d+)$/.exec(address)?.[1]),
+  );
   return new Set(ports.length > 0 ? ports.map((port) => port || 80) : [80]);
 }

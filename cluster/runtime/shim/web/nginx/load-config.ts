@@ -3,45 +3,49 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { type Layout, layouts } from './layouts.ts';
 import { type Directive, parseConfig } from './parse-config.ts';
 
-/** What the official image has in its folder of servers. */
-const usualServers = {
+/** The default server in the official image's conf.d. */
+const defaultServers = {
   pattern: '/etc/nginx/conf.d/*.conf',
   text: 'server { listen 80; root /usr/share/nginx/html; }',
 };
 
-/** The settings of this server, with all that they include. `given` is the file after `-c`. Throws if they cannot be read. */
+/**
+ * Loads the configuration and resolves its includes. `configPath` is the value of `-c`. Throws if a
+ * file can't be read or parsed.
+ */
 export function loadConfig(
   root: string,
   layout: Layout = layouts.official,
-  given?: string,
+  configPath?: string,
 ): readonly Directive[] {
   const folder = dirname(layout.main);
-  const main = resolve(folder, given ?? layout.main);
+  const main = resolve(folder, configPath ?? layout.main);
   const read = (path: string) => parseConfig(readFileSync(join(root, path), 'utf8'), path);
-  // A file that is missing here is there in the real image, and says nothing that matters.
+  // Missing files are skipped: the real image has them, but they contain nothing that matters here.
   const include = (pattern: string) => {
-    const own = findFiles(root, pattern).map(read);
-    if (pattern !== usualServers.pattern) return own.flat();
-    const all = [...own, ...readTemplates(root)];
-    return all.length > 0 ? all.flat() : parseConfig(usualServers.text, pattern);
+    const included = findFiles(root, pattern).map(read);
+    if (pattern !== defaultServers.pattern) return included.flat();
+    const all = [...included, ...readTemplates(root)];
+    return all.length > 0 ? all.flat() : parseConfig(defaultServers.text, pattern);
   };
-  const fill = (directives: readonly Directive[]): Directive[] =>
+  const resolveIncludes = (directives: readonly Directive[]): Directive[] =>
     directives.flatMap((each) => {
-      if (each.name === 'include') return fill(include(resolve(folder, each.words[0] ?? '')));
-      return each.block ? { ...each, block: fill(each.block) } : each;
+      if (each.name === 'include')
+        return resolveIncludes(include(resolve(folder, each.args[0] ?? '')));
+      return each.block ? { ...each, block: resolveIncludes(each.block) } : each;
     });
-  if (existsSync(join(root, main))) return fill(read(main));
+  if (existsSync(join(root, main))) return resolveIncludes(read(main));
   if (main !== layout.main)
     throw new Error(`open() "${main}" failed (2: No such file or directory)`);
-  return fill(parseConfig(layout.usual(root), main));
+  return resolveIncludes(parseConfig(layout.getDefaultConfig(root), main));
 }
 
-/** The official image fills the container's variables into these files, and puts them among its servers. */
+/** The official image expands environment variables in these templates and adds them to conf.d. */
 function readTemplates(root: string): Directive[][] {
   return findFiles(root, '/etc/nginx/templates/*.conf.template').map((path) => {
     const text = readFileSync(join(root, path), 'utf8').replace(
       /\$(?:\{(\w+)\}|(\w+))/g,
-      (whole, braced, bare) => process.env[braced ?? bare] ?? whole,
+      (match, braced, bare) => process.env[braced ?? bare] ?? match,
     );
     return parseConfig(text, path);
   });

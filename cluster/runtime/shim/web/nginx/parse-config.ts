@@ -1,48 +1,48 @@
-/** `listen 80;`, or `server { ... }`. */
+/** A simple directive such as `listen 80;`, or a block such as `server { ... }`. */
 export interface Directive {
   readonly name: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   /** File and line: `/etc/nginx/nginx.conf:3`. */
-  readonly place: string;
+  readonly position: string;
   readonly block?: readonly Directive[];
 }
 
 const tokens =
   /#[^\n]*|[;{}]|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|(?:\$\{\w+\}|[^\s;{}"'])(?:\$\{\w+\}|[^\s;{}])*/gs;
 
-/** Reads the language of nginx' settings. Throws with the words of nginx if a bracket or a semicolon is missing. */
+/** Parses an nginx configuration. Throws nginx's own error if a brace or semicolon is missing. */
 export function parseConfig(text: string, file: string): Directive[] {
   const blocks: Directive[][] = [[]];
-  let words: string[] = [];
-  const placeAt = (index: number) => `${file}:${text.slice(0, index).split('\n').length}`;
+  let pending: string[] = [];
+  const positionAt = (index: number) => `${file}:${text.slice(0, index).split('\n').length}`;
   for (const { 0: token, 1: double, 2: single, index } of text.matchAll(tokens)) {
     if (token.startsWith('#')) continue;
     const quoted = double ?? single;
     if (quoted !== undefined || !/^[;{}]$/.test(token)) {
-      words.push(quoted === undefined ? token : readEscapes(quoted));
+      pending.push(quoted === undefined ? token : unescapeString(quoted));
       continue;
     }
-    const [name, ...rest] = words;
-    const place = placeAt(index);
+    const [name, ...rest] = pending;
+    const position = positionAt(index);
     if ((token === '}') !== (name === undefined))
-      throw new Error(`unexpected "${token}" in ${place}`);
-    words = [];
+      throw new Error(`unexpected "${token}" in ${position}`);
+    pending = [];
     if (name === undefined) blocks.pop();
-    else if (token === ';') blocks.at(-1)!.push({ name, words: rest, place });
+    else if (token === ';') blocks.at(-1)!.push({ name, args: rest, position });
     else {
       const block: Directive[] = [];
-      blocks.at(-1)!.push({ name, words: rest, place, block });
+      blocks.at(-1)!.push({ name, args: rest, position, block });
       blocks.push(block);
     }
-    if (blocks.length === 0) throw new Error(`unexpected "}" in ${place}`);
+    if (blocks.length === 0) throw new Error(`unexpected "}" in ${position}`);
   }
-  if (blocks.length > 1 || words.length > 0)
-    throw new Error(`unexpected end of file, expecting ";" or "}" in ${placeAt(text.length)}`);
+  if (blocks.length > 1 || pending.length > 0)
+    throw new Error(`unexpected end of file, expecting ";" or "}" in ${positionAt(text.length)}`);
   return blocks[0]!;
 }
 
-const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+const escapeSequences: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
-function readEscapes(text: string): string {
-  return text.replace(/\\(["'\\nrt])/g, (_, letter: string) => controls[letter] ?? letter);
+function unescapeString(text: string): string {
+  return text.replace(/\\(["'\\nrt])/g, (_, char: string) => escapeSequences[char] ?? char);
 }

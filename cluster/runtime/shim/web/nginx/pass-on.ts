@@ -1,45 +1,50 @@
 import { request as ask, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { connectOther } from '../call-others.ts';
+import { connectToPeer } from '../call-others.ts';
 import type { Page } from '../site.ts';
 
-/** Where requests go on, as `proxy_pass` and its friends say it. */
-export interface Way {
+/** Where to proxy a request, according to `proxy_pass` and related directives. */
+export interface ProxyOptions {
   readonly target: string;
   readonly prefix: string;
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
   readonly headers: readonly (readonly string[])[];
 }
 
-let turns = 0;
+let roundRobinCounter = 0;
 
-/** Asks another server, and answers with what it says. */
-export async function passOn(
+/** Forwards a request to an upstream server and returns its response. */
+export async function proxyPass(
   request: IncomingMessage,
-  { target, prefix, upstreams, headers }: Way,
+  { target, prefix, upstreams, headers }: ProxyOptions,
 ): Promise<Page> {
-  const [, place = '', rest = ''] = /^https?:\/\/([^/]+)(.*)$/.exec(target) ?? [];
-  const hosts = upstreams.get(place) ?? [place];
-  const [host = '', port] = hosts[turns++ % hosts.length]!.split(':');
-  // A target with a path of its own takes the place of the beginning.
+  const [, authority = '', rest = ''] = /^https?:\/\/([^/]+)(.*)$/.exec(target) ?? [];
+  const hosts = upstreams.get(authority) ?? [authority];
+  const [host = '', port] = hosts[roundRobinCounter++ % hosts.length]!.split(':');
+  // If the target has a path, it replaces the location's prefix.
   const { method = 'GET', url = '/' } = request;
   const path = rest ? rest + url.slice(prefix.length) : url;
-  const own = Object.fromEntries(headers.map(([key = '', value = '']) => [key, value]));
+  const extraHeaders = Object.fromEntries(headers.map(([key = '', value = '']) => [key, value]));
   const body = await buffer(request);
-  const sent = { ...request.headers, host: place, connection: 'close', ...own };
+  const requestHeaders = {
+    ...request.headers,
+    host: authority,
+    connection: 'close',
+    ...extraHeaders,
+  };
   try {
-    const socket = await connectOther(host, Number(port ?? 80));
-    const answer = await new Promise<IncomingMessage>((done, fail) => {
-      ask({ createConnection: () => socket, method, path, headers: sent }, done)
+    const socket = await connectToPeer(host, Number(port ?? 80));
+    const response = await new Promise<IncomingMessage>((done, fail) => {
+      ask({ createConnection: () => socket, method, path, headers: requestHeaders }, done)
         .once('error', fail)
         .end(body);
     });
-    const { 'content-type': type, location } = answer.headers;
+    const { 'content-type': type, location } = response.headers;
     return {
-      status: answer.statusCode ?? 502,
+      status: response.statusCode ?? 502,
       ...(type && { type }),
       ...(location && { headers: { location } }),
-      body: await buffer(answer),
+      body: await buffer(response),
     };
   } catch (error) {
     console.error(`[error] ${(error as Error).message} while connecting to upstream ${target}`);

@@ -1,35 +1,39 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { type Identity, type ServeOptions, serve } from '../serve-site.ts';
-import { signPages, tellVersion } from '../sign-pages.ts';
+import { type ServeOptions, serve, type TlsFiles } from '../serve-site.ts';
+import { formatServerVersion, withServerHeader } from '../sign-pages.ts';
 import type { Host } from '../site.ts';
 import { checkConfig } from './check-config.ts';
 import { configuredSite } from './configured-site.ts';
 import { layouts } from './layouts.ts';
-import { listServers, valuesOf } from './list-servers.ts';
+import { getDirectiveArgs, listServers } from './list-servers.ts';
 import { loadConfig } from './load-config.ts';
 import type { Directive } from './parse-config.ts';
 
 const noSignals =
   "nginx: [warn] the course's simplified nginx ignores -s. It only reads its configuration when its container starts.";
 
-/** Does what the flags and the settings of nginx say. It ends as nginx does if the settings make no sense. */
+/**
+ * Runs the built-in nginx according to its flags and configuration. Like nginx, it exits if the
+ * configuration is invalid.
+ */
 export function runNginx(root: string, options: ServeOptions, flags: Host['flags']): void {
-  if ('v' in flags || 'V' in flags) end(0, `nginx version: ${tellVersion('nginx', options.image)}`);
-  if ('s' in flags) end(0, noSignals);
+  if ('v' in flags || 'V' in flags)
+    exitWith(0, `nginx version: ${formatServerVersion('nginx', options.image)}`);
+  if ('s' in flags) exitWith(0, noSignals);
   const layout = layouts[options.layout ?? 'official'];
   try {
     const config = loadConfig(root, layout, flags.c);
     for (const warning of checkConfig(config)) console.error(`nginx: [warn] ${warning}`);
     if ('t' in flags || 'T' in flags)
-      end(0, `nginx: configuration file ${flags.c ?? layout.main} test is successful`);
+      exitWith(0, `nginx: configuration file ${flags.c ?? layout.main} test is successful`);
     serveConfig(config, root, options);
   } catch (error) {
-    end(1, `nginx: [emerg] ${(error as Error).message}`);
+    exitWith(1, `nginx: [emerg] ${(error as Error).message}`);
   }
 }
 
-function end(code: number, message: string): never {
+function exitWith(code: number, message: string): never {
   console.error(message);
   process.exit(code);
 }
@@ -37,33 +41,33 @@ function end(code: number, message: string): never {
 function serveConfig(config: readonly Directive[], root: string, options: ServeOptions): void {
   const servers = listServers(config);
   for (const [port, blocks] of servers.byPort) {
-    const identity = findIdentity(
+    const identity = findTlsFiles(
       blocks,
       port,
       root,
       dirname(layouts[options.layout ?? 'official'].main),
     );
-    const own = { ...options, ports: [port], ...(identity && { identity }) };
-    void serve(signPages(configuredSite(servers, port, root), 'nginx'), own);
+    const portOptions = { ...options, ports: [port], ...(identity && { identity }) };
+    void serve(withServerHeader(configuredSite(servers, port, root), 'nginx'), portOptions);
   }
 }
 
-/** `listen 443 ssl`: the server speaks HTTPS there. */
-function findIdentity(
+/** Returns the TLS files for a port with `listen 443 ssl`. */
+function findTlsFiles(
   blocks: readonly Directive[],
   port: number,
   root: string,
   folder: string,
-): Identity | undefined {
-  const isSafe = (block: Directive) =>
-    valuesOf(block, 'listen').some(
-      ([door, ...more]) => door?.endsWith(`${port}`) && more.includes('ssl'),
+): TlsFiles | undefined {
+  const listensWithSsl = (block: Directive) =>
+    getDirectiveArgs(block, 'listen').some(
+      ([address, ...params]) => address?.endsWith(`${port}`) && params.includes('ssl'),
     );
-  const block = blocks.find(isSafe);
+  const block = blocks.find(listensWithSsl);
   const find = (name: string) => {
-    const given = valuesOf(block!, name)[0]?.[0];
-    if (!given) throw new Error(`no "${name}" is defined for the "listen ... ssl" directive`);
-    const path = resolve(folder, given);
+    const value = getDirectiveArgs(block!, name)[0]?.[0];
+    if (!value) throw new Error(`no "${name}" is defined for the "listen ... ssl" directive`);
+    const path = resolve(folder, value);
     if (!existsSync(`${root}${path}`))
       throw new Error(`cannot load certificate "${path}": No such file or directory`);
     return `${root}${path}`;
