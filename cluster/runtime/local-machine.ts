@@ -21,7 +21,7 @@ import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { runProbe } from './probe/run-probe.ts';
-import { attachToContainer } from './terminal/join-container.ts';
+import { attachToContainer } from './terminal/attach-to-container.ts';
 import { openCommand } from './terminal/open-command.ts';
 
 /** What a machine is made with. */

@@ -1,4 +1,4 @@
-import { fetchText } from './call-others.ts';
+import { fetchText } from './outgoing-requests.ts';
 import type { Site } from './site.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { handleReview } from './answer-review.ts';
+import { handleReview } from './handle-review.ts';
 import type { Site } from './site.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-import { sendRedisCommand } from './ask-redis.ts';
+import { sendRedisCommand } from './redis-client.ts';
 import type { Page, Site } from './site.ts';
 
 const page = `<!DOCTYPE html>

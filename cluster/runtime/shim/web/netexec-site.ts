@@ -1,7 +1,7 @@
 import { exec } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import { handleDial } from './dial-others.ts';
+import { handleDial } from './netexec-dial.ts';
 import type { Page, Site } from './site.ts';
 
 const startedAt = new Date();

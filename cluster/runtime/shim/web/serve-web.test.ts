@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { sendRedisCommand } from './ask-redis.ts';
+import { sendRedisCommand } from './redis-client.ts';
 import { serveWeb, type WebOptions } from './serve-web.ts';
 
 // Every server adds a SIGTERM listener.

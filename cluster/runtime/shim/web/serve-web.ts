@@ -8,7 +8,7 @@ import { netexecSite } from './netexec-site.ts';
 import { type Pages, pagesSite } from './pages-site.ts';
 import { podinfoSite } from './podinfo-site.ts';
 import { type ServeOptions, serve } from './serve-site.ts';
-import { withServerHeader } from './sign-pages.ts';
+import { withServerHeader } from './server-header.ts';
 import type { Host, Site } from './site.ts';
 import {
   bootcampSite,

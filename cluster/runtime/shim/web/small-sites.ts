@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
-import { fetchText } from './call-others.ts';
 import { burnCpu } from './course-site.ts';
+import { fetchText } from './outgoing-requests.ts';
 import { getImageTag, type Site } from './site.ts';
 
 /** The CPU time per request of `hpa-example`, about the same as in the real image. */

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { handleReview } from './answer-review.ts';
+import { handleReview } from './handle-review.ts';
 import type { Site } from './site.ts';
 
 /** The fields of an object under review that these webhooks read. */

@@ -3,7 +3,7 @@ import { fileSite } from '../file-site.ts';
 import type { Host, Page, Site } from '../site.ts';
 import { getDirectiveArgs, type Servers } from './list-servers.ts';
 import type { Directive } from './parse-config.ts';
-import { proxyPass } from './pass-on.ts';
+import { proxyPass } from './proxy-pass.ts';
 
 /**
  * Creates the site for a port's `server` blocks, which respond with `return`, `proxy_pass` or

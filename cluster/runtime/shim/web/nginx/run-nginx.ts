@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type ServeOptions, serve, type TlsFiles } from '../serve-site.ts';
-import { formatServerVersion, withServerHeader } from '../sign-pages.ts';
+import { formatServerVersion, withServerHeader } from '../server-header.ts';
 import type { Host } from '../site.ts';
 import { checkConfig } from './check-config.ts';
 import { configuredSite } from './configured-site.ts';

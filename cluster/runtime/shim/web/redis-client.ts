@@ -1,4 +1,4 @@
-import { connectToPeer } from './call-others.ts';
+import { connectToPeer } from './outgoing-requests.ts';
 
 const timeoutMs = 3000;
 

@@ -1,5 +1,5 @@
 import { createSocket } from 'node:dgram';
-import { fetchText } from './call-others.ts';
+import { fetchText } from './outgoing-requests.ts';
 import type { Page } from './site.ts';
 
 const timeoutMs = 5000;

@@ -1,6 +1,6 @@
 import { request as ask, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { connectToPeer } from '../call-others.ts';
+import { connectToPeer } from '../outgoing-requests.ts';
 import type { Page } from '../site.ts';
 
 /** Where to proxy a request, according to `proxy_pass` and related directives. */
