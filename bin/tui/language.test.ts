@@ -106,7 +106,7 @@ it.each(['墓碑', 'tombstone'])(
   'searching for %s finds the glossary term and a lesson that uses it',
   (query) => {
     const [first] = searchDocuments(session.current().world.texts(), query);
-    expect(first).toMatchObject({ text: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
+    expect(first).toMatchObject({ doc: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
   },
 );
 

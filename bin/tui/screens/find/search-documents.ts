@@ -60,10 +60,10 @@ function searchDocument(
   if (hits.length === 0 && !matchesTitle) return undefined;
   const excerpt = hits[0] ?? paragraphs[0] ?? '';
   return {
-    text: document,
+    document,
     words,
     excerpt,
-    places: hits.length,
+    matchCount: hits.length,
     ...findItemToOpen(document, documents),
   };
 }

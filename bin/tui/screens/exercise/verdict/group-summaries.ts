@@ -56,12 +56,12 @@ export function compactGroupSummaries(
     const hasRegressed = status === 'wrong' && step?.state === 'broken';
     return {
       group,
-      standing: status,
+      status,
       title,
       text: hasRegressed ? ` ${messages.passedBefore}` : '',
     };
   });
-  const passed = summaries.findIndex(({ standing: status }) => status !== 'passed');
+  const passed = summaries.findIndex(({ status }) => status !== 'passed');
   if (passed < 1) return summaries;
   const steps = options.steps.findIndex(({ state }) => state !== 'works');
   const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passed);
@@ -77,17 +77,17 @@ export function groupSummaries(record: ResultRecord, options: VerdictOptions): G
   const groups = listGroupPoints(record, options.points).map((points) => {
     const { group } = points;
     const tests = record.tests.filter((test) => test.group === group);
-    return { group, standing: getTestsState(tests), facts: getGroupStats(points, tests, options) };
+    return { group, status: getTestsState(tests), stats: getGroupStats(points, tests, options) };
   });
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(group)));
   const available = options.width - markerWidth - titleWidth;
   const format =
     formats.find((candidate) =>
-      groups.every(({ facts: stats }) => candidate(stats).length <= available),
+      groups.every(({ stats }) => candidate(stats).length <= available),
     ) ?? formats.at(-1)!;
-  return groups.map(({ group, standing: status, facts: stats }) => ({
+  return groups.map(({ group, status, stats }) => ({
     group,
-    standing: status,
+    status,
     title: group + ' '.repeat(titleWidth - widthOf(group)),
     text: format(stats),
   }));
