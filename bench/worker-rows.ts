@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beginClass, readAssignment } from '../classroom/index.ts';
 import type { Database } from '../classroom/store/database.ts';
-import { readFileTables } from '../classroom/store/file-store.ts';
+import { withFileTables } from '../classroom/store/file-store.ts';
 import { Connection } from '../classroom/store/postgres/connection.ts';
 import { PostgresDatabase } from '../classroom/store/postgres/postgres-database.ts';
 import { findPostgres, TestPostgres } from '../classroom/store/postgres/testing/start-postgres.ts';
@@ -88,7 +88,7 @@ async function gradeInOneProcess(
   const flags = ['--out', out, '--assignment', assignment, '--jobs', '2'];
   await runCourse(program, 'class', 'grade', submissions, ...flags);
   let rate = 0;
-  await readFileTables(out, async (tables) => {
+  await withFileTables(out, async (tables) => {
     rate = await readRate(tables);
   });
   return rate;
@@ -100,7 +100,7 @@ async function gradeWithWorkers(program: string, address: string): Promise<numbe
   await Promise.all([runCourse(program, ...workerArgs), runCourse(program, ...workerArgs)]);
   const connection = await Connection.open(address, { schema: 'course' });
   const database = new PostgresDatabase(connection);
-  const latestClass = await database.one('select id from classes order by begun_ms desc limit 1');
+  const latestClass = await database.get('select id from classes order by begun_ms desc limit 1');
   await connection.close();
   const classConnection = await Connection.open(address, { schema: `"class_${latestClass!.id}"` });
   const rate = await readRate(new PostgresDatabase(classConnection));
@@ -111,7 +111,7 @@ async function gradeWithWorkers(program: string, address: string): Promise<numbe
 async function readRate(tables: Database): Promise<number> {
   const sql =
     "select count(*) as n, min(done_ms) as first, max(done_ms) as last from jobs where state = 'done'";
-  const row = (await tables.one(sql))!;
+  const row = (await tables.get(sql))!;
   return ((Number(row.n) - 1) / (Number(row.last) - Number(row.first))) * 1000;
 }
 

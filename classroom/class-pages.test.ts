@@ -50,9 +50,9 @@ const grade =
   async (one) => {
     const rules = JSON.stringify({ exercises: { [exercise]: points } });
     await one.enroll(join(root, 'in'), parseAssignment(rules, 'a.json', catalog), null);
-    const { queue, book } = one.store;
-    await queue.begin(() => false);
-    while (await book.hasOpen())
+    const { queue, data } = one.store;
+    await queue.startRun(() => false);
+    while (await data.hasUnfinishedJobs())
       for (const { id } of await queue.claim('me', 60_000))
         await queue.record(id, 'me', { record: createFakeRecord() });
     await one.takeChanges();
@@ -155,7 +155,7 @@ describe('a class in a file', () => {
   it('a run that was stopped among its pages is made up for, also when its change is undone', async () => {
     const pages = await course.followPages();
     await grade(20)(course);
-    vi.spyOn(course.store.book, 'records').mockImplementation(() => {
+    vi.spyOn(course.store.data, 'records').mockImplementation(() => {
       throw new Error('stopped');
     });
     await expect(pages.update(0)).rejects.toThrow('stopped');

@@ -28,7 +28,7 @@ it('grades that a stopped first run left open did not change when they come', as
   await course.enroll(join(root, 'in'), assignment(10), null);
   // Here it is stopped, and the same command runs again.
   await course.enroll(join(root, 'in'), assignment(10), null);
-  await queue.begin(() => false);
+  await queue.startRun(() => false);
   for (const { id } of await queue.claim('me', 1000))
     await queue.record(id, 'me', { record: createFakeRecord() });
   expect(await course.takeChanges()).toBeNull();

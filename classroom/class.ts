@@ -102,7 +102,7 @@ export class CourseClass extends OpenedClass {
     store: ClassStore,
     catalog: readonly Exercise[],
   ): Promise<CourseClass> {
-    const rules = await store.book.fact('rules');
+    const rules = await store.data.getMetadata('rules');
     return new CourseClass(out, store, catalog, rules ? JSON.parse(rules) : null);
   }
 
@@ -120,17 +120,17 @@ export class CourseClass extends OpenedClass {
     { setUp, check }: EnrollOptions = {},
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
-    const { book } = this.store;
+    const { data } = this.store;
     this.clearUnfinished();
     const accept = async (found: Found) => {
       await check?.(found);
       const excused = listExcused(assignment, found.learners, roster);
       await this.rememberGrades();
       this.known = rulesOf({ ...assignment, excused });
-      await book.setFact('rules', JSON.stringify(this.known));
-      await book.setFact('names', serializeKnownNames(roster ?? []));
-      if (groups) await book.setFact('groups', groups);
-      if (setUp) await book.setFact('set-up', JSON.stringify(setUp));
+      await data.setMetadata('rules', JSON.stringify(this.known));
+      await data.setMetadata('names', serializeKnownNames(roster ?? []));
+      if (groups) await data.setMetadata('groups', groups);
+      if (setUp) await data.setMetadata('set-up', JSON.stringify(setUp));
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {
@@ -150,13 +150,13 @@ export class CourseClass extends OpenedClass {
 
   /** Grades what is not graded yet, and again what could not be for our own trouble. */
   async grade({ exercises }: Assignment, options: GradeClassOptions): Promise<ClassProgress> {
-    const { queue, book, submissions } = this.store;
+    const { queue, data, submissions } = this.store;
     if (submissions) await this.tellDemand(options.sandbox);
     // Of a process on another computer only its lease tells, and a container can have our name.
-    await queue.begin(submissions ? () => true : isOwnerAlive);
-    let { all, done } = await book.progress();
+    await queue.startRun(submissions ? () => true : isOwnerAlive);
+    let { all, done } = await data.progress();
     options.progress?.({ all, done });
-    const stop = submissions && followProgress(book, options.progress ?? (() => {}), 'teacher');
+    const stop = submissions && followProgress(data, options.progress ?? (() => {}), 'teacher');
     await gradeJobs({
       queue,
       exercises: new Map(exercises.map(({ exercise }) => [exercise.id, exercise])),
@@ -164,7 +164,7 @@ export class CourseClass extends OpenedClass {
       lanes: options.lanes,
       sandbox: options.sandbox,
       fetchTree: submissions && ((tree) => fetchTree(submissions, this.trees, tree)),
-      staysFor: submissions && (() => book.hasOpen()),
+      staysFor: submissions && (() => data.hasUnfinishedJobs()),
       // Counted here: to ask the store after each try would cost more with each learner.
       settled: (_, how) => {
         if (how === 'done' || how === 'aside') done += 1;
@@ -172,15 +172,17 @@ export class CourseClass extends OpenedClass {
       },
       signal: options.signal,
     }).finally(stop);
-    return book.progress();
+    return data.progress();
   }
 
   /** Whose grade is another than before this run, and why; null when there were none before. The next run begins a new list. */
   async takeChanges(): Promise<GradeChange[] | null> {
-    const { book } = this.store;
-    const before: Gradebook | null = JSON.parse((await book.fact('grades before')) || 'null');
+    const { data } = this.store;
+    const before: Gradebook | null = JSON.parse(
+      (await data.getMetadata('grades before')) || 'null',
+    );
     const changes = before && (await this.compareWith(before));
-    await book.setFact('grades before', '');
+    await data.setMetadata('grades before', '');
     return changes;
   }
 
@@ -246,14 +248,14 @@ export class CourseClass extends OpenedClass {
   }
 
   private async groupMeaning(): Promise<GroupMeaning | undefined> {
-    return ((await this.store.book.fact('groups')) as GroupMeaning | null) ?? undefined;
+    return ((await this.store.data.getMetadata('groups')) as GroupMeaning | null) ?? undefined;
   }
 
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {
     const now = await this.gradebook();
     const facts = new Map<string, JobFacts>();
     for (const job of listChangedJobs(before, now))
-      facts.set(job, await this.store.book.factsOf(job));
+      facts.set(job, await this.store.data.getJobInputs(job));
     return listGradeChanges(before, now, (job) => facts.get(job)!);
   }
 
@@ -262,23 +264,23 @@ export class CourseClass extends OpenedClass {
    * first run there are none, which is kept as null.
    */
   private async rememberGrades(): Promise<void> {
-    const { book } = this.store;
-    if (await book.fact('grades before')) return;
+    const { data } = this.store;
+    if (await data.getMetadata('grades before')) return;
     const before = this.known && (await this.gradebook());
-    await book.setFact('grades before', JSON.stringify(before));
+    await data.setMetadata('grades before', JSON.stringify(before));
   }
 
   /** Other computers look at it before they take part. */
   private async tellDemand(sandbox: SandboxPolicy): Promise<void> {
     const demand: ClassDemand = { course: courseVersion, sandbox };
-    await this.store.book.setFact('demand', JSON.stringify(demand));
+    await this.store.data.setMetadata('demand', JSON.stringify(demand));
   }
 
   /** Other computers get what they grade from the store. */
   private async shareSubmissions(): Promise<void> {
-    const { submissions, book } = this.store;
+    const { submissions, data } = this.store;
     if (!submissions) return;
-    for (const tree of await submissions.listMissing(await book.openTrees()))
+    for (const tree of await submissions.listMissing(await data.listPendingTrees()))
       await submissions.put(tree, packTree(join(this.trees, tree)));
   }
 

@@ -37,8 +37,8 @@ async function enrollClass(...roster: string[]) {
       roster: roster.length > 0 ? parseRoster(roster.join('\n'), 'roster.csv') : null,
       assignment: parseAssignment(JSON.stringify(rules), 'assignment.json', catalog),
     });
-    const works = await store.book.works();
-    const standing = (await store.book.learners()).map(({ id }) => [
+    const works = await store.data.works();
+    const standing = (await store.data.learners()).map(({ id }) => [
       id,
       ...rules.exercises.map((exercise) =>
         works
@@ -140,11 +140,11 @@ it('points that were given to an entry by its whole name follow its learner', as
   await writeZip(join(dir, 'exampleann_12345_678901_work.zip'), whole);
   const before = openFileStore(join(root, 'out'));
   const given = { exercise: 'etcd/lease', points: 5, reason: 'by hand' };
-  await before.book.byHand.override({ learner: 'exampleann_12345_678901_work', ...given });
+  await before.data.adjustments.override({ learner: 'exampleann_12345_678901_work', ...given });
   await before.close();
   const { standing } = await enrollClass();
   const store = openFileStore(join(root, 'out'));
-  expect((await store.book.byHand.overrides()).map(({ learner }) => learner)).toEqual([
+  expect((await store.data.adjustments.overrides()).map(({ learner }) => learner)).toEqual([
     standing[0]![0],
   ]);
   expect(standing[0]![0]).toBe('12345');

@@ -25,7 +25,7 @@ import { extendArrivals, listExtensions } from './gradebook/extensions.ts';
 import { askAgain } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { TakenIn } from './intake/take-in.ts';
-import type { ClassBook } from './store/class-book.ts';
+import type { ClassData } from './store/class-book.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/read-rows.ts';
@@ -52,7 +52,7 @@ export interface Enrolled extends Findings {
 /** Takes in what every learner handed in and puts what is new into the store; nothing is graded yet. */
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
-  const known = await readKnownTimes(store.book);
+  const known = await readKnownTimes(store.data);
   const arrivals = resolveSubmissionTimes(
     await discoverSubmissions(input, assignment),
     assignment,
@@ -77,21 +77,21 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       }
     }
   }
-  const extensions = listExtensions(await store.book.byHand.extensions());
+  const extensions = listExtensions(await store.data.adjustments.extensions());
   const findings = listFindings(extendArrivals(arrivals, extensions), assignment);
   await input.accept?.({ learners, works, findings });
   await store.queue.put([...jobs.values()]);
-  await store.book.enroll(learners, works);
+  await store.data.enroll(learners, works);
   const evidence = arrivals.learners.map((one) => [one.person.id, collectEvidence(one, ids)]);
-  await store.book.setFact('evidence', JSON.stringify(evidence));
-  await store.book.setFact(
+  await store.data.setMetadata('evidence', JSON.stringify(evidence));
+  await store.data.setMetadata(
     'unsure times',
     JSON.stringify(listUncertainTimes(arrivals, assignment)),
   );
-  await store.book.setFact('entries', JSON.stringify(arrivals.learners.map(listEntries)));
-  await followNames(arrivals.learners, store.book.byHand);
-  await keepQuestions(store.book, findings);
-  await store.book.setFact('notes', JSON.stringify(findings.notes));
+  await store.data.setMetadata('entries', JSON.stringify(arrivals.learners.map(listEntries)));
+  await followNames(arrivals.learners, store.data.adjustments);
+  await keepQuestions(store.data, findings);
+  await store.data.setMetadata('notes', JSON.stringify(findings.notes));
   return { learners: learners.length, ...findings };
 }
 
@@ -100,20 +100,20 @@ function listEntries({ person, submissions }: LearnerSubmissions): [id: string, 
   return [person.id, submissions.flatMap(({ names }) => names)];
 }
 
-async function keepQuestions(book: ClassBook, { questions, notMatched }: Findings): Promise<void> {
-  const before = JSON.parse((await book.fact('questions')) ?? 'null');
-  const decisions = (await book.byHand.decisions()).length;
-  await book.setFact('questions', JSON.stringify(askAgain(questions, before, decisions)));
-  await book.setFact('not matched', JSON.stringify(notMatched));
+async function keepQuestions(book: ClassData, { questions, notMatched }: Findings): Promise<void> {
+  const before = JSON.parse((await book.getMetadata('questions')) ?? 'null');
+  const decisions = (await book.adjustments.decisions()).length;
+  await book.setMetadata('questions', JSON.stringify(askAgain(questions, before, decisions)));
+  await book.setMetadata('not matched', JSON.stringify(notMatched));
 }
 
 /** When a class has taken in what it holds now. Only a submission that is the same as a whole has the same time. */
-async function readKnownTimes(book: ClassBook): Promise<StoredTimeLookup> {
+async function readKnownTimes(book: ClassData): Promise<StoredTimeLookup> {
   const learners = new Map((await book.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
     (await book.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
   );
-  const evidence = parseEvidence(await book.fact('evidence'));
+  const evidence = parseEvidence(await book.getMetadata('evidence'));
   return (id, { number, contents }) => {
     const learner = learners.get(id);
     if (!learner || learner.tree !== contents.tree) return null;

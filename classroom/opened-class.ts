@@ -32,24 +32,24 @@ export class OpenedClass {
 
   /** The grades by today's rules. */
   async gradebook(): Promise<Gradebook> {
-    const { book } = this.store;
+    const { data } = this.store;
     // A class can stay open, as for marking, while `class grade` changes its rules.
-    this.known = JSON.parse((await book.fact('rules')) ?? 'null') ?? this.known;
-    const works = await book.works();
-    const overrides = await book.byHand.overrides();
+    this.known = JSON.parse((await data.getMetadata('rules')) ?? 'null') ?? this.known;
+    const works = await data.works();
+    const overrides = await data.adjustments.overrides();
     const records = await this.recordsToCount(works, overrides);
     const { count = 'tests' } = this.rules();
-    const unsureTimes = await book.fact('unsure times');
+    const unsureTimes = await data.getMetadata('unsure times');
     const grades = gradebook(this.rules(), {
       works,
       overrides,
       ...(unsureTimes && { unsureTimes: JSON.parse(unsureTimes) }),
-      questions: JSON.parse((await book.fact('questions')) ?? '[]'),
-      evidence: parseEvidence(await book.fact('evidence')),
-      learners: await book.learners(),
-      jobs: await book.jobs(),
-      decisions: await book.byHand.decisions(),
-      extensions: listExtensions(await book.byHand.extensions()),
+      questions: JSON.parse((await data.getMetadata('questions')) ?? '[]'),
+      evidence: parseEvidence(await data.getMetadata('evidence')),
+      learners: await data.learners(),
+      jobs: await data.jobs(),
+      decisions: await data.adjustments.decisions(),
+      extensions: listExtensions(await data.adjustments.extensions()),
       shareOf: (id, job, byHand) => {
         const record = (job?.done && records.get(job.id)) || null;
         const isPlain = byHand.length === 0 && (count === 'tests' || !record);
@@ -58,12 +58,12 @@ export class OpenedClass {
           : scoreFraction(count, this.exercise(id), record, byHand);
       },
     });
-    return addMarking(grades, book.byHand);
+    return addMarking(grades, data.adjustments);
   }
 
   /** The files that have no points because their tests could not run. */
   listStopped(grades: Gradebook): Promise<StoppedWork[]> {
-    return listStopped(this.store.book, grades);
+    return listStopped(this.store.data, grades);
   }
 
   /** Who lost points for lateness, got a zero or got no grade, and why. */
@@ -73,7 +73,7 @@ export class OpenedClass {
 
   /** The text of a job's graded file, as it was handed in. */
   async readHandedIn(job: string): Promise<string> {
-    const { tree, file } = await this.store.book.place(job);
+    const { tree, file } = await this.store.data.getFileLocation(job);
     const { submissions } = this.store;
     // On another computer, it was not taken in.
     if (submissions) await fetchTree(submissions, this.trees, tree);
@@ -82,7 +82,7 @@ export class OpenedClass {
 
   /** A job's record as learners may see it; null while there is none. */
   async recordOf(job: string | null): Promise<ResultRecord | null> {
-    const record = job === null ? null : await this.store.book.recordOf(job);
+    const record = job === null ? null : await this.store.data.getRecord(job);
     return record && this.viewRecord(record);
   }
 
@@ -127,11 +127,11 @@ export class OpenedClass {
     const key = ({ learner, exercise }: StoredWork | Override) => `${learner}\n${exercise}`;
     const given = new Set(overrides.filter(({ group }) => group).map(key));
     const { count = 'tests' } = this.rules();
-    const partial = count === 'tests' ? [] : await this.store.book.partlyPassed();
+    const partial = count === 'tests' ? [] : await this.store.data.partlyPassed();
     const records = new Map<string, ScorableRecord | null>(partial);
     for (const work of works)
       if (work.job !== null && given.has(key(work)))
-        records.set(work.job, await this.store.book.recordOf(work.job));
+        records.set(work.job, await this.store.data.getRecord(work.job));
     return records;
   }
 }

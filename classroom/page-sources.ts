@@ -25,8 +25,8 @@ export interface PageSources {
 
 /** Reads no record and no learner's file: a job's summary stands for them. */
 export async function readPageSources(course: OpenedClass): Promise<PageSources> {
-  const { book } = course.store;
-  const jobs = await book.jobs();
+  const { data } = course.store;
+  const jobs = await data.jobs();
   const grades = await course.gradebook();
   const comments = await CommentedFiles.read(course);
   const { rows, rules } = grades;
@@ -45,7 +45,7 @@ export async function readPageSources(course: OpenedClass): Promise<PageSources>
     cells.flatMap((cell) => comments.listMoved(learner.id, cell)),
   );
   // This one lasts for one run of `class grade`, and no page shows it.
-  const facts = await book.factsExcept('grades before');
+  const facts = await data.listMetadataExcept('grades before');
   const classPage = hash([shared, grades, jobs, facts, moved]);
   const revision = hash([classPage, [...feedback]]);
   return { grades, jobs, comments, names, feedback, classPage, revision };

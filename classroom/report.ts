@@ -28,8 +28,8 @@ export async function makeClassPage(
     slowest: slowest(jobs),
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
-    notMatched: JSON.parse((await course.store.book.fact('not matched')) ?? '[]'),
-    notes: JSON.parse((await course.store.book.fact('notes')) ?? '[]'),
+    notMatched: JSON.parse((await course.store.data.getMetadata('not matched')) ?? '[]'),
+    notes: JSON.parse((await course.store.data.getMetadata('notes')) ?? '[]'),
     stopped: await course.listStopped(grades),
     links: new Map(
       [...names].map(([id, name]) => [id, `feedback/${encodeURIComponent(name)}.html`]),
@@ -90,7 +90,7 @@ async function summaries(
   const exercises: ExerciseSummary[] = [];
   for (const column of grades.rules.exercises) {
     const tally = new TestTally();
-    for await (const [job, record] of store.book.records(column.id)) {
+    for await (const [job, record] of store.data.records(column.id)) {
       const learners = byId.get(job)?.learners.length ?? 0;
       if (learners === 0) continue;
       tally.add(record, learners);

@@ -85,10 +85,10 @@ it("reads a teacher's stored marks under the current title", async () => {
   const database = join(courseRoot, 'classroom/store/testing/class-of-december.db.gz');
   writeFileSync(join(out, 'class.db'), gunzipSync(readFileSync(database)));
   const course = await CourseClass.open(out, catalog);
-  const { byHand } = course.store.book;
+  const { adjustments } = course.store.data;
   const mark = { learner: 'ada', exercise: replicaSet.id, points: 5, reason: 'close' };
-  await byHand.override({ ...mark, group: 'Waking up' });
-  const marks = await byHand.overrides();
+  await adjustments.override({ ...mark, group: 'Waking up' });
+  const marks = await adjustments.overrides();
   await course.close();
   expect(marks.at(-1)).toMatchObject({ ...mark, group: 'Event handlers' });
 });

@@ -24,7 +24,7 @@ export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): 
         ? 'Nothing was submitted.'
         : `The attempts are ${made.join(', ')}, oldest first.`,
     );
-  await course.store.book.byHand.decide(
+  await course.store.data.adjustments.decide(
     { learner, about: 'attempt', value: attempt, reason },
     given.since,
   );
@@ -33,7 +33,7 @@ export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): 
 
 /** The numbers of the attempts in which a learner handed in something that counts, oldest first. */
 export async function listAttempts(course: OpenedClass, id: string): Promise<number[]> {
-  const works = (await course.store.book.works()).filter(
+  const works = (await course.store.data.works()).filter(
     ({ learner, missing }) => learner === id && missing !== 'not-submitted',
   );
   return [...new Set(works.map(getAttemptNumber))].sort((a, b) => a - b);

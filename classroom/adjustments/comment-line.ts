@@ -31,6 +31,6 @@ export async function commentLine(course: OpenedClass, given: GivenComment): Pro
       `The file has no line ${line}: it ends at line ${lines.length}.`,
       'Line numbers start at 1, as in an editor.',
     );
-  await course.store.book.byHand.comment({ ...given, learner: id, job }, given.since);
+  await course.store.data.adjustments.comment({ ...given, learner: id, job }, given.since);
   return code;
 }

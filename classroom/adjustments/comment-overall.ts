@@ -17,6 +17,6 @@ export async function commentOverall(
   const learner = (await findLearnerRow(course, given.learner)).learner.id;
   // In the form that a browser's field gives back, so that to look at it is no change.
   const text = given.text?.replace(/\r\n?/g, '\n').trim() || null;
-  await course.store.book.byHand.commentOverall({ learner, text }, given.since);
+  await course.store.data.adjustments.commentOverall({ learner, text }, given.since);
   return learner;
 }

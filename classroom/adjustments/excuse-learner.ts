@@ -19,7 +19,7 @@ export async function excuseLearner(
   { excused, reason, ...given }: Excusal,
 ): Promise<string> {
   const learner = (await findLearnerRow(course, given.learner)).learner.id;
-  await course.store.book.byHand.decide(
+  await course.store.data.adjustments.decide(
     { learner, about: 'excused', value: Number(excused), reason },
     given.since,
   );

@@ -24,7 +24,7 @@ export async function extendLearner(
 ): Promise<string> {
   const learner = (await findLearnerRow(course, given.learner)).learner.id;
   const extension = text === null ? null : parseExtension(text.trim(), course.rules());
-  await course.store.book.byHand.extend({ learner, extension, text, reason }, given.since);
+  await course.store.data.adjustments.extend({ learner, extension, text, reason }, given.since);
   return learner;
 }
 

@@ -16,7 +16,7 @@ export async function findLearnerRow(
   candidates?: readonly GradebookRow[],
 ): Promise<GradebookRow> {
   const rows = candidates ?? (await course.gradebook()).rows;
-  const getNames = parseKnownNames(await course.store.book.fact('names'));
+  const getNames = parseKnownNames(await course.store.data.getMetadata('names'));
   return resolveLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
 }
 

@@ -28,11 +28,11 @@ type Change = Override | Decision | ManualExtension;
  * `learner` to list only theirs.
  */
 export async function readHistory(course: OpenedClass, learner?: string): Promise<HistoryEntry[]> {
-  const { byHand } = course.store.book;
+  const { adjustments } = course.store.data;
   const changes = [
-    ...(await byHand.overrides()),
-    ...(await byHand.decisions()),
-    ...(await byHand.extensions()),
+    ...(await adjustments.overrides()),
+    ...(await adjustments.decisions()),
+    ...(await adjustments.extensions()),
   ]
     .filter((change) => learner === undefined || change.learner === learner)
     .map((change) => scaleChange(change, course.rules()))

@@ -92,11 +92,11 @@ describe('a class saved by a version that treated all file times as submission t
   /** Overwrites the stored submission times. */
   async function storeTimes(times: Readonly<Record<string, string>>): Promise<void> {
     const course = await CourseClass.open(join(root, 'out'), catalog);
-    const { book } = course.store;
+    const { data } = course.store;
     const getTime = (learner: string) => Date.parse(times[learner]!);
-    await book.enroll(
-      (await book.learners()).map((learner) => ({ ...learner, submittedMs: getTime(learner.id) })),
-      (await book.works()).map((work) => ({ ...work, submittedMs: getTime(work.learner) })),
+    await data.enroll(
+      (await data.learners()).map((learner) => ({ ...learner, submittedMs: getTime(learner.id) })),
+      (await data.works()).map((work) => ({ ...work, submittedMs: getTime(work.learner) })),
     );
     await course.close();
   }

@@ -107,7 +107,7 @@ async function toTableFile(
   course: OpenedClass,
   { into, ...options }: ExportOptions,
 ): Promise<TableFile> {
-  const getNames = parseKnownNames(await course.store.book.fact('names'));
+  const getNames = parseKnownNames(await course.store.data.getMetadata('names'));
   return { ...options, ...into!, getNames };
 }
 

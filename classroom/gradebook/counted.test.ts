@@ -37,7 +37,7 @@ async function grade(rules: object, ...attempts: readonly string[]): Promise<voi
   const roster = parseRoster('id,name,submitted\nada,Ada,2026-11-01T13:00:00Z\n', 'r.csv');
   await course.enroll(join(root, 'in'), parseAssignment(text, 'a.json', catalog), await roster);
   const { queue } = course.store;
-  await queue.begin(() => false);
+  await queue.startRun(() => false);
   for (const _ of attempts)
     for (const { id } of await queue.claim('me', 1000))
       await queue.record(id, 'me', { record: recordOf(await course.readHandedIn(id)) });

@@ -123,13 +123,13 @@ it("shows the lists on the class's page", async () => {
 });
 
 it('keeps the grades of a class without stored evidence, and says what is known', async () => {
-  const { book } = course.store;
-  const evidence = (await book.fact('evidence'))!;
+  const { data: book } = course.store;
+  const evidence = (await book.getMetadata('evidence'))!;
   const { data } = await course.exportAs('json', {});
-  await book.setFact('evidence', '[]');
+  await book.setMetadata('evidence', '[]');
   const { late } = await list();
   const without = await course.exportAs('json', {});
-  await book.setFact('evidence', evidence);
+  await book.setMetadata('evidence', evidence);
   expect(without.data).toBe(data);
   expect(late[1]).toMatch(/^commit \| 3 of 10 .* 3 d late, source not recorded/);
 });

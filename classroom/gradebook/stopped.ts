@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../../grader/index.ts';
-import type { ClassBook } from '../store/class-book.ts';
+import type { ClassData } from '../store/class-book.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 
 /** A file that has no points for one cause. Its zero says little of what the learner can do. */
@@ -13,7 +13,7 @@ export interface StoppedWork {
 }
 
 /** The files whose tests could not begin. */
-export async function listStopped(book: ClassBook, { rows }: Gradebook): Promise<StoppedWork[]> {
+export async function listStopped(book: ClassData, { rows }: Gradebook): Promise<StoppedWork[]> {
   const causes = new Map<string, string | null>();
   const stopped: StoppedWork[] = [];
   for (const { learner, cells, excused } of rows)
@@ -21,7 +21,7 @@ export async function listStopped(book: ClassBook, { rows }: Gradebook): Promise
       if (job === null || earned > 0 || held) continue;
       if (status !== 'failed' && status !== 'timed-out') continue;
       if (!causes.has(job)) {
-        const record = await book.recordOf(job);
+        const record = await book.getRecord(job);
         causes.set(job, record && tellCause(record));
       }
       const cause = causes.get(job);

@@ -1,4 +1,4 @@
-import type { ClassBook } from '../store/class-book.ts';
+import type { ClassData } from '../store/class-book.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
 
 /** To count takes longer with each learner: at most this part of the time goes to it. Many workers do it at once. */
@@ -7,7 +7,7 @@ const leastPauseMs = 1000;
 
 /** Tells again and again how far a class is that many computers grade. Gives a function that ends it. */
 export function followProgress(
-  book: Pick<ClassBook, 'progress'>,
+  book: Pick<ClassData, 'progress'>,
   show: (progress: ClassProgress) => void,
   who: keyof typeof mostShare,
 ): () => void {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
-import type { Job, JobQueue, Settled } from '../store/job-queue.ts';
+import type { Job, JobQueue, RecordOutcome } from '../store/job-queue.ts';
 import { Lane } from './lane.ts';
 import { ownOwner } from './owner.ts';
 import { pause } from './pause.ts';
@@ -28,7 +28,7 @@ export interface JobWork {
   /** Asked when there is nothing to claim: whether to stay, since what others hold can become free. Absent: no. */
   readonly staysFor?: (() => Promise<boolean>) | undefined;
   /** Told after each try. */
-  readonly settled: (job: Job, how: Settled) => void;
+  readonly settled: (job: Job, how: RecordOutcome) => void;
   /** Stops after the jobs under way. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -102,6 +102,6 @@ async function gradeSubmission(
   } finally {
     clearInterval(renewal);
     // Where that fails, they are free when the lease ends.
-    await work.queue.giveBack(idsLeft(), owner).catch(() => {});
+    await work.queue.release(idsLeft(), owner).catch(() => {});
   }
 }

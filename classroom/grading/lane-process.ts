@@ -21,6 +21,6 @@ async function grade(order: LaneOrder): Promise<TryResult> {
   try {
     return { record: await grader.grade(order) };
   } catch (error) {
-    return { trouble: `the grader failed: ${(error as Error).message}` };
+    return { failure: `the grader failed: ${(error as Error).message}` };
   }
 }

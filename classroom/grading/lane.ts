@@ -43,7 +43,7 @@ export class Lane {
       };
       const onAnswer = (answer: unknown) => settle(answer as TryResult);
       const onDeath = (code: number | null, signal: string | null) =>
-        settle({ trouble: `the grading process exited (${signal ?? `exit code ${code}`})` });
+        settle({ failure: `the grading process exited (${signal ?? `exit code ${code}`})` });
       child.once('message', onAnswer);
       child.once('exit', onDeath);
       // Where it is dead already, its exit is on the way.

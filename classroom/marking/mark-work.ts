@@ -134,7 +134,7 @@ async function carryOut(course: OpenedClass, mark: Mark, since: number): Promise
       await commentOverall(course, { ...mark, since });
       break;
     case 'marked':
-      await course.store.book.byHand.mark({ ...mark, upload: mark.was }, since);
+      await course.store.data.adjustments.mark({ ...mark, upload: mark.was }, since);
       break;
     case 'points':
       await setPoints(course, {

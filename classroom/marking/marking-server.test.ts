@@ -67,7 +67,7 @@ it('keeps points of which the other person knew, and refuses those of which not'
   expect(late.status).toBe(409);
   expect(JSON.parse(late.body)).toMatchObject({ override: { points: 9 } });
   expect(await send(9, 3)).toMatchObject({ status: 200 });
-  const { overrides } = { overrides: await course.store.book.byHand.overrides() };
+  const { overrides } = { overrides: await course.store.data.adjustments.overrides() };
   expect(overrides.map(({ points }) => points).slice(-2)).toEqual([9, 3]);
 });
 
@@ -133,8 +133,8 @@ it('calls a learner marked when all their work is, and no longer after a new upl
     expect(await send(exercise, (await getWorkView(course, 'ada', exercise)).upload)).toBe(200);
   }
   expect((await readRow()).marked).toBe(true);
-  const { book } = course.store;
-  const learners = (await book.learners()).map((one) => ({ ...one, tree: `new ${one.tree}` }));
-  await book.enroll(learners, await book.works());
+  const { data } = course.store;
+  const learners = (await data.learners()).map((one) => ({ ...one, tree: `new ${one.tree}` }));
+  await data.enroll(learners, await data.works());
   expect((await readRow()).marked).toBeUndefined();
 });

@@ -86,7 +86,10 @@ export class MarkingServer {
         searchParams.get('exercise') ?? '',
       ] as const;
       if (pathname === '/version')
-        return { status: 200, body: { version: await this.#course.store.book.byHand.count() } };
+        return {
+          status: 200,
+          body: { version: await this.#course.store.data.adjustments.count() },
+        };
       if (pathname === '/class') return { status: 200, body: await getClassView(this.#course) };
       if (pathname === '/work')
         return { status: 200, body: await getWorkView(this.#course, ...asked) };

@@ -116,8 +116,8 @@ const maxPhrases = 30;
 
 /** Builds the overview of all students and their points. */
 export async function getClassView(course: OpenedClass): Promise<ClassView> {
-  const { byHand } = course.store.book;
-  const version = await byHand.count();
+  const { adjustments } = course.store.data;
+  const version = await adjustments.count();
   const grades = await course.gradebook();
   const { rules, rows, of } = grades;
   const comments = await CommentedFiles.read(course);
@@ -128,7 +128,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
         `${learner.id}\n${cell.exercise}`,
         (await comments.place(learner.id, cell)).length,
       );
-  const knownNamesOf = parseKnownNames(await course.store.book.fact('names'));
+  const knownNamesOf = parseKnownNames(await course.store.data.getMetadata('names'));
   const stopped = await course.listStopped(grades);
   return {
     title: rules.title,
@@ -156,7 +156,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
       })),
     })),
     of,
-    phrases: listCommonPhrases(await byHand.comments()),
+    phrases: listCommonPhrases(await adjustments.comments()),
     version,
   };
 }
@@ -170,10 +170,10 @@ export async function getWorkView(
   learner: string,
   exercise: string,
 ): Promise<WorkView> {
-  const version = await course.store.book.byHand.count();
+  const version = await course.store.data.adjustments.count();
   const { row, cell, questions } = await findLearnerCell(course, learner, exercise);
   const comments = await (await CommentedFiles.read(course)).place(row.learner.id, cell);
-  const fullRecord = cell.job === null ? null : await course.store.book.recordOf(cell.job);
+  const fullRecord = cell.job === null ? null : await course.store.data.getRecord(cell.job);
   const part = { exercise: course.exercise(exercise), cell, record: fullRecord };
   const stub = readFileSync(join(part.exercise.dir, publicFiles.stub), 'utf8');
   const history = await readHistory(course, row.learner.id);

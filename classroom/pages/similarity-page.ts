@@ -35,12 +35,12 @@ function renderSets(sets: Similarities['equal']): Markup {
   return markup`<div class="scroll"><table><thead><tr><th>Exercise</th><th>Students</th></tr></thead><tbody>${rows}</tbody></table></div>`;
 }
 
-function renderPair({ exercise, left, right, likeness, texts }: SimilarPair): Markup {
-  const passages = likeness.passages.map(
+function renderPair({ exercise, left, right, comparison, texts }: SimilarPair): Markup {
+  const passages = comparison.passages.map(
     (passage) =>
       markup`<tr><td class="text"><pre>${formatPassage(texts[0], passage.left)}</pre></td><td class="text"><pre>${formatPassage(texts[1], passage.right)}</pre></td></tr>`,
   );
-  return markup`<details><summary>${formatPercent(likeness.similarity)} ${exercise}: ${left.join(', ')} and ${right.join(', ')}</summary>
+  return markup`<details><summary>${formatPercent(comparison.similarity)} ${exercise}: ${left.join(', ')} and ${right.join(', ')}</summary>
 <div class="scroll"><table><thead><tr><th>${left.join(', ')}</th><th>${right.join(', ')}</th></tr></thead><tbody>${passages}</tbody></table></div></details>`;
 }
 

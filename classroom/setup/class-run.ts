@@ -149,7 +149,7 @@ export class ClassRun {
     const check = async ({ findings, works }: Found) => {
       this.#checkOptions(findings);
       if (this.#canLoseWork())
-        assertNoLostWork(await course.store.book.works(), works, this.#describeHowToKeepWork());
+        assertNoLostWork(await course.store.data.works(), works, this.#describeHowToKeepWork());
     };
     const enrolled = await course.enroll(
       this.#submissions.dir,
@@ -191,7 +191,7 @@ export class ClassRun {
   }
 
   async #findSubmissions(): Promise<void> {
-    const { submissions: requestedPath, out, tell } = this.request;
+    const { submissions: requestedPath, out, log } = this.request;
     const path =
       requestedPath === undefined ? this.#savedSetup?.submissions : resolve(requestedPath);
     if (path === undefined)
@@ -203,7 +203,7 @@ export class ClassRun {
     const archive =
       !saved &&
       (isFolder(path) ? await findDownload(path, this.#excludedPaths, this.#roster) : path);
-    const opened = archive && (await openDownload(archive, out, () => this.#getUnpackRoot(), tell));
+    const opened = archive && (await openDownload(archive, out, () => this.#getUnpackRoot(), log));
     this.#submissions = saved || { path, dir: path, ...opened };
   }
 

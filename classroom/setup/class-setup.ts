@@ -52,15 +52,15 @@ export async function loadPreviousRun(
   if (!hasClass(out)) return null;
   const store = await openStoreInPlace(out, options);
   try {
-    const { book } = store;
-    const [rules, setUp] = [await book.fact('rules'), await book.fact('set-up')];
+    const { data } = store;
+    const [rules, setUp] = [await data.getMetadata('rules'), await data.getMetadata('set-up')];
     if (rules === null) return null;
     return {
       setup: setUp === null ? null : relocateSetup(JSON.parse(setUp), out),
       rules: JSON.parse(rules),
-      hasRoster: (await book.learners()).some(({ inRoster }) => inRoster),
-      groups: ((await book.fact('groups')) as GroupMeaning | null) ?? undefined,
-      extensions: listExtensions(await book.byHand.extensions()),
+      hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
+      groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
+      extensions: listExtensions(await data.adjustments.extensions()),
     };
   } finally {
     await store.close();

@@ -47,12 +47,12 @@ export function countTeams(learners: readonly Pick<StoredLearner, 'id' | 'group'
 
 /** Returns the fingerprints of all attempts, reading only the files of new jobs. */
 export async function updateFingerprints(course: OpenedClass): Promise<Fingerprints> {
-  const { book } = course.store;
-  const before = await book.fact('fingerprints');
+  const { data } = course.store;
+  const before = await data.getMetadata('fingerprints');
   const cached: Fingerprints = JSON.parse(before ?? '{}')[courseVersion] ?? {};
   const current: Fingerprints = {};
   const fingerprinters: Record<string, (text: string) => Fingerprint> = {};
-  for (const { id, exercise } of await book.jobs())
+  for (const { id, exercise } of await data.jobs())
     if (id in cached) current[id] = cached[id] ?? null;
     else {
       // A missing file must not prevent the report.
@@ -61,7 +61,7 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
       if (text !== null) current[id] = fingerprinters[exercise](text);
     }
   const after = JSON.stringify({ [courseVersion]: current });
-  if (after !== before) await book.setFact('fingerprints', after);
+  if (after !== before) await data.setMetadata('fingerprints', after);
   return current;
 }
 

@@ -14,7 +14,7 @@ export interface SimilarPair {
   /** Student ids. A side has several if those students submitted the same file. */
   readonly left: readonly string[];
   readonly right: readonly string[];
-  readonly likeness: Comparison;
+  readonly comparison: Comparison;
   readonly texts: readonly [left: string, right: string];
 }
 
@@ -76,7 +76,7 @@ export async function findSimilarities(
       })),
     );
   }
-  pairs.sort((a, b) => b.likeness.similarity - a.likeness.similarity);
+  pairs.sort((a, b) => b.comparison.similarity - a.comparison.similarity);
   return { equal, references, pairs };
 }
 

@@ -224,7 +224,7 @@ export class AdjustmentLog {
     const values = Object.values(row);
     const sql = `insert into ${table} (${Object.keys(row).join(', ')}) values (${values.map(() => '?').join(', ')})`;
     if (since === undefined) return this.database.run(sql, ...values);
-    return this.database.alone(async (database) => {
+    return this.database.exclusiveTransaction(async (database) => {
       if ((await countAdjustments(database)) !== since) throw new ConcurrentChangeError();
       await database.run(sql, ...values);
     });
@@ -233,6 +233,6 @@ export class AdjustmentLog {
 
 async function countAdjustments(database: Database): Promise<number> {
   const counts = adjustmentTables.map((table) => `(select count(*) from ${table})`);
-  const row = await database.one(`select ${counts.join(' + ')} as "all"`);
+  const row = await database.get(`select ${counts.join(' + ')} as "all"`);
   return Number(row!.all);
 }

@@ -4,15 +4,15 @@ import type { JobFacts } from '../gradebook/job-change.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress } from './job-queue.ts';
-import { countProgress, hasOpenJobs, listOpenTrees } from './jobs.ts';
+import { countProgress, hasUnfinishedJobs, listPendingTrees } from './jobs.ts';
 import {
-  countableOf,
   type JobSummary,
-  learnerOf,
+  parseJobSummaryRow,
+  parseLearnerRow,
+  parseScorableRecord,
+  parseWorkRow,
   type StoredLearner,
   type StoredWork,
-  summaryOf,
-  workOf,
 } from './read-rows.ts';
 
 const workColumns = [
@@ -41,85 +41,89 @@ const learnerColumns = [
   'in_roster',
   'excused',
 ];
-/** SQLite takes no more lists of values in one statement. */
-const worksAtOnce = 500;
+/** SQLite's limit on the number of value lists in one statement. */
+const workBatchSize = 500;
 const formerColumns = ['learner', 'exercise', 'job', 'missing', 'since_ms', 'until_ms'];
 
-/** What a class's store knows of learners, their works and the verdicts. Points are computed from it, and never stored. */
-export class ClassBook {
-  /** What the teacher decided by hand. */
-  readonly byHand: AdjustmentLog;
+/**
+ * Reads and writes a class's students, their work and the grading results. A "work" is one
+ * student's attempt at one exercise, and points to the job that grades it. Grades are computed from
+ * this data and never stored.
+ */
+export class ClassData {
+  /** SQLite's limit on the number of value lists in one statement. */
+  readonly adjustments: AdjustmentLog;
   readonly #database: Database;
   readonly #now: () => number;
 
   constructor(database: Database, now: () => number = Date.now) {
     this.#database = database;
     this.#now = now;
-    this.byHand = new AdjustmentLog(database, now);
+    this.adjustments = new AdjustmentLog(database, now);
   }
 
-  /** A fact of the class as a whole, such as its assignment as JSON. */
-  async fact(name: string): Promise<string | null> {
-    const row = await this.#database.one('select value from facts where name = ?', name);
+  /** Returns a class-wide value, such as the assignment as JSON. */
+  async getMetadata(name: string): Promise<string | null> {
+    const row = await this.#database.get('select value from facts where name = ?', name);
     return (row?.value as string | undefined) ?? null;
   }
 
-  /** All facts but one, by name. */
-  factsExcept(name: string): Promise<readonly unknown[]> {
+  /** Returns all metadata except the given key, ordered by name. */
+  listMetadataExcept(name: string): Promise<readonly unknown[]> {
     return this.#database.all('select name, value from facts where name <> ? order by name', name);
   }
 
-  async setFact(name: string, value: string): Promise<void> {
+  async setMetadata(name: string, value: string): Promise<void> {
     const sql =
       'insert into facts values (?, ?) on conflict (name) do update set value = excluded.value';
     await this.#database.run(sql, name, value);
   }
 
-  /** Replaces the list of learners and their works; works that changed are kept as former ones. */
+  /** Replaces the students and their work. Replaced work is archived in `former_works`. */
   async enroll(learners: readonly StoredLearner[], works: readonly StoredWork[]): Promise<void> {
-    await this.#database.alone(async (database) => {
+    await this.#database.exclusiveTransaction(async (database) => {
       await database.run('delete from learners');
-      await insertRows(database, 'learners', learnerColumns, learners.map(learnerRow));
+      await insertRows(database, 'learners', learnerColumns, learners.map(toLearnerRow));
       const rows = await database.all('select * from works');
-      const present = new Map(rows.map((row) => [keyOf(workOf(row)), row]));
+      const existing = new Map(rows.map((row) => [keyOf(parseWorkRow(row)), row]));
       const now = this.#now();
-      const [gone, moved]: [StoredWork[], StoredWork[]] = [[], []];
-      const lines: unknown[][] = [];
+      const [replaced, retimed]: [StoredWork[], StoredWork[]] = [[], []];
+      const newRows: unknown[][] = [];
       for (const work of works) {
-        const row = present.get(keyOf(work));
-        present.delete(keyOf(work));
-        const old = row && workOf(row);
+        const row = existing.get(keyOf(work));
+        existing.delete(keyOf(work));
+        const old = row && parseWorkRow(row);
         const isSame = old?.job === work.job && old?.missing === work.missing;
         if (old && isSame && isSameTime(old, work)) continue;
-        if (old) (isSame ? moved : gone).push(old);
-        lines.push(workRow(work, isSame ? (row!.since_ms as number) : now));
+        if (old) (isSame ? retimed : replaced).push(old);
+        newRows.push(toWorkRow(work, isSame ? (row!.since_ms as number) : now));
       }
-      // One at a time: as many arguments as a class has works can be too many.
-      for (const row of present.values()) gone.push(workOf(row));
-      await inParts(gone, (these, keys) =>
+      // Push one at a time: spreading a large class's work could exceed the argument limit.
+      for (const row of existing.values()) replaced.push(parseWorkRow(row));
+      await forEachBatch(replaced, (condition, keys) =>
         database.run(
           `insert into former_works (${formerColumns.join(', ')})
-            select learner, exercise, job, missing, since_ms, ${Math.round(now)} from works where ${these}`,
+            select learner, exercise, job, missing, since_ms, ${Math.round(now)} from works where ${condition}`,
           ...keys,
         ),
       );
-      await inParts([...gone, ...moved], (these, keys) =>
-        database.run(`delete from works where ${these}`, ...keys),
+      await forEachBatch([...replaced, ...retimed], (condition, keys) =>
+        database.run(`delete from works where ${condition}`, ...keys),
       );
-      await insertRows(database, 'works', workColumns, lines);
+      await insertRows(database, 'works', workColumns, newRows);
     });
   }
 
   async learners(): Promise<StoredLearner[]> {
-    return (await this.#database.all('select * from learners order by place')).map(learnerOf);
+    return (await this.#database.all('select * from learners order by place')).map(parseLearnerRow);
   }
 
-  /** The works of all attempts, oldest attempt first. */
+  /** Returns the work of all attempts, oldest attempt first. */
   async works(): Promise<StoredWork[]> {
-    return (await this.#database.all('select * from works order by attempt')).map(workOf);
+    return (await this.#database.all('select * from works order by attempt')).map(parseWorkRow);
   }
 
-  /** Earlier works of a learner on an exercise, oldest first. */
+  /** Returns a student's archived work on an exercise, oldest first. */
   async formerWorks(
     learner: string,
     exercise: string,
@@ -133,42 +137,45 @@ export class ClassBook {
     });
   }
 
-  /** How many jobs of present works there are, and how many of them are done. */
+  /** Counts the jobs of current work, in total and done. */
   progress(): Promise<ClassProgress> {
     return countProgress(this.#database);
   }
 
-  /** Whether such a job is open, also one that somebody works on: it can become free again. */
-  hasOpen(): Promise<boolean> {
-    return hasOpenJobs(this.#database);
+  /** Checks for unfinished jobs. Claimed ones count, because they may be released again. */
+  hasUnfinishedJobs(): Promise<boolean> {
+    return hasUnfinishedJobs(this.#database);
   }
 
-  /** The submissions that have a job for the next run: one that is not done, or that was set aside for our own trouble. */
-  openTrees(): Promise<string[]> {
-    return listOpenTrees(this.#database);
+  /**
+   * Returns the submissions that the next run will grade: those with a job that's unfinished or was
+   * set aside after an internal error.
+   */
+  listPendingTrees(): Promise<string[]> {
+    return listPendingTrees(this.#database);
   }
 
-  /** Summaries of the jobs that present works point to. */
+  /** Returns summaries of the jobs of current work. */
   async jobs(): Promise<JobSummary[]> {
     const sql = `select ${summaryColumns} from jobs where id in (select job from works) order by exercise, id`;
-    return (await this.#database.all(sql)).map(summaryOf);
+    return (await this.#database.all(sql)).map(parseJobSummaryRow);
   }
 
   async summary(job: string): Promise<JobSummary | null> {
     const sql = `select ${summaryColumns} from jobs where id = ?`;
-    const row = await this.#database.one(sql, job);
-    return row ? summaryOf(row) : null;
+    const row = await this.#database.get(sql, job);
+    return row ? parseJobSummaryRow(row) : null;
   }
 
-  /** Where a job's graded file lies: the submission's tree and the path in it. */
-  async place(job: string): Promise<{ readonly tree: string; readonly file: string }> {
-    return (await this.#database.one('select tree, file from jobs where id = ?', job)) as never;
+  /** Returns where a job's file is: the submission's tree and the path inside it. */
+  async getFileLocation(job: string): Promise<{ readonly tree: string; readonly file: string }> {
+    return (await this.#database.get('select tree, file from jobs where id = ?', job)) as never;
   }
 
-  /** What decided a job. */
-  async factsOf(job: string): Promise<JobFacts> {
-    const record = await this.recordOf(job);
-    const row = await this.#database.one('select tree, file, suite from jobs where id = ?', job);
+  /** Returns the inputs that determined a job's result. */
+  async getJobInputs(job: string): Promise<JobFacts> {
+    const record = await this.getRecord(job);
+    const row = await this.#database.get('select tree, file, suite from jobs where id = ?', job);
     const { tree, file, suite } = row!;
     return {
       submission: record?.submission.hash ?? `${tree} ${file}`,
@@ -177,23 +184,25 @@ export class ClassBook {
     };
   }
 
-  /** The record of a job; null while there is none. */
-  async recordOf(job: string): Promise<ResultRecord | null> {
-    const row = await this.#database.one('select record from jobs where id = ?', job);
+  /** Returns a job's result record, or null if it has none yet. */
+  async getRecord(job: string): Promise<ResultRecord | null> {
+    const row = await this.#database.get('select record from jobs where id = ?', job);
     return typeof row?.record === 'string' ? parseResultRecord(JSON.parse(row.record)) : null;
   }
 
-  /** How the tests ended in the present jobs that have points and are not passed, by job. */
+  /**
+   * Returns the test results of current jobs that earned points without passing, keyed by job id.
+   */
   async partlyPassed(): Promise<Map<string, ScorableRecord>> {
     const sql = `select id, record from jobs
       where status <> 'passed' and points > 0 and record is not null and id in (select job from works)`;
-    const found = new Map<string, ScorableRecord>();
+    const results = new Map<string, ScorableRecord>();
     for await (const row of this.#database.iterate(sql))
-      found.set(row.id as string, countableOf(row));
-    return found;
+      results.set(row.id as string, parseScorableRecord(row));
+    return results;
   }
 
-  /** The records of an exercise's present jobs, one at a time, each with its job's id. */
+  /** Streams the records of an exercise's current jobs, each with its job id. */
   async *records(exercise: string): AsyncGenerator<[job: string, record: ResultRecord]> {
     const sql =
       'select id, record from jobs where exercise = ? and record is not null and id in (select job from works)';
@@ -202,16 +211,23 @@ export class ClassBook {
   }
 }
 
-/** Names some works at a time to `change`, as a condition and its values: one by one would take hours where a database is far away. */
-async function inParts(
+/**
+ * Calls `execute` with a SQL condition and its parameters for each batch of work. One statement per
+ * row would take hours on a remote database.
+ */
+async function forEachBatch(
   works: readonly StoredWork[],
-  change: (these: string, keys: readonly unknown[]) => Promise<unknown>,
+  execute: (condition: string, keys: readonly unknown[]) => Promise<unknown>,
 ): Promise<void> {
-  for (let from = 0; from < works.length; from += worksAtOnce) {
-    const part = works.slice(from, from + worksAtOnce);
-    const keys = part.flatMap(({ learner, exercise, attempt = 1 }) => [learner, exercise, attempt]);
-    const places = part.map(() => '(?, ?, cast(? as integer))').join(', ');
-    await change(`(learner, exercise, attempt) in (values ${places})`, keys);
+  for (let from = 0; from < works.length; from += workBatchSize) {
+    const batch = works.slice(from, from + workBatchSize);
+    const keys = batch.flatMap(({ learner, exercise, attempt = 1 }) => [
+      learner,
+      exercise,
+      attempt,
+    ]);
+    const placeholders = batch.map(() => '(?, ?, cast(? as integer))').join(', ');
+    await execute(`(learner, exercise, attempt) in (values ${placeholders})`, keys);
   }
 }
 
@@ -221,24 +237,23 @@ function keyOf({ learner, exercise, attempt = 1 }: StoredWork): string {
   return `${learner}\n${exercise}\n${attempt}`;
 }
 
-function isSameTime(one: StoredWork, other: StoredWork): boolean {
+function isSameTime(a: StoredWork, b: StoredWork): boolean {
   return (
-    (one.submittedMs ?? null) === (other.submittedMs ?? null) &&
-    (one.late ?? null) === (other.late ?? null)
+    (a.submittedMs ?? null) === (b.submittedMs ?? null) && (a.late ?? null) === (b.late ?? null)
   );
 }
 
-function workRow(work: StoredWork, sinceMs: number): unknown[] {
+function toWorkRow(work: StoredWork, sinceMs: number): unknown[] {
   const { learner, exercise, attempt = 1, job, missing, submittedMs = null, late = null } = work;
   const lateness = late === null ? null : Number(late);
   return [learner, exercise, attempt, job, missing, submittedMs, lateness, sinceMs];
 }
 
-function learnerRow(learner: StoredLearner, place: number): unknown[] {
+function toLearnerRow(learner: StoredLearner, position: number): unknown[] {
   const { id, name, email, group, extension, entry, kind, tree, submittedMs } = learner;
   return [
     id,
-    place,
+    position,
     name,
     email,
     group,

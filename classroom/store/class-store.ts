@@ -1,23 +1,26 @@
-import type { ClassBook } from './class-book.ts';
+import type { ClassData } from './class-book.ts';
 import type { JobQueue } from './job-queue.ts';
 
-/** Submissions by the hash of their content, for other computers. */
+/** Submissions stored by content hash, so that workers on other machines can fetch them. */
 export interface SharedSubmissions {
-  /** Which of these are not there yet. */
+  /** Returns the trees that aren't stored yet. */
   listMissing(trees: readonly string[]): Promise<string[]>;
   put(tree: string, packed: Uint8Array): Promise<void>;
-  /** Undefined when it is not there. */
+  /** Returns undefined if the tree isn't stored. */
   get(tree: string): Promise<Uint8Array | undefined>;
 }
 
-/** All that is kept of a class: its work as a queue, and everything else as a book. */
+/** A class's persistent state: the queue of grading jobs and all other data. */
 export interface ClassStore {
   readonly queue: JobQueue;
-  readonly book: ClassBook;
-  /** Absent where only one computer works. */
+  readonly data: ClassData;
+  /** Absent if the class is graded on a single machine. */
   readonly submissions?: SharedSubmissions;
-  /** The address of its database, without a password. Absent where only one computer works. */
+  /** The database URL without its password. Absent if the class is graded on a single machine. */
   readonly database?: string;
-  /** Ends it. What was graded in a copy goes to the store that counts, and all else that was done in it is gone. */
+  /**
+   * Closes the store. For a preview copy, grading results are merged into the real store and all
+   * other changes are discarded.
+   */
   close(): Promise<void>;
 }

@@ -1,39 +1,41 @@
-/** A line of a table, by column. */
+/** A table row, keyed by column. */
 export type Row = Record<string, unknown>;
 
 /**
- * The tables of a class, wherever they are. Statements are SQL that SQLite and PostgreSQL understand alike, with `?` for each
- * value. Every change is on disk when its promise resolves.
+ * The tables of a class, in SQLite or PostgreSQL. Statements must be valid in both and use `?`
+ * placeholders. Every change is on disk by the time its promise resolves.
  */
 export interface Database {
-  /** Changes lines; gives how many. */
+  /** Runs a statement and returns the number of changed rows. */
   run(sql: string, ...values: readonly unknown[]): Promise<number>;
   all(sql: string, ...values: readonly unknown[]): Promise<Row[]>;
-  one(sql: string, ...values: readonly unknown[]): Promise<Row | undefined>;
-  /** One line at a time, for what is too much at once. */
+  get(sql: string, ...values: readonly unknown[]): Promise<Row | undefined>;
+  /** Streams rows, for results that are too large to load at once. */
   iterate(sql: string, ...values: readonly unknown[]): AsyncIterable<Row>;
-  /** All changes of `work`, or none. Whatever belongs to it uses the database that `work` is given. */
-  together<T>(work: (database: Database) => Promise<T>): Promise<T>;
-  /** The same for what would go wrong if somebody else did it at the same time. */
-  alone<T>(work: (database: Database) => Promise<T>): Promise<T>;
+  /** Runs `callback` in a transaction. It must use the database that's passed to it. */
+  transaction<T>(callback: (database: Database) => Promise<T>): Promise<T>;
+  /** Like `transaction`, but never runs concurrently with another exclusive transaction. */
+  exclusiveTransaction<T>(callback: (database: Database) => Promise<T>): Promise<T>;
 }
 
-/** No database takes more values at once than this. */
-const mostValues = 10_000;
+/** The most parameters to bind in one statement, within the limits of both databases. */
+const maxParameters = 10_000;
 
-/** Inserts many lines with few statements. `ending` stands behind each: `on conflict do nothing`. */
+/**
+ * Inserts rows in batches. `suffix` is appended to each statement, as in `on conflict do nothing`.
+ */
 export async function insertRows(
   database: Database,
   table: string,
   columns: readonly string[],
   rows: readonly (readonly unknown[])[],
-  ending = '',
+  suffix = '',
 ): Promise<void> {
-  const most = Math.floor(mostValues / columns.length);
-  const places = `(${columns.map(() => '?').join(', ')})`;
-  for (let from = 0; from < rows.length; from += most) {
-    const part = rows.slice(from, from + most);
-    const sql = `insert into ${table} (${columns.join(', ')}) values ${part.map(() => places).join(', ')} ${ending}`;
-    await database.run(sql, ...part.flat());
+  const batchSize = Math.floor(maxParameters / columns.length);
+  const placeholders = `(${columns.map(() => '?').join(', ')})`;
+  for (let from = 0; from < rows.length; from += batchSize) {
+    const batch = rows.slice(from, from + batchSize);
+    const sql = `insert into ${table} (${columns.join(', ')}) values ${batch.map(() => placeholders).join(', ')} ${suffix}`;
+    await database.run(sql, ...batch.flat());
   }
 }

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { openFileCopy, openFileStore } from './file-store.ts';
 import { type TestedClass, testClassStore } from './testing/store-tests.ts';
 
-async function beginInFolder(): Promise<TestedClass> {
+async function createTestClass(): Promise<TestedClass> {
   const out = mkdtempSync(join(tmpdir(), 'class-store-'));
   let now = 1000;
   return {
@@ -20,23 +20,23 @@ async function beginInFolder(): Promise<TestedClass> {
   };
 }
 
-describe('the store in a file', () => {
-  testClassStore(beginInFolder);
+describe('file store', () => {
+  testClassStore(createTestClass);
 
-  it('lets go of the works of a whole university', async () => {
+  it('can remove 130,000 work rows at once', async () => {
     const out = mkdtempSync(join(tmpdir(), 'class-store-'));
-    const { book, close } = openFileStore(out);
+    const { data, close } = openFileStore(out);
     const works = Array.from({ length: 130_000 }, (_, index) => {
       return { learner: `${index}`, exercise: 'e', job: null, missing: 'not-submitted' } as const;
     });
-    await book.enroll([], works);
-    await book.enroll([], []);
-    expect(await book.works()).toEqual([]);
+    await data.enroll([], works);
+    await data.enroll([], []);
+    expect(await data.works()).toEqual([]);
     await close();
     rmSync(out, { recursive: true });
   });
 
-  it('leaves nothing of a copy behind', async () => {
+  it('leaves no files behind after a preview copy is closed', async () => {
     const out = mkdtempSync(join(tmpdir(), 'class-copy-'));
     await openFileStore(out).close();
     await openFileCopy(out).close();

@@ -1,58 +1,65 @@
 import type { ResultRecord } from '../../grader/index.ts';
 
-/** One file to be graded by one suite; equal work of several learners is one job. */
+/** One file to be graded by one suite. Identical work from several students shares a job. */
 export interface NewJob {
-  /** From the submission's hash, the exercise, the suite's hash and the runner's version: the same work, the same id. */
+  /**
+   * Derived from the submission's hash, the exercise, the suite's hash and the runner's version, so
+   * identical work gets the same id.
+   */
   readonly id: string;
   readonly exercise: string;
-  /** Folder of the submission below the class's trees, and the graded file in it. */
+  /** The submission's folder under the class's trees. `file` is the graded file inside it. */
   readonly tree: string;
   readonly file: string;
   readonly suite: string;
 }
 
-/** A job that somebody works on. */
+/** A claimed job. */
 export interface Job extends NewJob {
-  /** Tries so far that did not decide it. */
+  /** The number of inconclusive tries so far. */
   readonly tries: number;
 }
 
-/** How a try ended. */
+/** The result of one try at grading a job. */
 export type TryResult =
   | { readonly record: ResultRecord }
-  /** Nothing can be said of the learner's work. */
-  | { readonly trouble: string };
+  /** An internal failure, which says nothing about the student's work. */
+  | { readonly failure: string };
 
-/** A try that decided the job, one that is repeated, or the last one allowed: the job is set aside for the teacher. */
-export type Settled = 'done' | 'again' | 'aside' | 'not-yours';
+/**
+ * What became of a job after a try: it's finished, will be retried, is set aside for the teacher
+ * after its last allowed try, or now belongs to another owner.
+ */
+export type RecordOutcome = 'done' | 'again' | 'aside' | 'not-yours';
 
-/** How far a class's grading is. Jobs are distinct gradings: equal files count once. */
+/** A class's grading progress, in jobs. Identical files count once. */
 export interface ClassProgress {
   readonly done: number;
   readonly all: number;
 }
 
 /**
- * The jobs of a class. Whoever claims one owns it until the lease runs out; only the owner records, and a job is recorded once.
- * Jobs that no learner's work points to are left alone.
+ * A class's grading jobs. Claiming a job leases it, only the owner can record a result, and each
+ * result is recorded once. Jobs that no student's work points to are ignored.
  */
 export interface JobQueue {
-  /** Adds jobs; those that are known already stay as they are. */
+  /** Adds jobs, leaving existing ones unchanged. */
   put(jobs: readonly NewJob[]): Promise<void>;
   /**
-   * Begins a run. What was set aside for our own trouble gets a new chance, and owners that are gone lose their claims at once;
-   * `lives` says whether an owner still can be there.
+   * Starts a run. Retries jobs that were set aside after internal errors, and immediately releases
+   * the claims of owners for which `isAlive` returns false.
    */
-  begin(lives: (owner: string) => boolean): Promise<void>;
+  startRun(isAlive: (owner: string) => boolean): Promise<void>;
   /**
-   * Takes the next jobs that wait or whose owner is gone: all that one submission has, because they can share a box. Gives none
-   * when there is none now. Untried ones come first.
+   * Claims the next jobs that are waiting or whose lease expired, untried ones first. Takes all
+   * jobs of one submission, because they can share a sandbox. Returns an empty array if none are
+   * available.
    */
   claim(owner: string, leaseMs: number): Promise<Job[]>;
-  /** Goes on owning these. False when one of them is somebody else's by now. */
+  /** Extends the lease on these jobs. Returns false if one of them now belongs to another owner. */
   renew(jobs: readonly string[], owner: string, leaseMs: number): Promise<boolean>;
-  /** Records how a try ended, in one step that survives a power cut. */
-  record(id: string, owner: string, result: TryResult): Promise<Settled>;
-  /** Jobs that the owner will not work on: others can have them at once. */
-  giveBack(jobs: readonly string[], owner: string): Promise<void>;
+  /** Records the result of a try, atomically and durably. */
+  record(id: string, owner: string, result: TryResult): Promise<RecordOutcome>;
+  /** Releases jobs so that others can claim them immediately. */
+  release(jobs: readonly string[], owner: string): Promise<void>;
 }

@@ -1,11 +1,12 @@
+// Queries on the `jobs` table that the SQLite and PostgreSQL queues share.
 import { type Database, insertRows } from './database.ts';
-import type { ClassProgress, NewJob, Settled, TryResult } from './job-queue.ts';
-import { settle } from './settle.ts';
+import type { ClassProgress, NewJob, RecordOutcome, TryResult } from './job-queue.ts';
+import { getNextJobState } from './settle.ts';
 
-/** Holds for jobs to which a present work points. Nobody grades the others. */
-export const handedIn = 'exists (select 1 from works where job = jobs.id)';
+/** SQL condition for jobs that current work points to. The others are never graded. */
+export const isCurrentJobSql = 'exists (select 1 from works where job = jobs.id)';
 
-/** What every queue does with the table of jobs. */
+/** Inserts jobs as waiting, leaving existing ones unchanged. */
 export async function putJobs(database: Database, jobs: readonly NewJob[]): Promise<void> {
   const columns = ['id', 'exercise', 'tree', 'file', 'suite', 'state'];
   const rows = jobs.map(({ id, exercise, tree, file, suite }) => {
@@ -14,55 +15,56 @@ export async function putJobs(database: Database, jobs: readonly NewJob[]): Prom
   await insertRows(database, 'jobs', columns, rows, 'on conflict do nothing');
 }
 
-/** Set aside for our own trouble; what is a verdict is not among them. */
-const troubled =
+/** SQL condition for jobs that were set aside after internal errors, without a verdict. */
+const failedInternallySql =
   "state = 'done' and aside is not null and (status is null or status in ('error', 'not-gradable'))";
 
-/** Jobs that were set aside for our own trouble get a new chance. */
-export async function retryTroubles(database: Database): Promise<void> {
+/** Requeues the jobs that were set aside after internal errors. */
+export async function retryFailedJobs(database: Database): Promise<void> {
   await database.run(
-    `update jobs set state = 'waiting', tries = 0, aside = null, record = null, status = null where ${troubled}`,
+    `update jobs set state = 'waiting', tries = 0, aside = null, record = null, status = null where ${failedInternallySql}`,
   );
 }
 
-/** The submissions with a job of a present work that is not done, or that the next run tries anew. */
-export async function listOpenTrees(database: Database): Promise<string[]> {
+/** Returns the submissions with a current job that's unfinished or that the next run will retry. */
+export async function listPendingTrees(database: Database): Promise<string[]> {
   const sql = `select distinct tree from jobs
-    where (state <> 'done' or (${troubled})) and ${handedIn}`;
+    where (state <> 'done' or (${failedInternallySql})) and ${isCurrentJobSql}`;
   return (await database.all(sql)).map(({ tree }) => tree as string);
 }
 
-/** Whether a job of a present work is not done. */
-export async function hasOpenJobs(database: Database): Promise<boolean> {
-  const sql = `select 1 from jobs where state <> 'done' and ${handedIn} limit 1`;
-  return (await database.one(sql)) !== undefined;
+/** Checks whether any current job is unfinished. */
+export async function hasUnfinishedJobs(database: Database): Promise<boolean> {
+  const sql = `select 1 from jobs where state <> 'done' and ${isCurrentJobSql} limit 1`;
+  return (await database.get(sql)) !== undefined;
 }
 
-/** How many jobs of present works there are, and how many of them are done. */
+/** Counts the jobs of current work, in total and done. */
 export async function countProgress(database: Database): Promise<ClassProgress> {
   const sql =
     "select count(*) as n, coalesce(sum(case when state = 'done' then 1 else 0 end), 0) as done from jobs where id in (select job from works)";
-  const row = (await database.one(sql))!;
+  const row = (await database.get(sql))!;
   return { all: Number(row.n), done: Number(row.done) };
 }
 
-/** A try that somebody has finished. */
-export interface Tried {
+export interface FinishedTry {
   readonly id: string;
   readonly owner: string;
   readonly result: TryResult;
   readonly now: number;
 }
 
-/** Writes down how a try ended, if the job is still the owner's. To be called where changes belong together. */
+/**
+ * Records the result of a try if the job still belongs to `owner`. Call it inside a transaction.
+ */
 export async function recordTry(
   database: Database,
-  { id, owner, result, now }: Tried,
-): Promise<Settled> {
-  const mine = "select tries from jobs where id = ? and owner = ? and state = 'claimed'";
-  const row = await database.one(mine, id, owner);
+  { id, owner, result, now }: FinishedTry,
+): Promise<RecordOutcome> {
+  const ownedJobSql = "select tries from jobs where id = ? and owner = ? and state = 'claimed'";
+  const row = await database.get(ownedJobSql, id, owner);
   if (!row) return 'not-yours';
-  const { state, tries, aside, record } = settle(Number(row.tries), result);
+  const { state, tries, aside, record } = getNextJobState(Number(row.tries), result);
   await database.run(
     `update jobs set state = ?, tries = ?, aside = ?, record = ?, status = ?, points = ?, max_points = ?,
       duration_ms = ?, done_ms = ?, owner = null, lease_ms = null where id = ?`,

@@ -10,10 +10,10 @@ import { CourseClass } from '../class.ts';
 import { StoreFile } from './store-file.ts';
 import { decemberGrades } from './testing/december-grades.ts';
 
-// A class with late, unreadable, missing and shared work and points by hand, graded with commit ee9ba68,
-// and the gradebook that `class export --format json` of that commit gave.
-const made = join(import.meta.dirname, 'testing');
-const database = gunzipSync(readFileSync(join(made, 'class-of-december.db.gz')));
+// Holds a class graded with commit ee9ba68 (late, unreadable, missing and shared work, plus manual
+// points) and that commit's `class export --format json` output.
+const fixtureDir = join(import.meta.dirname, 'testing');
+const database = gunzipSync(readFileSync(join(fixtureDir, 'class-of-december.db.gz')));
 
 let out: string;
 
@@ -23,24 +23,24 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(out, { recursive: true }));
 
-it('a class of an older version opens with the same grades, also the second time', async () => {
+it('opens a class from an older version with the same grades, both before and after it is migrated', async () => {
   for (const time of ['first', 'second']) {
     const course = await CourseClass.open(out, readCatalog(courseRoot));
-    const now = JSON.parse((await course.exportAs('json', {})).data as string);
-    expect(now, time).toMatchObject(decemberGrades);
-    expect(await course.store.book.progress()).toEqual({ all: 5, done: 5 });
+    const grades = JSON.parse((await course.exportAs('json', {})).data as string);
+    expect(grades, time).toMatchObject(decemberGrades);
+    expect(await course.store.data.progress()).toEqual({ all: 5, done: 5 });
     await course.close();
   }
 });
 
-it('two commands may open it at once', () => {
-  const [one, other] = [1, 2].map(() => new StoreFile(join(out, 'class.db')));
-  expect(other!.one('select count(*) as n from works')).toEqual({ n: 16 });
-  one!.close();
-  other!.close();
+it('lets two commands open an old store at once', () => {
+  const [first, second] = [1, 2].map(() => new StoreFile(join(out, 'class.db')));
+  expect(second!.get('select count(*) as n from works')).toEqual({ n: 16 });
+  first!.close();
+  second!.close();
 });
 
-it('a store of a newer version is left alone, with a word on what to do', () => {
+it('rejects a store from a newer version', () => {
   const file = new StoreFile(join(out, 'class.db'));
   file.exec('pragma user_version = 99');
   file.close();

@@ -1,7 +1,7 @@
 import { adjustmentTables } from './adjustment-log.ts';
 import { type Database, insertRows, type Row } from './database.ts';
 
-/** What every store knows of a class, wherever it is. */
+/** The tables that SQLite and PostgreSQL stores have in common. */
 export const commonTables = [
   'facts',
   'learners',
@@ -10,26 +10,27 @@ export const commonTables = [
   'jobs',
   ...adjustmentTables,
 ];
-/** Records are large. */
-const rowsAtOnce = 500;
+/** Kept small because result records are large. */
+const batchSize = 500;
 
-/** Copies all that one database knows of a class into the tables of another. All of it arrives, or nothing. */
+/** Copies a class's tables from one database to another in a single transaction. */
 export async function copyTables(from: Database, to: Database): Promise<void> {
-  await to.together(async (transaction) => {
+  await to.transaction(async (transaction) => {
     for (const table of commonTables) {
-      // This is a repetition where the connection was lost before the answer came.
+      // Clear the table first: this may be a retry after the connection dropped before the response
+      // arrived.
       await transaction.run(`delete from ${table}`);
       let rows: Row[] = [];
-      const insert = async () => {
+      const flush = async () => {
         if (rows.length > 0)
           await insertRows(transaction, table, Object.keys(rows[0]!), rows.map(Object.values));
         rows = [];
       };
       for await (const row of from.iterate(`select * from ${table} order by rowid`)) {
         rows.push(row);
-        if (rows.length === rowsAtOnce) await insert();
+        if (rows.length === batchSize) await flush();
       }
-      await insert();
+      await flush();
     }
   });
 }

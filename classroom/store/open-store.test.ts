@@ -16,16 +16,16 @@ import { findPostgres, TestPostgres } from './postgres/testing/start-postgres.ts
 import { StoreFile } from './store-file.ts';
 import { decemberGrades } from './testing/december-grades.ts';
 
-// The same class as in migrate.test.ts, as an older version left it.
-const made = join(import.meta.dirname, 'testing');
-const file = gunzipSync(readFileSync(join(made, 'class-of-december.db.gz')));
+// Holds the same class from an older version that migrate.test.ts uses.
+const fixtureDir = join(import.meta.dirname, 'testing');
+const file = gunzipSync(readFileSync(join(fixtureDir, 'class-of-december.db.gz')));
 const catalog = readCatalog(courseRoot);
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres)
   console.warn('SKIPPED: a class moves into a database, because PostgreSQL is not installed');
 
-describe.skipIf(!hasPostgres)('a class that began in a file', () => {
+describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => {
   let server: TestPostgres;
   let out: string;
   beforeAll(async () => {
@@ -41,18 +41,18 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
   const readGrades = async (course: CourseClass) =>
     JSON.parse((await course.exportAs('json', {})).data as string);
 
-  /** Leaves the class in the database as the version with the first tables did. */
-  async function leaveInFirstTables(): Promise<void> {
+  /** Moves the class to the database and reverts it to the first schema version. */
+  async function createWithOldSchema(): Promise<void> {
     await (await openStore(out, { database: server.address })).close();
     const id = JSON.parse(readFileSync(join(out, 'database.json'), 'utf8')).class;
     const connection = await Connection.open(server.address, { schema: `"class_${id}"` });
     const tables = new PostgresDatabase(connection);
-    const held = new Map<string, Record<string, unknown>[]>();
+    const rowsByTable = new Map<string, Record<string, unknown>[]>();
     for (const [, table] of classSteps[0]!.matchAll(/create table (\w+)/g))
-      held.set(table!, await tables.all(`select * from ${table}`));
-    const again = `drop schema "class_${id}" cascade; create schema "class_${id}"; ${classSteps[0]}`;
-    await connection.lend((client) => client.query(again));
-    for (const [table, all] of held) {
+      rowsByTable.set(table!, await tables.all(`select * from ${table}`));
+    const recreateSql = `drop schema "class_${id}" cascade; create schema "class_${id}"; ${classSteps[0]}`;
+    await connection.withClient((client) => client.query(recreateSql));
+    for (const [table, all] of rowsByTable) {
       const rows = all.map(({ author: _, rowid: __, ...row }) => row);
       await insertRows(tables, table, Object.keys(rows[0] ?? {}), rows.map(Object.values));
     }
@@ -61,11 +61,11 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
   }
 
   it.each(['open', 'preview'] as const)(
-    'has the same grades after an older version kept it in a database: two at once can %s it',
-    async (how) => {
-      await leaveInFirstTables();
+    'keeps the grades of a class with an old schema when two commands access it at once (%s)',
+    async (method) => {
+      await createWithOldSchema();
       const [course, other] = await Promise.all([
-        CourseClass[how](out, catalog),
+        CourseClass[method](out, catalog),
         CourseClass.open(out, catalog),
       ]);
       expect(await readGrades(course)).toMatchObject(decemberGrades);
@@ -80,11 +80,11 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
     },
   );
 
-  it('moves into a database whole, and is found there from then on', async () => {
+  it('moves all data and reads from the database from then on', async () => {
     const options = { database: server.address, title: 'Week 1' };
     const moved = await CourseClass.begin(out, catalog, options);
     expect(await readGrades(moved)).toMatchObject(decemberGrades);
-    expect(await moved.store.book.progress()).toEqual({ all: 5, done: 5 });
+    expect(await moved.store.data.progress()).toEqual({ all: 5, done: 5 });
     await moved.override({
       learner: 'ada',
       exercise: decemberGrades.exercises[0].id,
@@ -94,13 +94,13 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
     await moved.close();
     expect(existsSync(join(out, 'class.db'))).toBe(false);
 
-    const again = await CourseClass.open(out, catalog);
-    const overrides = await again.store.book.byHand.overrides();
+    const reopened = await CourseClass.open(out, catalog);
+    const overrides = await reopened.store.data.adjustments.overrides();
     expect(overrides.at(-1)).toMatchObject({ learner: 'ada', points: 1 });
-    await again.close();
+    await reopened.close();
   });
 
-  it('stays in its file when the database cannot be reached', async () => {
+  it('keeps the class in its file if the database is unreachable', async () => {
     const options = { database: 'postgres://nobody@127.0.0.1:1/school' };
     await expect(CourseClass.begin(out, catalog, options)).rejects.toThrow(
       'nothing is listening at that address',
@@ -110,60 +110,60 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
     await course.close();
   });
 
-  it('names no password in its folder', async () => {
+  it("doesn't write the password to the output folder", async () => {
     const database = server.address.replace('teacher@', 'teacher:secret@');
     await (await CourseClass.begin(out, catalog, { database })).close();
     expect(readFileSync(join(out, 'database.json'), 'utf8')).not.toContain('secret');
   });
 
-  const readNote = () => readFileSync(join(out, 'database.json'), 'utf8');
-  const move = async (tell?: (line: string) => void) =>
-    (await openStore(out, { database: server.address, title: 'Week 1', tell })).close();
+  const readLocationFile = () => readFileSync(join(out, 'database.json'), 'utf8');
+  const move = async (log?: (line: string) => void) =>
+    (await openStore(out, { database: server.address, title: 'Week 1', log })).close();
 
-  it('says where it is now, and leaves one complete file behind', async () => {
-    const said: string[] = [];
-    await move((line) => said.push(line));
-    expect(said).toEqual([
-      `The class is stored as "${JSON.parse(readNote()).class}" in the database ${server.address}.`,
+  it('reports the new location and leaves one self-contained backup file', async () => {
+    const messages: string[] = [];
+    await move((line) => messages.push(line));
+    expect(messages).toEqual([
+      `The class is stored as "${JSON.parse(readLocationFile()).class}" in the database ${server.address}.`,
       expect.stringContaining(join(out, 'class-before-database.db')),
     ]);
     expect(readdirSync(out).sort()).toEqual(['class-before-database.db', 'database.json']);
     const old = new StoreFile(join(out, 'class-before-database.db'));
-    expect(old.one('select count(*) as n from works')).toEqual({ n: 16 });
+    expect(old.get('select count(*) as n from works')).toEqual({ n: 16 });
     old.close();
   });
 
-  it('is graded further in the database where a run in the file was killed', async () => {
+  it('resumes a job that a killed run had claimed in the file', async () => {
     const job = '8f738d107bb9c5ca9322f1660fa0ac49';
     const old = new StoreFile(join(out, 'class.db'));
     old.run("update jobs set state = 'claimed', owner = 'killed', lease_ms = 1 where id = ?", job);
     old.close();
     await move();
     const { queue, close } = await openStore(out);
-    await queue.begin(() => true);
+    await queue.startRun(() => true);
     expect(await queue.claim('me', 1000)).toMatchObject([{ id: job }]);
     await close();
   });
 
-  it('is not forgotten when another database is named by mistake', async () => {
+  it('remembers the location when the wrong database is passed', async () => {
     await move();
     const admin = await Connection.open(server.address);
-    await admin.lend((client) => client.query('create database other'));
+    await admin.withClient((client) => client.query('create database other'));
     await admin.close();
-    const note = readNote();
+    const before = readLocationFile();
     const other = server.address.replace(/postgres$/, 'other');
     await expect(openStore(out, { database: other })).rejects.toMatchObject({
       fix: expect.stringContaining(
         `It was in ${server.address}. Set COURSE_DATABASE to that address`,
       ),
     });
-    expect(readNote()).toBe(note);
+    expect(readLocationFile()).toBe(before);
   });
 
-  it('can be begun again after it was deleted, and the message says how', async () => {
+  it('explains how to start over after the class is deleted', async () => {
     await move();
     const database = await ClassDatabase.open(server.address);
-    await database.remove(JSON.parse(readNote()).class);
+    await database.remove(JSON.parse(readLocationFile()).class);
     await database.close();
     await expect(openStore(out)).rejects.toMatchObject({
       fix: expect.stringContaining(`delete ${join(out, 'database.json')}`),
@@ -173,7 +173,7 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
     expect(existsSync(join(out, 'class.db'))).toBe(true);
   });
 
-  it('with a damaged note is told how to mend it', async () => {
+  it('reports a damaged database.json', async () => {
     writeFileSync(join(out, 'database.json'), '{');
     await expect(openStore(out)).rejects.toThrow('is damaged');
   });

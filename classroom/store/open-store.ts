@@ -5,97 +5,116 @@ import writeFileAtomic from 'write-file-atomic';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
 import {
-  classFile,
+  archiveClassFile,
+  getClassDbPath,
   openFileCopy,
   openFileStore,
-  putFileAside,
-  readFileTables,
+  withFileTables,
 } from './file-store.ts';
 import type { ClassDatabase } from './postgres/class-database.ts';
 
 const format = 'course/class-place/v1';
 
-/** Says in which database a class is. It lies in the class's output folder, and names no password. */
-interface Place {
+/**
+ * The content of `database.json` in a class's output folder, which records the database that holds
+ * the class. It never includes a password.
+ */
+interface ClassLocation {
   readonly format: typeof format;
   readonly database: string;
   readonly class: string;
 }
 
-/** Where a class shall be kept, if not where it was. */
+/** Options for opening a store, or for moving it to a database. */
 export interface StoreOptions {
-  /** The address of a PostgreSQL database. */
+  /** A PostgreSQL connection URL. */
   readonly database?: string | undefined;
-  /** What people call the class in it. */
+  /** The class's display name in the database. */
   readonly title?: string;
-  /** Hears where a new class is, that a database is gone, and that it is back. */
-  readonly tell?: (line: string) => void;
+  /**
+   * Receives status messages: where a new class is stored, and when the database goes down or comes
+   * back.
+   */
+  readonly log?: (line: string) => void;
 }
 
-/** Whether an output folder belongs to a class. */
+/** Checks whether an output folder contains a class. */
 export function hasClass(out: string): boolean {
-  return existsSync(classFile(out)) || existsSync(placeFile(out));
+  return existsSync(getClassDbPath(out)) || existsSync(getLocationPath(out));
 }
 
-/** Opens a class's store, or begins one: a file in the output folder, or a database. A class that began in a file can move. */
+/**
+ * Opens or creates a class's store, as a file in the output folder or in PostgreSQL. If a database
+ * is given for a class in a file, the class is moved there.
+ */
 export async function openStore(out: string, options: StoreOptions = {}): Promise<ClassStore> {
-  const place = readPlace(out);
-  if (!place && !options.database) return openFileStore(out);
-  const database = await connect(place, options);
-  return closeWith(database, async () => {
-    if (place) await requireIn(database, out, place);
-    const id = place?.class ?? (await beginIn(database, out, options.title ?? 'Class'));
-    await writePlace(out, { format, database: database.address, class: id });
-    if (!place)
-      options.tell?.(`The class is stored as "${id}" in the database ${database.address}.`);
-    // Only now: where the program ends before, the class is still in its file.
-    if (existsSync(classFile(out))) {
-      const old = putFileAside(out);
-      options.tell?.(`It will stay there from now on. Its old file was kept: ${old}`);
+  const location = readLocation(out);
+  if (!location && !options.database) return openFileStore(out);
+  const database = await connect(location, options);
+  return openWithConnection(database, async () => {
+    if (location) await requireClass(database, out, location);
+    const id = location?.class ?? (await createClass(database, out, options.title ?? 'Class'));
+    await writeLocation(out, { format, database: database.address, class: id });
+    if (!location)
+      options.log?.(`The class is stored as "${id}" in the database ${database.address}.`);
+    // Archive the file last, so that the class is still in it if the process exits earlier.
+    if (existsSync(getClassDbPath(out))) {
+      const backupPath = archiveClassFile(out);
+      options.log?.(`It will stay there from now on. Its old file was kept: ${backupPath}`);
     }
     await database.migrate(id);
     return database.open(id);
   });
 }
 
-/** Opens the store of a class where it is: one that is in a file does not move. */
+/** Like `openStore`, but never moves a class from its file to a database. */
 export function openStoreInPlace(out: string, options: StoreOptions = {}): Promise<ClassStore> {
-  return openStore(out, readPlace(out) ? options : {});
+  return openStore(out, readLocation(out) ? options : {});
 }
 
-/** Opens a copy of a class's store: nothing that happens in it counts. */
+/** Opens a temporary copy of a class's store, for a preview that doesn't affect any grades. */
 export async function openStoreCopy(out: string, options: StoreOptions = {}): Promise<ClassStore> {
-  const place = readPlace(out);
-  if (!place) return openFileCopy(out);
-  const database = await connect(place, options);
-  return closeWith(database, async () => {
-    await requireIn(database, out, place);
-    await database.migrate(place.class);
-    return database.openCopy(place.class);
+  const location = readLocation(out);
+  if (!location) return openFileCopy(out);
+  const database = await connect(location, options);
+  return openWithConnection(database, async () => {
+    await requireClass(database, out, location);
+    await database.migrate(location.class);
+    return database.openCopy(location.class);
   });
 }
 
-/** Throws ClassInputError where the class of a folder is not in a database. The folder still says where it was. */
-async function requireIn(database: ClassDatabase, out: string, place: Place): Promise<void> {
-  if (await database.has(place.class)) return;
-  const beginAgain = `To start the class over, without any manual points, delete ${placeFile(out)} and run \`class grade\`.`;
+/**
+ * Throws ClassInputError if the folder's class isn't in this database. Leaves `database.json`
+ * unchanged.
+ */
+async function requireClass(
+  database: ClassDatabase,
+  out: string,
+  location: ClassLocation,
+): Promise<void> {
+  if (await database.has(location.class)) return;
+  const startOverHint = `To start the class over, without any manual points, delete ${getLocationPath(out)} and run \`class grade\`.`;
   throw new ClassInputError(
     `The class for ${out} isn't in the database ${database.address}.`,
-    database.address === place.database
-      ? `Was it deleted? ${beginAgain}`
-      : `It was in ${place.database}. Set COURSE_DATABASE to that address.\n${beginAgain}`,
+    database.address === location.database
+      ? `Was it deleted? ${startOverHint}`
+      : `It was in ${location.database}. Set COURSE_DATABASE to that address.\n${startOverHint}`,
   );
 }
 
-async function connect(place: Place | null, options: StoreOptions): Promise<ClassDatabase> {
+async function connect(
+  location: ClassLocation | null,
+  options: StoreOptions,
+): Promise<ClassDatabase> {
   const { ClassDatabase } = await import('./postgres/class-database.ts');
-  // The note has no password, and the variable can have one.
-  const address = options.database ?? process.env.COURSE_DATABASE ?? place!.database;
+  // Prefer the environment variable, which unlike `database.json` can include a password.
+  const address = options.database ?? process.env.COURSE_DATABASE ?? location!.database;
   return ClassDatabase.open(address, options);
 }
 
-/** The connection ends with the store, and when there is none. */
-async function closeWith(
+/** Ties the connection to the store: it's closed with the store, or right away if `open` fails. */
+async function openWithConnection(
   database: ClassDatabase,
   open: () => Promise<ClassStore>,
 ): Promise<ClassStore> {
@@ -112,12 +131,12 @@ async function closeWith(
   }
 }
 
-/** Makes a class in the database, with all that the folder's file knows of it. */
-async function beginIn(database: ClassDatabase, out: string, title: string): Promise<string> {
+/** Creates a class in the database and imports the folder's SQLite file, if there is one. */
+async function createClass(database: ClassDatabase, out: string, title: string): Promise<string> {
   const id = await database.add(title);
-  if (!existsSync(classFile(out))) return id;
+  if (!existsSync(getClassDbPath(out))) return id;
   try {
-    await readFileTables(out, (tables) => database.fill(id, tables));
+    await withFileTables(out, (tables) => database.importFrom(id, tables));
   } catch (error) {
     await database.remove(id);
     throw error;
@@ -125,27 +144,27 @@ async function beginIn(database: ClassDatabase, out: string, title: string): Pro
   return id;
 }
 
-function placeFile(out: string): string {
+function getLocationPath(out: string): string {
   return join(out, 'database.json');
 }
 
-function readPlace(out: string): Place | null {
-  const path = placeFile(out);
+function readLocation(out: string): ClassLocation | null {
+  const path = getLocationPath(out);
   if (!existsSync(path)) return null;
-  const place = parsePlace(readFileSync(path, 'utf8'));
-  if (!place)
+  const location = parseLocation(readFileSync(path, 'utf8'));
+  if (!location)
     throw new ClassInputError(
       `${path} is damaged. This file records which database holds the class.`,
       `Recreate it: {"format": "${format}", "database": "postgres://USER@HOST/DATABASE", "class": "ID"}. \`class status\` shows the ID.`,
     );
-  if (place.format === format) return place;
+  if (location.format === format) return location;
   throw new ClassInputError(
     `${path} was created by a newer version of the course.`,
     'Use that version or a newer one.',
   );
 }
 
-function parsePlace(text: string): Place | null {
+function parseLocation(text: string): ClassLocation | null {
   try {
     return JSON.parse(text);
   } catch {
@@ -153,7 +172,7 @@ function parsePlace(text: string): Place | null {
   }
 }
 
-async function writePlace(out: string, place: Place): Promise<void> {
+async function writeLocation(out: string, location: ClassLocation): Promise<void> {
   await mkdir(out, { recursive: true });
-  await writeFileAtomic(placeFile(out), `${JSON.stringify(place, null, 2)}\n`);
+  await writeFileAtomic(getLocationPath(out), `${JSON.stringify(location, null, 2)}\n`);
 }

@@ -4,41 +4,43 @@ import type { Extension } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { Row } from './database.ts';
 
-/** A learner and what was taken in from them. */
+/** A student and what was imported from their submission. */
 export interface StoredLearner {
   readonly id: string;
   readonly name: string;
   readonly email: string;
   readonly group: string;
   readonly extension: Extension | null;
-  /** Their entry in the class's folder; null when there is none. */
+  /** Their file or folder among the submissions, or null if they have none. */
   readonly entry: string | null;
   readonly kind: EntryKind | null;
   readonly tree: string | null;
   readonly submittedMs: number | null;
-  /** Why nothing of the entry can be graded. */
+  /** Why none of the submission can be graded. */
   readonly problem: string | null;
   readonly remarks: readonly string[];
   readonly inRoster: boolean;
-  /** Whether the roster or the assignment excuses them. */
+  /** Whether the roster or the assignment excuses the student. */
   readonly excused?: boolean;
 }
 
-/** A learner's work on one exercise in one attempt: the job that grades it, or why there is none. */
+/** One attempt by a student at one exercise: the job that grades it, or the reason there's none. */
 export interface StoredWork {
   readonly learner: string;
   readonly exercise: string;
-  /** Attempts count from 1, the oldest. Absent: the only one. */
+  /** Attempts are numbered from 1, oldest first. Absent if there's only one. */
   readonly attempt?: number;
-  /** When this attempt was handed in. Absent or null: when the learner's entry was. */
+  /**
+   * When this attempt was submitted. If absent or null, the student's own `submittedMs` applies.
+   */
   readonly submittedMs?: number | null;
-  /** What the school's system says of it; it decides where no time is known. */
+  /** The school platform's late flag, which is used when the time is unknown. */
   readonly late?: boolean | null;
   readonly job: string | null;
   readonly missing: 'not-submitted' | 'not-gradable' | null;
 }
 
-/** What is known of a job without its record. */
+/** A job's status and score, without its full record. */
 export interface JobSummary {
   readonly id: string;
   readonly exercise: string;
@@ -47,12 +49,11 @@ export interface JobSummary {
   readonly points: number;
   readonly maxPoints: number;
   readonly durationMs: number;
-  /** Why the teacher should look at it; null when there is no reason. */
+  /** Why the job was set aside for the teacher to review, or null if it wasn't. */
   readonly aside: string | null;
 }
 
-/** A learner as stored. */
-export function learnerOf(row: Row): StoredLearner {
+export function parseLearnerRow(row: Row): StoredLearner {
   return {
     id: row.id as string,
     name: row.name as string,
@@ -70,8 +71,7 @@ export function learnerOf(row: Row): StoredLearner {
   };
 }
 
-/** A learner's work as stored. */
-export function workOf(row: Row): StoredWork {
+export function parseWorkRow(row: Row): StoredWork {
   return {
     learner: row.learner as string,
     exercise: row.exercise as string,
@@ -83,8 +83,7 @@ export function workOf(row: Row): StoredWork {
   };
 }
 
-/** A job as stored, without its record. */
-export function summaryOf(row: Row): JobSummary {
+export function parseJobSummaryRow(row: Row): JobSummary {
   return {
     id: row.id as string,
     exercise: row.exercise as string,
@@ -97,9 +96,12 @@ export function summaryOf(row: Row): JobSummary {
   };
 }
 
-/** Of a job's record only what counting needs: those of a whole class are held at once. */
-export function countableOf(row: Row): ScorableRecord {
+/**
+ * Parses only the parts of a job's record that scoring needs, because a whole class's records are
+ * held in memory at once.
+ */
+export function parseScorableRecord(row: Row): ScorableRecord {
   const { exercise, tests, groups, problem } = withCurrentGroups(JSON.parse(row.record as string));
-  const ended = tests.map(({ group, status }) => ({ group, status }));
-  return { exercise, tests: ended, problem, ...(groups && { groups }) };
+  const outcomes = tests.map(({ group, status }) => ({ group, status }));
+  return { exercise, tests: outcomes, problem, ...(groups && { groups }) };
 }

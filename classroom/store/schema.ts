@@ -1,8 +1,9 @@
 /**
- * Tables of a class's store as they were first. What a learner handed in points to jobs; a job holds the one result of equal
- * work. Stores in this form lie on teachers' disks: changes are steps below, never here.
+ * The original SQLite schema. Students' work points to jobs, and a job holds the single result for
+ * identical work. Teachers have stores with this schema on disk, so never edit it: add a migration
+ * below.
  */
-export const firstTables = `
+export const initialSchema = `
 create table if not exists facts (name text primary key, value text not null) strict;
 
 create table if not exists learners (
@@ -48,8 +49,8 @@ create table if not exists overrides (
 ) strict;
 `;
 
-/** What changed since, in order. The store's user_version says how many of them it has. */
-export const steps: readonly string[] = [
+/** Schema changes, in order. A store's `user_version` is the number that have been applied. */
+export const migrations: readonly string[] = [
   `
 create table attempted_works (
   learner text not null, exercise text not null, attempt integer not null,

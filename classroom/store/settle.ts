@@ -1,34 +1,35 @@
 import type { ResultRecord } from '../../grader/index.ts';
 import type { TryResult } from './job-queue.ts';
 
-/** So often a job is tried before it is set aside. */
-export const triesAllowed = 3;
+/** How many times a job is tried before it's set aside. */
+export const maxTries = 3;
 
-/** What a try means for its job. `aside` says why the teacher should look at it. */
-export interface Settlement {
+/** A job's state after a try. `aside` is the reason the teacher should review it. */
+export interface NextJobState {
   readonly state: 'waiting' | 'done';
   readonly tries: number;
   readonly aside: string | null;
-  /** The record to keep; null when there is none. */
+  /** The record to store, if any. */
   readonly record: ResultRecord | null;
 }
 
 /**
- * Decides after a try. A verdict decides; our own trouble does not, nor does a box that ended by itself: somebody else may
- * have ended it. The third such try sets the job aside, with the last verdict if there was one.
+ * Decides whether a job is finished or must be retried. A verdict finishes it. An internal error is
+ * inconclusive, and so is a sandbox that exited unexpectedly, since something else may have killed
+ * it. The third inconclusive try sets the job aside, with that try's verdict if it had one.
  */
-export function settle(triesBefore: number, result: TryResult): Settlement {
-  const doubt = doubtOf(result);
-  if (doubt === null && 'record' in result)
+export function getNextJobState(triesBefore: number, result: TryResult): NextJobState {
+  const retryReason = getRetryReason(result);
+  if (retryReason === null && 'record' in result)
     return { state: 'done', tries: triesBefore, aside: null, record: result.record };
   const tries = triesBefore + 1;
-  if (tries < triesAllowed) return { state: 'waiting', tries, aside: null, record: null };
+  if (tries < maxTries) return { state: 'waiting', tries, aside: null, record: null };
   const record = 'record' in result ? result.record : null;
-  return { state: 'done', tries, aside: `${doubt} (${tries} times)`, record };
+  return { state: 'done', tries, aside: `${retryReason} (${tries} times)`, record };
 }
 
-function doubtOf(result: TryResult): string | null {
-  if ('trouble' in result) return result.trouble;
+function getRetryReason(result: TryResult): string | null {
+  if ('failure' in result) return result.failure;
   const { status, problem, boxesEnded } = result.record;
   if (status === 'error' || status === 'not-gradable')
     return problem?.message ?? 'it could not be graded';

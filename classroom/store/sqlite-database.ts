@@ -1,38 +1,41 @@
 import type { Database, Row } from './database.ts';
 import type { StoreFile } from './store-file.ts';
 
-/** The SQLite file of a class as a Database. */
+/** Adapts a class's SQLite file to the async `Database` interface. */
 export class SqliteDatabase implements Database {
   readonly #file: StoreFile;
-  /** The file has one connection: while changes belong together, nobody else uses it. */
-  #free: Promise<unknown> = Promise.resolve();
+  /**
+   * Serializes access. The file has a single connection, so nothing else may use it during a
+   * transaction.
+   */
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(file: StoreFile) {
     this.#file = file;
   }
 
   run(sql: string, ...values: readonly unknown[]): Promise<number> {
-    return this.#inTurn(() => this.#file.run(sql, ...values));
+    return this.#enqueue(() => this.#file.run(sql, ...values));
   }
 
   all(sql: string, ...values: readonly unknown[]): Promise<Row[]> {
-    return this.#inTurn(() => this.#file.all(sql, ...values));
+    return this.#enqueue(() => this.#file.all(sql, ...values));
   }
 
-  one(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
-    return this.#inTurn(() => this.#file.one(sql, ...values));
+  get(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
+    return this.#enqueue(() => this.#file.get(sql, ...values));
   }
 
   async *iterate(sql: string, ...values: readonly unknown[]): AsyncGenerator<Row> {
-    await this.#free;
+    await this.#queue;
     yield* this.#file.iterate(sql, ...values);
   }
 
-  together<T>(work: (database: Database) => Promise<T>): Promise<T> {
-    return this.#inTurn(async () => {
+  transaction<T>(callback: (database: Database) => Promise<T>): Promise<T> {
+    return this.#enqueue(async () => {
       this.#file.exec('begin immediate');
       try {
-        const result = await work(new SqliteDatabase(this.#file));
+        const result = await callback(new SqliteDatabase(this.#file));
         this.#file.exec('commit');
         return result;
       } catch (error) {
@@ -42,13 +45,13 @@ export class SqliteDatabase implements Database {
     });
   }
 
-  alone<T>(work: (database: Database) => Promise<T>): Promise<T> {
-    return this.together(work);
+  exclusiveTransaction<T>(callback: (database: Database) => Promise<T>): Promise<T> {
+    return this.transaction(callback);
   }
 
-  #inTurn<T>(work: () => T | Promise<T>): Promise<T> {
-    const done = this.#free.then(work);
-    this.#free = done.catch(() => {});
+  #enqueue<T>(callback: () => T | Promise<T>): Promise<T> {
+    const done = this.#queue.then(callback);
+    this.#queue = done.catch(() => {});
     return done;
   }
 }

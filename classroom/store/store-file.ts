@@ -2,16 +2,22 @@ import type Database from 'libsql';
 import { requirePackage } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Row } from './database.ts';
-import { firstTables, steps } from './schema.ts';
+import { initialSchema, migrations } from './schema.ts';
 
-/** The SQLite file behind a class's store, with today's tables. Every change is on disk when its call returns. */
+/**
+ * The SQLite file behind a class's store, migrated to the current schema. Every change is on disk
+ * by the time its call returns.
+ */
 export class StoreFile {
   private readonly db: Database.Database;
-  /** Many lines are changed by one statement again and again, and to read it takes as long as to run it. */
+  /**
+   * Caches the last prepared statement. Bulk changes repeat one statement, and parsing it takes as
+   * long as running it.
+   */
   private lastRun: { readonly sql: string; readonly statement: Database.Statement } | undefined;
 
   constructor(readonly path: string) {
-    // Native, and only a class needs it: loaded here and nowhere else.
+    // Loaded lazily, and only here, because it's a native module that only classes need.
     const Sqlite = requirePackage('libsql') as typeof Database;
     this.db = new Sqlite(path, { timeout: 10_000 });
     this.db.exec(
@@ -24,23 +30,23 @@ export class StoreFile {
     this.db.close();
   }
 
-  /** Runs statements without values. */
+  /** Runs statements that have no parameters. */
   exec(sql: string): void {
     this.db.exec(sql);
   }
 
-  /** All changes of `work`, or none. */
-  together<T>(work: () => T): T {
-    return this.db.transaction(work).immediate();
+  /** Runs `callback` in a transaction. */
+  transaction<T>(callback: () => T): T {
+    return this.db.transaction(callback).immediate();
   }
 
-  /** Changes lines; gives how many. */
+  /** Runs a statement and returns the number of changed rows. */
   run(sql: string, ...values: unknown[]): number {
     if (this.lastRun?.sql !== sql) this.lastRun = { sql, statement: this.db.prepare(sql) };
     return this.lastRun.statement.run(...values).changes;
   }
 
-  one(sql: string, ...values: unknown[]): Row | undefined {
+  get(sql: string, ...values: unknown[]): Row | undefined {
     return this.all(sql, ...values)[0];
   }
 
@@ -48,29 +54,31 @@ export class StoreFile {
     return this.db.prepare(sql).all(...values) as Row[];
   }
 
-  /** One line at a time, for what is too much at once. */
+  /** Streams rows, for results that are too large to load at once. */
   iterate(sql: string, ...values: unknown[]): Iterable<Row> {
     return this.db.prepare(sql).iterate(...values) as Iterable<Row>;
   }
 }
 
-/** Brings a store's tables to today's form; one that is new gets them all. What it holds stays. */
+/**
+ * Migrates a store to the current schema without losing data, or creates the tables in a new one.
+ */
 function migrate(file: StoreFile): void {
-  if (versionOf(file) === steps.length) return;
-  // Two commands may open an old store at once: the second finds it migrated.
-  file.together(() => {
-    const version = versionOf(file);
-    if (version > steps.length)
+  if (getSchemaVersion(file) === migrations.length) return;
+  // Check again inside the transaction, since another command may have just migrated the store.
+  file.transaction(() => {
+    const version = getSchemaVersion(file);
+    if (version > migrations.length)
       throw new ClassInputError(
         `${file.path} was created by a newer version of the course.`,
         'Use that version or a newer one.',
       );
-    if (version === 0) file.exec(firstTables);
-    for (const step of steps.slice(version)) file.exec(step);
-    file.exec(`pragma user_version = ${steps.length}`);
+    if (version === 0) file.exec(initialSchema);
+    for (const migration of migrations.slice(version)) file.exec(migration);
+    file.exec(`pragma user_version = ${migrations.length}`);
   });
 }
 
-function versionOf(file: StoreFile): number {
-  return Number(file.one('pragma user_version')!.user_version);
+function getSchemaVersion(file: StoreFile): number {
+  return Number(file.get('pragma user_version')!.user_version);
 }

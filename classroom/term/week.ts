@@ -59,7 +59,7 @@ async function readWeek(
     if (!course.rules()) return ahead;
     const grades = await course.gradebook();
     const { title, weight = 1 } = grades.rules;
-    const namesOf = parseKnownNames(await course.store.book.fact('names'));
+    const namesOf = parseKnownNames(await course.store.data.getMetadata('names'));
     return { folder, title: title === defaultTitle ? folder : title, weight, grades, namesOf };
   } finally {
     await course.close();

@@ -8,7 +8,7 @@ import { gradeJobs } from '../grading/grade-jobs.ts';
 import { pause } from '../grading/pause.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
-import { ClassDatabase, type ClassEntry } from '../store/postgres/class-database.ts';
+import { ClassDatabase, type ClassInfo } from '../store/postgres/class-database.ts';
 import { type ClassDemand, ClassRefused, examineDemand, examineJob } from './refusal.ts';
 import { makeWorkFolder } from './work-folder.ts';
 
@@ -80,7 +80,7 @@ class Worker {
     return (await this.#listOpen()).length > 0;
   }
 
-  async #visit(entry: ClassEntry, isOnly: boolean): Promise<void> {
+  async #visit(entry: ClassInfo, isOnly: boolean): Promise<void> {
     const store = await this.#database.open(entry.id);
     try {
       await this.#workOn(entry, store, isOnly);
@@ -90,15 +90,15 @@ class Worker {
   }
 
   /** Goes on without a class that refuses this computer, or that somebody has deleted: a preview deletes its copy when it ends. */
-  async #leave({ id, title }: ClassEntry, error: unknown): Promise<void> {
+  async #leave({ id, title }: ClassInfo, error: unknown): Promise<void> {
     if (error instanceof ClassRefused) {
       this.refused.add(id);
       this.#options.tell(`This computer can't grade "${title}": ${error.message}`);
     } else if (await this.#database.has(id)) throw error;
   }
 
-  async #listOpen(): Promise<ClassEntry[]> {
-    const open = await this.#database.openClasses();
+  async #listOpen(): Promise<ClassInfo[]> {
+    const open = await this.#database.unfinishedClasses();
     return open.filter(({ id }) => !this.refused.has(id));
   }
 
@@ -107,18 +107,18 @@ class Worker {
   }
 
   async #workOn(
-    entry: ClassEntry,
-    { book, queue, submissions }: ClassStore,
+    entry: ClassInfo,
+    { data, queue, submissions }: ClassStore,
     isOnly: boolean,
   ): Promise<void> {
     const { lanes, sandbox, signal, tell, progress } = this.#options;
-    const demand = JSON.parse((await book.fact('demand')) ?? 'null') as ClassDemand | null;
+    const demand = JSON.parse((await data.getMetadata('demand')) ?? 'null') as ClassDemand | null;
     // It is being begun.
     if (!demand) return;
     examineDemand(demand, getSandboxReport().strength);
     if (!this.#told.has(entry.id)) tell(`Grading "${entry.title}" (${entry.id}).`);
     this.#told.add(entry.id);
-    const stop = followProgress(book, progress, 'worker');
+    const stop = followProgress(data, progress, 'worker');
     await gradeJobs({
       queue,
       lanes,
@@ -127,7 +127,7 @@ class Worker {
       exercises: this.#exercises,
       trees: this.#trees,
       fetchTree: (tree) => fetchTree(submissions!, this.#trees, tree),
-      staysFor: isOnly ? () => book.hasOpen() : undefined,
+      staysFor: isOnly ? () => data.hasUnfinishedJobs() : undefined,
       examine: (job) => examineJob(job, this.#exercises),
       settled: (_, how) => {
         if (how !== 'not-yours') this.graded += 1;

@@ -9,7 +9,7 @@ export async function withClass<T>(
   out: string,
   use: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
-  const course = await openClass(resolve(out), readCatalog(courseRoot), { tell: tellLine });
+  const course = await openClass(resolve(out), readCatalog(courseRoot), { log: tellLine });
   return use(course).finally(() => course.close());
 }
 

@@ -49,7 +49,7 @@ export async function classGrade(
   const catalog = readCatalog(courseRoot);
   const out = resolve(options.out);
   if (!options.dryRun) requireRoomForFolder(out);
-  const run = await prepareRun({ ...options, out, submissions, tell: tellLine }, catalog);
+  const run = await prepareRun({ ...options, out, submissions, log: tellLine }, catalog);
   try {
     printText(`${makeVisible(run.describe())}\n`);
     if (options.dryRun) return tellPreview(await run.preview());
@@ -59,7 +59,7 @@ export async function classGrade(
     const course = await (options.preview ? tryClass : beginClass)(out, catalog, {
       database: options.database,
       title: run.assignment.title,
-      tell: tellLine,
+      log: tellLine,
     });
     return await gradeClass(course, run, options).finally(() => course.close());
   } finally {
@@ -130,9 +130,9 @@ async function gradeSubmissions(
 }
 
 /** Said when there is something to grade, because a worker that finds nothing ends at once. */
-async function tellHowToHelp({ store: { database, book } }: CourseClass): Promise<void> {
+async function tellHowToHelp({ store: { database, data } }: CourseClass): Promise<void> {
   if (!database) return;
-  const { done, all } = await book.progress();
+  const { done, all } = await data.progress();
   if (done < all)
     printText(
       `To add another computer, run this from its own course folder: npx course class work --database ${database}\n`,

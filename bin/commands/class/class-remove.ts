@@ -7,7 +7,7 @@ export async function classRemove(
   id: string,
   { database: address }: { readonly database: string },
 ): Promise<void> {
-  const database = await openClassDatabase(address, { tell: tellLine });
+  const database = await openClassDatabase(address, { log: tellLine });
   try {
     const classes = await database.classes();
     const found = classes.find((entry) => entry.id === id);

@@ -18,8 +18,8 @@ export async function classSimilar({ out, least }: ClassSimilarOptions): Promise
       ),
       ...equal.map(({ exercise, learners }) => `equal   ${exercise}  ${learners.join(', ')}`),
       ...pairs.map(
-        ({ exercise, left, right, likeness }) =>
-          `${String(Math.round(likeness.similarity * 100)).padStart(3)}%   ${exercise}  ${left.join(', ')} and ${right.join(', ')}`,
+        ({ exercise, left, right, comparison }) =>
+          `${String(Math.round(comparison.similarity * 100)).padStart(3)}%   ${exercise}  ${left.join(', ')} and ${right.join(', ')}`,
       ),
     ];
     printText(`${lines.join('\n') || 'No similar submissions found.'}\nMatching code: ${page}\n`);

@@ -18,7 +18,7 @@ interface ClassLine extends ClassStatus {
 
 /** Says how far the classes of a database are, and who grades what. */
 export async function classStatus({ database: address, json }: ClassStatusOptions): Promise<void> {
-  const database = await openClassDatabase(address, { tell: tellLine });
+  const database = await openClassDatabase(address, { log: tellLine });
   try {
     const classes: ClassLine[] = [];
     for (const entry of await database.classes()) {

@@ -29,7 +29,7 @@ export async function classTerm(
   // A pattern such as results/* also finds the term's own folder.
   const folders = named.filter((folder) => resolve(folder) !== out);
   const request = { ...options, format, folders, weights, into: prepareOutput(options), out };
-  const term = await sumUpTerm(request, readCatalog(courseRoot), { tell: tellLine });
+  const term = await sumUpTerm(request, readCatalog(courseRoot), { log: tellLine });
   if (format) writeOutput(options, term.data);
   else printText(String(term.data));
   for (const remark of term.remarks)

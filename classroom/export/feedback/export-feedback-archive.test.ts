@@ -178,7 +178,7 @@ describe('the Moodle feedback archive', () => {
 
   it('works for a class that has no stored entry names', async () => {
     await enroll(people, [moodle('Ada Abel_7'), moodle('Ben Brandt_8')]);
-    await course.store.book.setFact('entries', '[]');
+    await course.store.data.setMetadata('entries', '[]');
     expect((await sendToMoodle()).received).toEqual([ada, ben]);
   });
 });

@@ -42,7 +42,7 @@ export async function exportFeedbackArchive(
   grades: Gradebook,
   { format, chosen, into }: FeedbackExportOptions,
 ): Promise<ExportResult> {
-  const entriesJson = await course.store.book.fact('entries');
+  const entriesJson = await course.store.data.getMetadata('entries');
   const lineNotes = await readLineNotes(course, format === 'mail' ? chosen : []);
   const plan = planners[format]({ rows: grades.rows, entriesJson, lineNotes, into });
   const { files, sent, reached } = await renderFiles(course, grades, plan, new Set(chosen));

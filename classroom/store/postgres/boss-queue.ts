@@ -1,29 +1,31 @@
 import { randomBytes } from 'node:crypto';
 import type PgBoss from 'pg-boss';
 import type { Row } from '../database.ts';
-import type { Job, JobQueue, NewJob, Settled, TryResult } from '../job-queue.ts';
-import { handedIn, putJobs, recordTry, retryTroubles } from '../jobs.ts';
+import type { Job, JobQueue, NewJob, RecordOutcome, TryResult } from '../job-queue.ts';
+import { isCurrentJobSql, putJobs, recordTry, retryFailedJobs } from '../jobs.ts';
 import type { PostgresDatabase, Transaction } from './postgres-database.ts';
 import { now, queueSchema } from './tables.ts';
 
-/** What pg-boss carries: jobs of this submission with so many tries wait. */
+/** A pg-boss message: this submission has waiting jobs with this number of tries. */
 interface Message {
   readonly tree: string;
   readonly tries: number;
 }
 
 /**
- * The queue of a class in PostgreSQL, for many computers. The table of jobs says what became of each file, and who has it. pg-boss
- * only says where to look next, so that no two workers look at the same place.
+ * A class's job queue in PostgreSQL, shared by many machines. The `jobs` table holds each job's
+ * state and owner. pg-boss only tells workers where to look next, so that no two look in the same
+ * place.
  *
- * Whoever lets a job wait sends a message in the same transaction, and whoever takes a message takes all that waits there. So each
- * job that waits has a message. One too many leads to nothing and does no harm; to save it by looking at others would, because
- * somebody can take those at the same moment. Time is the database's.
+ * Any transaction that makes a job wait also sends a message, and a worker that takes a message
+ * claims all the jobs it points to. So every waiting job has a message. An extra message is
+ * harmless, but deduplicating against existing ones isn't safe, because another worker may be
+ * taking them at that moment. All times come from the database's clock.
  */
 export class BossQueue implements JobQueue {
   readonly #database: PostgresDatabase;
   readonly #boss: PgBoss;
-  /** Of the class, as pg-boss knows it. */
+  /** The name of the class's pg-boss queue. */
   readonly #name: string;
 
   constructor(database: PostgresDatabase, boss: PgBoss, name: string) {
@@ -33,62 +35,68 @@ export class BossQueue implements JobQueue {
   }
 
   put(jobs: readonly NewJob[]): Promise<void> {
-    return this.#database.together((transaction) => putJobs(transaction, jobs));
+    return this.#database.transaction((transaction) => putJobs(transaction, jobs));
   }
 
-  begin(lives: (owner: string) => boolean): Promise<void> {
-    return this.#database.alone(async (transaction) => {
-      await retryTroubles(transaction);
+  startRun(isAlive: (owner: string) => boolean): Promise<void> {
+    return this.#database.exclusiveTransaction(async (transaction) => {
+      await retryFailedJobs(transaction);
       const claimed = await transaction.all(
         "select distinct owner from jobs where state = 'claimed'",
       );
-      const gone = claimed.map(({ owner }) => owner as string).filter((owner) => !lives(owner));
-      await free(transaction, "state = 'claimed' and owner = any(?)", gone);
-      // All is said anew: what nobody handed in when its message came can be handed in by now.
+      const deadOwners = claimed
+        .map(({ owner }) => owner as string)
+        .filter((owner) => !isAlive(owner));
+      await releaseJobs(transaction, "state = 'claimed' and owner = any(?)", deadOwners);
+      // Resend all messages: a job that no work pointed to when its message was taken may be
+      // current now.
       await transaction.run(
         `delete from ${queueSchema}.job where name = ? and state < 'active'`,
         this.#name,
       );
       const waiting = await transaction.all(
-        `select tree, tries from jobs where state = 'waiting' and ${handedIn} group by tree, tries order by min(rowid)`,
+        `select tree, tries from jobs where state = 'waiting' and ${isCurrentJobSql} group by tree, tries order by min(rowid)`,
       );
-      await this.#announce(transaction, waiting);
+      await this.#sendMessages(transaction, waiting);
     });
   }
 
   claim(owner: string, leaseMs: number): Promise<Job[]> {
-    return this.#database.together(async (transaction) => {
-      const freed = await free(transaction, `state = 'claimed' and lease_ms < ${now}`);
-      await this.#announce(transaction, freed);
+    return this.#database.transaction(async (transaction) => {
+      const expired = await releaseJobs(transaction, `state = 'claimed' and lease_ms < ${now}`);
+      await this.#sendMessages(transaction, expired);
       return this.#claimNext(transaction, owner, leaseMs);
     });
   }
 
   async renew(jobs: readonly string[], owner: string, leaseMs: number): Promise<boolean> {
-    const sql = `update jobs set lease_ms = ${now} + ? where ${ownOnes}`;
+    const sql = `update jobs set lease_ms = ${now} + ? where ${ownedJobsCondition}`;
     return (await this.#database.run(sql, leaseMs, owner, jobs)) === jobs.length;
   }
 
-  record(id: string, owner: string, result: TryResult): Promise<Settled> {
-    return this.#database.together(async (transaction) => {
+  record(id: string, owner: string, result: TryResult): Promise<RecordOutcome> {
+    return this.#database.transaction(async (transaction) => {
       const sql = `select tree, tries, ${now} as now from jobs where id = ? for update`;
-      const row = await transaction.one(sql, id);
+      const row = await transaction.get(sql, id);
       if (!row) return 'not-yours';
-      const how = await recordTry(transaction, { id, owner, result, now: Number(row.now) });
-      if (how === 'again')
-        await this.#announce(transaction, [{ ...row, tries: Number(row.tries) + 1 }]);
-      return how;
+      const outcome = await recordTry(transaction, { id, owner, result, now: Number(row.now) });
+      if (outcome === 'again')
+        await this.#sendMessages(transaction, [{ ...row, tries: Number(row.tries) + 1 }]);
+      return outcome;
     });
   }
 
-  async giveBack(jobs: readonly string[], owner: string): Promise<void> {
+  async release(jobs: readonly string[], owner: string): Promise<void> {
     if (jobs.length === 0) return;
-    await this.#database.together(async (transaction) =>
-      this.#announce(transaction, await free(transaction, ownOnes, owner, jobs)),
+    await this.#database.transaction(async (transaction) =>
+      this.#sendMessages(
+        transaction,
+        await releaseJobs(transaction, ownedJobsCondition, owner, jobs),
+      ),
     );
   }
 
-  /** Takes messages until one leads to jobs. */
+  /** Consumes messages until one yields jobs. */
   async #claimNext(transaction: Transaction, owner: string, leaseMs: number): Promise<Job[]> {
     for (;;) {
       const message = await this.#fetch(transaction);
@@ -96,7 +104,7 @@ export class BossQueue implements JobQueue {
       await this.#boss.deleteJob(this.#name, message.id, { db: transaction });
       const { tree, tries } = message.data;
       const sql = `update jobs set state = 'claimed', owner = ?, lease_ms = ${now} + ?
-        where tree = ? and tries = ? and state = 'waiting' and ${handedIn}
+        where tree = ? and tries = ? and state = 'waiting' and ${isCurrentJobSql}
         returning id, exercise, tree, file, suite, tries, rowid as place`;
       const rows = await transaction.all(sql, owner, leaseMs, tree, tries);
       if (rows.length > 0)
@@ -106,36 +114,41 @@ export class BossQueue implements JobQueue {
     }
   }
 
-  /** pg-boss takes every error for "nothing to do". This one does not. */
+  /**
+   * Fetches a message and rethrows database errors, which pg-boss would report as an empty queue.
+   */
   async #fetch(transaction: Transaction): Promise<PgBoss.Job<Message> | undefined> {
-    let fault: unknown;
+    let sqlError: unknown;
     const executeSql = (text: string, values: unknown[]) =>
       transaction.executeSql(text, values).catch((error: unknown) => {
-        fault = error;
+        sqlError = error;
         throw error;
       });
     const [message] = await this.#boss.fetch<Message>(this.#name, {
       db: { executeSql },
-      // What is announced is due at once, also within the same transaction.
+      // Messages are due immediately, even within the transaction that sent them.
       ignoreStartAfter: true,
     });
-    if (fault) throw fault;
+    if (sqlError) throw sqlError;
     return message;
   }
 
-  /** Says where these jobs wait, once for each submission. */
-  async #announce(transaction: Transaction, jobs: readonly Row[]): Promise<void> {
+  /** Sends messages for these waiting jobs, one per submission and number of tries. */
+  async #sendMessages(transaction: Transaction, jobs: readonly Row[]): Promise<void> {
     if (jobs.length === 0) return;
-    const places = new Map(jobs.map(({ tree, tries }) => [`${tree} ${tries}`, { tree, tries }]));
-    const messages = Array.from(places.values(), (data) => {
-      return { id: makeOrderedId(), name: this.#name, data, priority: -Number(data.tries) };
+    const distinct = new Map(jobs.map(({ tree, tries }) => [`${tree} ${tries}`, { tree, tries }]));
+    const messages = Array.from(distinct.values(), (data) => {
+      return { id: createOrderedId(), name: this.#name, data, priority: -Number(data.tries) };
     });
     await this.#boss.insert(messages, { db: transaction });
   }
 }
 
-/** Claimed jobs wait again; gives them. Leaves out those that somebody else changes at this moment. */
-function free(
+/**
+ * Returns claimed jobs to the waiting state, skipping rows that another transaction has locked.
+ * Returns the released rows.
+ */
+function releaseJobs(
   transaction: Transaction,
   where: string,
   ...values: readonly unknown[]
@@ -145,13 +158,16 @@ function free(
   return transaction.all(sql, ...values);
 }
 
-const ownOnes = "state = 'claimed' and owner = ? and id = any(?)";
+const ownedJobsCondition = "state = 'claimed' and owner = ? and id = any(?)";
 
-let made = 0;
+let idCounter = 0;
 
-/** A UUID that is greater than those before: pg-boss hands out in this order what was announced together. */
-function makeOrderedId(): string {
+/**
+ * Returns a monotonically increasing UUID. pg-boss delivers messages that were sent together in id
+ * order.
+ */
+function createOrderedId(): string {
   const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0');
-  const digits = `${hex(Date.now(), 12)}${hex(made++ % 2 ** 32, 8)}${randomBytes(6).toString('hex')}`;
+  const digits = `${hex(Date.now(), 12)}${hex(idCounter++ % 2 ** 32, 8)}${randomBytes(6).toString('hex')}`;
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { ClientBase } from 'pg';
 import PgBoss from 'pg-boss';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { ClassBook } from '../class-book.ts';
+import { ClassData } from '../class-book.ts';
 import type { ClassStore } from '../class-store.ts';
 import type { Database } from '../database.ts';
 import { copyTables } from '../move-class.ts';
@@ -14,19 +14,21 @@ import { copyClass, freeClaimed, keepGradings } from './preview.ts';
 import { DatabaseSubmissions } from './submissions.ts';
 import { classSteps, queueSchema, sharedTables, tablesVersion } from './tables.ts';
 
-/** A class in a database. */
-export interface ClassEntry {
-  /** `week-1-3f2a`, which people can type. */
+export interface ClassInfo {
+  /** An id that's easy to type, such as `week-1-3f2a`. */
   readonly id: string;
   readonly title: string;
 }
 
-/** Where the course keeps the table that all classes share. */
+/** The schema of the table that all classes share. */
 const sharedSchema = 'course';
-/** Held by whoever makes or drops tables: PostgreSQL calls it a deadlock when two do it at once. */
+/**
+ * The advisory lock held while creating or dropping tables. Doing that concurrently deadlocks
+ * PostgreSQL.
+ */
 const tablesLock = 7_331_001;
 
-/** A PostgreSQL database that holds classes. */
+/** A PostgreSQL database that holds classes, each in its own schema. */
 export class ClassDatabase {
   readonly #connection: Connection;
   readonly #shared: PostgresDatabase;
@@ -35,12 +37,12 @@ export class ClassDatabase {
   private constructor(connection: Connection) {
     this.#connection = connection;
     this.#shared = new PostgresDatabase(connection);
-    this.#boss = bossOn({
-      executeSql: (text, values) => connection.lend((client) => client.query(text, values)),
+    this.#boss = createBoss({
+      executeSql: (text, values) => connection.withClient((client) => client.query(text, values)),
     });
   }
 
-  /** Connects, and makes what is missing there. Rejects with ClassInputError. */
+  /** Connects and creates the shared tables if they're missing. Rejects with ClassInputError. */
   static async open(address: string, settings: ConnectionSettings = {}): Promise<ClassDatabase> {
     const connection = await Connection.open(address, { ...settings, schema: sharedSchema });
     const database = new ClassDatabase(connection);
@@ -53,46 +55,49 @@ export class ClassDatabase {
     }
   }
 
-  /** The address without its password. */
+  /** The connection URL without its password. */
   get address(): string {
     return this.#connection.address;
   }
 
-  /** All classes, the oldest first; copies in which a regrade is tried are among them. */
-  async classes(): Promise<ClassEntry[]> {
+  /** Returns all classes, oldest first, including preview copies. */
+  async classes(): Promise<ClassInfo[]> {
     const sql = 'select id, title from classes order by begun_ms';
-    return (await this.#shared.all(sql)) as unknown as ClassEntry[];
+    return (await this.#shared.all(sql)) as unknown as ClassInfo[];
   }
 
-  /** Those of them in which something is left to grade. */
-  async openClasses(): Promise<ClassEntry[]> {
-    const open: ClassEntry[] = [];
+  /** Returns the classes that have unfinished jobs. */
+  async unfinishedClasses(): Promise<ClassInfo[]> {
+    const unfinished: ClassInfo[] = [];
     for (const entry of await this.classes()) {
       const { jobs, works } = tablesOf(entry.id);
       const sql = `select 1 from ${jobs} as job where state <> 'done' and exists (select 1 from ${works} where job = job.id) limit 1`;
-      const isOpen = await this.#shared.one(sql).catch(async (error: unknown) => {
+      const isUnfinished = await this.#shared.get(sql).catch(async (error: unknown) => {
         if (await this.has(entry.id)) throw error;
       });
-      if (isOpen) open.push(entry);
+      if (isUnfinished) unfinished.push(entry);
     }
-    return open;
+    return unfinished;
   }
 
-  /** Whether a class is there. Somebody can delete it at any moment, and a preview deletes its copy when it ends. */
+  /**
+   * Checks whether a class exists. It can be deleted at any time, and a preview deletes its copy
+   * when it's done.
+   */
   async has(id: string): Promise<boolean> {
-    return (await this.#shared.one('select 1 from classes where id = ?', id)) !== undefined;
+    return (await this.#shared.get('select 1 from classes where id = ?', id)) !== undefined;
   }
 
-  /** Makes room for a new class. */
+  /** Creates an empty class and returns its id. */
   async add(title: string): Promise<string> {
-    const id = `${makeSlug(title)}-${randomBytes(2).toString('hex')}`;
+    const id = `${slugify(title)}-${randomBytes(2).toString('hex')}`;
     if (await this.has(id)) return this.add(title);
-    await this.#make(id, title);
+    await this.#create(id, title);
     return id;
   }
 
-  /** Fills a new class with all that another store knows of it. */
-  async fill(id: string, from: Database): Promise<void> {
+  /** Copies another store's data into a new class. */
+  async importFrom(id: string, from: Database): Promise<void> {
     const connection = await this.#connect(id);
     try {
       const tables = new PostgresDatabase(connection);
@@ -103,47 +108,56 @@ export class ClassDatabase {
     }
   }
 
-  /** How far a class is, and who grades it now. */
+  /** Returns a class's progress and who is grading it now. */
   async status(id: string): Promise<ClassStatus> {
     await this.#require(id);
-    // Needs no connection more than it has: a server with many workers may have none left.
-    return this.#shared.together(async (transaction) => {
+    // Reuse the shared connection, because a server with many workers may have none to spare.
+    return this.#shared.transaction(async (transaction) => {
       await transaction.run(`set local search_path to ${schemaOf(id)}`);
       return readStatus(transaction);
     });
   }
 
-  /** Brings the tables of a class to today's form. Workers do not: they would lock out a teacher who has an older course. */
+  /**
+   * Migrates a class to the current schema. Workers never do this, since it would lock out a
+   * teacher with an older version of the course.
+   */
   async migrate(id: string): Promise<void> {
     if ((await this.#require(id)).tables === tablesVersion) return;
     await this.#changeTables(async (transaction) => {
-      // Two commands may open an old class at once: the second finds it migrated.
+      // Check again under the lock, since another command may have just migrated the class.
       const sql = 'select tables from classes where id = ? and tables < ?';
-      const old = await transaction.one(sql, id, tablesVersion);
+      const old = await transaction.get(sql, id, tablesVersion);
       if (!old) return;
-      await takeSteps(transaction, id, Number(old.tables));
+      await applyMigrations(transaction, id, Number(old.tables));
       await transaction.run('update classes set tables = ? where id = ?', tablesVersion, id);
     });
   }
 
-  /** Opens a class. Rejects with ClassInputError when there is none of this name, or when a newer course made it. */
+  /**
+   * Opens a class. Rejects with ClassInputError if it doesn't exist or was created by a newer
+   * version of the course.
+   */
   async open(id: string): Promise<ClassStore> {
     const connection = await this.#connect(id);
     const close = () => connection.close();
-    return { ...this.#readWriteIn(id, connection), close };
+    return { ...this.#createStoreParts(id, connection), close };
   }
 
-  /** Opens a copy of a class: nothing that happens in it counts. Workers take part in its grading. */
+  /**
+   * Opens a temporary copy of a class, for a preview that doesn't affect any grades. Workers help
+   * grade it.
+   */
   async openCopy(id: string): Promise<ClassStore> {
     const entry = await this.#require(id);
-    const copy = copyOf(id);
+    const copy = previewIdOf(id);
     await this.#delete(copy);
-    await this.#make(copy, `${entry.title} (preview)`, (transaction) =>
+    await this.#create(copy, `${entry.title} (preview)`, (transaction) =>
       copyClass(transaction, schemaOf(id), schemaOf(copy)),
     );
     const connection = await this.#connect(copy);
     return {
-      ...this.#readWriteIn(copy, connection),
+      ...this.#createStoreParts(copy, connection),
       close: async () => {
         await connection.close();
         await keepGradings(this.#shared, schemaOf(copy), schemaOf(id));
@@ -152,9 +166,11 @@ export class ClassDatabase {
     };
   }
 
-  /** Deletes a class with all that is known of its learners, also in the copy that a stopped preview left. */
+  /**
+   * Deletes a class and all its student data, including any copy left by an interrupted preview.
+   */
   async remove(id: string): Promise<void> {
-    await this.#delete(copyOf(id));
+    await this.#delete(previewIdOf(id));
     await this.#delete(id);
   }
 
@@ -162,13 +178,13 @@ export class ClassDatabase {
     await this.#changeTables(async (transaction) => {
       const sql = 'delete from classes where id = ?';
       if ((await transaction.run(sql, id)) === 0) return;
-      // In the order in which workers use them.
+      // Lock the tables in the same order as the workers do.
       await transaction.run(`lock table ${tablesOf(id).jobs} in access exclusive mode`);
       await transaction.run(`drop schema ${schemaOf(id)} cascade`);
       await transaction.run(`lock table ${queueSchema}.job in access exclusive mode`);
-      // pg-boss deletes only queues that are empty, and has no way to empty one that was worked on.
+      // pg-boss only deletes empty queues, and has no API to empty one that has been worked on.
       await transaction.run(`delete from ${queueSchema}.job where name = ?`, id);
-      await bossOn(transaction).deleteQueue(id);
+      await createBoss(transaction).deleteQueue(id);
     });
   }
 
@@ -177,48 +193,52 @@ export class ClassDatabase {
   }
 
   async #prepare(): Promise<void> {
-    if (!(await this.#isPrepared())) await this.#connection.lend(makeSharedTables);
+    if (!(await this.#isPrepared())) await this.#connection.withClient(createSharedTables);
     await this.#boss.start();
   }
 
-  /** Asked first, because to make what is there already needs the right to make it, and stops all workers for a moment. */
+  /**
+   * Checks whether the shared tables exist. Even `create … if not exists` needs the permission to
+   * create them, and briefly blocks all workers.
+   */
   async #isPrepared(): Promise<boolean> {
     const sql = `select to_regclass('${sharedSchema}.classes') is not null
       and to_regclass('${queueSchema}.job_next') is not null as is_prepared`;
-    return (await this.#shared.one(sql))!.is_prepared as boolean;
+    return (await this.#shared.get(sql))!.is_prepared as boolean;
   }
 
-  #changeTables(work: (transaction: Transaction) => Promise<void>): Promise<void> {
-    return this.#shared.together(async (transaction) => {
+  #changeTables(callback: (transaction: Transaction) => Promise<void>): Promise<void> {
+    return this.#shared.transaction(async (transaction) => {
       await transaction.run(`select pg_advisory_xact_lock(${tablesLock})`);
-      await work(transaction);
+      await callback(transaction);
     });
   }
 
-  async #make(
+  async #create(
     id: string,
     title: string,
-    fill: (transaction: Transaction) => Promise<void> = async () => {},
+    populate: (transaction: Transaction) => Promise<void> = async () => {},
   ): Promise<void> {
     await this.#changeTables(async (transaction) => {
       const sql = 'insert into classes values (?, ?, ?, ?) on conflict do nothing';
-      // Else this is a repetition, because the connection was lost before the answer came.
+      // If the row exists, this is a retry after the connection dropped before the response
+      // arrived.
       if ((await transaction.run(sql, id, title, tablesVersion, Date.now())) === 0) return;
       await transaction.run(`create schema ${schemaOf(id)}`);
-      await takeSteps(transaction, id, 0);
-      await fill(transaction);
-      // Last, because it locks what all classes share.
-      await bossOn(transaction).createQueue(id);
+      await applyMigrations(transaction, id, 0);
+      await populate(transaction);
+      // Do this last, because it locks tables that all classes share.
+      await createBoss(transaction).createQueue(id);
     });
   }
 
-  async #require(id: string): Promise<ClassEntry & { readonly tables: number }> {
-    const row = await this.#shared.one('select * from classes where id = ?', id);
+  async #require(id: string): Promise<ClassInfo & { readonly tables: number }> {
+    const row = await this.#shared.get('select * from classes where id = ?', id);
     if (!row) {
-      const known = (await this.classes()).map((each) => each.id).join(', ');
+      const existingIds = (await this.classes()).map((each) => each.id).join(', ');
       throw new ClassInputError(
         `The database ${this.address} has no class "${id}".`,
-        known ? `Its classes are: ${known}.` : 'It has no classes yet.',
+        existingIds ? `Its classes are: ${existingIds}.` : 'It has no classes yet.',
       );
     }
     const tables = Number(row.tables);
@@ -231,40 +251,49 @@ export class ClassDatabase {
 
   async #connect(id: string): Promise<Connection> {
     await this.#require(id);
-    return this.#connection.within(schemaOf(id));
+    return this.#connection.withSchema(schemaOf(id));
   }
 
-  #readWriteIn(id: string, connection: Connection): Omit<ClassStore, 'close'> {
+  #createStoreParts(id: string, connection: Connection): Omit<ClassStore, 'close'> {
     const database = new PostgresDatabase(connection);
     return {
-      book: new ClassBook(database),
+      data: new ClassData(database),
       queue: new BossQueue(database, this.#boss, id),
       submissions: new DatabaseSubmissions(database),
     };
   }
 }
 
-/** Makes or changes the tables of a class that has `done` of the steps. */
-async function takeSteps(transaction: Transaction, id: string, done: number): Promise<void> {
+/** Applies a class's pending migrations. `applied` is the number it already has. */
+async function applyMigrations(
+  transaction: Transaction,
+  id: string,
+  applied: number,
+): Promise<void> {
   await transaction.run(`set local search_path to ${schemaOf(id)}`);
-  for (const step of classSteps.slice(done)) await transaction.executeSql(step);
+  for (const migration of classSteps.slice(applied)) await transaction.executeSql(migration);
   await transaction.run(`set local search_path to ${sharedSchema}`);
 }
 
-/** pg-boss with connections of ours. */
-function bossOn(db: PgBoss.Db): PgBoss {
-  // Classes are small, and are removed as a whole: nothing has to be looked after.
+/** Creates a pg-boss instance that uses our connections. */
+function createBoss(db: PgBoss.Db): PgBoss {
+  // No maintenance is needed, because classes are small and are deleted as a whole.
   return new PgBoss({ schema: queueSchema, db, supervise: false, schedule: false });
 }
 
-/** Makes what all classes share, unless somebody else does it at this moment. */
-async function makeSharedTables(client: ClientBase): Promise<void> {
-  // pg-boss has a transaction of its own, so the lock belongs to the connection. It ends with that, too.
+/**
+ * Creates the tables that all classes share, under a lock in case another process is doing the
+ * same.
+ */
+async function createSharedTables(client: ClientBase): Promise<void> {
+  // pg-boss uses its own transaction, so take a session lock. It's also released if the connection
+  // closes.
   await client.query(`select pg_advisory_lock(${tablesLock})`);
   await client.query(`create schema if not exists ${sharedSchema}`);
   await client.query(sharedTables);
-  await bossOn({ executeSql: (text, values) => client.query(text, values) }).start();
-  // pg-boss sorts all messages of a queue to find the next one. With 50,000 submissions, that would keep the server busy.
+  await createBoss({ executeSql: (text, values) => client.query(text, values) }).start();
+  // Without this index, pg-boss sorts a whole queue to find the next message, which would keep the
+  // server busy at 50,000 submissions.
   await client.query(`create index if not exists job_next
     on ${queueSchema}.job (name, priority desc, created_on, id) where state < 'active'`);
   await client.query(`select pg_advisory_unlock(${tablesLock})`);
@@ -279,11 +308,11 @@ function schemaOf(id: string): string {
 }
 
 /** In which a regrade is tried. */
-function copyOf(id: string): string {
+function previewIdOf(id: string): string {
   return `${id}-preview`;
 }
 
-function makeSlug(title: string): string {
+function slugify(title: string): string {
   const words = title
     .normalize('NFKD')
     .toLowerCase()

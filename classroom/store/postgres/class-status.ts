@@ -3,27 +3,26 @@ import type { ClassProgress } from '../job-queue.ts';
 import { countProgress } from '../jobs.ts';
 import { now } from './tables.ts';
 
-/** Somebody who grades, and what they have claimed. */
-export interface Grading {
-  /** Computer and process. */
+/** A grading process and the exercises it has claimed. */
+export interface ActiveGrader {
+  /** Identifies the machine and the process. */
   readonly owner: string;
   readonly exercises: readonly string[];
 }
 
-/** How a class is doing at this moment. */
+/** A snapshot of a class's grading progress. */
 export interface ClassStatus extends ClassProgress {
-  /** Gradings a second, over the last minute. */
+  /** Jobs finished per second, over the last minute. */
   readonly rate: number;
-  readonly gradings: readonly Grading[];
+  readonly gradings: readonly ActiveGrader[];
 }
 
-const spanMs = 60_000;
+const rateWindowMs = 60_000;
 
-/** Asks the tables of a class. */
 export async function readStatus(database: Database): Promise<ClassStatus> {
   const sql = `select count(*) as n, min(done_ms) as first, ${now} as now from jobs
-    where state = 'done' and done_ms > ${now} - ${spanMs}`;
-  const row = (await database.one(sql))!;
+    where state = 'done' and done_ms > ${now} - ${rateWindowMs}`;
+  const row = (await database.get(sql))!;
   const seconds = (Number(row.now) - Number(row.first)) / 1000;
   const claimed =
     await database.all(`select owner, array_agg(distinct exercise order by exercise) as exercises
@@ -31,6 +30,6 @@ export async function readStatus(database: Database): Promise<ClassStatus> {
   return {
     ...(await countProgress(database)),
     rate: Number(row.n) > 0 ? Number(row.n) / Math.max(1, seconds) : 0,
-    gradings: claimed as unknown as Grading[],
+    gradings: claimed as unknown as ActiveGrader[],
   };
 }

@@ -1,134 +1,150 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
-import { checkAddress, hidePassword, readSettings } from './address.ts';
-import { explainFault, isCollision, isNotReady, isPassing, refusePooler } from './explain-fault.ts';
+import { redactPassword, toDriverOptions, validateAddress } from './address.ts';
+import {
+  explainDatabaseError,
+  isContention,
+  isNotReady,
+  isTransientError,
+  poolerError,
+} from './explain-fault.ts';
 
-/** How connections are made. */
 export interface ConnectionSettings {
-  /** The schema in which tables without one are looked for. */
+  /** The schema for unqualified table names (`search_path`). */
   readonly schema?: string;
-  /** Told once when the database is gone, and once when it is back. */
-  readonly tell?: (line: string) => void;
+  /** Called once when the database goes down and once when it comes back. */
+  readonly log?: (line: string) => void;
 }
 
-/** So long a restart of the database may take. */
-const patienceMs = 10 * 60_000;
-const pauseMs = 500;
-/** A statement takes a few milliseconds, and a server has a hundred connections for all workers together. */
-const mostConnections = 2;
-const idleMs = 2000;
+/** How long to keep retrying, which is enough for a database restart. */
+const retryTimeoutMs = 10 * 60_000;
+const retryDelayMs = 500;
+/** Statements take a few milliseconds, and all workers share the server's 100 connections. */
+const maxConnections = 2;
+const idleTimeoutMs = 2000;
 
-/** Hangs up when it cannot log in. Else it keeps the program alive until the server loses patience, which takes a minute. */
+/**
+ * A client that disconnects when login fails. Otherwise its socket keeps the process alive until
+ * the server times out a minute later.
+ */
 class Client extends pg.Client {
   override connect(): Promise<pg.Client>;
-  override connect(told: (error: Error | null) => void): void;
-  override connect(told?: (error: Error | null) => void): Promise<pg.Client> | undefined {
-    if (!told) return super.connect();
+  override connect(callback: (error: Error | null) => void): void;
+  override connect(callback?: (error: Error | null) => void): Promise<pg.Client> | undefined {
+    if (!callback) return super.connect();
     super.connect((error: Error | null) => {
       if (error) this.end().catch(() => {});
-      told(error);
+      callback(error);
     });
     return undefined;
   }
 }
 
-/** Connections with a PostgreSQL server. What is asked while it restarts is asked again when it is back. */
+/** A PostgreSQL connection pool that retries queries until a restarting server is back. */
 export class Connection {
-  /** Without its password. */
+  /** The connection URL without its password. */
   readonly address: string;
-  readonly #given: string;
+  readonly #fullAddress: string;
   readonly #settings: ConnectionSettings;
   readonly #pool: pg.Pool;
-  readonly #tell: (line: string) => void;
-  #isGone = false;
+  readonly #log: (line: string) => void;
+  #isDown = false;
 
   private constructor(address: string, settings: ConnectionSettings) {
-    const { schema, tell = () => {} } = settings;
-    this.address = hidePassword(address);
-    this.#given = address;
+    const { schema, log = () => {} } = settings;
+    this.address = redactPassword(address);
+    this.#fullAddress = address;
     this.#settings = settings;
-    this.#tell = tell;
+    this.#log = log;
     this.#pool = new pg.Pool({
       Client,
-      ...readSettings(address, schema),
-      max: mostConnections,
+      ...toDriverOptions(address, schema),
+      max: maxConnections,
       connectionTimeoutMillis: 10_000,
-      idleTimeoutMillis: idleMs,
-      // A server that lost its power says nothing.
+      idleTimeoutMillis: idleTimeoutMs,
+      // Detects a server that lost power without closing the connection.
       keepAlive: true,
       keepAliveInitialDelayMillis: 10_000,
-      // A computer that vanishes in the middle of a transaction would keep its locks for two hours.
+      // Otherwise a machine that vanishes in the middle of a transaction would hold its locks for
+      // two hours.
       idle_in_transaction_session_timeout: 60_000,
       application_name: 'course',
     });
-    // A connection that is lost while nobody uses it: the next question opens another one.
+    // Ignore errors on idle connections. The next query opens a new one.
     this.#pool.on('error', () => {});
-    // Or between two questions, or as soon as it is there: the next question on it fails.
+    // Also ignore errors between two queries or right after connecting. The next query on that
+    // connection fails.
     this.#pool.on('connect', (client) => client.on('error', () => {}));
   }
 
-  /** Connects once, so that a wrong address is told at once. Rejects with ClassInputError. */
+  /**
+   * Connects right away, so that a wrong address is reported early. Rejects with ClassInputError.
+   */
   static async open(address: string, settings: ConnectionSettings = {}): Promise<Connection> {
-    checkAddress(address);
+    validateAddress(address);
     const connection = new Connection(address, settings);
-    for (const end = Date.now() + patienceMs; ; await sleep(pauseMs))
+    for (const deadline = Date.now() + retryTimeoutMs; ; await sleep(retryDelayMs))
       try {
         const { rows } = await connection.#pool.query('show search_path');
-        connection.#noteAnswer();
+        connection.#markUp();
         if (settings.schema && rows[0].search_path !== settings.schema)
-          throw refusePooler(connection.address);
+          throw poolerError(connection.address);
         return connection;
       } catch (error) {
-        if (!isNotReady(error) || Date.now() > end) {
+        if (!isNotReady(error) || Date.now() > deadline) {
           await connection.close();
-          throw explainFault(error, connection.address);
+          throw explainDatabaseError(error, connection.address);
         }
-        connection.#noteSilence(error);
+        connection.#markDown(error);
       }
   }
 
-  /** Connections with the same database that look for tables in this schema. */
-  within(schema: string): Connection {
-    return new Connection(this.#given, { ...this.#settings, schema });
+  /** Creates another pool for the same database, with a different default schema. */
+  withSchema(schema: string): Connection {
+    return new Connection(this.#fullAddress, { ...this.#settings, schema });
   }
 
-  /** Lends a connection to `work`, and to a second try of it if the database is lost on the way. So `work` must bear to be repeated. */
-  async lend<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
-    for (const end = Date.now() + patienceMs; ; await sleep(pauseMs))
+  /**
+   * Runs `callback` with a pooled client, and again if the connection is lost, so it must be safe
+   * to repeat.
+   */
+  async withClient<T>(callback: (client: pg.PoolClient) => Promise<T>): Promise<T> {
+    for (const deadline = Date.now() + retryTimeoutMs; ; await sleep(retryDelayMs))
       try {
-        const result = await this.#lendOnce(work);
-        this.#noteAnswer();
+        const result = await this.#withClientOnce(callback);
+        this.#markUp();
         return result;
       } catch (error) {
-        if (!(isPassing(error) || isCollision(error)) || Date.now() > end)
-          throw explainFault(error, this.address);
-        if (!isCollision(error)) this.#noteSilence(error);
+        if (!(isTransientError(error) || isContention(error)) || Date.now() > deadline)
+          throw explainDatabaseError(error, this.address);
+        if (!isContention(error)) this.#markDown(error);
       }
   }
 
-  #noteAnswer(): void {
-    if (this.#isGone) this.#tell(`The database ${this.address} is reachable again.`);
-    this.#isGone = false;
+  #markUp(): void {
+    if (this.#isDown) this.#log(`The database ${this.address} is reachable again.`);
+    this.#isDown = false;
   }
 
-  #noteSilence(error: unknown): void {
+  #markDown(error: unknown): void {
     const { message } = error as Error;
-    if (!this.#isGone)
-      this.#tell(`The database ${this.address} isn't responding (${message}). Waiting for it.`);
-    this.#isGone = true;
+    if (!this.#isDown)
+      this.#log(`The database ${this.address} isn't responding (${message}). Waiting for it.`);
+    this.#isDown = true;
   }
 
-  async #lendOnce<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
+  async #withClientOnce<T>(callback: (client: pg.PoolClient) => Promise<T>): Promise<T> {
     const client = await this.#pool.connect();
-    let fault: unknown;
+    let failure: unknown;
     try {
-      return await work(client);
+      return await callback(client);
     } catch (error) {
-      fault = error;
+      failure = error;
       throw error;
     } finally {
-      // After a fault, nobody knows what state it is in: pg-boss leaves transactions open.
-      client.release(fault !== undefined);
+      // Discard the client after an error, because its state is unknown: pg-boss leaves
+      // transactions open.
+      client.release(failure !== undefined);
     }
   }
 

@@ -8,7 +8,7 @@ import { findPostgres, TestPostgres } from './testing/start-postgres.ts';
 describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
   let server: TestPostgres;
   let admin: Connection;
-  const ask = (sql: string) => admin.lend((client) => client.query(sql));
+  const ask = (sql: string) => admin.withClient((client) => client.query(sql));
   const addressOf = (user: string) => server.address.replace('teacher', user);
 
   beforeAll(async () => {
@@ -53,11 +53,13 @@ describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
     await ask('create role reader login superuser');
     await ask('alter role reader set default_transaction_read_only = on');
     const reader = await Connection.open(addressOf('reader'));
-    await expect(reader.lend((client) => client.query('create table x ()'))).rejects.toMatchObject({
+    await expect(
+      reader.withClient((client) => client.query('create table x ()')),
+    ).rejects.toMatchObject({
       message: expect.stringContaining("it's read-only"),
     });
     await reader.close();
-    const slow = admin.lend(async (client) => {
+    const slow = admin.withClient(async (client) => {
       await client.query('set statement_timeout = 50');
       await client.query('select pg_sleep(60)');
     });
@@ -67,7 +69,7 @@ describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
   it('because of the letters in a name reads how to make a better one', async () => {
     await ask("create database latin encoding 'LATIN1' template template0");
     const latin = await Connection.open(server.address.replace(/postgres$/, 'latin'));
-    const name = latin.lend((client) => client.query('select $1::text', ['王小明']));
+    const name = latin.withClient((client) => client.query('select $1::text', ['王小明']));
     await expect(name).rejects.toMatchObject({ fix: expect.stringContaining('encoding=UTF8') });
     await latin.close();
   });

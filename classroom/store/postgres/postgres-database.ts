@@ -14,14 +14,14 @@ export class PostgresDatabase implements Database {
   }
 
   run(sql: string, ...values: readonly unknown[]): Promise<number> {
-    return this.#connection.lend((client) => new Transaction(client).run(sql, ...values));
+    return this.#connection.withClient((client) => new Transaction(client).run(sql, ...values));
   }
 
   all(sql: string, ...values: readonly unknown[]): Promise<Row[]> {
-    return this.#connection.lend((client) => new Transaction(client).all(sql, ...values));
+    return this.#connection.withClient((client) => new Transaction(client).all(sql, ...values));
   }
 
-  async one(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
+  async get(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
     return (await this.all(sql, ...values))[0];
   }
 
@@ -36,8 +36,8 @@ export class PostgresDatabase implements Database {
     }
   }
 
-  together<T>(work: (database: Transaction) => Promise<T>): Promise<T> {
-    return this.#connection.lend(async (client) => {
+  transaction<T>(work: (database: Transaction) => Promise<T>): Promise<T> {
+    return this.#connection.withClient(async (client) => {
       // A database can have another level as its own.
       await client.query('begin isolation level read committed');
       try {
@@ -51,8 +51,8 @@ export class PostgresDatabase implements Database {
     });
   }
 
-  alone<T>(work: (database: Transaction) => Promise<T>): Promise<T> {
-    return this.together(async (transaction) => {
+  exclusiveTransaction<T>(work: (database: Transaction) => Promise<T>): Promise<T> {
+    return this.transaction(async (transaction) => {
       await transaction.run('select pg_advisory_xact_lock(hashtextextended(current_schema(), 0))');
       return work(transaction);
     });
@@ -75,7 +75,7 @@ export class Transaction implements Database {
     return (await this.#client.query(numberPlaces(sql), values.map(storable))).rows;
   }
 
-  async one(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
+  async get(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
     return (await this.all(sql, ...values))[0];
   }
 
@@ -83,11 +83,11 @@ export class Transaction implements Database {
     yield* await this.all(sql, ...values);
   }
 
-  together<T>(work: (database: Database) => Promise<T>): Promise<T> {
+  transaction<T>(work: (database: Database) => Promise<T>): Promise<T> {
     return work(this);
   }
 
-  alone<T>(work: (database: Database) => Promise<T>): Promise<T> {
+  exclusiveTransaction<T>(work: (database: Database) => Promise<T>): Promise<T> {
     return work(this);
   }
 

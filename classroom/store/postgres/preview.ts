@@ -22,7 +22,7 @@ export async function keepGradings(
   copy: string,
   counting: string,
 ): Promise<void> {
-  await database.together(async (transaction) => {
+  await database.transaction(async (transaction) => {
     const done = `${copy}.jobs as graded where state = 'done' and aside is null
       and not exists (select 1 from ${counting}.works where job = graded.id)`;
     await transaction.run(`delete from ${counting}.jobs where id in (select id from ${done})`);

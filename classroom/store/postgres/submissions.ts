@@ -21,7 +21,7 @@ export class DatabaseSubmissions implements SharedSubmissions {
   }
 
   async get(tree: string): Promise<Uint8Array | undefined> {
-    const row = await this.#database.one('select files from submissions where tree = ?', tree);
+    const row = await this.#database.get('select files from submissions where tree = ?', tree);
     return row?.files as Uint8Array | undefined;
   }
 }

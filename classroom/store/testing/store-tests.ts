@@ -62,8 +62,8 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
 
   /** Enrolls the class, and begins a run. */
   async function enroll(learners: StoredLearner[], works: StoredWork[]): Promise<void> {
-    await store.book.enroll(learners, works);
-    await queue.begin(() => true);
+    await store.data.enroll(learners, works);
+    await queue.startRun(() => true);
   }
 
   afterEach(async () => {
@@ -81,8 +81,8 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await queue.record('a', 'x', { record: createFakeRecord({ points: 0 }) })).toBe(
         'not-yours',
       );
-      expect(await store.book.recordOf('a')).toEqual(createFakeRecord());
-      expect(await store.book.progress()).toEqual({ all: 2, done: 1 });
+      expect(await store.data.getRecord('a')).toEqual(createFakeRecord());
+      expect(await store.data.progress()).toEqual({ all: 2, done: 1 });
     });
 
     it('is claimed together with all others of its submission', async () => {
@@ -110,7 +110,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     it('whose lease ran out comes before one that was tried, in the order of all', async () => {
       await queue.claim('x', minute);
       await queue.claim('x', 1e9);
-      expect(await queue.record('b', 'x', { trouble: 'the power went' })).toBe('again');
+      expect(await queue.record('b', 'x', { failure: 'the power went' })).toBe('again');
       await tested.pass(minute + 1);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'a', tries: 0 }]);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'b', tries: 1 }]);
@@ -119,7 +119,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     it('is free at once when its owner is known to be gone', async () => {
       await queue.claim('dead', 1e9);
       await queue.claim('alive', 1e9);
-      await queue.begin((owner) => owner === 'alive');
+      await queue.startRun((owner) => owner === 'alive');
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'a' }]);
       expect(await queue.claim('y', minute)).toEqual([]);
     });
@@ -129,7 +129,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       await queue.record('a', 'x', { record: createFakeRecord() });
       await store.close();
       store = await tested.open();
-      expect(await store.book.recordOf('a')).toEqual(createFakeRecord());
+      expect(await store.data.getRecord('a')).toEqual(createFakeRecord());
     });
 
     it('that nobody hands in any more is not graded', async () => {
@@ -142,7 +142,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       await queue.claim('x', minute);
       await queue.record('a', 'x', { record: createFakeRecord() });
       await queue.put([job('a')]);
-      expect(await store.book.summary('a')).toMatchObject({ done: true, points: 60 });
+      expect(await store.data.summary('a')).toMatchObject({ done: true, points: 60 });
     });
   });
 
@@ -155,18 +155,18 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
         ends.push(await queue.record('a', 'x', result));
       }
       expect(ends).toEqual(['again', 'again', 'aside']);
-      return store.book.summary('a');
+      return store.data.summary('a');
     };
 
     it('comes after jobs that were not tried yet', async () => {
       await queue.claim('x', minute);
-      await queue.record('a', 'x', { trouble: 'the power went' });
+      await queue.record('a', 'x', { failure: 'the power went' });
       expect(await queue.claim('x', minute)).toMatchObject([{ id: 'b' }]);
       expect(await queue.claim('x', minute)).toMatchObject([{ id: 'a', tries: 1 }]);
     });
 
     it('sets the job aside after the third time, without a grade when the trouble is ours', async () => {
-      expect(await tryThree({ trouble: 'the power went' })).toMatchObject({
+      expect(await tryThree({ failure: 'the power went' })).toMatchObject({
         done: true,
         status: null,
         points: 0,
@@ -183,15 +183,15 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     });
 
     it('gets a new chance in the next run when the trouble was ours, not when there is a verdict', async () => {
-      await tryThree({ trouble: 'the power went' });
-      expect(await store.book.openTrees(), 'are shared before the run begins').toEqual([
+      await tryThree({ failure: 'the power went' });
+      expect(await store.data.listPendingTrees(), 'are shared before the run begins').toEqual([
         'tree of a',
       ]);
-      await queue.begin(() => true);
-      expect(await store.book.summary('a')).toMatchObject({ done: false, aside: null });
+      await queue.startRun(() => true);
+      expect(await store.data.summary('a')).toMatchObject({ done: false, aside: null });
       await tryThree({ record: createFakeRecord({ boxesEnded: 1 }) });
-      await queue.begin(() => true);
-      expect(await store.book.summary('a')).toMatchObject({ done: true });
+      await queue.startRun(() => true);
+      expect(await store.data.summary('a')).toMatchObject({ done: true });
     });
 
     it('is followed by one that counts', async () => {
@@ -200,7 +200,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       await enroll([learner('ada')], [work('ada', 'a')]);
       await queue.claim('x', minute);
       expect(await queue.record('a', 'x', { record: createFakeRecord() })).toBe('done');
-      expect(await store.book.summary('a')).toMatchObject({
+      expect(await store.data.summary('a')).toMatchObject({
         status: 'failed',
         points: 60,
         aside: null,
@@ -211,11 +211,11 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
   it("a learner's earlier works are kept", async () => {
     await enroll([learner('ada')], [work('ada', 'b')]);
     await enroll([learner('ada')], [work('ada', 'b')]);
-    expect(await store.book.formerWorks('ada', 'etcd/watch')).toMatchObject([{ job: 'a' }]);
-    expect(await store.book.formerWorks('bob', 'etcd/watch'), 'left the class').toMatchObject([
+    expect(await store.data.formerWorks('ada', 'etcd/watch')).toMatchObject([{ job: 'a' }]);
+    expect(await store.data.formerWorks('bob', 'etcd/watch'), 'left the class').toMatchObject([
       { job: 'b' },
     ]);
-    expect(await store.book.works()).toEqual([
+    expect(await store.data.works()).toEqual([
       { ...work('ada', 'b'), attempt: 1, submittedMs: null, late: null },
     ]);
   });
@@ -223,25 +223,25 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
   it('a work that was handed in at another time is the same work', async () => {
     const again = { ...work('ada', 'a'), attempt: 1, submittedMs: 5, late: true };
     await enroll([learner('ada')], [again]);
-    expect(await store.book.works()).toEqual([again]);
-    expect(await store.book.formerWorks('ada', 'etcd/watch')).toEqual([]);
+    expect(await store.data.works()).toEqual([again]);
+    expect(await store.data.formerWorks('ada', 'etcd/watch')).toEqual([]);
   });
 
   it('overrides are all kept, in order', async () => {
-    await store.book.byHand.override({
+    await store.data.adjustments.override({
       learner: 'ada',
       exercise: 'etcd/watch',
       points: 5,
       reason: 'one',
     });
-    await store.book.byHand.override({
+    await store.data.adjustments.override({
       learner: 'ada',
       exercise: 'etcd/watch',
       points: null,
       reason: 'two',
     });
     expect(
-      (await store.book.byHand.overrides()).map(({ points, reason }) => [points, reason]),
+      (await store.data.adjustments.overrides()).map(({ points, reason }) => [points, reason]),
     ).toEqual([
       [5, 'one'],
       [null, 'two'],
@@ -252,9 +252,9 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     it('changes nothing that counts, but keeps what was graded in it', async () => {
       const copy = await tested.openCopy();
       await copy.queue.put([job('new')]);
-      await copy.book.enroll([learner('ada')], [work('ada', 'new')]);
-      await copy.queue.begin(() => true);
-      await copy.book.byHand.override({
+      await copy.data.enroll([learner('ada')], [work('ada', 'new')]);
+      await copy.queue.startRun(() => true);
+      await copy.data.adjustments.override({
         learner: 'ada',
         exercise: 'etcd/watch',
         points: 5,
@@ -263,10 +263,10 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       await copy.queue.claim('x', minute);
       await copy.queue.record('new', 'x', { record: createFakeRecord() });
       await copy.close();
-      expect(await store.book.learners()).toHaveLength(2);
-      expect((await store.book.works()).map((one) => one.job)).toEqual(['a', 'b']);
-      expect(await store.book.byHand.overrides()).toEqual([]);
-      expect(await store.book.summary('new')).toMatchObject({ done: true, points: 60 });
+      expect(await store.data.learners()).toHaveLength(2);
+      expect((await store.data.works()).map((one) => one.job)).toEqual(['a', 'b']);
+      expect(await store.data.adjustments.overrides()).toEqual([]);
+      expect(await store.data.summary('new')).toMatchObject({ done: true, points: 60 });
     });
 
     it('leaves the gradings that count as they are, also where it graded them', async () => {
@@ -274,7 +274,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       await copy.queue.claim('x', minute);
       await copy.queue.record('a', 'x', { record: createFakeRecord() });
       await copy.close();
-      expect(await store.book.summary('a')).toMatchObject({ done: false });
+      expect(await store.data.summary('a')).toMatchObject({ done: false });
     });
   });
 }

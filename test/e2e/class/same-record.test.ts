@@ -87,9 +87,9 @@ describe.skipIf(!boxed)('at home and in a class', () => {
   }
 
   async function teachersRecord({ id, kind }: (typeof cases)[number]): Promise<ResultRecord> {
-    const works = await store.book.works();
+    const works = await store.data.works();
     const work = works.find(({ learner, exercise }) => learner === kind && exercise === id);
-    return (await store.book.recordOf(work!.job!))!;
+    return (await store.data.getRecord(work!.job!))!;
   }
 });
 

@@ -97,7 +97,7 @@ describe.skipIf(!browser)('marking by keys', () => {
     expect(ada).toMatchObject({ comment: 'Nice', total: 8, marked: true });
     expect(cy).toMatchObject({ comment: 'One too many', total: 3, marked: true });
     expect(cy!.cells[0]!.override!.reason).toBe('Close');
-    expect(await course.store.book.byHand.comments()).toMatchObject([{ text: 'Why?' }]);
+    expect(await course.store.data.adjustments.comments()).toMatchObject([{ text: 'Why?' }]);
   });
 
   it('tells why there is no grade, and why no test ran', async () => {

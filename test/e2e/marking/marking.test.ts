@@ -91,7 +91,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
   });
 
   const readComments = async () =>
-    (await ada.course.store.book.byHand.comments()).map(({ line, text }) => `${line} ${text}`);
+    (await ada.course.store.data.adjustments.comments()).map(({ line, text }) => `${line} ${text}`);
 
   it('lose none of ten comments each', async () => {
     const work = async (desk: Desk, name: string, from: number) => {

@@ -149,7 +149,7 @@ describe.skipIf(!browser)('the marking page', () => {
     await page.type('Two');
     await click('Next');
     await shows('ben, 2 of 2');
-    const comments = await course.store.book.byHand.comments();
+    const comments = await course.store.data.adjustments.comments();
     expect(comments.map(({ text }) => text)).toEqual(['One', 'Two']);
   });
 

@@ -26,7 +26,7 @@ async function beginInDatabase(): Promise<TestedClass> {
     async pass(ms) {
       const connection = await Connection.open(server.address);
       const sql = `update "class_${id}".jobs set lease_ms = lease_ms - $1`;
-      await connection.lend((client) => client.query(sql, [ms]));
+      await connection.withClient((client) => client.query(sql, [ms]));
       await connection.close();
     },
     async end() {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { hidePassword } from '../../../classroom/store/postgres/address.ts';
+import { redactPassword } from '../../../classroom/store/postgres/address.ts';
 import { Connection } from '../../../classroom/store/postgres/connection.ts';
 import {
   findPostgres,
@@ -25,7 +25,7 @@ it.each([
   ['postgres://ada:12/cr@et@db/school', 'postgres://ada@db/school'],
   ['postgres://ada:12#cret@db/school', 'postgres://ada@db/school'],
 ])('%s is shown without its password', (address, shown) => {
-  expect(hidePassword(address)).toBe(shown);
+  expect(redactPassword(address)).toBe(shown);
 });
 
 it.each([
@@ -46,7 +46,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
   afterAll(() => server?.end());
 
   const ask = (connection: Connection) =>
-    connection.lend(async (client) => (await client.query('select 1 as one')).rows[0].one);
+    connection.withClient(async (client) => (await client.query('select 1 as one')).rows[0].one);
 
   it('without the database that was named is told as such', async () => {
     const address = server.address.replace(/postgres$/, 'school');
@@ -65,16 +65,18 @@ describe.skipIf(!hasPostgres)('a server', () => {
     await expect(Connection.open(address)).rejects.toThrow('its certificate is not trusted');
     const connection = await Connection.open(`${address}&sslrootcert=${file}`);
     const sql = 'select ssl from pg_stat_ssl where pid = pg_backend_pid()';
-    expect((await connection.lend((client) => client.query(sql))).rows).toEqual([{ ssl: true }]);
+    expect((await connection.withClient((client) => client.query(sql))).rows).toEqual([
+      { ssl: true },
+    ]);
     await connection.close();
     rmSync(folder, { recursive: true });
   });
 
   it('gets the settings of the address beside ours', async () => {
     const address = `${server.address}?options=-c%20statement_timeout%3D7s&application_name=a`;
-    const connection = (await Connection.open(address)).within('"class_a-b"');
+    const connection = (await Connection.open(address)).withSchema('"class_a-b"');
     const show = (name: string) =>
-      connection.lend(async (client) =>
+      connection.withClient(async (client) =>
         Object.values((await client.query(`show ${name}`)).rows[0]),
       );
     expect(await show('statement_timeout')).toEqual(['7s']);
@@ -86,7 +88,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
   it('that ends a deadlock is asked again', async () => {
     const connection = await Connection.open(server.address);
     const lock = (...keys: number[]) =>
-      connection.lend(async (client) => {
+      connection.withClient(async (client) => {
         await client.query('begin');
         for (const key of keys) {
           await client.query('select pg_advisory_xact_lock($1)', [key]);
@@ -104,7 +106,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
 
   it('that restarts is waited for, and people hear of it once', async () => {
     const told: string[] = [];
-    const connection = await Connection.open(server.address, { tell: (line) => told.push(line) });
+    const connection = await Connection.open(server.address, { log: (line) => told.push(line) });
     await server.stop('SIGQUIT');
     const answer = ask(connection);
     await sleep(1200);
@@ -129,14 +131,14 @@ describe.skipIf(!hasPostgres)('a server', () => {
     });
     // All five, also those that PostgreSQL keeps for its administrator.
     const hold = vi.fn(() => held);
-    const busy = [one!, one!, other!, other!, third!].map((each) => each.lend(hold));
+    const busy = [one!, one!, other!, other!, third!].map((each) => each.withClient(hold));
     await expect.poll(() => hold).toHaveBeenCalledTimes(5);
     let isOpen = false;
-    const tell = vi.fn();
-    const late = Connection.open(server.address, { tell }).finally(() => {
+    const log = vi.fn();
+    const late = Connection.open(server.address, { log }).finally(() => {
       isOpen = true;
     });
-    await expect.poll(() => tell).toHaveBeenCalledWith(expect.stringContaining("isn't responding"));
+    await expect.poll(() => log).toHaveBeenCalledWith(expect.stringContaining("isn't responding"));
     expect(isOpen).toBe(false);
     release();
     await Promise.all(busy);

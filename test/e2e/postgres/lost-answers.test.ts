@@ -82,25 +82,25 @@ describe.skipIf(!hasPostgres)('over a network that breaks', () => {
         if (sql.includes(' facts ')) yield fact;
       },
     } as unknown as Database;
-    await losing(() => database.fill(id, file));
-    const { book, queue, close } = await database.open(id);
-    expect(await book.fact('rules')).toBe('{}');
+    await losing(() => database.importFrom(id, file));
+    const { data, queue, close } = await database.open(id);
+    expect(await data.getMetadata('rules')).toBe('{}');
 
     const [exercise, tree] = ['etcd/watch', 't'];
     await losing(() => queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]));
     const work = { learner: 'ada', exercise, job: 'a', missing: null };
-    await losing(() => book.enroll([], [work]));
-    expect(await book.works()).toHaveLength(1);
-    expect(await book.formerWorks('ada', exercise)).toEqual([]);
-    await losing(() => queue.begin(() => true));
+    await losing(() => data.enroll([], [work]));
+    expect(await data.works()).toHaveLength(1);
+    expect(await data.formerWorks('ada', exercise)).toEqual([]);
+    await losing(() => queue.startRun(() => true));
 
     // The first lease has ended when it is asked again.
     expect(await losing(() => queue.claim('x', 100))).toHaveLength(1);
     await losing(() => queue.record('a', 'x', { record: createFakeRecord() }));
-    expect(await book.progress()).toEqual({ all: 1, done: 1 });
+    expect(await data.progress()).toEqual({ all: 1, done: 1 });
 
     const copy = await losing(() => database.openCopy(id));
-    expect(await copy.book.works()).toHaveLength(1);
+    expect(await copy.data.works()).toHaveLength(1);
     await losing(() => copy.close());
     await close();
     await losing(() => database.remove(id));

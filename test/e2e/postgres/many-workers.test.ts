@@ -70,15 +70,15 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     return { id, store };
   }
 
-  async function enroll({ queue, book }: ClassStore, size: number): Promise<void> {
+  async function enroll({ queue, data }: ClassStore, size: number): Promise<void> {
     await queue.put(jobs.slice(0, size * exercises.length));
-    await book.enroll(learners.slice(0, size), works.slice(0, size * exercises.length));
-    await queue.begin(() => true);
+    await data.enroll(learners.slice(0, size), works.slice(0, size * exercises.length));
+    await queue.startRun(() => true);
   }
 
   async function ask(address: string, sql: string): Promise<Record<string, unknown>[]> {
     const connection = await Connection.open(address);
-    const { rows } = await connection.lend((client) => client.query(sql));
+    const { rows } = await connection.withClient((client) => client.query(sql));
     await connection.close();
     return rows;
   }
@@ -87,16 +87,16 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     const { id, store } = await beginClass();
     const random = seededRandom(1);
     const stores = await Promise.all(Array.from({ length: 8 }, () => database.open(id)));
-    const work = async ({ queue, book }: ClassStore, owner: string) => {
+    const work = async ({ queue, data }: ClassStore, owner: string) => {
       // A lost file stays open, and the test runs out of time.
       while (!signal.aborted) {
         const claimed = await queue.claim(owner, 20);
-        if (claimed.length === 0 && !(await book.hasOpen())) return;
+        if (claimed.length === 0 && !(await data.hasUnfinishedJobs())) return;
         if (claimed.length === 0) await sleep(5);
         for (const [index, job] of claimed.entries()) {
           const fate = random.intn(10);
           if (fate === 0)
-            await queue.giveBack(
+            await queue.release(
               claimed.slice(index).map((each) => each.id),
               owner,
             );
@@ -107,7 +107,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
       }
     };
     await Promise.all(stores.flatMap((each, a) => [0, 1].map((b) => work(each, `w ${a} ${b}`))));
-    expect(await store.book.progress()).toEqual({ all: jobs.length, done: jobs.length });
+    expect(await store.data.progress()).toEqual({ all: jobs.length, done: jobs.length });
     await Promise.all([store, ...stores].map((each) => each.close()));
   });
 
@@ -116,8 +116,8 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     const other = await database.open(id);
     for (let size = 60; size > 50; size -= 2)
       await Promise.all([enroll(store, size), enroll(other, size - 1)]);
-    const count = (await store.book.learners()).length;
-    expect(await store.book.works()).toHaveLength(count * 3);
+    const count = (await store.data.learners()).length;
+    expect(await store.data.works()).toHaveLength(count * 3);
     await Promise.all([store.close(), other.close()]);
   });
 
@@ -135,9 +135,9 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     const { store } = await beginClass(1);
     for (let tries = 0; tries < 3; tries += 1)
       for (const { id } of await store.queue.claim('x', minute))
-        await store.queue.record(id, 'x', { trouble: 'a \0 here' });
+        await store.queue.record(id, 'x', { failure: 'a \0 here' });
     const told = { aside: 'a \uFFFD here (3 times)' };
-    expect(await store.book.summary(jobs[0]!.id)).toMatchObject(told);
+    expect(await store.data.summary(jobs[0]!.id)).toMatchObject(told);
     await store.close();
   });
 
@@ -155,7 +155,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
       );
     await add('generate_series(1000, 1500)');
     const seen: string[] = [];
-    for await (const [job] of store.book.records('other')) {
+    for await (const [job] of store.data.records('other')) {
       if (seen.length % 100 === 0)
         await add(`generate_series(${100 + seen.length}, ${109 + seen.length})`);
       seen.push(job);
@@ -210,13 +210,13 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await enroll(store, 1);
 
     const own = await ClassDatabase.open(address.replace('teacher@', 'worker@'));
-    expect(await own.openClasses()).toEqual([{ id, title: 'Week 1' }]);
+    expect(await own.unfinishedClasses()).toEqual([{ id, title: 'Week 1' }]);
     const { queue, submissions, close } = await own.open(id);
     const claimed = (await queue.claim('x', minute)).map((each) => each.id);
-    await queue.giveBack(claimed, 'x');
+    await queue.release(claimed, 'x');
     expect(await queue.claim('x', minute)).toHaveLength(3);
     expect(await queue.record(claimed[0]!, 'x', { record: createFakeRecord() })).toBe('done');
-    expect(await queue.record(claimed[1]!, 'x', { trouble: 'the power went' })).toBe('again');
+    expect(await queue.record(claimed[1]!, 'x', { failure: 'the power went' })).toBe('again');
     expect(await submissions!.get('none')).toBeUndefined();
     await expect(own.remove(id)).rejects.toThrow("this user doesn't have permission");
     await Promise.all([close(), store.close()]);

@@ -23,12 +23,12 @@ describe.skipIf(!hasPostgres)('a worker', () => {
   }) => {
     const database = await ClassDatabase.open(server.address);
     const id = await database.add('Week 1');
-    const { book, queue, close } = await database.open(id);
+    const { data, queue, close } = await database.open(id);
     const [exercise, tree] = ['etcd/watch', 't'];
     await queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]);
-    await book.enroll([], [{ learner: 'ada', exercise, job: 'a', missing: null }]);
-    await book.setFact('demand', JSON.stringify({ course: courseVersion, sandbox: 'none' }));
-    await queue.begin(() => true);
+    await data.enroll([], [{ learner: 'ada', exercise, job: 'a', missing: null }]);
+    await data.setMetadata('demand', JSON.stringify({ course: courseVersion, sandbox: 'none' }));
+    await queue.startRun(() => true);
     await queue.claim('somebody else', 1e9);
     await close();
 
