@@ -25,10 +25,10 @@ import { extendArrivals, listExtensions } from './gradebook/extensions.ts';
 import { askAgain } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { TakenIn } from './intake/take-in.ts';
-import type { ClassData } from './store/class-book.ts';
+import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
-import type { StoredLearner, StoredWork } from './store/read-rows.ts';
+import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
 
 /** Where a class's work comes from, and what counts. */
 export interface ClassInput extends DiscoveryOptions {

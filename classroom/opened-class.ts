@@ -15,7 +15,7 @@ import { listStopped, type StoppedWork } from './gradebook/stopped.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';
-import type { StoredWork } from './store/read-rows.ts';
+import type { StoredWork } from './store/parse-rows.ts';
 
 /** A class as it is kept below one output folder: its rules, its grades, and what learners handed in. */
 export class OpenedClass {

@@ -4,7 +4,7 @@ import type { Gradebook } from './gradebook/gradebook.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { OpenedClass } from './opened-class.ts';
 import { assignFileNames } from './pages/file-names.ts';
-import type { JobSummary } from './store/read-rows.ts';
+import type { JobSummary } from './store/parse-rows.ts';
 
 /**
  * What a class's pages are made from at one moment. Where two moments have the same hash for a page, the page is the same. Rows,

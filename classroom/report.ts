@@ -9,7 +9,7 @@ import { renderClassPage, type SlowGrading } from './pages/class-page.ts';
 import { type ExerciseFeedback, type Feedback, formatFeedbackMarkdown } from './pages/feedback.ts';
 import { renderFeedbackPage } from './pages/feedback-page.ts';
 import { findCopies } from './similarity/copies.ts';
-import type { JobSummary } from './store/read-rows.ts';
+import type { JobSummary } from './store/parse-rows.ts';
 
 const slowestShown = 10;
 

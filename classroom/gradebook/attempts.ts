@@ -1,4 +1,4 @@
-import type { JobSummary, StoredWork } from '../store/read-rows.ts';
+import type { JobSummary, StoredWork } from '../store/parse-rows.ts';
 
 /** One attempt at an exercise, with its lateness and score. */
 export interface ScoredAttempt {

@@ -1,7 +1,7 @@
 import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
 import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late-policy.ts';
 import type { Override } from '../store/adjustment-log.ts';
-import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
+import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { getAttemptNumber, type ScoredAttempt, selectAttempt } from './attempts.ts';
 import { type Evidence, findSubmissionTime, type SubmissionTime } from './evidence.ts';
 import type { GradebookColumn, GradingRules } from './grading-rules.ts';

@@ -1,6 +1,6 @@
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import type { TimeSource } from '../intake/hand-in-time.ts';
-import type { StoredLearner, StoredWork } from '../store/read-rows.ts';
+import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { getAttemptNumber } from './attempts.ts';
 
 /** The time that decides whether work is late, and where it comes from. */

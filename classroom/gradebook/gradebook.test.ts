@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobSummary, StoredLearner } from '../store/read-rows.ts';
+import type { JobSummary, StoredLearner } from '../store/parse-rows.ts';
 import { distribution } from './class-summary.ts';
 import { type GradebookFacts, gradebook } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';

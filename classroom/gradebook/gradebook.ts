@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Decision, Override } from '../store/adjustment-log.ts';
-import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
+import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import {
   computeCell,
   type GradebookCell,

@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../../grader/index.ts';
-import type { ClassData } from '../store/class-book.ts';
+import type { ClassData } from '../store/class-data.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 
 /** A file that has no points for one cause. Its zero says little of what the learner can do. */

@@ -1,4 +1,4 @@
-import type { ClassData } from '../store/class-book.ts';
+import type { ClassData } from '../store/class-data.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
 
 /** To count takes longer with each learner: at most this part of the time goes to it. Many workers do it at once. */

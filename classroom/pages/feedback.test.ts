@@ -6,7 +6,7 @@ import {
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { type GradebookFacts, gradebook } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
 import { renderFeedbackPage } from './feedback-page.ts';

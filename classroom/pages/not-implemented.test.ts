@@ -6,7 +6,7 @@ import {
 } from '../../grader/verdict/testing/fake-record.ts';
 import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
 import { gradebook } from '../gradebook/gradebook.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
 import { renderFeedbackPage } from './feedback-page.ts';

@@ -6,7 +6,7 @@ import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import type { StoredWork } from '../store/read-rows.ts';
+import type { StoredWork } from '../store/parse-rows.ts';
 import type { PreviousRun } from './class-setup.ts';
 import { shortenPath } from './input-files.ts';
 

@@ -2,7 +2,7 @@ import { courseVersion } from '../../grader/index.ts';
 import { addTo } from '../../platform/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import { createFingerprinter, type Fingerprint, getSolutionFingerprints } from './fingerprint.ts';
 
 /** Students whose files for an exercise have identical tokens. */

@@ -1,4 +1,4 @@
-import type { ClassData } from './class-book.ts';
+import type { ClassData } from './class-data.ts';
 import type { JobQueue } from './job-queue.ts';
 
 /** Submissions stored by content hash, so that workers on other machines can fetch them. */

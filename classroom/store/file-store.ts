@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ClassData } from './class-book.ts';
+import { ClassData } from './class-data.ts';
 import type { ClassStore } from './class-store.ts';
 import type { Database } from './database.ts';
 import { FileQueue } from './file-queue.ts';

@@ -1,7 +1,7 @@
 // Queries on the `jobs` table that the SQLite and PostgreSQL queues share.
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress, NewJob, RecordOutcome, TryResult } from './job-queue.ts';
-import { getNextJobState } from './settle.ts';
+import { getNextJobState } from './retry-policy.ts';
 
 /** SQL condition for jobs that current work points to. The others are never graded. */
 export const isCurrentJobSql = 'exists (select 1 from works where job = jobs.id)';

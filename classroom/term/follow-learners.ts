@@ -3,7 +3,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { couldBeSamePerson } from '../matching/name-words.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Week } from './week.ts';
 
 /** One person's rows, by week, the earliest first. */

@@ -5,7 +5,7 @@ import {
   createFakeGradebook,
   type FakeLearner,
 } from '../export/lms-table/testing/fake-gradebook.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import { listBehind } from './behind.ts';
 import { exportTerm } from './export-term.ts';
 import { listNotes, listOpen } from './remarks.ts';

@@ -2,7 +2,7 @@ import type { KnownNames } from '../export/lms-table/known-names.ts';
 import { getOutcome } from '../export/outcome.ts';
 import { type GradebookRow, hasNothing } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import { type Attendance, followLearners, hasRoster } from './follow-learners.ts';
 import type { Week } from './week.ts';
 import { keepBest, meanOf } from './weigh.ts';

@@ -7,7 +7,7 @@ import { CourseClass } from '../class.ts';
 import { type KnownNames, parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { hasClass, type StoreOptions } from '../store/open-store.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 
 /** One assignment of a term. */
 export interface Week {

@@ -1,6 +1,6 @@
 import { countNoun } from '../../text/words.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import type { StoredLearner } from '../store/read-rows.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Term, TermCell, WeekStatus } from './term.ts';
 
 /** How a week's or a term's status is told. */

@@ -1,5 +1,5 @@
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
-import type { StoredLearner } from '../../store/read-rows.ts';
+import type { StoredLearner } from '../../store/parse-rows.ts';
 
 /** A student's logins and section, as the roster listed them when the class was graded. */
 export interface KnownNames {

@@ -7,7 +7,7 @@ import {
   isNotReady,
   isTransientError,
   poolerError,
-} from './explain-fault.ts';
+} from './database-errors.ts';
 
 export interface ConnectionSettings {
   /** The schema for unqualified table names (`search_path`). */

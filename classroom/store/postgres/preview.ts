@@ -1,5 +1,5 @@
+import { commonTables } from '../copy-tables.ts';
 import type { Database } from '../database.ts';
-import { commonTables } from '../move-class.ts';
 import type { PostgresDatabase, Transaction } from './postgres-database.ts';
 
 /** Copies all of a class into the empty tables of another one. Both are names of schemas. */

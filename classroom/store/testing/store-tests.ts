@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';
 import type { ClassStore } from '../class-store.ts';
 import type { JobQueue, NewJob, TryResult } from '../job-queue.ts';
-import type { StoredLearner, StoredWork } from '../read-rows.ts';
+import type { StoredLearner, StoredWork } from '../parse-rows.ts';
 
 /** A class whose store is tested. */
 export interface TestedClass {

@@ -4,13 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ClassStore } from '../../../classroom/store/class-store.ts';
 import type { NewJob } from '../../../classroom/store/job-queue.ts';
+import type { StoredLearner, StoredWork } from '../../../classroom/store/parse-rows.ts';
 import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
 import { Connection } from '../../../classroom/store/postgres/connection.ts';
 import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import type { StoredLearner, StoredWork } from '../../../classroom/store/read-rows.ts';
 import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
 import { type Gradebook, gradebook } from '../../../gradebook/gradebook.ts';
-import type { JobSummary, StoredLearner } from '../../../store/read-rows.ts';
+import type { JobSummary, StoredLearner } from '../../../store/parse-rows.ts';
 import { parseKnownNames, serializeKnownNames } from '../known-names.ts';
 import type { TableFile } from '../table-file.ts';
 

@@ -13,7 +13,7 @@ import {
   parseWorkRow,
   type StoredLearner,
   type StoredWork,
-} from './read-rows.ts';
+} from './parse-rows.ts';
 
 const workColumns = [
   'learner',
