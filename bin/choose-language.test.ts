@@ -15,20 +15,20 @@ it.each([
   [{ LANG: chinese, COURSE_ASCII: '1' }, 'en'],
   [{ LANG: chinese, TERM: 'linux' }, 'en'],
   [{ LANG: chinese, TERM: 'linux', COURSE_ASCII: '0' }, 'zh-CN'],
-])('follows the locale %j to %s', (env, language) => {
+])('resolves the locale %j to %s', (env, language) => {
   expect(chooseLanguage(undefined, env).language).toBe(language);
 });
 
-it('asks the system where no variable is set', () => {
+it('falls back to the system locale when no variable is set', () => {
   expect(listLocaleTags({}, () => 'zh-CN')).toEqual(['zh-CN']);
   expect(listLocaleTags({ LANG: english }, () => 'zh-CN')).toEqual([english]);
 });
 
-it('takes the variable before the setting, and the setting before the locale', () => {
+it('prefers COURSE_LANGUAGE to the setting, and the setting to the locale', () => {
   expect(chooseLanguage('en', { LANG: chinese }).language).toBe('en');
   expect(chooseLanguage('en', { COURSE_LANGUAGE: 'zh' }).language).toBe('zh-CN');
 });
 
-it('follows the locale where the setting names a language of a later course', () => {
+it("uses the locale when the setting names a language that this version doesn't have", () => {
   expect(chooseLanguage('tlh', { LANG: chinese })).toEqual({ language: 'zh-CN', source: 'locale' });
 });

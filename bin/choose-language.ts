@@ -5,27 +5,37 @@ import { courseRoot } from '../grader/index.ts';
 import { peekProgress, tryFindWorkspace } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { originalLanguage, pickLanguage } from '../text/index.ts';
-import { findScriptTrouble, listLocaleTags } from './locale.ts';
+import { findCharsetLimitation, listLocaleTags } from './locale.ts';
 
-/** The language of the texts for people, and where it comes from. What programs read never asks for it. */
+/**
+ * The language for human-readable text, and which source selected it. Machine-readable output never
+ * depends on it.
+ */
 export interface LanguageChoice {
   readonly language: string;
   readonly source: 'variable' | 'setting' | 'locale';
-  /** Why it is English although another one is wanted. */
-  readonly trouble?: string;
+  /** Why English is used even though another language was requested. */
+  readonly fallbackReason?: string;
 }
 
-/** COURSE_LANGUAGE decides, then the workspace's setting, then the locale. Throws UsageError for an unknown COURSE_LANGUAGE. */
+/**
+ * Picks the language from COURSE_LANGUAGE, then the workspace's setting, then the locale. Throws
+ * UsageError if COURSE_LANGUAGE is unknown.
+ */
 export function chooseLanguage(
   setting: string | undefined,
   env: NodeJS.ProcessEnv = process.env,
 ): LanguageChoice {
-  const wanted = findWanted(setting, env);
-  const trouble = wanted.language === originalLanguage ? undefined : findScriptTrouble(env);
-  return trouble ? { ...wanted, language: originalLanguage, trouble } : wanted;
+  const requested = findRequestedLanguage(setting, env);
+  const fallbackReason =
+    requested.language === originalLanguage ? undefined : findCharsetLimitation(env);
+  return fallbackReason ? { ...requested, language: originalLanguage, fallbackReason } : requested;
 }
 
-function findWanted(setting: string | undefined, env: NodeJS.ProcessEnv): LanguageChoice {
+function findRequestedLanguage(
+  setting: string | undefined,
+  env: NodeJS.ProcessEnv,
+): LanguageChoice {
   if (env.COURSE_LANGUAGE)
     return { language: findLanguage(env.COURSE_LANGUAGE, 'COURSE_LANGUAGE'), source: 'variable' };
   const languages = listLanguages(courseRoot);
@@ -34,18 +44,24 @@ function findWanted(setting: string | undefined, env: NodeJS.ProcessEnv): Langua
   return { language, source: 'locale' };
 }
 
-/** The language that somebody has named, perhaps in a variable. Throws UsageError. */
+/**
+ * Matches a user-supplied tag to an available language, or throws UsageError. `variable` names the
+ * environment variable it came from, if any.
+ */
 export function findLanguage(tag: string, variable?: string): string {
   const languages = listLanguages(courseRoot);
-  const found = pickLanguage([tag], languages);
-  if (found) return found;
+  const language = pickLanguage([tag], languages);
+  if (language) return language;
   throw new UsageError(
     `The course isn't available in "${tag}"${variable ? ` (set by ${variable})` : ''}.`,
     `Choose one of ${languages.join(', ')}, or ${variable ? 'unset the variable' : 'use auto'}.`,
   );
 }
 
-/** The setting of the workspace at hand. A text can be read without a usable workspace; whoever needs one tells what is wrong. */
+/**
+ * Reads the current workspace's language setting. Ignores a missing or broken workspace, because
+ * lessons can be read without one and commands that need one report the problem themselves.
+ */
 export function readLanguageSetting(flag?: string): string | undefined {
   try {
     const workspace = tryFindWorkspace({ from: process.cwd(), flag });
@@ -56,12 +72,18 @@ export function readLanguageSetting(flag?: string): string | undefined {
   }
 }
 
-/** The language for a command in the workspace at hand. Throws UsageError for an unknown COURSE_LANGUAGE. */
-export function languageHere(flag?: string): string {
+/**
+ * Returns the language to use in the current workspace. Throws UsageError if COURSE_LANGUAGE is
+ * unknown.
+ */
+export function getCurrentLanguage(flag?: string): string {
   return chooseLanguage(readLanguageSetting(flag)).language;
 }
 
-/** The wording for a text of this language. An original has none, and so loads no YAML parser. */
+/**
+ * Loads the translated labels for a language. Returns undefined for the original language, which
+ * avoids loading the YAML parser.
+ */
 export async function loadWording(language: string): Promise<Wording | undefined> {
   if (language === originalLanguage) return undefined;
   return (await importWording()).readWording(courseRoot, language);

@@ -23,37 +23,38 @@ import { course } from './testing/course-process.ts';
 
 const catalog = readCatalog(courseRoot);
 const store = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;
-const made = mkdtempSync(join(tmpdir(), 'course walk '));
+const templateDir = mkdtempSync(join(tmpdir(), 'course walk '));
 let folder: string;
 let workspace: string;
 
-beforeAll(() => course(made, ['init']));
-afterAll(() => rmSync(made, { recursive: true }));
+beforeAll(() => course(templateDir, ['init']));
+afterAll(() => rmSync(templateDir, { recursive: true }));
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'course walk 集群 '));
   workspace = join(folder, 'my-cluster');
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const families: Record<string, readonly string[]> = {
+const subcommands: Record<string, readonly string[]> = {
   author: ['new', 'check', 'mutate'],
   cluster: ['up', 'down', 'status', 'blame', 'shell', 'get', 'logs', 'env', 'goal', 'drill'],
   class: ['grade', 'report', 'export', 'similar', 'override', 'excuse', 'attempt', 'comment'],
 };
-const run = (...args: string[]) => course(folder, args);
-/** The same without a process of its own. */
-const here = (...args: string[]) => courseHere(folder, args);
-/** A workspace as `init` makes it. */
-const begin = () => cpSync(join(made, 'my-cluster'), workspace, { recursive: true });
-const write = (text: string) => writeFileSync(join(workspace, store.file), text);
-const records = (out: string) =>
+const runInChild = (...args: string[]) => course(folder, args);
+/** Runs a command in this process. */
+const runInProcess = (...args: string[]) => courseHere(folder, args);
+/** Copies a workspace freshly created by `init`. */
+const createWorkspace = () =>
+  cpSync(join(templateDir, 'my-cluster'), workspace, { recursive: true });
+const writeExercise = (text: string) => writeFileSync(join(workspace, store.file), text);
+const parseRecords = (out: string) =>
   (JSON.parse(out) as { format: string; results: unknown[] }).results.map(parseResultRecord);
 const solve = () =>
   copyFileSync(join(store.answerKey, 'reference.ts'), join(workspace, store.file));
 
-describe('a day with the course, in plain commands', () => {
-  it('list shows both exercises before there is a workspace', async () => {
-    const { exercises } = JSON.parse((await here('list', '--json')).out) as {
+describe("a learner's workflow with plain commands", () => {
+  it('list shows the exercises before a workspace exists', async () => {
+    const { exercises } = JSON.parse((await runInProcess('list', '--json')).out) as {
       exercises: { id: string }[];
     };
     expect(exercises.map(({ id }) => id)).toEqual(
@@ -61,15 +62,15 @@ describe('a day with the course, in plain commands', () => {
     );
   });
 
-  it('a locale without UTF-8 gets plain signs, and programs get what they always get', async () => {
+  it('prints ASCII symbols in a non-UTF-8 locale, and leaves JSON output unchanged', async () => {
     const ascii = async (...args: string[]) =>
       (await courseHere(folder, args, { LC_ALL: 'C' })).out;
     for (const args of [['list'], ['read', 'etcd/revisions'], ['brief', store.id]])
       expect((await ascii(...args)).match(/[·★✓…“”’─│→]/g) ?? []).toEqual([]);
-    expect(await ascii('list', '--json')).toBe((await here('list', '--json')).out);
+    expect(await ascii('list', '--json')).toBe((await runInProcess('list', '--json')).out);
   });
 
-  it('a terminal that cannot draw gets plain commands, without colors', () => {
+  it('launch falls back to plain commands without colors in a dumb terminal', () => {
     const program = `'${process.execPath}' '${builtFile('course.js')}'`;
     const { stdout } = spawnSync('script', ['-qec', `${program} launch`, '/dev/null'], {
       cwd: folder,
@@ -81,15 +82,15 @@ describe('a day with the course, in plain commands', () => {
     expect(stdout).not.toContain('\u001b');
   });
 
-  it('a workflow finds the file of a workspace in a subfolder', async () => {
-    begin();
-    write('export const x = ;');
+  it('GitHub annotations use the right path for a workspace in a subdirectory', async () => {
+    createWorkspace();
+    writeExercise('export const x = ;');
     const args = ['grade', store.id, '--reporter', 'github'];
     const { out } = await courseHere(workspace, args, { GITHUB_WORKSPACE: folder });
     expect(out).toMatch(/^::error file=my-cluster\/etcd\/mvcc-store\.ts,line=1,/);
   });
 
-  it('a reader that stops early, as head does, is no error', () => {
+  it('ignores a reader that closes the pipe early, as head does', () => {
     const line = '{ "$0" "$1" grade --help; echo "code $?" >&2; } | true';
     const program = builtFile('course.js');
     const { stderr } = spawnSync('sh', ['-c', line, process.execPath, program], {
@@ -100,18 +101,18 @@ describe('a day with the course, in plain commands', () => {
     expect(stderr).toBe('code 0\n');
   });
 
-  it('init makes the workspace, and a second init overwrites nothing', async () => {
-    expect((await here('init')).code).toBe(0);
-    write('// mine');
-    const again = await here('init');
+  it('init creates the workspace, and a second init overwrites nothing', async () => {
+    expect((await runInProcess('init')).code).toBe(0);
+    writeExercise('// mine');
+    const again = await runInProcess('init');
     expect(again.code).toBe(0);
     expect(again.out).toContain('already set up');
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// mine');
   });
 
-  it('a workspace that git cloned is completed where it is, and not made a second time', async () => {
-    begin();
-    write('// mine');
+  it('restores .course/ in a cloned workspace instead of creating a second workspace', async () => {
+    createWorkspace();
+    writeExercise('// mine');
     const clone = join(folder, 'cloned');
     renameSync(workspace, clone);
     for (const command of [['list'], ['hint', store.id]]) {
@@ -126,137 +127,143 @@ describe('a day with the course, in plain commands', () => {
     expect(existsSync(join(clone, 'my-cluster'))).toBe(false);
   });
 
-  it('the stub does not pass, the reference does, and both give a record', () => {
-    begin();
-    const stub = run('grade', store.id, '--json');
+  it('the stub fails, the reference solution passes, and both produce a record', () => {
+    createWorkspace();
+    const stub = runInChild('grade', store.id, '--json');
     expect(stub.code).toBe(1);
-    expect(records(stub.out)[0]).toMatchObject({
+    expect(parseRecords(stub.out)[0]).toMatchObject({
       format: 'course/result/v1',
       exercise: store.id,
       status: 'failed',
       points: 0,
     });
     solve();
-    const solved = run('grade', store.id, '--json');
+    const solved = runInChild('grade', store.id, '--json');
     expect(solved.code).toBe(0);
-    expect(records(solved.out)[0]).toMatchObject({ status: 'passed', points: 100, typeErrors: [] });
-    expect(run('list').out).toMatch(/✓ exercise {2}etcd\/mvcc-store/);
+    expect(parseRecords(solved.out)[0]).toMatchObject({
+      status: 'passed',
+      points: 100,
+      typeErrors: [],
+    });
+    expect(runInChild('list').out).toMatch(/✓ exercise {2}etcd\/mvcc-store/);
   });
 
-  it('a class is shown what failed, and what is not written yet, but no value of the suite', async () => {
-    begin();
-    const { out } = await here('grade', store.id, '--json', '--view', 'class');
-    const [record] = records(out);
+  it('the class view shows failures and unimplemented steps, but no values from the suite', async () => {
+    createWorkspace();
+    const { out } = await runInProcess('grade', store.id, '--json', '--view', 'class');
+    const [record] = parseRecords(out);
     expect(record!.tests.length).toBeGreaterThan(20);
     for (const test of record!.tests)
       expect(test).toMatchObject({ did: [], expected: null, message: '' });
     const received = record!.tests.map((test) => test.received ?? '');
-    for (const told of received) expect(told).toMatch(/^(NotImplemented: .*step \d+: #?\w+)?$/);
-    expect((await here('grade', store.id, '--view', 'class')).out).not.toContain(
+    for (const text of received) expect(text).toMatch(/^(NotImplemented: .*step \d+: #?\w+)?$/);
+    expect((await runInProcess('grade', store.id, '--view', 'class')).out).not.toContain(
       'What the test did',
     );
   });
 
-  it('without a name the current exercise is graded', async () => {
-    begin();
-    expect((await here('grade')).out).toContain('start/warm-up');
+  it('grade defaults to the current exercise', async () => {
+    createWorkspace();
+    expect((await runInProcess('grade')).out).toContain('start/warm-up');
   });
 
-  it('the reference and its diff open only after a pass', async () => {
-    begin();
-    const early = await here('solution', store.id);
+  it('solution and diff reveal the reference solution only after a pass', async () => {
+    createWorkspace();
+    const early = await runInProcess('solution', store.id);
     expect(early).toMatchObject({ code: 2, out: '' });
     expect(early.err).toContain('unlocks once you pass');
     solve();
-    await here('grade', store.id);
-    expect((await here('solution', store.id)).out).toBe(
+    await runInProcess('grade', store.id);
+    expect((await runInProcess('solution', store.id)).out).toBe(
       readFileSync(join(store.answerKey, 'reference.ts'), 'utf8'),
     );
-    expect((await here('diff', store.id)).out).toContain(
+    expect((await runInProcess('diff', store.id)).out).toContain(
       'Your file is identical to the reference solution.',
     );
   });
 
-  it('a pass names the guide, except for programs', async () => {
-    begin();
+  it('grade suggests the guide after a pass, except in JSON output', async () => {
+    createWorkspace();
     const command = `npx course guide ${store.id}`;
-    expect((await here('grade', store.id)).out).not.toContain(command);
+    expect((await runInProcess('grade', store.id)).out).not.toContain(command);
     solve();
-    expect((await here('grade', store.id)).out).toContain(`Read the real code: ${command}\n`);
-    expect((await here('grade', store.id, '--json')).out).not.toContain(command);
+    expect((await runInProcess('grade', store.id)).out).toContain(
+      `Read the real code: ${command}\n`,
+    );
+    expect((await runInProcess('grade', store.id, '--json')).out).not.toContain(command);
   });
 
-  it('a guide is printed with its addresses, and with its answer only on request', async () => {
-    const { out } = await here('guide', store.id);
+  it('guide prints link URLs, and the answer only with --answer', async () => {
+    const { out } = await runInProcess('guide', store.id);
     expect(out).toMatch(/<https:\/\/github\.com\/\S+#L\d+-L\d+>/);
     expect(out).toContain('--answer');
     expect(out).not.toMatch(/^\W*Answer$/im);
-    expect((await here('guide', store.id, '--answer')).out).toMatch(/^\W*Answer$/im);
+    expect((await runInProcess('guide', store.id, '--answer')).out).toMatch(/^\W*Answer$/im);
   });
 
-  it('an exercise without a guide names those with one', async () => {
-    const { code, err } = await here('guide', 'scheduler/node-affinity');
+  it("guide lists the exercises that have one when the requested exercise doesn't", async () => {
+    const { code, err } = await runInProcess('guide', 'scheduler/node-affinity');
     expect(code).toBe(2);
     expect(err).toContain('scheduler/node-affinity has no guide.');
     expect(err).toContain(store.id);
   });
 
-  it('hints come one rung at a time', async () => {
-    begin();
-    expect((await here('hint', store.id)).out).toContain('hint 1 of');
-    expect((await here('hint', store.id)).out).toContain('hint 2 of');
-    expect((await here('hint', store.id, '1')).out).toContain('hint 1 of');
-    expect(await here('hint', store.id, '99')).toMatchObject({ code: 2 });
+  it('hint reveals one level at a time', async () => {
+    createWorkspace();
+    expect((await runInProcess('hint', store.id)).out).toContain('hint 1 of');
+    expect((await runInProcess('hint', store.id)).out).toContain('hint 2 of');
+    expect((await runInProcess('hint', store.id, '1')).out).toContain('hint 1 of');
+    expect(await runInProcess('hint', store.id, '99')).toMatchObject({ code: 2 });
   });
 
-  it('reset saves the file and undo brings it back', async () => {
-    begin();
-    write('// an evening of work');
-    expect((await here('reset', store.id, '--yes')).code).toBe(0);
+  it('reset backs up the file and undo restores it', async () => {
+    createWorkspace();
+    writeExercise('// an evening of work');
+    expect((await runInProcess('reset', store.id, '--yes')).code).toBe(0);
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe(
       readFileSync(join(store.dir, 'stub.ts'), 'utf8'),
     );
-    expect((await here('undo')).code).toBe(0);
+    expect((await runInProcess('undo')).code).toBe(0);
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// an evening of work');
   });
 
-  it('update brings a new stub into an edited file and undo takes it back', async () => {
-    begin();
-    expect((await here('update')).out).toContain('up to date');
-    const given = join(workspace, '.course', 'stubs', store.file);
-    const stub = readFileSync(given, 'utf8');
-    // As if an older course had made this workspace: its stub had another first line.
+  it('update merges a new stub into an edited file and undo reverts it', async () => {
+    createWorkspace();
+    expect((await runInProcess('update')).out).toContain('up to date');
+    const savedStub = join(workspace, '.course', 'stubs', store.file);
+    const stub = readFileSync(savedStub, 'utf8');
+    // Simulate a workspace created by an older version, whose stub had a different first line.
     const [first, ...rest] = stub.split('\n');
     const old = ['// An older stub.', '', ...rest].join('\n');
-    const mine = `${old}// an evening of work\n`;
-    writeFileSync(given, old);
-    write(mine);
-    expect((await here('update', '--dry-run')).out).toMatch(/merged +etcd\/mvcc-store.ts/);
-    expect(readFileSync(join(workspace, store.file), 'utf8')).toBe(mine);
-    expect((await here('update')).out).toContain('npx course undo');
+    const edited = `${old}// an evening of work\n`;
+    writeFileSync(savedStub, old);
+    writeExercise(edited);
+    expect((await runInProcess('update', '--dry-run')).out).toMatch(/merged +etcd\/mvcc-store.ts/);
+    expect(readFileSync(join(workspace, store.file), 'utf8')).toBe(edited);
+    expect((await runInProcess('update')).out).toContain('npx course undo');
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe(
       [first, ...rest, '// an evening of work', '']
         .join('\n')
         .replace('\n\n// an evening', '\n// an evening'),
     );
-    expect((await here('undo')).code).toBe(0);
-    expect(readFileSync(join(workspace, store.file), 'utf8')).toBe(mine);
+    expect((await runInProcess('undo')).code).toBe(0);
+    expect(readFileSync(join(workspace, store.file), 'utf8')).toBe(edited);
   });
 
-  it('reset without a terminal asks for --yes and changes nothing', async () => {
-    begin();
-    write('// mine');
-    expect(await here('reset', store.id)).toMatchObject({ code: 2 });
+  it('reset without a terminal requires --yes and changes nothing', async () => {
+    createWorkspace();
+    writeExercise('// mine');
+    expect(await runInProcess('reset', store.id)).toMatchObject({ code: 2 });
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// mine');
   });
 
-  it('read prints a lesson and quiz its questions', async () => {
-    expect((await here('read', 'etcd/revisions')).out).toContain('revision');
-    expect((await here('quiz', 'etcd/revisions')).out).toMatch(/1\. /);
+  it('read prints a lesson and quiz prints its questions', async () => {
+    expect((await runInProcess('read', 'etcd/revisions')).out).toContain('revision');
+    expect((await runInProcess('quiz', 'etcd/revisions')).out).toMatch(/1\. /);
   });
 
   it('launch without a terminal prints the outline and a command for each step', () => {
-    const { code, out } = run('launch');
+    const { code, out } = runInChild('launch');
     expect(code).toBe(0);
     for (const words of [
       'npx course read etcd/revisions',
@@ -266,45 +273,48 @@ describe('a day with the course, in plain commands', () => {
       expect(out).toContain(words);
   });
 
-  it('each command stands in a group of the help', async () => {
-    for (const family of [[], ['cluster'], ['class']])
-      expect((await here(...family, '--help')).out).not.toMatch(/^Commands:/m);
+  it('every command belongs to a group in the help', async () => {
+    for (const parent of [[], ['cluster'], ['class']])
+      expect((await runInProcess(...parent, '--help')).out).not.toMatch(/^Commands:/m);
   });
 
   it('every command has help with an example', async () => {
-    const names = [...run('--help').out.matchAll(/^ {2}([a-z][a-z-]*)/gm)]
+    const names = [...runInChild('--help').out.matchAll(/^ {2}([a-z][a-z-]*)/gm)]
       .map(([, name]) => name!)
       .filter((name) => name !== 'help');
     expect(names.length).toBeGreaterThan(12);
-    for (const name of names.filter((each) => !(each in families)))
-      expect((await here(name, '--help')).out, name).toMatch(/Examples?:/);
-    for (const [family, members] of Object.entries(families))
+    for (const name of names.filter((each) => !(each in subcommands)))
+      expect((await runInProcess(name, '--help')).out, name).toMatch(/Examples?:/);
+    for (const [parent, members] of Object.entries(subcommands))
       for (const name of members)
-        expect((await here(family, name, '--help')).out, name).toMatch(/Examples?:/);
+        expect((await runInProcess(parent, name, '--help')).out, name).toMatch(/Examples?:/);
   });
 });
 
-/** Runs a command as someone who may read the workspace and not write to it; root may write everywhere, so it steps down. */
-function asReader(args: readonly string[]): { code: number | null; said: string } {
+/**
+ * Runs a command with read-only access to the workspace. Root can write anywhere, so it switches to
+ * an unprivileged user.
+ */
+function runReadOnly(args: readonly string[]): { code: number | null; stderr: string } {
   for (const dir of [folder, workspace]) chmodSync(dir, 0o755);
   chmodSync(join(workspace, '.course'), 0o555);
   const { code, err } = course(folder, args, {}, process.getuid?.() === 0 ? 65534 : undefined);
   chmodSync(join(workspace, '.course'), 0o755);
-  return { code, said: err };
+  return { code, stderr: err };
 }
 
 describe('bad input', () => {
-  const expectFailure = async (code: number, said: RegExp, ...args: string[]) => {
-    const { code: ended, err, out } = await here(...args);
-    expect({ ended, said: `${err}${out}` }).toEqual({
+  const expectExit = async (code: number, pattern: RegExp, ...args: string[]) => {
+    const { code: actualCode, err, out } = await runInProcess(...args);
+    expect({ ended: actualCode, output: `${err}${out}` }).toEqual({
       ended: code,
-      said: expect.stringMatching(said),
+      output: expect.stringMatching(pattern),
     });
   };
 
-  it('an unknown exercise suggests the nearest', async () => {
-    begin();
-    await expectFailure(
+  it('suggests the closest match for an unknown exercise', async () => {
+    createWorkspace();
+    await expectExit(
       2,
       /There's no exercise named "etcd\/mvc-store"[\s\S]*Did you mean etcd\/mvcc-store\?/,
       'grade',
@@ -312,79 +322,78 @@ describe('bad input', () => {
     );
   });
 
-  it('an unknown command suggests the nearest', () =>
-    expectFailure(2, /Did you mean grade\?/, 'grad'));
+  it('suggests the closest match for an unknown command', () =>
+    expectExit(2, /Did you mean grade\?/, 'grad'));
 
-  it('a seed that is no number is refused', () =>
-    expectFailure(2, /whole number/, 'grade', '--seed', 'abc'));
+  it('rejects a non-numeric seed', () => expectExit(2, /whole number/, 'grade', '--seed', 'abc'));
 
-  it('no workspace: says how to make one', () =>
-    expectFailure(2, /No workspace found[\s\S]*npx course init/, 'grade'));
+  it('explains how to create a workspace when there is none', () =>
+    expectExit(2, /No workspace found[\s\S]*npx course init/, 'grade'));
 
-  it('a workspace that moved away is named', async () => {
-    begin();
+  it('reports a workspace that has been moved', async () => {
+    createWorkspace();
     renameSync(workspace, join(folder, 'elsewhere'));
-    await expectFailure(
+    await expectExit(
       2,
       /The directory .* doesn't exist[\s\S]*npx course init/,
       'grade',
       '--workspace',
       'my-cluster',
     );
-    expect((await here('grade', '--workspace', 'elsewhere')).code).toBe(1);
+    expect((await runInProcess('grade', '--workspace', 'elsewhere')).code).toBe(1);
   });
 
-  it('a half-deleted workspace is named and can be completed', async () => {
-    begin();
-    write('// mine');
+  it('reports a half-deleted workspace, which init repairs', async () => {
+    createWorkspace();
+    writeExercise('// mine');
     rmSync(join(workspace, '.course', 'workspace.json'));
-    await expectFailure(2, /an incomplete workspace[\s\S]*npx course init/, 'grade');
-    expect((await here('init')).code).toBe(0);
+    await expectExit(2, /an incomplete workspace[\s\S]*npx course init/, 'grade');
+    expect((await runInProcess('init')).code).toBe(0);
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// mine');
   });
 
-  it('a workspace of a newer course names both versions', async () => {
-    begin();
+  it('reports the version of a workspace created by a newer course', async () => {
+    createWorkspace();
     const path = join(workspace, '.course', 'workspace.json');
     writeFileSync(
       path,
       readFileSync(path, 'utf8').replace(/"courseVersion": "[^"]*"/, '"courseVersion": "99.0.0"'),
     );
-    await expectFailure(2, /99\.0\.0/, 'grade');
+    await expectExit(2, /99\.0\.0/, 'grade');
   });
 
-  it('a broken progress file is set aside and said', async () => {
-    begin();
-    await here('hint', store.id);
+  it('moves a corrupt progress file aside and reports it', async () => {
+    createWorkspace();
+    await runInProcess('hint', store.id);
     writeFileSync(join(workspace, '.course', 'progress.json'), '{ half');
-    const { err, code } = await here('grade', store.id);
+    const { err, code } = await runInProcess('grade', store.id);
     expect(code).toBe(1);
     expect(err).toMatch(/Couldn't read[\s\S]*moved to/);
   });
 
-  it('a deleted stub is a failed grading that says how to get it back', async () => {
-    begin();
+  it('fails a deleted exercise file and explains how to restore it', async () => {
+    createWorkspace();
     rmSync(join(workspace, store.file));
-    await expectFailure(1, /is missing[\s\S]*npx course reset/, 'grade', store.id);
-    expect((await here('reset', store.id, '--yes')).code).toBe(0);
+    await expectExit(1, /is missing[\s\S]*npx course reset/, 'grade', store.id);
+    expect((await runInProcess('reset', store.id, '--yes')).code).toBe(0);
     expect(existsSync(join(workspace, store.file))).toBe(true);
   });
 
-  it('a syntax error is shown with its line', async () => {
-    begin();
-    write('export class MvccStore {\n  put( {\n}\n');
-    await expectFailure(1, /etcd\/mvcc-store\.ts:4:1/, 'grade', store.id);
+  it('shows a syntax error with its line number', async () => {
+    createWorkspace();
+    writeExercise('export class MvccStore {\n  put( {\n}\n');
+    await expectExit(1, /etcd\/mvcc-store\.ts:4:1/, 'grade', store.id);
   });
 
-  it('a type error is shown beside the verdict and does not decide it', async () => {
-    begin();
+  it('shows a type error next to the verdict without affecting it', async () => {
+    createWorkspace();
     solve();
     const path = join(workspace, store.file);
     writeFileSync(
       path,
       `${readFileSync(path, 'utf8')}\nconst wrong: number = 'text';\nvoid wrong;\n`,
     );
-    await expectFailure(
+    await expectExit(
       0,
       /Exercise complete[\s\S]*Found 1 type error[\s\S]*TS2322/,
       'grade',
@@ -392,44 +401,44 @@ describe('bad input', () => {
     );
   });
 
-  // Each has as much time as the slowest right answer.
-  it('an endless loop runs out of time and is no hang', async () => {
-    begin();
+  // These are slow, because the time limit has to allow for the slowest correct solution.
+  it('times out on an infinite loop instead of hanging', async () => {
+    createWorkspace();
     const reference = readFileSync(join(store.answerKey, 'reference.ts'), 'utf8');
-    const given = "if (key === '') throw new EtcdError('EmptyKey');";
-    expect(reference).toContain(given);
-    write(reference.replaceAll(given, "if (key === '') for (;;);"));
-    await expectFailure(1, /timed out\. Check for an infinite loop/, 'grade', store.id);
+    const emptyKeyCheck = "if (key === '') throw new EtcdError('EmptyKey');";
+    expect(reference).toContain(emptyKeyCheck);
+    writeExercise(reference.replaceAll(emptyKeyCheck, "if (key === '') for (;;);"));
+    await expectExit(1, /timed out\. Check for an infinite loop/, 'grade', store.id);
   });
 
-  it('an endless loop while loading runs out of time as well', async () => {
-    begin();
-    write('for (;;) {}\n');
-    await expectFailure(1, /timed out while loading/, 'grade', store.id);
+  it('times out on an infinite loop at load time', async () => {
+    createWorkspace();
+    writeExercise('for (;;) {}\n');
+    await expectExit(1, /timed out while loading/, 'grade', store.id);
   });
 
-  it('a terminal that cannot be written to or a folder that is a file is named', async () => {
+  it('init rejects a path that is a file', async () => {
     writeFileSync(join(folder, 'taken'), '');
-    await expectFailure(2, /is a file/, 'init', 'taken');
+    await expectExit(2, /is a file/, 'init', 'taken');
   });
 
-  it('a workspace that may not be written to is named', () => {
-    begin();
-    const reader = asReader(['hint', store.id]);
-    expect(reader).toEqual({ code: 2, said: expect.stringMatching(/not writable|read-only/) });
+  it('reports a read-only workspace', () => {
+    createWorkspace();
+    const reader = runReadOnly(['hint', store.id]);
+    expect(reader).toEqual({ code: 2, stderr: expect.stringMatching(/not writable|read-only/) });
     expect(existsSync(join(workspace, '.course', 'progress.json'))).toBe(false);
   });
 
   it('open starts the editor at the TODO of the first step', async () => {
-    begin();
+    createWorkspace();
     const editor = join(folder, 'vi');
     writeFileSync(editor, '#!/bin/sh\nsed -n "$(($1))p" "$2" > "$0.line"\n', { mode: 0o755 });
     await courseHere(folder, ['open', store.id], { VISUAL: editor, PATH: process.env.PATH! });
     expect(readFileSync(`${editor}.line`, 'utf8')).toContain('TODO step 1');
   });
 
-  it('no editor at all: says how to name one', async () => {
-    begin();
+  it('open explains how to set an editor when none is found', async () => {
+    createWorkspace();
     mkdirSync(join(folder, 'bin'));
     const { code, err } = await courseHere(folder, ['open', store.id], {
       PATH: join(folder, 'bin'),

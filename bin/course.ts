@@ -1,28 +1,29 @@
 #!/usr/bin/env node
 import { isWindows, makeRenamesPatient } from '../platform/index.ts';
-// argv -> one command -> exit code.
+// The CLI's entry point: runs the command in argv and sets the exit code.
 import { exitCode } from './exit-code.ts';
-import { hangUp } from './hang-up.ts';
-import { findUnsupported } from './unsupported.ts';
+import { exitWithSighup } from './hang-up.ts';
+import { findRuntimeProblem } from './unsupported.ts';
 
-// Who reads us may stop early, as `head` does, or close the terminal. The work goes on; it is not an error.
+// The reader may close the pipe early, as `head` does, or the terminal may close. Neither is an
+// error, and the work continues.
 for (const stream of [process.stdout, process.stderr])
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EIO') process.once('exit', hangUp);
+    if (error.code === 'EIO') process.once('exit', exitWithSighup);
     else if (error.code !== 'EPIPE') throw error;
   });
 
-// How a package will change is for those who make the course. Those who use it can do nothing about it.
+// Deprecation warnings are for the course's maintainers. Users can't act on them.
 process.noDeprecation = true;
 
 const args = process.argv.slice(2);
-const unsupported = args[0] === 'doctor' ? undefined : findUnsupported();
+const unsupported = args[0] === 'doctor' ? undefined : findRuntimeProblem();
 if (unsupported) {
-  process.stderr.write(`${unsupported.what}\n${unsupported.fix}\n`);
+  process.stderr.write(`${unsupported.message}\n${unsupported.fix}\n`);
   process.exitCode = exitCode.usage;
 } else {
   if (isWindows) makeRenamesPatient();
-  // Loaded only now, because an older node cannot even read all of it.
+  // Imported after the version check, because an older Node can't even parse all of it.
   const { run } = await import('./run.ts');
   process.exitCode = await run(args);
 }

@@ -1,7 +1,9 @@
-/** What the command's end means to whoever started it. */
-export const exitCode = { done: 0, notPassed: 1, usage: 2, ourBug: 70 } as const;
+/** The CLI's exit codes. */
+export const exitCode = { success: 0, notPassed: 1, usage: 2, internalError: 70 } as const;
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
-/** Told of the exit code when a command ends well but not with 0. */
-export type EndWith = (code: ExitCode) => void;
+/**
+ * Receives the exit code of a command that finishes without throwing but may still exit nonzero.
+ */
+export type SetExitCode = (code: ExitCode) => void;

@@ -6,19 +6,19 @@ const catalog = ['etcd/mvcc-store', 'etcd/watch', 'scheduler/node-affinity'].map
   (id) => ({ id }) as Exercise,
 );
 
-it('finds by id, by name and by file', () => {
-  for (const given of ['etcd/watch', 'watch', 'etcd/watch.ts'])
-    expect(findExercise(catalog, given).id).toBe('etcd/watch');
+it('finds an exercise by id, name or file path', () => {
+  for (const input of ['etcd/watch', 'watch', 'etcd/watch.ts'])
+    expect(findExercise(catalog, input).id).toBe('etcd/watch');
 });
 
 it.each([
   ['etcd/mvc-store', 'etcd/mvcc-store'],
   ['node-afinity', 'scheduler/node-affinity'],
-])('"%s" suggests %s', (given, near) => {
-  expect(() => findExercise(catalog, given)).toThrow(`There's no exercise named "${given}".`);
+])('"%s" suggests %s', (input, suggestion) => {
+  expect(() => findExercise(catalog, input)).toThrow(`There's no exercise named "${input}".`);
   try {
-    findExercise(catalog, given);
+    findExercise(catalog, input);
   } catch (error) {
-    expect((error as { fix: string }).fix).toContain(`Did you mean ${near}?`);
+    expect((error as { fix: string }).fix).toContain(`Did you mean ${suggestion}?`);
   }
 });

@@ -2,21 +2,24 @@ import type { Exercise } from '../exercises/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { closestId } from '../text/index.ts';
 
-/** The exercise of that id; also by its name alone where that is unique. Throws UsageError with the nearest name. */
+/**
+ * Finds an exercise by id, by file path, or by its bare name if that's unique. Throws a UsageError
+ * that suggests the closest match.
+ */
 export function findExercise(catalog: readonly Exercise[], id: string): Exercise {
-  const wanted = id.replace(/\.ts$/, '');
-  const byName = catalog.filter((exercise) => exercise.id.endsWith(`/${wanted}`));
-  const found =
-    catalog.find((exercise) => exercise.id === wanted) ??
+  const query = id.replace(/\.ts$/, '');
+  const byName = catalog.filter((exercise) => exercise.id.endsWith(`/${query}`));
+  const match =
+    catalog.find((exercise) => exercise.id === query) ??
     (byName.length === 1 ? byName[0] : undefined);
-  if (found) return found;
-  const near = closestId(
-    wanted,
+  if (match) return match;
+  const closest = closestId(
+    query,
     catalog.map((exercise) => exercise.id),
   );
-  const question = near === undefined ? '' : `Did you mean ${near}? `;
+  const suggestion = closest === undefined ? '' : `Did you mean ${closest}? `;
   throw new UsageError(
     `There's no exercise named "${id}".`,
-    `${question}Run "npx course list" to see the exercises.`,
+    `${suggestion}Run "npx course list" to see the exercises.`,
   );
 }

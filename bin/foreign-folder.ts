@@ -3,14 +3,15 @@ import { defaultWorkspace, formatCd, leadsToCourse } from '../learner/index.ts';
 import { quoteWord } from '../platform/index.ts';
 
 /**
- * What a person must know who has read `npx course` in a folder where it is not the course: they came by a path, by Yarn or by
- * `npx my-cluster-course`. Undefined in any other folder.
+ * Returns a warning if `npx course` in this directory would run an unrelated package, or else
+ * undefined. That happens when the user started the course by its path, with Yarn or as
+ * `npx my-cluster-course`.
  */
-export function tellForeignFolder(folder: string, program: string): string | undefined {
+export function getNpxWarning(folder: string, program: string): string | undefined {
   if (leadsToCourse(folder)) return undefined;
   const workspace = resolve(folder, defaultWorkspace);
-  const way = leadsToCourse(workspace)
+  const advice = leadsToCourse(workspace)
     ? `Go to your workspace first: ${formatCd(workspace, folder)}`
     : `Run it from your workspace, or use this here instead: node ${quoteWord(program)}`;
-  return `In this directory, \`npx course\` runs an unrelated npm package, not this course.\n${way}\n`;
+  return `In this directory, \`npx course\` runs an unrelated npm package, not this course.\n${advice}\n`;
 }

@@ -4,10 +4,10 @@ import { isWindows } from '../platform/index.ts';
 const { SIGHUP } = constants.signals;
 
 /**
- * Ends this process as one that does not listen when its terminal is closed. An ordinary exit would want to give that terminal
- * back: Node 20 aborts then, and leaves a core file of 100 MB.
+ * Terminates the process as an unhandled SIGHUP would. A normal exit tries to restore the closed
+ * terminal, which makes Node 20 abort and leave a 100 MB core file.
  */
-export function hangUp(): never {
+export function exitWithSighup(): never {
   process.removeAllListeners('SIGHUP');
   if (!isWindows) process.kill(process.pid, 'SIGHUP');
   process.exit(128 + SIGHUP);

@@ -1,26 +1,26 @@
 /**
- * Works on so many items at a time, begun in their order. Each result is a promise of its own: the first can be told while the
- * last is still awaited.
+ * Maps items in order with limited concurrency. Returns one promise per item, so that early results
+ * can be reported while later ones are still running.
  */
-export function inLanes<T, R>(
+export function mapConcurrently<T, R>(
   items: readonly T[],
-  lanes: number,
+  concurrency: number,
   work: (item: T) => Promise<R>,
 ): Promise<R>[] {
-  let free = lanes;
+  let freeSlots = concurrency;
   const waiting: (() => void)[] = [];
   const results = items.map(async (item) => {
-    if (free > 0) free -= 1;
+    if (freeSlots > 0) freeSlots -= 1;
     else await new Promise<void>((resolve) => waiting.push(resolve));
     try {
       return await work(item);
     } finally {
       const next = waiting.shift();
       if (next) next();
-      else free += 1;
+      else freeSlots += 1;
     }
   });
-  // Whoever awaits them in order hears of a failure in time.
+  // Avoid unhandled rejections. A caller that awaits the results in order still sees each failure.
   for (const result of results) result.catch(() => {});
   return results;
 }

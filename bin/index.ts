@@ -1,4 +1,4 @@
-// The parts of the terminal UI that the site reuses.
+// The parts of the terminal UI that the website reuses.
 
 export { contentPort } from './commands/launch/content-port.ts';
 export { graderPort } from './commands/launch/grader-port.ts';

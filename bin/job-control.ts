@@ -2,15 +2,18 @@ import { execFileSync } from 'node:child_process';
 import { fstatSync, readFileSync } from 'node:fs';
 import { isWindows } from '../platform/index.ts';
 
-const signalMs = 50;
+const signalDelayMs = 50;
 
 /** Waits long enough for a signal that was just sent to arrive, and for the handlers of pending signals to run. */
 export function waitForSignals(): Promise<void> {
   // A timer that expired during a stop fires before the signal handlers do, hence the extra turn.
-  return new Promise((resolve) => setTimeout(() => setImmediate(resolve), signalMs));
+  return new Promise((resolve) => setTimeout(() => setImmediate(resolve), signalDelayMs));
 }
 
-/** Whether the shell has given the terminal at this descriptor to another job. False wherever the system doesn't say. */
+/**
+ * Returns whether the shell has given the terminal at this descriptor to another job. Returns false
+ * if the system can't tell us.
+ */
 export function isInBackground(fd: number): boolean {
   try {
     const [group = 0, foreground = 0] = isWindows ? [] : readProcessGroups(fd);
@@ -20,7 +23,7 @@ export function isInBackground(fd: number): boolean {
   }
 }
 
-/** The id of our process group, and that of the terminal's foreground group. */
+/** Returns the ids of our process group and of the terminal's foreground group. */
 function readProcessGroups(fd: number): number[] {
   const terminal = fstatSync(fd);
   if (!terminal.isCharacterDevice()) return [];
@@ -33,16 +36,22 @@ function readProcessGroups(fd: number): number[] {
   return Number(device) === terminal.rdev ? [Number(group), Number(foreground)] : [];
 }
 
-/** Stops the whole job, because the shell only notices when `npx` above us stops too. Resolves after `fg` or `bg`. */
+/**
+ * Stops the whole job, because the shell only notices if our parent `npx` stops too. Resolves after
+ * `fg` or `bg`.
+ */
 export async function stopJob(signal: 'SIGTSTP' | 'SIGTTOU'): Promise<void> {
   process.off('exit', terminateInBackground).on('exit', terminateInBackground);
   process.kill(0, signal);
   await waitForSignals();
 }
 
-/** Stops the job again after each `bg`, as Vim does, until it has the terminal or `isEnding`, as after `kill %1`. */
-export async function waitForForeground(fd: number, isEnding = () => false): Promise<void> {
-  while (!isEnding() && isInBackground(fd)) await stopJob('SIGTTOU');
+/**
+ * Stops the job again after each `bg`, as Vim does, until it's in the foreground or `isExiting`
+ * returns true (after `kill %1`, for example).
+ */
+export async function waitForForeground(fd: number, isExiting = () => false): Promise<void> {
+  while (!isExiting() && isInBackground(fd)) await stopJob('SIGTTOU');
 }
 
 /** On an ordinary exit, Node resets the terminal, which would stop a killed background job once more. */

@@ -3,8 +3,8 @@ import { MachineFault, toMissingPackageFault } from '../grader/index.ts';
 import { commandForRights, isInOwnFolder } from '../learner/index.ts';
 import { isWindows, windowsAdvice } from '../platform/index.ts';
 
-/** What a full disk and the like mean, by the codes of the system and of SQLite. */
-const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> = {
+/** Explanations and fixes for problems such as a full disk, by system or SQLite error code. */
+const systemErrors: Readonly<Record<string, readonly [problem: string, fix: string]>> = {
   ENOSPC: ['The disk is full.', 'Free up some space'],
   EDQUOT: ["You've exceeded your disk quota.", 'Free up some space'],
   SQLITE_FULL: ['The disk is full.', 'Free up some space'],
@@ -29,23 +29,26 @@ const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> =
   ],
 };
 
-/** An error that comes from the machine, not from the course, in words with what to do; undefined for any other. */
-export function tellMachineTrouble(error: unknown): string | undefined {
+/**
+ * Explains an error caused by the user's machine and how to fix it. Returns undefined for any other
+ * error.
+ */
+export function describeSystemError(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const fault = error instanceof MachineFault ? error : toMissingPackageFault(error);
-  if (fault) return fault.message;
+  const machineError = error instanceof MachineFault ? error : toMissingPackageFault(error);
+  if (machineError) return machineError.message;
   const { code = '', path } = error as NodeJS.ErrnoException;
-  // SQLite's extended codes go on behind its plain ones: SQLITE_IOERR_WRITE.
-  const [plain] = /^SQLITE_[A-Z]+/.exec(code) ?? [code];
-  const trouble = troubles[plain];
-  if (!trouble) return undefined;
-  const [what, general] = trouble;
+  // SQLite's extended codes add a suffix to the primary code, as in SQLITE_IOERR_WRITE.
+  const [primaryCode] = /^SQLITE_[A-Z]+/.exec(code) ?? [code];
+  const explanation = systemErrors[primaryCode];
+  if (!explanation) return undefined;
+  const [problem, defaultFix] = explanation;
   const isForbidden = path !== undefined && (code === 'EACCES' || code === 'EPERM');
-  const fix = isForbidden ? adviseOnRights(path) : general;
-  return `${what} (${path ?? error.message})\n${fix}, then run the same command again.`;
+  const fix = isForbidden ? suggestPermissionFix(path) : defaultFix;
+  return `${problem} (${path ?? error.message})\n${fix}, then run the same command again.`;
 }
 
-function adviseOnRights(path: string): string {
+function suggestPermissionFix(path: string): string {
   if (isWindows) return windowsAdvice.heldFile;
   return isInOwnFolder(resolve(path))
     ? `Fix the permissions with ${commandForRights(resolve(path))}`

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { courseVersion, reporters } from '../grader/index.ts';
 import { exercisePort } from '../learner/index.ts';
-import type { EndWith } from './exit-code.ts';
+import type { SetExitCode } from './exit-code.ts';
 import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
 import { addClusterCommands } from './program/cluster-commands.ts';
@@ -10,8 +10,8 @@ import { workspace } from './program/options.ts';
 import { collect, interference, wholeNumber } from './program/read-values.ts';
 import { pager } from './terminal.ts';
 
-/** The whole command line. Each command's code is loaded only when it runs. */
-export function courseProgram(endWith: EndWith): Command {
+/** Defines the whole CLI. Each command's code is loaded only when it runs. */
+export function createProgram(setExitCode: SetExitCode): Command {
   const program = new Command('course')
     .description('Learn how Kubernetes works by building it.')
     .version(courseVersion)
@@ -22,12 +22,12 @@ export function courseProgram(endWith: EndWith): Command {
       '\nExit codes: 0 success, 1 not passed, 2 usage error, 70 internal error.\nTo get started:  npx course launch',
     );
 
-  // Git leaves out a part of each workspace. Nobody has to know that, so it is made again before anything looks for it.
+  // Git ignores .course/, so a cloned workspace lacks it. Recreate it before any command needs it.
   program.hook('preAction', async (_, action) => {
-    const worksOnOne = action.options.some(({ long }) => long === '--workspace');
-    // The terminal UI tells it on its own screen.
-    if (worksOnOne && action.name() !== 'launch')
-      (await import('./session.ts')).completeCloneHere(action.opts().workspace);
+    const usesWorkspace = action.options.some(({ long }) => long === '--workspace');
+    // The terminal UI reports this on its own screen.
+    if (usesWorkspace && action.name() !== 'launch')
+      (await import('./session.ts')).repairClonedWorkspace(action.opts().workspace);
   });
 
   const command = (words: string, description: string, example: string) =>
@@ -40,7 +40,7 @@ export function courseProgram(endWith: EndWith): Command {
     .helpGroup(groups.start)
     .addOption(workspace())
     .action(async (options) =>
-      endWith(await (await import('./commands/launch.ts')).launch(options)),
+      setExitCode(await (await import('./commands/launch.ts')).launch(options)),
     );
 
   command(
@@ -140,7 +140,7 @@ export function courseProgram(endWith: EndWith): Command {
         .default('auto'),
     )
     .action(async (exercises, options) =>
-      endWith(await (await import('./commands/grade.ts')).grade(exercises, options)),
+      setExitCode(await (await import('./commands/grade.ts')).grade(exercises, options)),
     );
 
   command(
@@ -152,7 +152,7 @@ export function courseProgram(endWith: EndWith): Command {
     .addOption(workspace())
     .option('--json', 'print JSON, one event per line')
     .action(async (name, options) =>
-      endWith(await (await import('./commands/scene/scene.ts')).scene(name, options)),
+      setExitCode(await (await import('./commands/scene/scene.ts')).scene(name, options)),
     );
 
   command(
@@ -174,7 +174,7 @@ export function courseProgram(endWith: EndWith): Command {
     .option('--pictures', 'draw every frame (a terminal always shows the last one)')
     .option('--json', 'print JSON')
     .action(async (name, options) =>
-      endWith(await (await import('./commands/simulate.ts')).simulate(name, options)),
+      setExitCode(await (await import('./commands/simulate.ts')).simulate(name, options)),
     );
 
   command(
@@ -193,7 +193,9 @@ export function courseProgram(endWith: EndWith): Command {
     .option('--seed <n>', 'random seed; each seed delays different messages', wholeNumber, 1)
     .option('--pictures', 'draw every frame (a terminal always shows the last one)')
     .option('--json', 'print JSON')
-    .action(async (options) => endWith(await (await import('./commands/story.ts')).story(options)));
+    .action(async (options) =>
+      setExitCode(await (await import('./commands/story.ts')).story(options)),
+    );
 
   command(
     'trace <exercise>',
@@ -206,7 +208,7 @@ export function courseProgram(endWith: EndWith): Command {
     .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
     .option('--json', 'print JSON')
     .action(async (exercise, options) =>
-      endWith(await (await import('./commands/trace.ts')).trace(exercise, options)),
+      setExitCode(await (await import('./commands/trace.ts')).trace(exercise, options)),
     );
 
   command(
@@ -221,7 +223,7 @@ export function courseProgram(endWith: EndWith): Command {
     .option('--port <n>', 'port for the debugger to attach to', wholeNumber, exercisePort)
     .addOption(new Option('--stay', 'wait for Enter before exiting').hideHelp())
     .action(async (exercise, options) =>
-      endWith(await (await import('./commands/debug.ts')).debug(exercise, options)),
+      setExitCode(await (await import('./commands/debug.ts')).debug(exercise, options)),
     );
 
   command(
@@ -251,7 +253,7 @@ export function courseProgram(endWith: EndWith): Command {
       'output file or directory (default: ./hand-in-TITLE.zip, or ./hand-in.zip without an assignment)',
     )
     .action(async (options) =>
-      endWith(await (await import('./commands/hand-in.ts')).handIn(options)),
+      setExitCode(await (await import('./commands/hand-in.ts')).handIn(options)),
     );
 
   command(
@@ -345,8 +347,8 @@ export function courseProgram(endWith: EndWith): Command {
     .option('--json', 'print JSON')
     .action(async (options) => (await import('./commands/doctor.ts')).doctor(options));
 
-  addClusterCommands(program, endWith);
-  addClassCommands(program, endWith);
-  addAuthorCommands(program, endWith);
+  addClusterCommands(program, setExitCode);
+  addClassCommands(program, setExitCode);
+  addAuthorCommands(program, setExitCode);
   return program.commandsGroup(groups.other).helpCommand(true);
 }

@@ -1,19 +1,20 @@
 #!/usr/bin/env node
-// What `npx course` runs. It is no product of the build, so it is there even if npm has not built a clone: it then builds it.
+// The script behind `npx course`. It isn't a build product, so it exists in a clone that npm hasn't
+// built, and builds that clone first.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-const pathOf = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
+const resolvePath = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
 const isBuilt = () =>
-  existsSync(pathOf('dist/course.js')) && !existsSync(pathOf('dist/build-content.js'));
-const builder = pathOf('scripts/build-when-old.mjs');
+  existsSync(resolvePath('dist/course.js')) && !existsSync(resolvePath('dist/build-content.js'));
+const buildScript = resolvePath('scripts/build-when-old.mjs');
 
-if (!isBuilt() && existsSync(builder)) {
+if (!isBuilt() && existsSync(buildScript)) {
   console.error("The course isn't built yet. Building it now, which takes about 30 seconds.");
-  // Its own messages say what to type.
-  const { status } = spawnSync(process.execPath, [builder], {
-    cwd: pathOf('.'),
+  // On failure, the build script prints its own instructions.
+  const { status } = spawnSync(process.execPath, [buildScript], {
+    cwd: resolvePath('.'),
     stdio: ['ignore', 2, 2],
   });
   if (status !== 0) process.exit(2);

@@ -1,8 +1,8 @@
 import { isWindows } from '../platform/index.ts';
 import { asciiSigns, makePaintedVisible, makeVisible } from '../text/index.ts';
 
-/** What the terminal can do. */
-export interface TerminalFacts {
+/** The terminal's size and capabilities. */
+export interface TerminalInfo {
   readonly interactive: boolean;
   readonly columns: number;
   readonly rows: number;
@@ -10,81 +10,90 @@ export interface TerminalFacts {
   readonly colors: number;
 }
 
-/** Looks at the terminal of standard output. */
-export function terminalFacts(): TerminalFacts {
+/** Inspects the terminal attached to stdout. */
+export function getTerminalInfo(): TerminalInfo {
   const stream = process.stdout;
   const interactive = Boolean(stream.isTTY);
   const colors = interactive ? 2 ** stream.getColorDepth() : 2;
   return { interactive, columns: stream.columns ?? 80, rows: stream.rows ?? 24, colors };
 }
 
-/** Wider lines tire the eye. */
-const widestPage = 88;
+/** Longer lines are tiring to read. */
+const maxPageColumns = 88;
 
-/** How text for reading is printed: its width in columns, and whether it has colors. */
-export function pageStyle(): { readonly width: number; readonly color: boolean } {
-  return { width: Math.min(terminalFacts().columns, widestPage), color: wantsColor() };
+/** Returns the width in columns and the color setting for printing prose. */
+export function getPageStyle(): { readonly width: number; readonly color: boolean } {
+  return { width: Math.min(getTerminalInfo().columns, maxPageColumns), color: shouldUseColor() };
 }
 
-/** Whether to color standard output: NO_COLOR and FORCE_COLOR decide, else whether it is a terminal that knows colors. */
-export function wantsColor(): boolean {
+/**
+ * Returns whether to color stdout. NO_COLOR and FORCE_COLOR take precedence over terminal
+ * detection.
+ */
+export function shouldUseColor(): boolean {
   const { env, stdout } = process;
   if (env.NO_COLOR) return false;
   if (env.FORCE_COLOR) return env.FORCE_COLOR !== '0';
   return Boolean(stdout.isTTY) && env.TERM !== 'dumb';
 }
 
-/** Prints what a program reads, as it is. Where a person reads it, nothing in it steers the terminal. */
+/**
+ * Prints machine-readable output verbatim. On a terminal, escapes any control sequences other than
+ * colors.
+ */
 export function printData(text: string): void {
   process.stdout.write(process.stdout.isTTY ? makePaintedVisible(text) : text);
 }
 
-/** Prints a value as JSON, in which no text steers a terminal. */
+/** Prints a value as JSON, with terminal control characters escaped. */
 export function printJson(value: unknown): void {
   printData(makeVisible(`${JSON.stringify(value, null, 2)}\n`));
 }
 
 /**
- * Prints text for people, with signs that the locale knows. Names, logs and messages in it can come from anybody, so what would
- * steer the terminal becomes visible.
+ * Prints human-readable text, using only symbols that the locale supports. Escapes control
+ * characters, because the text may contain untrusted names, logs and messages.
  */
 export function printText(text: string, stream: NodeJS.WritableStream = process.stdout): void {
-  stream.write(inKnownSigns(makeVisible(text)));
+  stream.write(adaptToLocale(makeVisible(text)));
 }
 
-/** The same for a text with the course's own colors. */
-export function printPainted(text: string): void {
-  process.stdout.write(formatPainted(text));
+/** Like `printText`, but preserves the course's own color codes. */
+export function printColored(text: string): void {
+  process.stdout.write(formatColored(text));
 }
 
-/** What `printPainted` writes, for a caller that writes it itself. */
-export function formatPainted(text: string): string {
-  return inKnownSigns(makePaintedVisible(text));
+/** Returns the text that `printColored` would write. */
+export function formatColored(text: string): string {
+  return adaptToLocale(makePaintedVisible(text));
 }
 
-let isCommandNamed = false;
+let mentionedNpxCourse = false;
 
-/** Whether a text for people has said to type `npx course`. */
-export function hasNamedCommand(): boolean {
-  return isCommandNamed;
+/** Returns whether any output so far has told the user to run `npx course`. */
+export function hasMentionedNpxCourse(): boolean {
+  return mentionedNpxCourse;
 }
 
-function inKnownSigns(text: string): string {
-  isCommandNamed ||= text.includes('npx course');
-  return knowsOnlyAscii(process.env) ? asciiSigns(text) : text;
+function adaptToLocale(text: string): string {
+  mentionedNpxCourse ||= text.includes('npx course');
+  return isAsciiOnly(process.env) ? asciiSigns(text) : text;
 }
 
-/** What COURSE_ASCII says, else a locale that names another encoding than UTF-8; one that is not set says nothing. */
-export function knowsOnlyAscii(env: Readonly<Record<string, string | undefined>>): boolean {
+/**
+ * Returns whether output must be ASCII: COURSE_ASCII decides if it's set, and otherwise a non-UTF-8
+ * locale does. An unset locale counts as UTF-8.
+ */
+export function isAsciiOnly(env: Readonly<Record<string, string | undefined>>): boolean {
   if (env.COURSE_ASCII) return env.COURSE_ASCII !== '0';
   const locale = env.LC_ALL || env.LC_CTYPE || env.LANG || 'UTF-8';
   return !/utf-?8/i.test(locale);
 }
 
-/** Whether the user has said that a screen reader reads the terminal. */
+/** Returns whether the user has enabled screen reader mode. */
 export function isScreenReader(env: Readonly<Record<string, string | undefined>>): boolean {
   return env.ACCESSIBLE === '1' || env.INK_SCREEN_READER === 'true';
 }
 
-/** The program that shows a long text page by page. */
+/** The pager to suggest in examples. */
 export const pager: string = isWindows ? 'more' : 'less';

@@ -1,6 +1,6 @@
-/** Why the course cannot run where it was started, and what to do. */
-export interface Unsupported {
-  readonly what: string;
+/** Why the course can't run on this JavaScript runtime, and how to fix it. */
+export interface RuntimeProblem {
+  readonly message: string;
   readonly fix: string;
 }
 
@@ -11,18 +11,23 @@ interface Runtime {
 const installNode =
   'Install the current version of Node from https://nodejs.org, or run: nvm install --lts';
 
-/** Undefined where the course can run. An old Node must be able to read this file. */
-export function findUnsupported({ versions }: Runtime = process): Unsupported | undefined {
-  const other = versions.bun ? `Bun ${versions.bun}` : versions.deno && `Deno ${versions.deno}`;
-  if (other)
+/**
+ * Returns undefined if the runtime is supported. This file must use only syntax that an old Node
+ * can parse.
+ */
+export function findRuntimeProblem({ versions }: Runtime = process): RuntimeProblem | undefined {
+  const otherRuntime = versions.bun
+    ? `Bun ${versions.bun}`
+    : versions.deno && `Deno ${versions.deno}`;
+  if (otherRuntime)
     return {
-      what: `The course requires Node, but you're running ${other}.`,
+      message: `The course requires Node, but you're running ${otherRuntime}.`,
       fix: `${installNode}. Then start the course with npx.`,
     };
   const [major = 0, minor = 0] = versions.node.split('.').map(Number);
   if (major > 20 || (major === 20 && minor >= 19)) return undefined;
   return {
-    what: `The course requires Node 20.19 or newer, but you're running Node ${versions.node}.`,
+    message: `The course requires Node 20.19 or newer, but you're running Node ${versions.node}.`,
     fix: installNode,
   };
 }

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { tellForeignFolder } from '../bin/foreign-folder.ts';
+import { getNpxWarning } from '../bin/foreign-folder.ts';
 import { formatCd, leadsToCourse } from './command-folder.ts';
 import { workspaceFiles } from './workspace-files.ts';
 
@@ -66,8 +66,8 @@ it("where the workspace has the learner's own package.json, the cd leads to the 
 });
 
 it('who came by another way is told that `npx course` is not the course in this folder', () => {
-  expect(tellForeignFolder(home, '/opt/course.js')).toContain('node /opt/course.js');
+  expect(getNpxWarning(home, '/opt/course.js')).toContain('node /opt/course.js');
   const workspace = makeWorkspace('my-cluster');
-  expect(tellForeignFolder(home, '/opt/course.js')).toContain('cd ~/my-cluster');
-  expect(tellForeignFolder(workspace, '/opt/course.js')).toBeUndefined();
+  expect(getNpxWarning(home, '/opt/course.js')).toContain('cd ~/my-cluster');
+  expect(getNpxWarning(workspace, '/opt/course.js')).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { marked, type Token } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { courseProgram } from '../bin/program.ts';
+import { createProgram } from '../bin/program.ts';
 
 const root = join(import.meta.dirname, '..');
 const folders =
@@ -82,7 +82,7 @@ function findDeadPaths(page: string, markdown: string): string[] {
 }
 
 function findWrongCommands(markdown: string): string[] {
-  const program = courseProgram(() => {});
+  const program = createProgram(() => {});
   return listTexts(markdown, 'code', 'codespan')
     .flatMap((text) => text.match(/npx course\b[^\n|&>#)]*/g) ?? [])
     .filter((line) => !isCommand(program, line.trim().split(/\s+/).slice(2)));

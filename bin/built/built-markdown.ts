@@ -1,33 +1,42 @@
 import { components } from '../../content/index.ts';
-import type { Built, Figures, FileFigures } from './built.ts';
+import type { BuiltSummary, FileStats, StatsByExercise } from './built.ts';
 import { builtWords as words } from './wording.ts';
 
-/** The page of what was built, for a README at the top of the workspace. `figures` has each own part. */
-export function builtMarkdown({ own, references }: Built, figures: Figures): string {
-  const files = own.map(({ id }) => figures[id]!);
+/**
+ * Formats the "what I built" page as Markdown, for a README in the workspace root. `stats` must
+ * have an entry for every passed exercise.
+ */
+export function formatBuiltMarkdown(
+  { passed, referenceCount }: BuiltSummary,
+  stats: StatsByExercise,
+): string {
+  const files = passed.map(({ id }) => stats[id]!);
   const table = [
     '| Component | What it does | My file | Passed |',
     '|---|---|---|---|',
-    ...own.map((exercise) => tableRow(exercise, figures[exercise.id]!)),
+    ...passed.map((exercise) => formatTableRow(exercise, stats[exercise.id]!)),
   ];
   const blocks = [
     `# ${words.pageTitle}`,
-    words.written('I', own.length, files),
+    words.written('I', passed.length, files),
     table.join('\n'),
-    [...(references > 0 ? [words.references(references)] : []), words.frame].join(' '),
-    words.runIt,
+    [...(referenceCount > 0 ? [words.references(referenceCount)] : []), words.frame].join(' '),
+    words.howToRun,
     '```sh\nnpx course cluster up\nnpx course cluster shell\n```',
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
-function tableRow({ component, does, file }: Built['own'][number], figures: FileFigures) {
-  const home = components.find(({ id }) => id === component)?.title ?? component;
+function formatTableRow(
+  { component, does, file }: BuiltSummary['passed'][number],
+  stats: FileStats,
+) {
+  const componentTitle = components.find(({ id }) => id === component)?.title ?? component;
   const cells = [
-    home,
+    componentTitle,
     does ?? '',
-    `[${file}](${file}), ${words.lines(figures)}`,
-    words.tests(figures),
+    `[${file}](${file}), ${words.lines(stats)}`,
+    words.tests(stats),
   ];
   return `| ${cells.join(' | ')} |`;
 }

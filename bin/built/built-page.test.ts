@@ -5,33 +5,35 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { smallWorkspace, temporaryFolder } from '../../learner/testing/temporary-course.ts';
 import { course } from '../testing/course-process.ts';
-import { savePage } from './built-page.ts';
+import { saveBuiltPage } from './built-page.ts';
 import { builtWords } from './wording.ts';
 
-it('a page never takes the place of what a person wrote, and is not saved twice', () => {
+it("never overwrites an edited page and doesn't save the same page twice", () => {
   const { workspace } = smallWorkspace();
   const first = join(workspace.dir, 'what-i-built.md');
-  expect(savePage(workspace, 'page\n')).toBe('what-i-built.md');
-  expect(savePage(workspace, 'page\n')).toBe('what-i-built.md');
+  expect(saveBuiltPage(workspace, 'page\n')).toBe('what-i-built.md');
+  expect(saveBuiltPage(workspace, 'page\n')).toBe('what-i-built.md');
   appendFileSync(first, 'my words\n');
   mkdirSync(join(workspace.dir, 'what-i-built-2.md'));
-  expect(savePage(workspace, 'page\n')).toBe('what-i-built-3.md');
+  expect(saveBuiltPage(workspace, 'page\n')).toBe('what-i-built-3.md');
   expect(readFileSync(first, 'utf8')).toBe('page\nmy words\n');
 });
 
-it('a file that fails now, or has no verdict, claims no tests that it did not pass', () => {
+it('claims only the tests that passed when a file now fails or has no verdict', () => {
   const failing = { lines: 10, tests: { passed: 3, all: 5 } };
   expect(builtWords.tests(failing)).toBe('3 of 5 tests');
   expect(builtWords.written('I', 1, [failing])).toContain('10 lines that pass 3 tests');
   expect(builtWords.written('I', 2, [failing, { lines: 5, tests: null }])).toMatch(/15 lines\.$/);
 });
 
-it('each part of the cluster says what it does', () => {
-  const silent = readCatalog(courseRoot).filter(({ does, id }) => !does && id !== 'start/warm-up');
-  expect(silent.map(({ id }) => id)).toEqual([]);
+it('every part of the cluster has a description', () => {
+  const undescribed = readCatalog(courseRoot).filter(
+    ({ does, id }) => !does && id !== 'start/warm-up',
+  );
+  expect(undescribed.map(({ id }) => id)).toEqual([]);
 });
 
-it('grade names the scene after a pass, and built then prints and saves the part', async () => {
+it('grade suggests the scene after a pass, and built then prints and saves a page that lists the part', async () => {
   const folder = temporaryFolder();
   const { id, file, answerKey } = readCatalog(courseRoot).find(
     (each) => each.id === 'scheduler/node-resources-fit',

@@ -12,26 +12,35 @@ import {
   type Workspace,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { type Figures, type FileFigures, findBuilt } from './built.ts';
-import { builtMarkdown } from './built-markdown.ts';
+import { type FileStats, type StatsByExercise, summarizeBuilt } from './built.ts';
+import { formatBuiltMarkdown } from './built-markdown.ts';
 import { builtWords } from './wording.ts';
 
-/** The figures of each file that has passed, as it is now. */
-export function measureBuilt({ workspace, outline, progress }: LearnerSession): Figures {
-  const { own } = findBuilt(outline, progress.read());
-  return Object.fromEntries(own.map((each) => [each.id, measureFile(workspace, each)]));
+/** Returns the current line and test counts of each passed exercise's file. */
+export function measureBuilt({ workspace, outline, progress }: LearnerSession): StatsByExercise {
+  const { passed } = summarizeBuilt(outline, progress.read());
+  return Object.fromEntries(passed.map((each) => [each.id, measureFile(workspace, each)]));
 }
 
-/** The learner's page as Markdown. Throws UsageError before the first part has passed. */
-export function builtPage(session: LearnerSession): string {
-  const built = findBuilt(session.outline, session.progress.read());
-  if (built.own.length === 0)
-    throw new UsageError(builtWords.nothing, 'Run `npx course launch` to open the next exercise.');
-  return builtMarkdown(built, measureBuilt(session));
+/**
+ * Returns the learner's "what I built" page as Markdown. Throws UsageError if no part has passed
+ * yet.
+ */
+export function renderBuiltPage(session: LearnerSession): string {
+  const built = summarizeBuilt(session.outline, session.progress.read());
+  if (built.passed.length === 0)
+    throw new UsageError(
+      builtWords.nothingBuilt,
+      'Run `npx course launch` to open the next exercise.',
+    );
+  return formatBuiltMarkdown(built, measureBuilt(session));
 }
 
-/** Saves the page in the workspace, and gives the file's name. A file with another text stays, and the page gets the next number. */
-export function savePage({ dir }: Pick<Workspace, 'dir'>, page: string): string {
+/**
+ * Saves the page in the workspace and returns the file name. Never overwrites a file with different
+ * content, but uses the next numbered name instead.
+ */
+export function saveBuiltPage({ dir }: Pick<Workspace, 'dir'>, page: string): string {
   return onDisk(dir, () => {
     for (let number = 1; ; number++) {
       const name = number === 1 ? 'what-i-built.md' : `what-i-built-${number}.md`;
@@ -45,7 +54,7 @@ function hasText(path: string, text: string): boolean {
   return unlessMissing(() => statSync(path).isFile() && readFileSync(path, 'utf8') === text, false);
 }
 
-function measureFile(workspace: Workspace, exercise: Exercise): FileFigures {
+function measureFile(workspace: Workspace, exercise: Exercise): FileStats {
   const text = unlessMissing(() => readFileSync(learnerFile(workspace, exercise), 'utf8'), null);
   const tests = lastVerdict(workspace, exercise.id)?.tests ?? [];
   const passed = tests.filter(({ status }) => status === 'passed').length;

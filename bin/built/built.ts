@@ -11,52 +11,63 @@ import {
   wayThrough,
 } from '../../learner/index.ts';
 
-/** The ends that a learner can reach: of the core path, and of the whole course. */
-export type End = 'short-way' | 'course';
+/**
+ * The two finish lines a learner can reach: the end of the core path (`short-way`, as stored in the
+ * progress file) and the end of the whole course.
+ */
+export type Ending = 'short-way' | 'course';
 
-/** What a learner has built. */
-export interface Built {
-  /** The furthest end that is reached; null before the first. */
-  readonly end: End | null;
-  /** The exercises that have passed, in the order of the way. The warm-up is none. */
-  readonly own: readonly ExerciseItem['exercise'][];
-  /** How many exercises the references still stand in for. */
-  readonly references: number;
+/** A summary of the cluster components that a learner has written. */
+export interface BuiltSummary {
+  /** The furthest ending reached, or null if there's none yet. */
+  readonly ending: Ending | null;
+  /** The exercises that have passed, in course order, excluding the warm-up. */
+  readonly passed: readonly ExerciseItem['exercise'][];
+  /** The number of exercises that still use the reference solution. */
+  readonly referenceCount: number;
 }
 
-/** The size of a learner's file, and its last verdict. */
-export interface FileFigures {
-  /** Lines that are not empty; null if the file is gone. */
+/** The size and latest test results of a learner's file. */
+export interface FileStats {
+  /** The number of non-blank lines, or null if the file is missing. */
   readonly lines: number | null;
-  /** Null if no verdict was kept. */
+  /** Null if no verdict is saved. */
   readonly tests: { readonly passed: number; readonly all: number } | null;
 }
 
-/** Figures by the id of the exercise. */
-export type Figures = Readonly<Record<string, FileFigures>>;
+/** File statistics by exercise id. */
+export type StatsByExercise = Readonly<Record<string, FileStats>>;
 
-/** What the learner has built so far. */
-export function findBuilt(outline: Outline, progress: Progress): Built {
-  const parts = exercisesAmong(wayThrough(outline)).filter(
+/** Summarizes what the learner has built so far. */
+export function summarizeBuilt(outline: Outline, progress: Progress): BuiltSummary {
+  const parts = filterExercises(wayThrough(outline)).filter(
     ({ exercise }) => exercise.component !== warmUp,
   );
-  const own = parts.filter((item) => isDone(item, progress)).map(({ exercise }) => exercise);
-  return { end: findEnd(outline, progress), own, references: parts.length - own.length };
+  const passed = parts.filter((item) => isDone(item, progress)).map(({ exercise }) => exercise);
+  return {
+    ending: findEnding(outline, progress),
+    passed,
+    referenceCount: parts.length - passed.length,
+  };
 }
 
-/** The furthest end that is reached. Lessons that are not read do not hold it up. */
-export function findEnd(outline: Outline, progress: Progress): End | null {
-  if (isBuilt(clusterItems(outline), progress)) return 'course';
-  const shortWay = itemsOf(outline).filter(({ heart }) => heart);
-  return isBuilt(shortWay, progress) ? 'short-way' : null;
+/** Returns the furthest ending reached. Only exercises count, so unread lessons don't block it. */
+export function findEnding(outline: Outline, progress: Progress): Ending | null {
+  if (areAllExercisesPassed(clusterItems(outline), progress)) return 'course';
+  const corePath = itemsOf(outline).filter(({ heart }) => heart);
+  return areAllExercisesPassed(corePath, progress) ? 'short-way' : null;
 }
 
-/** Was the learner's last work the pass that reached an end, with its page not seen and nothing begun since? Then it comes next. */
-export function isEndDue(outline: Outline, progress: Progress): boolean {
+/**
+ * Returns whether to show an ending page next: the learner's latest pass reached the ending, they
+ * haven't seen its page, and they haven't started anything since.
+ */
+export function isEndingDue(outline: Outline, progress: Progress): boolean {
   const { current, exercises, lessons, place } = progress;
-  if (current?.kind !== 'exercise' || progress.seenEnd === findEnd(outline, progress)) return false;
+  if (current?.kind !== 'exercise' || progress.seenEnd === findEnding(outline, progress))
+    return false;
   const { [current.id]: _, ...others } = exercises;
-  if (findEnd(outline, progress) === findEnd(outline, { ...progress, exercises: others }))
+  if (findEnding(outline, progress) === findEnding(outline, { ...progress, exercises: others }))
     return false;
   const next = nextItem(outline, progress);
   if (!next) return true;
@@ -64,17 +75,17 @@ export function isEndDue(outline: Outline, progress: Progress): boolean {
   return !isOpen && !Object.hasOwn(next.kind === 'lesson' ? lessons : exercises, next.id);
 }
 
-/** The end that comes next; null if a lesson or an exercise does. */
-export function findDueEnd(outline: Outline, progress: Progress): End | null {
-  return isEndDue(outline, progress) ? findEnd(outline, progress) : null;
+/** Returns the ending to show next, or null if a lesson or exercise comes next. */
+export function findDueEnding(outline: Outline, progress: Progress): Ending | null {
+  return isEndingDue(outline, progress) ? findEnding(outline, progress) : null;
 }
 
-/** Are there exercises among these, and is every one passed? */
-export function isBuilt(items: readonly OutlineItem[], progress: Progress): boolean {
-  const exercises = exercisesAmong(items);
+/** Returns whether the items include at least one exercise and all their exercises have passed. */
+export function areAllExercisesPassed(items: readonly OutlineItem[], progress: Progress): boolean {
+  const exercises = filterExercises(items);
   return exercises.length > 0 && exercises.every((item) => isDone(item, progress));
 }
 
-function exercisesAmong(items: readonly OutlineItem[]): ExerciseItem[] {
+function filterExercises(items: readonly OutlineItem[]): ExerciseItem[] {
   return items.filter((item) => item.kind === 'exercise');
 }

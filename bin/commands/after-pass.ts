@@ -13,12 +13,16 @@ import {
   scoreText,
   words,
 } from '../../learner/index.ts';
-import { findDueEnd } from '../built/built.ts';
+import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 import { aimCommands } from './cluster/cluster-here.ts';
 
-/** The commands that follow a pass: to see the file at work, its guide and, after the last pass of a way, its end. Else empty. */
-export function afterPassText(
+/**
+ * Returns the commands to suggest after a pass: watching the code in action, reading the guide and,
+ * at the end of the core path or course, the finale. Returns an empty string if the exercise didn't
+ * pass.
+ */
+export function formatAfterPass(
   { status }: ResultRecord,
   exercise: Exercise,
   session: LearnerSession,
@@ -28,57 +32,60 @@ export function afterPassText(
   const milestone = announceMilestone(session.outline, session.progress.read(), exercise.id);
   const lines = [
     ...(milestone ? [milestone] : []),
-    ...watchLines(exercise),
-    ...guideLines(exercise),
-    ...endLines(session),
+    ...suggestWatching(exercise),
+    ...suggestGuide(exercise),
+    ...announceEnding(session),
   ];
   return lines.length > 0 ? aimCommands(`\n${lines.join('\n')}\n`, options) : '';
 }
 
-/** After a grading: what these exercises earn in the assignment, how that stands, and after a pass what is next. Else empty. */
-export function assignmentText(
+/**
+ * Returns the assignment summary to print after grading: these exercises' scores, the overall
+ * status and, after a pass, what comes next. Returns an empty string if no assignment applies.
+ */
+export function formatAssignmentStatus(
   records: readonly ResultRecord[],
   { outline, workspace, progress: file }: LearnerSession,
   options: { readonly workspace?: string },
 ): string {
   const progress = file.read();
-  const verdictOf = (id: string) => lastVerdict(workspace, id);
+  const getVerdict = (id: string) => lastVerdict(workspace, id);
   const { assignment } = outline;
-  const scores = assignment && scoreAssignment(assignment, verdictOf).exercises;
-  const own = records.flatMap(({ exercise }) => {
+  const scores = assignment && scoreAssignment(assignment, getVerdict).exercises;
+  const scoreLines = records.flatMap(({ exercise }) => {
     const score = scores?.get(exercise);
     return score ? [words.counted(exercise, scoreText(score))] : [];
   });
-  if (assignment && !assignment.leads && own.length === 0) return '';
-  const goesOn =
+  if (assignment && !assignment.leads && scoreLines.length === 0) return '';
+  const shouldSuggestNext =
     assignment?.leads &&
     !isReadyToHandIn(outline, progress) &&
     records.every(({ status }) => status === 'passed');
-  const next = goesOn ? nextItem(outline, progress) : undefined;
+  const next = shouldSuggestNext ? nextItem(outline, progress) : undefined;
   const lines = [
-    ...own,
-    ...assignmentLines(outline, progress, verdictOf),
+    ...scoreLines,
+    ...assignmentLines(outline, progress, getVerdict),
     ...(next ? [words.next(next)] : []),
   ];
   return lines.length > 0 ? aimCommands(`\n${lines.join('\n')}\n`, options) : '';
 }
 
-function watchLines({ id, hasScene }: Exercise): string[] {
+function suggestWatching({ id, hasScene }: Exercise): string[] {
   if (hasScene) return [`Watch your code in action: npx course scene ${id}`];
   return listSimulationParts(storyId).includes(id)
     ? ['Run your code in your cluster: npx course cluster up']
     : [];
 }
 
-function guideLines(exercise: Exercise): string[] {
+function suggestGuide(exercise: Exercise): string[] {
   return readGuide(exercise) ? [`Read the real code: npx course guide ${exercise.id}`] : [];
 }
 
-function endLines({ outline, progress }: LearnerSession): string[] {
-  const end = findDueEnd(outline, progress.read());
-  if (!end) return [];
+function announceEnding({ outline, progress }: LearnerSession): string[] {
+  const ending = findDueEnding(outline, progress.read());
+  if (!ending) return [];
   return [
-    `\n${builtWords.ends[end]}.`,
+    `\n${builtWords.endings[ending]}.`,
     'Follow a Pod through your components: npx course scene finale',
     "See what you've built: npx course built",
   ];

@@ -30,7 +30,7 @@ import {
 } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { inLanes } from '../in-lanes.ts';
+import { mapConcurrently } from '../in-lanes.ts';
 import { printText } from '../terminal.ts';
 import { needsClone } from './needs-clone.ts';
 
@@ -39,49 +39,58 @@ interface AuthorCheckOptions {
   readonly mutants?: boolean;
 }
 
-/** In the place of an exercise: checks the lessons, and no exercise that is not named. */
-const lessonsAlone = 'lessons';
+/**
+ * A pseudo exercise id that selects the lesson checks. Only explicitly named exercises are then
+ * checked.
+ */
+const lessonsArgument = 'lessons';
 
-/** Proves lessons and exercises; prints a line for each and every finding with its fix. */
+/**
+ * Checks lessons and exercises. Prints a status line for each, followed by its findings and their
+ * fixes.
+ */
 export async function authorCheck(
   ids: readonly string[],
   { record = false, mutants = true }: AuthorCheckOptions,
 ): Promise<ExitCode> {
   needsClone();
   const catalog = readCatalog(courseRoot);
-  const exercises = ids.filter((id) => id !== lessonsAlone);
-  const chosen = ids.length > 0 ? exercises.map((id) => findExercise(catalog, id)) : catalog;
-  let wrong = 0;
-  const tell = (name: string, findings: readonly Finding[]) => {
-    wrong += findings.length;
+  const exercises = ids.filter((id) => id !== lessonsArgument);
+  const selected = ids.length > 0 ? exercises.map((id) => findExercise(catalog, id)) : catalog;
+  let findingCount = 0;
+  const report = (name: string, findings: readonly Finding[]) => {
+    findingCount += findings.length;
     printText(
       `${findings.length === 0 ? '✓' : '✗'} ${name}\n${findings.map(({ message }) => `    ${message}\n`).join('')}`,
     );
   };
-  const withLessons = ids.length === 0 || ids.includes(lessonsAlone);
+  const withLessons = ids.length === 0 || ids.includes(lessonsArgument);
   if (withLessons) {
-    tell('lessons, glossary, quizzes, orphaned files', [
-      ...lessonFindings(catalog),
+    report('lessons, glossary, quizzes, orphaned files', [
+      ...checkLessons(catalog),
       ...(await findOrphanedAnswerKeys(courseRoot, catalog)),
     ]);
-    tell('translations', checkTranslations(courseRoot));
+    report('translations', checkTranslations(courseRoot));
   }
-  const idle: Grader[] = [];
-  const checks = inLanes(chosen, availableParallelism(), async (exercise) => {
-    const grader = idle.pop() ?? (await openGrader());
+  const idleGraders: Grader[] = [];
+  const checks = mapConcurrently(selected, availableParallelism(), async (exercise) => {
+    const grader = idleGraders.pop() ?? (await openGrader());
     const options = { record, mutants, grader };
-    const findings = await checkExercise(exercise, options).finally(() => idle.push(grader));
-    const inTranslations = withLessons ? [] : checkTranslations(courseRoot, exercise.dir);
-    return [...inTranslations, ...findings, ...(await checkSceneOf(exercise))];
+    const findings = await checkExercise(exercise, options).finally(() => idleGraders.push(grader));
+    const translationFindings = withLessons ? [] : checkTranslations(courseRoot, exercise.dir);
+    return [...translationFindings, ...findings, ...(await checkSceneOf(exercise))];
   });
-  for (const [index, findings] of checks.entries()) tell(chosen[index]!.id, await findings);
-  if (ids.length === 0) tell('finale', await checkFinale(catalog));
-  await Promise.all(idle.map((grader) => grader.close()));
-  return wrong === 0 ? exitCode.done : exitCode.notPassed;
+  for (const [index, findings] of checks.entries()) report(selected[index]!.id, await findings);
+  if (ids.length === 0) report('finale', await checkFinale(catalog));
+  await Promise.all(idleGraders.map((grader) => grader.close()));
+  return findingCount === 0 ? exitCode.success : exitCode.notPassed;
 }
 
-/** Reads every lesson; every exercise must belong to one, and every simulation in them to an exercise. */
-function lessonFindings(catalog: readonly Exercise[]): Finding[] {
+/**
+ * Checks every lesson. Each exercise must belong to a lesson, and each simulation in a lesson must
+ * belong to an exercise.
+ */
+function checkLessons(catalog: readonly Exercise[]): Finding[] {
   try {
     const lessons = readLessons(courseRoot);
     const withoutLesson = strayExercises(lessons, catalog).map(({ dir, lesson }) => {
@@ -108,7 +117,7 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
       ...lessons.flatMap(findWrongSize),
       ...lessons.flatMap(findGuessable),
       ...lessons.flatMap(({ file }) => checkSourceLinks(file)),
-      ...findEarlyOnEachWay(lessons, catalog),
+      ...checkTermOrder(lessons, catalog),
     ];
   } catch (error) {
     if (error instanceof AuthorError) return [error];
@@ -116,12 +125,15 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
   }
 }
 
-/** The core path has an order of its own, and leaves out texts. */
-function findEarlyOnEachWay(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
+/**
+ * Finds glossary terms that are used before they're introduced. Checks the core path separately,
+ * because it has its own order and skips some texts.
+ */
+function checkTermOrder(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
   const glossary = readGlossary(courseRoot);
   const outline = buildOutline(lessons, catalog);
-  const found = [itemsOf(outline), shortWay(outline)].flatMap((way) =>
-    findEarlyTerms(listWayTexts(way, lessons), glossary),
+  const findings = [itemsOf(outline), shortWay(outline)].flatMap((path) =>
+    findEarlyTerms(listWayTexts(path, lessons), glossary),
   );
-  return [...new Map(found.map((finding) => [finding.message, finding])).values()];
+  return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

@@ -5,21 +5,21 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { needsClone } from './needs-clone.ts';
 
-/** Measures how many machine-made mistakes each suite notices; names the survivors. */
+/** Runs mutation testing on each suite, then prints its score and the surviving mutants. */
 export async function authorMutate(
   ids: readonly string[],
   { accepted = false }: { readonly accepted?: boolean },
 ): Promise<ExitCode> {
   needsClone();
   const catalog = readCatalog(courseRoot);
-  const chosen = ids.length > 0 ? ids.map((id) => findExercise(catalog, id)) : catalog;
-  return accepted ? mutateSolutions(chosen) : mutateReferences(chosen);
+  const exercises = ids.length > 0 ? ids.map((id) => findExercise(catalog, id)) : catalog;
+  return accepted ? mutateSolutions(exercises) : mutateReferences(exercises);
 }
 
-async function mutateReferences(chosen: readonly Exercise[]): Promise<ExitCode> {
-  let code: ExitCode = exitCode.done;
-  for (const exercise of chosen) {
-    const score = await mutateExercise(exercise, showProgress(exercise.id));
+async function mutateReferences(exercises: readonly Exercise[]): Promise<ExitCode> {
+  let code: ExitCode = exitCode.success;
+  for (const exercise of exercises) {
+    const score = await mutateExercise(exercise, createProgressReporter(exercise.id));
     if (score.score < scoreThresholds.minScore) code = exitCode.notPassed;
     const survivors = score.survivors
       .map((survivor) => `    grader/answer-keys/${exercise.id}/reference.ts:${survivor}\n`)
@@ -31,11 +31,14 @@ async function mutateReferences(chosen: readonly Exercise[]): Promise<ExitCode> 
   return code;
 }
 
-/** Names what no test notices in accepted solutions, in the words of judged.json. */
-async function mutateSolutions(chosen: readonly Exercise[]): Promise<ExitCode> {
-  let code: ExitCode = exitCode.done;
-  for (const exercise of chosen) {
-    const survivors = await mutateAccepted(exercise, showProgress(exercise.id));
+/**
+ * Lists the mutants of accepted solutions that no test kills, under the names that judged.json
+ * uses.
+ */
+async function mutateSolutions(exercises: readonly Exercise[]): Promise<ExitCode> {
+  let code: ExitCode = exitCode.success;
+  for (const exercise of exercises) {
+    const survivors = await mutateAccepted(exercise, createProgressReporter(exercise.id));
     if (survivors.length > 0) code = exitCode.notPassed;
     process.stdout.write(`${exercise.id}: ${countNoun(survivors.length, 'survivor')} to review\n`);
     for (const { file, line, name } of survivors)
@@ -44,9 +47,9 @@ async function mutateSolutions(chosen: readonly Exercise[]): Promise<ExitCode> {
   return code;
 }
 
-/** A counter on a terminal, nothing elsewhere. */
-function showProgress(id: string): (done: number, all: number) => void {
+/** Returns a callback that shows a progress counter, or does nothing if stderr isn't a terminal. */
+function createProgressReporter(id: string): (done: number, total: number) => void {
   if (!process.stderr.isTTY) return () => {};
-  return (done, all) =>
-    void process.stderr.write(`\r${id}: ${done} of ${all}${done === all ? '\n' : ''}`);
+  return (done, total) =>
+    void process.stderr.write(`\r${id}: ${done} of ${total}${done === total ? '\n' : ''}`);
 }

@@ -12,7 +12,10 @@ interface AuthorNewOptions {
   readonly title?: string;
 }
 
-/** Makes the two mirrored folders of a new exercise. They hold a tiny exercise that the author check accepts but for its mutants. */
+/**
+ * Scaffolds a new exercise and its answer key. The result is a tiny exercise that passes
+ * `author check` except for its mutants.
+ */
 export function authorNew(id: string, { lesson, title }: AuthorNewOptions): void {
   needsClone();
   if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
@@ -20,26 +23,31 @@ export function authorNew(id: string, { lesson, title }: AuthorNewOptions): void
       `"${id}" isn't a valid exercise id.`,
       'Use the form component/exercise, in lowercase, such as etcd/watch.',
     );
-  const last = Math.max(0, ...readCatalog(courseRoot).map(({ order }) => order));
-  const files = newExerciseFiles({ id, lesson, title: title ?? titleOf(id), order: last + 10 });
-  const taken = files.map(({ path }) => join(courseRoot, path)).find((path) => existsSync(path));
-  if (taken)
+  const lastOrder = Math.max(0, ...readCatalog(courseRoot).map(({ order }) => order));
+  const files = newExerciseFiles({
+    id,
+    lesson,
+    title: title ?? titleFromId(id),
+    order: lastOrder + 10,
+  });
+  const existing = files.map(({ path }) => join(courseRoot, path)).find((path) => existsSync(path));
+  if (existing)
     throw new UsageError(
-      `${relative(courseRoot, taken)} already exists.`,
+      `${relative(courseRoot, existing)} already exists.`,
       'Choose another id, or edit the existing files.',
     );
-  for (const { path, text } of files) write(join(courseRoot, path), text);
+  for (const { path, text } of files) writeNewFile(join(courseRoot, path), text);
   printText(
     `${files.map(({ path }) => `created ${path}`).join('\n')}\n\nNext, write the brief, the suite, the reference solution and the mutants. Then run:\n  npx course author check ${id}\n  npx course author check ${id} --record   # records the feedback for each mutant; review it\n`,
   );
 }
 
-function titleOf(id: string): string {
+function titleFromId(id: string): string {
   const words = id.split('/')[1]!.replaceAll('-', ' ');
   return words[0]!.toUpperCase() + words.slice(1);
 }
 
-function write(path: string, text: string): void {
+function writeNewFile(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text, { flag: 'wx' });
 }

@@ -2,20 +2,20 @@ import { parseMarkdown, printedSetting, typesetAll, withNotice } from '../../con
 import { readCatalog, readTextFile } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { printLines } from '../../text/index.ts';
-import { languageHere, loadWording } from '../choose-language.ts';
+import { getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
-import { pageStyle, printPainted } from '../terminal.ts';
+import { getPageStyle, printColored } from '../terminal.ts';
 
-/** Prints what an exercise asks for, for pagers and pipes. Throws UsageError. */
+/** Prints an exercise's brief, for pagers and pipes. Throws UsageError. */
 export async function brief(name: string): Promise<void> {
   const exercise = findExercise(readCatalog(courseRoot), name);
-  const { text, language } = readTextFile(exercise, 'brief', languageHere());
+  const { text, language } = readTextFile(exercise, 'brief', getCurrentLanguage());
   await printMarkdown(text, language);
 }
 
-/** Prints a text of this language with the address of each link behind it. */
+/** Renders Markdown in the given language, with each link's URL after its text. */
 export async function printMarkdown(text: string, language: string): Promise<void> {
-  const style = pageStyle();
-  const setting = printedSetting(style, await loadWording(language));
-  printPainted(printLines(withNotice(typesetAll(parseMarkdown(text), setting), setting), style));
+  const style = getPageStyle();
+  const layout = printedSetting(style, await loadWording(language));
+  printColored(printLines(withNotice(typesetAll(parseMarkdown(text), layout), layout), style));
 }

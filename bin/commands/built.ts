@@ -1,14 +1,17 @@
 import { join } from 'node:path';
-import { builtPage, savePage } from '../built/built-page.ts';
+import { renderBuiltPage, saveBuiltPage } from '../built/built-page.ts';
 import { builtWords } from '../built/wording.ts';
 import { openSession } from '../session.ts';
 import { printData, printText } from '../terminal.ts';
 
-/** Prints what the learner has built as Markdown, or saves it in the workspace. Throws UsageError. */
+/**
+ * Prints a Markdown summary of what the learner has built, or saves it in the workspace. Throws
+ * UsageError.
+ */
 export async function built(options: { workspace?: string; save?: boolean }): Promise<void> {
   const session = await openSession(options.workspace);
-  const page = builtPage(session);
+  const page = renderBuiltPage(session);
   if (!options.save) return void printData(page);
   const { workspace } = session;
-  printText(`${builtWords.saved(join(workspace.dir, savePage(workspace, page)))}\n`);
+  printText(`${builtWords.saved(join(workspace.dir, saveBuiltPage(workspace, page)))}\n`);
 }

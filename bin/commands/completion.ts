@@ -9,13 +9,18 @@ import { candidates } from '../completion/candidates.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
 
-/** Prints a shell's completion script; with `--words`, which the scripts use, what fits at the end of a line. */
+/**
+ * Prints a shell's completion script. With `--words`, which those scripts use, prints the
+ * completions for the last word instead.
+ */
 export async function completion(
   program: Command,
   words: readonly string[],
   options: { readonly words?: boolean },
 ): Promise<void> {
-  process.stdout.write(options.words ? await completeWords(program, words) : scriptOf(words));
+  process.stdout.write(
+    options.words ? await completeWords(program, words) : getScriptForShell(words),
+  );
 }
 
 async function completeWords(program: Command, words: readonly string[]): Promise<string> {
@@ -39,14 +44,14 @@ async function completeWords(program: Command, words: readonly string[]): Promis
     .join('');
 }
 
-function scriptOf([shell, ...more]: readonly string[]): string {
-  const known = shells.find((name): name is Shell => name === shell);
-  if (known && more.length === 0)
-    return completionScript(known, [process.execPath, join(courseRoot, 'dist', 'course.js')]);
+function getScriptForShell([shell, ...extraArgs]: readonly string[]): string {
+  const knownShell = shells.find((name): name is Shell => name === shell);
+  if (knownShell && extraArgs.length === 0)
+    return completionScript(knownShell, [process.execPath, join(courseRoot, 'dist', 'course.js')]);
   throw new UsageError(
     shell === undefined
       ? 'No shell specified.'
-      : `There's no completion script for ${[shell, ...more].join(' ')}.`,
+      : `There's no completion script for ${[shell, ...extraArgs].join(' ')}.`,
     `Choose one of ${shells.join(', ')}. For example: npx course completion bash`,
   );
 }

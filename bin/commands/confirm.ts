@@ -1,11 +1,11 @@
 import { createInterface } from 'node:readline/promises';
 import { handleSuspend } from '../suspend-prompt.ts';
 
-/** Asks a question at the terminal. Only a yes is true. */
+/** Asks a yes/no question at the terminal. Anything but "y" or "yes" counts as no. */
 export async function confirm(question: string): Promise<boolean> {
-  const lines = createInterface({ input: process.stdin, output: process.stdout });
-  handleSuspend(lines);
-  const answer = await lines.question(`${question} (y/N) `).catch(() => '');
-  lines.close();
+  const readline = createInterface({ input: process.stdin, output: process.stdout });
+  handleSuspend(readline);
+  const answer = await readline.question(`${question} (y/N) `).catch(() => '');
+  readline.close();
   return /^y(es)?$/i.test(answer.trim());
 }

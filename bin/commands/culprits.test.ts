@@ -46,21 +46,21 @@ describe('parts that break something are found', () => {
 
   it('by quick tries, so that only the first and the last one go to the end', async () => {
     const { asked, breaks } = world(['part-13']);
-    const breaksAsEarly = world(['part-13']).breaks;
-    expect(await findCulprits(parts, breaks, { breaksAsEarly })).toEqual([['part-13']]);
+    const failsEarly = world(['part-13']).breaks;
+    expect(await findCulprits(parts, breaks, { failsEarly })).toEqual([['part-13']]);
     expect(asked).toHaveLength(2);
   });
 
   it('one that breaks it later, too', async () => {
     const { breaks } = world(['part-2'], ['part-13']);
-    const breaksAsEarly = world(['part-13']).breaks;
-    expect(await findCulprits(parts, breaks, { breaksAsEarly })).toEqual([['part-13'], ['part-2']]);
+    const failsEarly = world(['part-13']).breaks;
+    expect(await findCulprits(parts, breaks, { failsEarly })).toEqual([['part-13'], ['part-2']]);
   });
 
   it('one that breaks it early with another, and later by itself', async () => {
     const { breaks } = world(['part-17']);
-    const breaksAsEarly = world(['part-3', 'part-17']).breaks;
-    expect(await findCulprits(parts, breaks, { breaksAsEarly })).toEqual([['part-17']]);
+    const failsEarly = world(['part-3', 'part-17']).breaks;
+    expect(await findCulprits(parts, breaks, { failsEarly })).toEqual([['part-17']]);
   });
 
   it('none, when nothing breaks', async () => {

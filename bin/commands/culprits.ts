@@ -1,59 +1,65 @@
-/** Whether something breaks with these parts of the learner's, and references for all others. */
-export type Breaks = (own: readonly string[]) => Promise<boolean>;
+/**
+ * Tests whether the failure occurs with the learner's version of these parts and the reference
+ * solutions for all others.
+ */
+export type FailureTest = (parts: readonly string[]) => Promise<boolean>;
 
-/** What the first failure says about where to look. */
-interface Clues {
-  /** The part that is tried first. */
+/** Hints from the original failure that speed up the search. */
+interface BisectHints {
+  /** The part to test first. */
   readonly suspect?: string | undefined;
-  /** A quicker try, which ends soon after the place of that failure. */
-  readonly breaksAsEarly?: Breaks;
+  /** A faster test that stops shortly after the point of the original failure. */
+  readonly failsEarly?: FailureTest;
 }
 
 /**
- * Which of the learner's parts break it: found by exchanging parts for references. Each entry breaks it by itself; it holds more
- * than one part when they only do so together.
+ * Finds which of the learner's parts cause a failure, by swapping parts for their reference
+ * solutions. Each entry causes it independently, and holds several parts only if they fail in
+ * combination.
  *
- * With halving, as Zeller's delta debugging does it: a single one among twenty is found in about seven tries.
+ * Bisects like Zeller's delta debugging, so one culprit among twenty parts takes about seven runs.
  */
 export async function findCulprits(
-  own: readonly string[],
-  breaks: Breaks,
-  { suspect, breaksAsEarly }: Clues = {},
+  parts: readonly string[],
+  fails: FailureTest,
+  { suspect, failsEarly }: BisectHints = {},
 ): Promise<string[][]> {
-  const found: string[][] = [];
-  let left = own;
-  while (left.length > 0 && (await breaks(left))) {
-    const early = left === own && breaksAsEarly && (await findCulprit(own, breaksAsEarly, suspect));
-    // Of several that break it early together, one may break it later by itself.
-    const culprit = await findCulprit(early || left, breaks, suspect);
-    found.push(culprit);
-    left = left.filter((id) => !culprit.includes(id));
+  const culprits: string[][] = [];
+  let remaining = parts;
+  while (remaining.length > 0 && (await fails(remaining))) {
+    const earlyCulprit =
+      remaining === parts && failsEarly && (await findCulprit(parts, failsEarly, suspect));
+    // If several parts cause the early failure together, one of them may still cause a later
+    // failure on its own.
+    const culprit = await findCulprit(earlyCulprit || remaining, fails, suspect);
+    culprits.push(culprit);
+    remaining = remaining.filter((id) => !culprit.includes(id));
   }
-  return found;
+  return culprits;
 }
 
-/** The same for the first of them, when all of `own` together are known to break it. */
+/** Finds one culprit, given that `parts` together are known to fail. */
 export async function findCulprit(
-  own: readonly string[],
-  breaks: Breaks,
+  parts: readonly string[],
+  fails: FailureTest,
   suspect?: string,
 ): Promise<string[]> {
-  if (own.length === 1) return [...own];
-  const isIt = suspect !== undefined && own.includes(suspect) && (await breaks([suspect]));
-  return isIt ? [suspect] : smallest(own, [], breaks);
+  if (parts.length === 1) return [...parts];
+  const suspectFails = suspect !== undefined && parts.includes(suspect) && (await fails([suspect]));
+  return suspectFails ? [suspect] : minimize(parts, [], fails);
 }
 
-/** The fewest of `ids` that break it together with `others`. */
-async function smallest(
+/** Returns a minimal subset of `ids` that fails when combined with `others`. */
+async function minimize(
   ids: readonly string[],
   others: readonly string[],
-  breaks: Breaks,
+  fails: FailureTest,
 ): Promise<string[]> {
   if (ids.length === 1) return [...ids];
   const half = Math.ceil(ids.length / 2);
   const [first, second] = [ids.slice(0, half), ids.slice(half)];
-  if (await breaks([...first, ...others])) return smallest(first, others, breaks);
-  if (await breaks([...second, ...others])) return smallest(second, others, breaks);
-  const ofFirst = await smallest(first, [...second, ...others], breaks);
-  return [...ofFirst, ...(await smallest(second, [...ofFirst, ...others], breaks))];
+  if (await fails([...first, ...others])) return minimize(first, others, fails);
+  if (await fails([...second, ...others])) return minimize(second, others, fails);
+  const neededFromFirst = await minimize(first, [...second, ...others], fails);
+  return [...neededFromFirst, ...(await minimize(second, [...neededFromFirst, ...others], fails))];
 }

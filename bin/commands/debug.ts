@@ -19,7 +19,7 @@ import { chooseLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
-import { printPainted, printText } from '../terminal.ts';
+import { printColored, printText } from '../terminal.ts';
 import { orPortTaken, tellHowToConnect } from './debugger-words.ts';
 import { gradeExercise } from './grade-exercise.ts';
 import { recordText } from './record-text.ts';
@@ -51,7 +51,7 @@ export async function debug(id: string | undefined, options: DebugOptions): Prom
     if (test) await runAgain({ session, exercise, record, test, door });
     printReport(record, exercise, session);
     if (options.stay) await waitForEnter();
-    return record.status === 'passed' ? exitCode.done : exitCode.notPassed;
+    return record.status === 'passed' ? exitCode.success : exitCode.notPassed;
   } finally {
     door.close();
   }
@@ -127,5 +127,5 @@ async function waitForEnter(): Promise<void> {
 }
 
 function printReport(record: ResultRecord, exercise: Exercise, session: LearnerSession): void {
-  printPainted(recordText(record, exercise, { view: 'practice' }, session.progress.read()));
+  printColored(recordText(record, exercise, { view: 'practice' }, session.progress.read()));
 }

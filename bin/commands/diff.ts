@@ -9,7 +9,7 @@ import {
 import { makeVisible } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
-import { printPainted, wantsColor } from '../terminal.ts';
+import { printColored, shouldUseColor } from '../terminal.ts';
 import { referenceText } from './solution.ts';
 
 interface DiffOptions {
@@ -28,7 +28,7 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
     { before: `stub ${file}`, after: `yours ${file}` },
     paintDiffLine,
   );
-  printPainted(changes || `${file} is identical to the stub.\n`);
+  printColored(changes || `${file} is identical to the stub.\n`);
   if (!hasPassed(progress.read(), exercise.id)) return;
   const against = diffWithText(workspace, exercise, referenceText(exercise));
   const reference = unifiedText(
@@ -36,11 +36,11 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
     { before: `reference ${file}`, after: `yours ${file}` },
     paintDiffLine,
   );
-  printPainted(`\n${reference || 'Your file is identical to the reference solution.\n'}`);
+  printColored(`\n${reference || 'Your file is identical to the reference solution.\n'}`);
 }
 
 function paintDiffLine(kind: DiffLine['kind'], line: string): string {
   const tone = tones[kind];
   const text = makeVisible(line);
-  return tone ? (wantsColor() ? ansiPaint : plainPaint)(tone, text) : text;
+  return tone ? (shouldUseColor() ? ansiPaint : plainPaint)(tone, text) : text;
 }

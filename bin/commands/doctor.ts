@@ -20,9 +20,9 @@ import {
   statePath,
 } from '../../learner/index.ts';
 import { clusterFinding, isWindows, UsageError, windowsAdvice } from '../../platform/index.ts';
-import { tellMachineTrouble } from '../machine-trouble.ts';
-import { printJson, printText, terminalFacts } from '../terminal.ts';
-import { findUnsupported } from '../unsupported.ts';
+import { describeSystemError } from '../machine-trouble.ts';
+import { getTerminalInfo, printJson, printText } from '../terminal.ts';
+import { findRuntimeProblem } from '../unsupported.ts';
 import { missingKubectl } from './cluster/kubectl-here.ts';
 import { adviseInstall } from './cluster/lesson-tools.ts';
 import { podsFinding, servicesFinding } from './doctor-cluster.ts';
@@ -38,7 +38,7 @@ const signs = { good: '✓', note: '-', bad: '✗' } as const;
 /** Says what this machine has, what that means and what to do. */
 export async function doctor({ json, workspace }: DoctorOptions): Promise<void> {
   const graded = await grading();
-  const unsupported = findUnsupported();
+  const unsupported = findRuntimeProblem();
   const findings = [
     node(unsupported),
     graded,
@@ -85,11 +85,11 @@ function text(findings: readonly DoctorFinding[]): string {
   return `course ${courseVersion}\n\n${lines.join('\n')}\n`;
 }
 
-function node(unsupported: ReturnType<typeof findUnsupported>): DoctorFinding {
+function node(unsupported: ReturnType<typeof findRuntimeProblem>): DoctorFinding {
   return {
     name: 'node',
     state: unsupported ? 'bad' : 'good',
-    found: unsupported?.what ?? `${process.versions.node} on ${process.platform}`,
+    found: unsupported?.message ?? `${process.versions.node} on ${process.platform}`,
     advice: unsupported?.fix ?? null,
   };
 }
@@ -116,7 +116,7 @@ async function grading(): Promise<DoctorFinding> {
     const [what, fix] = (problem?.message ?? 'a reference solution failed').split('\n');
     return { name, state: 'bad', found: what!, advice: fix ?? null };
   } catch (error) {
-    const [what, fix] = (tellMachineTrouble(error) ?? String(error)).split('\n');
+    const [what, fix] = (describeSystemError(error) ?? String(error)).split('\n');
     return { name, state: 'bad', found: what!, advice: fix ?? null };
   }
 }
@@ -200,7 +200,7 @@ async function tool(name: string, args: string[], advice: string): Promise<Docto
 }
 
 function terminal(): DoctorFinding {
-  const { columns, rows, colors, interactive } = terminalFacts();
+  const { columns, rows, colors, interactive } = getTerminalInfo();
   if (!interactive)
     return {
       name: 'terminal',

@@ -22,7 +22,7 @@ export async function tellLinesOnSaves(
   );
   await waitForInterrupt();
   await Promise.all(watches.map((watch) => watch.stop()));
-  return exitCode.done;
+  return exitCode.success;
 }
 
 async function tellLines(grader: Grader, session: LearnerSession, exercise: Exercise) {

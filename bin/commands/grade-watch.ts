@@ -3,10 +3,10 @@ import { formatResultsJson, type Grader, type ResultRecord } from '../../grader/
 import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchGrading } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { hangUp } from '../hang-up.ts';
+import { exitWithSighup } from '../hang-up.ts';
 import { isInBackground } from '../job-control.ts';
-import { printData, printPainted } from '../terminal.ts';
-import { afterPassText, assignmentText } from './after-pass.ts';
+import { printColored, printData } from '../terminal.ts';
+import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';
 import { gradeExercise, typeCheck, withTypeErrors } from './grade-exercise.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { applyView, earlyText, recordText, verdictPaint } from './record-text.ts';
@@ -23,7 +23,7 @@ export async function gradeOnSaves(
   const path = learnerFile(session.workspace, exercise);
   const paint = verdictPaint();
   let code: ExitCode = exitCode.notPassed;
-  const show = (text: string, print = printPainted) => {
+  const show = (text: string, print = printColored) => {
     const { stdout } = process;
     if (stdout.isTTY && !isInBackground(stdout.fd)) stdout.write(clearScreen);
     print(`${text}\n${paint('quiet', `Watching ${path}. Press Ctrl+C to stop.`)}\n`);
@@ -33,8 +33,8 @@ export async function gradeOnSaves(
       ? show(formatResultsJson([applyView(record, exercise, options)]), printData)
       : show(
           recordText(record, exercise, options, session.progress.read()) +
-            afterPassText(record, exercise, session, options) +
-            assignmentText([record], session, options),
+            formatAfterPass(record, exercise, session, options) +
+            formatAssignmentStatus([record], session, options),
         );
   const work = {
     grade: (signal: AbortSignal, onEarly: (early: ResultRecord) => void) =>
@@ -47,7 +47,7 @@ export async function gradeOnSaves(
       if (options.reporter === 'text') show(earlyText(early, exercise, options));
     },
     graded: (record) => {
-      code = record.status === 'passed' ? exitCode.done : exitCode.notPassed;
+      code = record.status === 'passed' ? exitCode.success : exitCode.notPassed;
       showRecord(record);
     },
     typed: showRecord,
@@ -60,7 +60,7 @@ export async function gradeOnSaves(
 
 /** Until Ctrl+C, or until the terminal is closed. */
 export function waitForInterrupt(): Promise<void> {
-  process.once('SIGHUP', () => process.once('exit', hangUp));
+  process.once('SIGHUP', () => process.once('exit', exitWithSighup));
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
       process.once(signal, () => resolve());

@@ -13,8 +13,8 @@ import { chooseLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
-import { printPainted, printText } from '../terminal.ts';
-import { afterPassText, assignmentText } from './after-pass.ts';
+import { printColored, printText } from '../terminal.ts';
+import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';
 import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';
 import { tellLinesOnSaves } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
@@ -92,16 +92,16 @@ async function gradeEach(
     };
     const record = await gradeExercise(grader, session, exercise, { ...how, onEarly });
     const print = (told: ResultRecord) =>
-      printPainted(recordText(told, exercise, options, session.progress.read()));
+      printColored(recordText(told, exercise, options, session.progress.read()));
     if (asText) print(record);
     const typed = await withTypeErrors(record, types(exercise));
     if (asText) printTypeErrors(typed, options);
     if (asText && exercises.length === 1)
-      printText(afterPassText(record, exercise, session, options));
+      printText(formatAfterPass(record, exercise, session, options));
     graded.push({ exercise, record: applyView(typed, exercise, options) });
   }
   const records = graded.map(({ record }) => record);
-  if (asText) printText(assignmentText(records, session, options));
+  if (asText) printText(formatAssignmentStatus(records, session, options));
   else await printReport(options.reporter, graded, session.workspace.dir);
   return records;
 }
@@ -109,11 +109,11 @@ async function gradeEach(
 /** The verdict has been printed at once; what the type checker says follows. */
 function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions): void {
   const remarks = formatTypeErrors(record, { paint: verdictPaint(), unfold });
-  if (remarks) printPainted(`\n${remarks}\n`);
+  if (remarks) printColored(`\n${remarks}\n`);
 }
 
 function codeOf(records: readonly ResultRecord[]): ExitCode {
-  if (records.some(({ status }) => status === 'error')) return exitCode.ourBug;
+  if (records.some(({ status }) => status === 'error')) return exitCode.internalError;
   if (records.some(({ status }) => status === 'not-gradable')) return exitCode.usage;
-  return records.every(({ status }) => status === 'passed') ? exitCode.done : exitCode.notPassed;
+  return records.every(({ status }) => status === 'passed') ? exitCode.success : exitCode.notPassed;
 }

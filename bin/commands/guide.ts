@@ -6,7 +6,7 @@ import {
 } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { languageHere } from '../choose-language.ts';
+import { getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { printMarkdown } from './brief.ts';
 
@@ -14,7 +14,7 @@ import { printMarkdown } from './brief.ts';
 export async function guide(name: string, options: { readonly answer?: boolean }): Promise<void> {
   const catalog = readCatalog(courseRoot);
   const exercise = findExercise(catalog, name);
-  const wanted = languageHere();
+  const wanted = getCurrentLanguage();
   const found = readGuide(exercise, wanted);
   if (!found)
     throw new UsageError(

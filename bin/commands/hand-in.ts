@@ -66,7 +66,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   printText(
     `${from ? 'To change the name on it' : 'To add your name'}: npx course hand-in --from "NAME, ID"\n`,
   );
-  return exitCode.done;
+  return exitCode.success;
 }
 
 async function findAssignment(

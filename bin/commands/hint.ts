@@ -11,10 +11,10 @@ import {
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { line, printLines, separatePieces } from '../../text/index.ts';
-import { languageHere, loadWording } from '../choose-language.ts';
+import { getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
-import { pageStyle, printPainted } from '../terminal.ts';
+import { getPageStyle, printColored } from '../terminal.ts';
 
 interface HintOptions {
   readonly group?: string;
@@ -29,13 +29,13 @@ export async function hint(
 ): Promise<void> {
   const session = await openSession(options.workspace);
   const exercise = findExercise(session.catalog, id);
-  const { language } = readTextFile(exercise, 'hints', languageHere(options.workspace));
+  const { language } = readTextFile(exercise, 'hints', getCurrentLanguage(options.workspace));
   const ladder = chooseLadder(session, exercise, language, options.group);
   const seen = exerciseProgress(session.progress.read(), exercise.id).hints[ladder.group] ?? 0;
   const rung =
     wanted === undefined ? Math.min(seen + 1, ladder.rungs.length) : parseRung(wanted, ladder);
   session.progress.update((before) => revealHint(before, exercise.id, ladder.group, rung));
-  printPainted(rungText(ladder, rung, nextCommand(exercise, options), await loadWording(language)));
+  printColored(rungText(ladder, rung, nextCommand(exercise, options), await loadWording(language)));
 }
 
 /** The group asked for, else the first that the last verdict did not pass. Throws UsageError when there is none. */
@@ -85,7 +85,7 @@ function rungText(
   next: string,
   wording?: Wording,
 ): string {
-  const style = pageStyle();
+  const style = getPageStyle();
   const more =
     rung < rungs.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
   const setting = printedSetting(style, wording);

@@ -8,7 +8,7 @@ import {
   type LanguageChoice,
   readLanguageSetting,
 } from '../choose-language.ts';
-import { findScriptTrouble } from '../locale.ts';
+import { findCharsetLimitation } from '../locale.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 
@@ -34,13 +34,13 @@ const reasons: Readonly<Record<LanguageChoice['source'], string>> = {
   locale: 'it follows your locale',
 };
 
-function tellChoice({ language, source, trouble }: LanguageChoice): string {
-  const stands = `The course is shown in ${nameLanguage(language)}, because ${trouble ?? reasons[source]}.`;
-  return trouble
+function tellChoice({ language, source, fallbackReason }: LanguageChoice): string {
+  const stands = `The course is shown in ${nameLanguage(language)}, because ${fallbackReason ?? reasons[source]}.`;
+  return fallbackReason
     ? `${stands}\nIf your terminal can display non-Latin characters, set COURSE_ASCII=0.`
     : stands;
 }
 
 function nameLanguage(tag: string): string {
-  return findScriptTrouble(process.env) ? tag : `${readWording(courseRoot, tag).name} (${tag})`;
+  return findCharsetLimitation(process.env) ? tag : `${readWording(courseRoot, tag).name} (${tag})`;
 }

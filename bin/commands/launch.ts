@@ -11,9 +11,9 @@ import {
   shortWay,
   tryFindWorkspace,
 } from '../../learner/index.ts';
-import { languageHere } from '../choose-language.ts';
+import { getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { completeCloneHere } from '../session.ts';
+import { repairClonedWorkspace } from '../session.ts';
 import { printText } from '../terminal.ts';
 
 interface LaunchOptions {
@@ -27,16 +27,16 @@ export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
     const { launchUi } = await import('./launch/launch-ui.ts');
     return launchUi(workspace);
   }
-  completeCloneHere(workspace);
+  repairClonedWorkspace(workspace);
   const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const course = await courseOutline(courseRoot, languageHere(workspace));
+  const course = await courseOutline(courseRoot, getCurrentLanguage(workspace));
   const { outline } = found ? await followAssignment(course, found.dir) : course;
   const why = isTerminal
     ? "This terminal can't display the UI (TERM=dumb)"
     : 'No terminal detected';
   const progress = found ? openProgress(found).read() : noProgress;
   printText(stepsText(why, outline, progress, Boolean(found)));
-  return exitCode.done;
+  return exitCode.success;
 }
 
 /** A screen reader needs no drawing. */

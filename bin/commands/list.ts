@@ -18,8 +18,8 @@ import {
   tryFindWorkspace,
   type VerdictOf,
 } from '../../learner/index.ts';
-import { languageHere } from '../choose-language.ts';
-import { printJson, printPainted, wantsColor } from '../terminal.ts';
+import { getCurrentLanguage } from '../choose-language.ts';
+import { printColored, printJson, shouldUseColor } from '../terminal.ts';
 import { outlineText } from './outline-text.ts';
 
 interface ListOptions {
@@ -30,7 +30,7 @@ interface ListOptions {
 
 /** Prints the course in order with the learner's progress; without a workspace nothing is done yet. */
 export async function list({ all, json, workspace }: ListOptions): Promise<void> {
-  const course = await courseOutline(courseRoot, json ? undefined : languageHere(workspace));
+  const course = await courseOutline(courseRoot, json ? undefined : getCurrentLanguage(workspace));
   const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const { outline } = found ? await followAssignment(course, found.dir) : course;
   const verdictOf: VerdictOf = (id) => (found ? lastVerdict(found, id) : null);
@@ -42,9 +42,9 @@ export async function list({ all, json, workspace }: ListOptions): Promise<void>
     });
   // A pipe gets everything, so that grep finds each lesson and exercise.
   const isWhole = all || !process.stdout.isTTY || showsAll(outline, progress);
-  if (course.wording) printPainted(`${course.wording.notice}\n\n`);
-  printPainted(
-    outlineText(outline, progress, isWhole, wantsColor() ? ansiPaint : plainPaint, verdictOf),
+  if (course.wording) printColored(`${course.wording.notice}\n\n`);
+  printColored(
+    outlineText(outline, progress, isWhole, shouldUseColor() ? ansiPaint : plainPaint, verdictOf),
   );
 }
 

@@ -17,7 +17,7 @@ import {
   words,
 } from '../../learner/index.ts';
 import { cutLine, makeVisible, plainText, span } from '../../text/index.ts';
-import { findDueEnd } from '../built/built.ts';
+import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 
 /** The whole course by components, or only the core path in its own order: what is done, what is next, how long the rest takes. */
@@ -28,7 +28,7 @@ export function outlineText(
   paint: Paint,
   verdictOf: VerdictOf = () => null,
 ): string {
-  const due = findDueEnd(outline, progress);
+  const due = findDueEnding(outline, progress);
   const next = due ? undefined : nextItem(outline, progress);
   const mark = (item: OutlineItem) => markOf(item, progress, item === next, paint);
   const line = (item: OutlineItem) =>
@@ -43,7 +43,7 @@ export function outlineText(
   const end = [
     `✓ done  > next${isWhole ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
     ...(leads ? [] : [wayText(outline, progress)]),
-    ...(due ? [`Next: ${builtWords.endTitles[due]}. Run npx course launch to see it.`] : []),
+    ...(due ? [`Next: ${builtWords.endingTitles[due]}. Run npx course launch to see it.`] : []),
     isWhole ? 'More practice: npx course cluster goal' : 'The full course: npx course list --all',
   ];
   return `${[...parts, assigned, end]

@@ -1,6 +1,6 @@
 import { MissingPartError } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { pageStyle, printData, printPainted, printText, terminalFacts } from '../terminal.ts';
+import { getPageStyle, getTerminalInfo, printColored, printData, printText } from '../terminal.ts';
 import {
   type Played,
   type SimulationFacts,
@@ -26,11 +26,11 @@ export function printSimulation(
     printData(simulationJson(facts, played));
     return;
   }
-  const { interactive } = terminalFacts();
+  const { interactive } = getTerminalInfo();
   const drawn = pictures ? 'all' : interactive ? 'last' : 'none';
   const brief = interactive && !pictures && more !== undefined;
-  const looks = { pictures: drawn, brief, ...pageStyle() } as const;
-  printPainted(simulationText({ ...facts, title, about }, played, looks));
+  const looks = { pictures: drawn, brief, ...getPageStyle() } as const;
+  printColored(simulationText({ ...facts, title, about }, played, looks));
   if (brief) printText(`\n${more}`);
 }
 

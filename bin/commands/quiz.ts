@@ -18,10 +18,10 @@ import type { ProgressFile } from '../../learner/index.ts';
 import { answerQuestion } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import type { PageStyle } from '../../text/index.ts';
-import { languageHere } from '../choose-language.ts';
+import { getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
-import { pageStyle, printPainted, printText } from '../terminal.ts';
+import { getPageStyle, printColored, printText } from '../terminal.ts';
 
 interface QuizOptions {
   readonly answers?: boolean;
@@ -32,7 +32,7 @@ type Ask = (prompt: string) => Promise<string>;
 
 /** Asks a lesson's questions one by one and says why each answer is right or wrong; without a terminal it prints them. */
 export async function quiz(id: string, { answers, workspace }: QuizOptions): Promise<void> {
-  const language = languageHere(workspace);
+  const language = getCurrentLanguage(workspace);
   const head = findLesson(readLessonHeads(courseRoot, language), id);
   const lesson = readLesson(head, readGlossary(courseRoot, language));
   if (questionsOf(lesson).length === 0)
@@ -40,9 +40,9 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
       `The lesson ${lesson.id} has no questions.`,
       'Run "npx course list" to see the lessons.',
     );
-  const style = pageStyle();
+  const style = getPageStyle();
   if (answers || !process.stdin.isTTY || !process.stdout.isTTY) {
-    printPainted((answers ? quizAnswersText : quizText)(lesson, style));
+    printColored((answers ? quizAnswersText : quizText)(lesson, style));
     return;
   }
   const { progress } = await openSession(workspace);
@@ -65,11 +65,11 @@ async function askAll(
   let right = 0;
   if (lesson.wording) printText(`${lesson.wording.notice}\n\n`);
   for (const [index, question] of questions.entries()) {
-    printPainted(`${questionText(question, index + 1, style)}\n`);
+    printColored(`${questionText(question, index + 1, style)}\n`);
     const choice = await choiceFor(question, ask);
     progress.update((before) => answerQuestion(before, lesson.id, question.id, choice));
     if (question.choices[choice]!.correct) right += 1;
-    printPainted(`\n${answerText(question, choice, style)}\n`);
+    printColored(`\n${answerText(question, choice, style)}\n`);
   }
   printText(
     `${right} of ${questions.length} correct. To try again: npx course quiz ${lesson.id}\n`,

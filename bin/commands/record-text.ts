@@ -16,12 +16,12 @@ import {
 import { type Progress, workedSteps } from '../../learner/index.ts';
 import { line, plainText, wrapLine } from '../../text/index.ts';
 import { chooseLanguage } from '../choose-language.ts';
-import { wantsColor } from '../terminal.ts';
+import { shouldUseColor } from '../terminal.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 
 /** How verdicts are colored on standard output. */
 export function verdictPaint(): Paint {
-  return wantsColor() ? ansiPaint : plainPaint;
+  return shouldUseColor() ? ansiPaint : plainPaint;
 }
 
 /** A record as the command was told to show it: whole, or what a class may see. */

@@ -39,7 +39,7 @@ export async function simulate(id: string, options: SimulateOptions): Promise<Ex
     const facts = { simulation: exercise.id, own: parts.own, seed: options.seed };
     const { title, about } = simulator;
     printSimulation({ ...facts, title, about }, moments, options);
-    return moments.at(-1)?.moment.failed ? exitCode.notPassed : exitCode.done;
+    return moments.at(-1)?.moment.failed ? exitCode.notPassed : exitCode.success;
   } finally {
     await simulator.close();
   }

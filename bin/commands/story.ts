@@ -31,7 +31,7 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
       ...options,
       more: howToSeeAll,
     });
-    if (!played.moments.at(-1)!.failed) return exitCode.done;
+    if (!played.moments.at(-1)!.failed) return exitCode.success;
     if (cast.own.length > 0) await explain(cast, played.moments, options);
     return exitCode.notPassed;
   } catch (error) {

@@ -5,7 +5,13 @@ import { indentLines, type Line, line, numberLines, printLines } from '../../tex
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
-import { printData, printPainted, printText, terminalFacts, wantsColor } from '../terminal.ts';
+import {
+  getTerminalInfo,
+  printColored,
+  printData,
+  printText,
+  shouldUseColor,
+} from '../terminal.ts';
 
 interface TraceOptions {
   readonly test?: string;
@@ -29,7 +35,7 @@ export async function trace(id: string, options: TraceOptions): Promise<ExitCode
     });
     if ('steps' in found) {
       if (options.json) printData(traceJson(found));
-      else printPainted(traceText(found));
+      else printColored(traceText(found));
       return exitCode.notPassed;
     }
     return explainNoTrace(found, options, formatTextReport(found, exercise));
@@ -51,7 +57,7 @@ function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: st
       `Failing tests:\n${failing.map((each) => `  ${each}`).join('\n')}`,
     );
   printText(`All tests in ${record.exercise} pass, so there's no failure to replay.\n`);
-  return exitCode.done;
+  return exitCode.success;
 }
 
 function traceJson({ exercise, seed, test, steps }: Trace): string {
@@ -61,7 +67,7 @@ function traceJson({ exercise, seed, test, steps }: Trace): string {
 }
 
 function traceText({ exercise, seed, test, steps }: Trace): string {
-  const style = { width: Math.min(terminalFacts().columns, 100), color: wantsColor() };
+  const style = { width: Math.min(getTerminalInfo().columns, 100), color: shouldUseColor() };
   const digits = String(steps.length).length + 1;
   const lines = [
     line(`${exercise}: your run of “${test.id}”, seed ${seed}`),

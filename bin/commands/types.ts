@@ -11,7 +11,7 @@ import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-t
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
 import { declarationLines, listLines } from '../kit-types/type-lines.ts';
 import { openSession } from '../session.ts';
-import { pageStyle, printJson, printPainted } from '../terminal.ts';
+import { getPageStyle, printColored, printJson } from '../terminal.ts';
 
 interface TypesOptions {
   readonly json?: boolean;
@@ -48,17 +48,17 @@ function exerciseNamed(name: string, kit: KitTypes): Exercise {
 function printType(type: KitType, kit: KitTypes): void {
   const used = type.uses.map((name) => kit.get(name)!);
   const more = used.length > 0 ? [[], ...offer('Related types:', used)] : [];
-  print([...declarationLines(type, pageStyle().width), ...more]);
+  print([...declarationLines(type, getPageStyle().width), ...more]);
 }
 
 /** A list, and how to ask for one of its names. */
 function offer(heading: string, listed: readonly KitType[]): Line[] {
   const [first] = listed;
   if (!first) return [line(`${heading} nothing`)];
-  const lines = listLines(heading, listed, pageStyle().width);
+  const lines = listLines(heading, listed, getPageStyle().width);
   return [...lines, [], line(`To see one of them: npx course types ${first.name}`)];
 }
 
 function print(lines: readonly Line[]): void {
-  printPainted(printLines(lines, pageStyle()));
+  printColored(printLines(lines, getPageStyle()));
 }

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { builtFile } from '../../grader/bundle/built-file.ts';
-import { courseProgram } from '../program.ts';
+import { createProgram } from '../program.ts';
 import { candidates } from './candidates.ts';
 import { completionScript, type Shell, shells } from './scripts.ts';
 
@@ -17,7 +17,7 @@ const names = {
 };
 const completeLine = (...words: string[]) =>
   candidates(
-    courseProgram(() => {}),
+    createProgram(() => {}),
     words,
     names,
   );

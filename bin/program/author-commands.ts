@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
-import type { EndWith } from '../exit-code.ts';
+import type { SetExitCode } from '../exit-code.ts';
 import { groups } from './help-groups.ts';
 
 /** `course author`: for those who write lessons and exercises. */
-export function addAuthorCommands(program: Command, endWith: EndWith): void {
+export function addAuthorCommands(program: Command, endWith: SetExitCode): void {
   const author = program
     .command('author')
     .helpGroup(groups.other)

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { exportFormats } from '../../classroom/index.ts';
-import type { EndWith } from '../exit-code.ts';
+import type { SetExitCode } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups, groups } from './help-groups.ts';
 import { answer, collect, percent, positive, wholeNumber } from './read-values.ts';
@@ -17,7 +17,7 @@ const sandbox = () =>
     .default('required');
 
 /** `course class`: for teachers. */
-export function addClassCommands(program: Command, endWith: EndWith): void {
+export function addClassCommands(program: Command, endWith: SetExitCode): void {
   const course = program
     .command('class')
     .helpGroup(groups.school)

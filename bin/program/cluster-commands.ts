@@ -1,12 +1,12 @@
 import { type Command, Option } from 'commander';
 import { clusterPort } from '../../learner/index.ts';
-import type { EndWith } from '../exit-code.ts';
+import type { SetExitCode } from '../exit-code.ts';
 import { clusterGroups, groups } from './help-groups.ts';
 import { workspace } from './options.ts';
 import { collect, nodes, positive, wholeNumber } from './read-values.ts';
 
 /** `course cluster`: the learner's cluster. */
-export function addClusterCommands(program: Command, endWith: EndWith): void {
+export function addClusterCommands(program: Command, endWith: SetExitCode): void {
   const cluster = program
     .command('cluster')
     .helpGroup(groups.watch)

@@ -1,12 +1,12 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type TermRequest, termFormats } from '../../classroom/index.ts';
-import type { EndWith } from '../exit-code.ts';
+import type { SetExitCode } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups } from './help-groups.ts';
 import { percent, wholeNumber } from './read-values.ts';
 
 /** `course class term`: one gradebook of several weeks. */
-export function addTermCommand(course: Command, endWith: EndWith): void {
+export function addTermCommand(course: Command, endWith: SetExitCode): void {
   const term = course
     .command('term <folders...>')
     .helpGroup(classGroups.results)

@@ -30,7 +30,7 @@ import type {
   Position,
   Progress,
 } from '../../learner/index.ts';
-import type { Figures } from '../built/built.ts';
+import type { StatsByExercise } from '../built/built.ts';
 import type { KitTypes } from '../kit-types/kit-type.ts';
 
 /** Types that the screens share with the rest of the course. */
@@ -291,7 +291,7 @@ export interface WorkspacePort {
   undo(exercise: string): boolean;
   canUndo(exercise: string): boolean;
   /** Counts the lines and tests of every exercise that has passed. */
-  measureBuilt(): Figures;
+  measureBuilt(): StatsByExercise;
   /** Saves the summary of what the learner built as Markdown and returns the file name. */
   saveBuilt(): string;
   /**

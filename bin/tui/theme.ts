@@ -1,5 +1,5 @@
 import type { Meaning } from '../../text/index.ts';
-import { knowsOnlyAscii } from '../terminal.ts';
+import { isAsciiOnly } from '../terminal.ts';
 
 /** An index into the 256-color palette, and the closest of the 16 basic colors. */
 type Color = readonly [palette: number, basic: number];
@@ -146,7 +146,7 @@ export function detectTheme(env: Readonly<Record<string, string | undefined>>): 
     name,
     depth: detectColorDepth(env),
     styles: stylesByTheme[name],
-    ascii: env.COURSE_ASCII !== '0' && (env.TERM === 'dumb' || knowsOnlyAscii(env)),
+    ascii: env.COURSE_ASCII !== '0' && (env.TERM === 'dumb' || isAsciiOnly(env)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { tellMachineTrouble } from '../../bin/machine-trouble.ts';
+import { describeSystemError } from '../../bin/machine-trouble.ts';
 import { resetExercise } from '../backups/backups.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { openProgress } from '../progress/progress.ts';
@@ -57,7 +57,7 @@ it(
 
 it('nobody is told to take over a folder of the system', onlyAsRoot, () => {
   const error = Object.assign(new Error('denied'), { code: 'EACCES', path: '/usr/results' });
-  const told = asOrdinaryUser(() => tellMachineTrouble(error));
+  const told = asOrdinaryUser(() => describeSystemError(error));
   expect(told).toContain('Choose a directory that you own');
   expect(told).not.toContain('chown');
 });

@@ -31,6 +31,6 @@ export async function classExport(options: ClassExportOptions): Promise<ExitCode
     const exported = await course.exportAs(format, { ...options, into });
     writeOutput(options, exported.data);
     for (const remark of exported.remarks) printText(`${makeVisible(remark)}\n`, process.stderr);
-    return exported.complete ? exitCode.done : exitCode.notPassed;
+    return exported.complete ? exitCode.success : exitCode.notPassed;
   });
 }

@@ -92,7 +92,7 @@ async function gradeClass(
   const noSubmission = enrolled.notInRoster.length > 0 ? enrolled.noSubmission : [];
   const findings = { ...enrolled, noSubmission, questions: grades.questions };
   const unsettled = tellFindings(findings, listSettled(grades));
-  return finished && !unsettled && !hasUngraded(grades) ? exitCode.done : exitCode.notPassed;
+  return finished && !unsettled && !hasUngraded(grades) ? exitCode.success : exitCode.notPassed;
 }
 
 /** Learners who have a grade, or who need none. */

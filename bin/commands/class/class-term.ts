@@ -34,5 +34,5 @@ export async function classTerm(
   else printText(String(term.data));
   for (const remark of term.remarks)
     printText(`${makeVisible(remark)}\n`, format ? process.stderr : process.stdout);
-  return term.complete ? exitCode.done : exitCode.notPassed;
+  return term.complete ? exitCode.success : exitCode.notPassed;
 }

@@ -40,7 +40,7 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
   stop.release();
   printText(`${tellEnd(graded, isDone, refused.length > 0)}\n`);
   // Whoever runs many of these starts another one only for one that has failed.
-  return isDone && refused.length === 0 ? exitCode.done : exitCode.notPassed;
+  return isDone && refused.length === 0 ? exitCode.success : exitCode.notPassed;
 }
 
 function tellEnd(graded: number, isDone: boolean, hasRefused: boolean): string {

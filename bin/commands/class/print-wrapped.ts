@@ -1,9 +1,9 @@
 import { line, plainText, wrapLine } from '../../../text/index.ts';
-import { printText, terminalFacts } from '../../terminal.ts';
+import { getTerminalInfo, printText } from '../../terminal.ts';
 
 /** Prints indented lines. On a terminal, long ones wrap below their own indentation; in a pipe they stay whole for `grep`. */
 export function printWrapped(text: string): void {
-  const { interactive, columns } = terminalFacts();
+  const { interactive, columns } = getTerminalInfo();
   const wrap = (_: string, indent: string, rest: string) =>
     wrapLine(line(rest), columns - indent.length - 2, () => true)
       .map((part, at) => `${indent}${at > 0 ? '  ' : ''}${plainText(part).trimEnd()}`)

@@ -9,5 +9,5 @@ export function tellPreview(preview: Preview): ExitCode {
   tell("Skipped because they aren't submissions", preview.skipped);
   const unsettled = tellFindings(preview);
   printText('\nNothing was graded: this was a dry run.\n');
-  return unsettled ? exitCode.notPassed : exitCode.done;
+  return unsettled ? exitCode.notPassed : exitCode.success;
 }

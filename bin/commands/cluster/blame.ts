@@ -33,7 +33,7 @@ export async function blame({ json, ...options }: BlameOptions): Promise<ExitCod
   else if (failed.length > 0) printText(failedText(failed));
   else if (own.length === 0) printText(nothingOwnText(faults));
   else printText(nothingFoundText(own, await listDiagnosisChecks(), faults));
-  return found || failed.length > 0 ? exitCode.notPassed : exitCode.done;
+  return found || failed.length > 0 ? exitCode.notPassed : exitCode.success;
 }
 
 /** Those that were named, else those with which the cluster runs, else those that have passed. */

@@ -41,7 +41,7 @@ export async function check({ only, fresh, json, ...options }: CheckOptions): Pr
     if (!only && !options.references) keepScore(root, report);
     if (json) printJson(report);
     else printText(checkText(report, catalog));
-    return failed ? exitCode.notPassed : exitCode.done;
+    return failed ? exitCode.notPassed : exitCode.success;
   } finally {
     await beside?.remove();
   }

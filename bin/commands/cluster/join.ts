@@ -2,7 +2,7 @@ import { joinCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { pageStyle, printText } from '../../terminal.ts';
+import { getPageStyle, printText } from '../../terminal.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
 import { wrapOutput } from './wrap-output.ts';
 
@@ -34,5 +34,5 @@ export async function join({ kubeconfig, context, namespace, ...options }: JoinO
 }
 
 function wrap(text: string, indent?: string): string {
-  return wrapOutput(text, pageStyle().width, indent);
+  return wrapOutput(text, getPageStyle().width, indent);
 }

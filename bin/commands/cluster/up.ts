@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { tellMachineTrouble } from '../../machine-trouble.ts';
+import { describeSystemError } from '../../machine-trouble.ts';
 import { printText } from '../../terminal.ts';
 import { clusterDebuggerText, downFirst } from '../debugger-words.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
@@ -47,7 +47,7 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
 
 /** What keeps a cluster from starting is this computer: a learner's file with which it does not start is left out. */
 function explainStart(error: Error, options: OwnPartsOptions): Error {
-  if (tellMachineTrouble(error)) return aimFault(error, options);
+  if (describeSystemError(error)) return aimFault(error, options);
   return new UsageError(
     `The cluster failed to start: ${error.message}`,
     aimCommands(

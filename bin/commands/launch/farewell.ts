@@ -13,11 +13,11 @@ import {
   wayText,
 } from '../../../learner/index.ts';
 import { line, printLines, wrapLine } from '../../../text/index.ts';
-import { findDueEnd } from '../../built/built.ts';
+import { findDueEnding } from '../../built/built.ts';
 import { builtWords } from '../../built/wording.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
-import { hangUp } from '../../hang-up.ts';
-import { printText, terminalFacts } from '../../terminal.ts';
+import { exitWithSighup } from '../../hang-up.ts';
+import { getTerminalInfo, printText } from '../../terminal.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
 import type { LearnerDesk } from './learner-desk.ts';
 
@@ -35,19 +35,19 @@ export function farewell(
       ? assignmentLines(outline, progress, (id) => keptVerdict(workspace, id))
       : [wayText(outline, progress)];
     const text = [...way, farewellText(lastVerdict, next, outline)].join('\n');
-    printText(wrapFarewell(text, terminalFacts().columns));
+    printText(wrapFarewell(text, getTerminalInfo().columns));
   }
   if (desk.session?.news.notice) printText(`${desk.session.news.notice}\n`, process.stderr);
-  if (reason === 'quit') return exitCode.done;
+  if (reason === 'quit') return exitCode.success;
   if ('signal' in reason) {
-    if (reason.signal === constants.signals.SIGHUP) hangUp();
+    if (reason.signal === constants.signals.SIGHUP) exitWithSighup();
     process.exit(128 + reason.signal);
   }
   printText(
     `The UI crashed: ${reason.crash.message}\nYour work is safe. Please report this bug and include the last lines of\n  ${logPath}\n`,
     process.stderr,
   );
-  return exitCode.ourBug;
+  return exitCode.internalError;
 }
 
 /** A scene starts the cluster without being asked, and it outlives the UI. Empty if it does not run, or if that cannot be found out. */
@@ -84,8 +84,8 @@ export function farewellText(
 
 /** What the next start goes on with: the end of a way, or a lesson or an exercise. */
 export function nextTitle(outline: Outline, progress: Progress): string | null {
-  const end = findDueEnd(outline, progress);
-  if (end) return builtWords.endTitles[end];
+  const end = findDueEnding(outline, progress);
+  if (end) return builtWords.endingTitles[end];
   const next = nextFromPlace(outline, progress);
   return next ? titleOf(next) : null;
 }

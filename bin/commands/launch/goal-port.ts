@@ -1,6 +1,6 @@
 import { formatCd } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { printPainted } from '../../terminal.ts';
+import { printColored } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
 import type { GoalGame } from './goal-game.ts';
 import type { LearnerDesk } from './learner-desk.ts';
@@ -36,7 +36,7 @@ export function goalPort(
     async runShell(goal) {
       const { namespaceText, setPage } = await import('../cluster/goal/wording.ts');
       const back = 'Run `exit` to return to the goal screen.';
-      printPainted(
+      printColored(
         `\n${setPage(`# ${goal.title}\n\n${goal.task}${namespaceText(goal)}\n\n${back}`)}\n`,
       );
       if ((await runInTerminal(shell())) !== 0)

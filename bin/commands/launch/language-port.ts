@@ -2,7 +2,7 @@ import { listLanguages } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { courseOutline, setLanguage } from '../../../learner/index.ts';
 import { originalLanguage } from '../../../text/index.ts';
-import { findScriptTrouble } from '../../locale.ts';
+import { findCharsetLimitation } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
 import type { PreparedContentPort } from './content-port.ts';
 import type { LearnerDesk } from './learner-desk.ts';
@@ -11,7 +11,7 @@ import type { LearnerDesk } from './learner-desk.ts';
 export function languagePort(desk: LearnerDesk, content: PreparedContentPort): LanguagePort {
   return {
     async switchToNext() {
-      const trouble = findScriptTrouble(process.env);
+      const trouble = findCharsetLimitation(process.env);
       if (trouble) return `The course stays in English, because ${trouble}.`;
       const all = listLanguages(courseRoot);
       const at = all.indexOf(desk.course.wording?.language ?? originalLanguage);

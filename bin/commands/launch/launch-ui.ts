@@ -1,6 +1,6 @@
 import { courseRoot } from '../../../grader/index.ts';
 import { courseOutline, nextItem, noProgress, restoreEditor } from '../../../learner/index.ts';
-import { languageHere } from '../../choose-language.ts';
+import { getCurrentLanguage } from '../../choose-language.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { runTerminalUi } from '../../tui/launch.tsx';
@@ -59,10 +59,10 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
 
 /** The course in the learner's language, with the workspace and its assignment. */
 export async function openDesk(flag: string | undefined): Promise<LearnerDesk> {
-  const before = languageHere(flag);
+  const before = getCurrentLanguage(flag);
   const desk = new LearnerDesk(await courseOutline(courseRoot, before), flag);
   // The desk completes a clone, and the stored language comes back with the progress.
-  const language = languageHere(flag);
+  const language = getCurrentLanguage(flag);
   if (language !== before) desk.course = await courseOutline(courseRoot, language);
   await desk.followAssignment();
   return desk;

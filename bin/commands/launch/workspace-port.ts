@@ -13,7 +13,7 @@ import {
   resetExercise,
   undo,
 } from '../../../learner/index.ts';
-import { builtPage, measureBuilt, savePage } from '../../built/built-page.ts';
+import { measureBuilt, renderBuiltPage, saveBuiltPage } from '../../built/built-page.ts';
 import type { WorkspacePort } from '../../tui/ports.ts';
 import { referenceText } from '../solution.ts';
 import type { LearnerDesk } from './learner-desk.ts';
@@ -44,7 +44,7 @@ export function workspacePort(desk: LearnerDesk): WorkspacePort {
     undo: (id) => undo(workspace(), id) !== null,
     canUndo: (id) => canUndo(workspace(), id),
     measureBuilt: () => measureBuilt(desk.sessionNow),
-    saveBuilt: () => savePage(workspace(), builtPage(desk.sessionNow)),
+    saveBuilt: () => saveBuiltPage(workspace(), renderBuiltPage(desk.sessionNow)),
     added: () => desk.session?.news.created ?? [],
     notice: () => desk.session?.news.notice ?? null,
     outdated: () =>

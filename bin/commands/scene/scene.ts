@@ -7,7 +7,7 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
 import { commandLines, sceneLines, scenePictureLines } from '../../pictures/scene-lines.ts';
 import { openSession } from '../../session.ts';
-import { pageStyle, printData, printPainted, terminalFacts } from '../../terminal.ts';
+import { getPageStyle, getTerminalInfo, printColored, printData } from '../../terminal.ts';
 import { playScene } from './play.ts';
 
 interface SceneOptions {
@@ -36,7 +36,7 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
     isOk = event.kind === 'end' && event.ok;
   }
   process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
-  return isOk ? exitCode.done : exitCode.notPassed;
+  return isOk ? exitCode.success : exitCode.notPassed;
 }
 
 /** A scene on a simulated cluster ends with the way to the verdict. */
@@ -52,7 +52,7 @@ async function printEvent(
   signal: AbortSignal,
 ): Promise<void> {
   if (event.kind === 'picture') return;
-  const { width, color } = pageStyle();
+  const { width, color } = getPageStyle();
   const isBreak = event.kind === 'step' || event.kind === 'end';
   const lines = [
     ...(isBreak ? [[]] : []),
@@ -60,9 +60,9 @@ async function printEvent(
     ...sceneLines(event, width),
     ...(event.kind === 'step' ? event.commands.flatMap((each) => commandLines(each, width)) : []),
   ];
-  printPainted(printLines(lines, { color }));
+  printColored(printLines(lines, { color }));
   const isRead = event.kind === 'step' || event.kind === 'call';
-  if (isRead && terminalFacts().interactive && !signal.aborted) await setTimeout(readingMs);
+  if (isRead && getTerminalInfo().interactive && !signal.aborted) await setTimeout(readingMs);
 }
 
 function drawPicture(picture: NonNullable<SceneEvent['picture']>, columns: number): Line[] {

@@ -1,5 +1,5 @@
 import type { Setting } from '../../../content/index.ts';
-import type { Figures } from '../../built/built.ts';
+import type { StatsByExercise } from '../../built/built.ts';
 import type {
   ClusterView,
   DiffLine,
@@ -79,7 +79,7 @@ export type Action =
   | { readonly type: 'scene-beat' }
   /** A save has begun it anew. */
   | { readonly type: 'scene-begun' }
-  | { readonly type: 'built-measured'; readonly figures: Figures }
+  | { readonly type: 'built-measured'; readonly figures: StatsByExercise }
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
   /** None runs; `trouble` says why none could be started. */
   | { readonly type: 'cluster-absent'; readonly error: string | null }

@@ -100,7 +100,7 @@ const answers: Answers = {
   'measure-built': (_, { ports, tell }) =>
     tell({ type: 'built-measured', figures: ports.workspace.measureBuilt() }),
   'save-built': (_, { ports, tell }) =>
-    tell({ type: 'said', message: builtWords.savedHere(ports.workspace.saveBuilt()) }),
+    tell({ type: 'said', message: builtWords.savedInWorkspace(ports.workspace.saveBuilt()) }),
   'follow-cluster': ({ goal }, { live }) => live.follow(goal),
   'leave-cluster': (_, { live }) => live.leave(),
   'start-cluster': (_, { live }) => live.start(),

@@ -1,5 +1,5 @@
 import { warmUp } from '../../../content/index.ts';
-import { findEnd, isBuilt } from '../../built/built.ts';
+import { areAllExercisesPassed, findEnding } from '../../built/built.ts';
 import type { Outline, OutlineItem, Progress } from '../ports.ts';
 
 /** What is built to its end: a component, or with null a way (the short one, or the whole course). */
@@ -14,8 +14,8 @@ export function findCompleted(
   after: Progress,
 ): Completed | null {
   const hasBecomeBuilt = (items: readonly OutlineItem[]) =>
-    isBuilt(items, after) && !isBuilt(items, before);
-  if (findEnd(outline, after) !== findEnd(outline, before)) return { component: null };
+    areAllExercisesPassed(items, after) && !areAllExercisesPassed(items, before);
+  if (findEnding(outline, after) !== findEnding(outline, before)) return { component: null };
   const component = outline.components.find(
     ({ id, items }) => id !== warmUp && hasBecomeBuilt(items),
   );

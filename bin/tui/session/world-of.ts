@@ -1,4 +1,4 @@
-import { isEndDue } from '../../built/built.ts';
+import { isEndingDue } from '../../built/built.ts';
 import type { Ports } from '../ports.ts';
 import type { ScreenContext, Size } from './world.ts';
 
@@ -27,7 +27,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): ScreenContext 
     progress: now,
     verdictOf: (exercise) => progress.lastVerdict(exercise),
     runs: {},
-    completed: isEndDue(outline, now) ? { component: null } : null,
+    completed: isEndingDue(outline, now) ? { component: null } : null,
     news: [],
     conformanceScore: cluster.score(),
     workspace: workspace.path,

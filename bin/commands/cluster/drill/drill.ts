@@ -15,7 +15,7 @@ import {
   openProgress,
 } from '../../../../learner/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
-import { printPainted } from '../../../terminal.ts';
+import { printColored } from '../../../terminal.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from '../cluster-here.ts';
 import { connectGoal } from '../goal/connect-goal.ts';
 import { tellTrouble } from '../goal/goal.ts';
@@ -41,7 +41,7 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);
   await requireCluster(options, workspace.dir);
-  printPainted(openingText(planned, formatCd(workspace.dir)));
+  printColored(openingText(planned, formatCd(workspace.dir)));
   const record = ({ goal, outcome }: Round) => {
     if (outcome === 'reached')
       progress.update((before) => markGoalReached(before, goal.name, Date.now()));
@@ -51,8 +51,10 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
   const rounds = await playDrill(planned.goals, planned.minutes * 60_000, ports).finally(
     player.close,
   );
-  printPainted(resultText(planned, rounds) + aimCommands(againText(wish), options));
-  return rounds.every(({ outcome }) => outcome === 'reached') ? exitCode.done : exitCode.notPassed;
+  printColored(resultText(planned, rounds) + aimCommands(againText(wish), options));
+  return rounds.every(({ outcome }) => outcome === 'reached')
+    ? exitCode.success
+    : exitCode.notPassed;
 }
 
 async function setUp(goal: Goal, options: ClusterOptions): Promise<Broken> {

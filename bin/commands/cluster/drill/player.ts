@@ -1,6 +1,6 @@
 import { clearLine, clearScreenDown, createInterface, cursorTo, moveCursor } from 'node:readline';
 import { handleSuspend } from '../../../suspend-prompt.ts';
-import { formatPainted, isScreenReader, printPainted } from '../../../terminal.ts';
+import { formatColored, isScreenReader, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 import { missingText } from '../goal/wording.ts';
 
@@ -53,13 +53,13 @@ export function openPlayer(): Player & { close(): void } {
     // With an empty prompt, readline erases the status.
     drawPrompt('');
     if (terminal && !isSuspended() && cursorTo(output, 0)) clearLine(output, 0);
-    printPainted(text);
+    printColored(text);
     drawPrompt();
   };
   return {
     tell,
     showMissing(missing, before) {
-      if (canRedraw) status = missing && formatPainted(missingText(missing));
+      if (canRedraw) status = missing && formatColored(missingText(missing));
       else if (missing) tell(missingText(missing, before));
       drawPrompt();
     },
@@ -67,7 +67,7 @@ export function openPlayer(): Player & { close(): void } {
       if (text === clock) return;
       clock = text;
       if (terminal) drawPrompt();
-      else if (text !== '') printPainted(`${text}\n`);
+      else if (text !== '') printColored(`${text}\n`);
     },
     takeLine: () => lines.shift(),
     hasLeft: () => hasLeft,

@@ -23,7 +23,7 @@ import {
 import { UsageError } from '../../../../platform/index.ts';
 import { closestId } from '../../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
-import { pageStyle, printPainted } from '../../../terminal.ts';
+import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 import { type ClusterOptions, findRoot } from '../cluster-here.ts';
 import { connectGoal } from './connect-goal.ts';
@@ -64,24 +64,24 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   if (!wanted) return listGoals(goals, options);
   if (options.solution) {
     print(solutionText(wanted));
-    return exitCode.done;
+    return exitCode.success;
   }
   const progress = openProgress(
     findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion }),
   );
   if (options.hint) {
     giveHint(wanted, progress);
-    return exitCode.done;
+    return exitCode.success;
   }
   const isReached = await (options.check ? checkGoal : playGoal)(wanted, progress, options);
-  if (isReached === undefined) return exitCode.done;
+  if (isReached === undefined) return exitCode.success;
   const isOver = isReached || !options.check;
   if (wanted.throwaway && isOver) await (await throwawayOf(findRoot(options))).remove();
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, wanted.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findLacking(goals) };
   print(reachedText(wanted, nextText(goals, player, wanted)));
-  return exitCode.done;
+  return exitCode.success;
 }
 
 async function listGoals(
@@ -91,14 +91,14 @@ async function listGoals(
   const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const progress = found ? openProgress(found).read() : noProgress;
   const player = { progress, lacking: await findLacking(goals) };
-  print(goalList(goals, player, pageStyle(), domain?.toLowerCase()));
-  return exitCode.done;
+  print(goalList(goals, player, getPageStyle(), domain?.toLowerCase()));
+  return exitCode.success;
 }
 
 async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
   await tellTrouble(clearGoals(await connectGoal(options)));
   print(clearedText);
-  return exitCode.done;
+  return exitCode.success;
 }
 
 function findGoal(goals: readonly Goal[], name: string): Goal {
@@ -190,5 +190,5 @@ async function checkGoal(wanted: Goal, _: ProgressFile, options: GoalOptions): P
 }
 
 function print(text: string): void {
-  printPainted(text);
+  printColored(text);
 }

@@ -1,7 +1,7 @@
 import type { Goal } from '../../../../cluster/index.ts';
 import { parseMarkdown, printedSetting, typesetAll } from '../../../../content/index.ts';
 import { makeVisible, printLines } from '../../../../text/index.ts';
-import { pageStyle } from '../../../terminal.ts';
+import { getPageStyle } from '../../../terminal.ts';
 
 /** What is to be reached, and how. `stays`: the command goes on looking. `cd` takes a terminal to the workspace. */
 export function taskText(goal: Goal, stays: boolean, cd: string): string {
@@ -98,6 +98,6 @@ export function asCode(commands: string): string {
 }
 
 export function setPage(markdown: string): string {
-  const style = pageStyle();
+  const style = getPageStyle();
   return printLines(typesetAll(parseMarkdown(markdown), printedSetting(style)), style);
 }

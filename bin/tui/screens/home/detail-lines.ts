@@ -9,7 +9,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { findEnd } from '../../../built/built.ts';
+import { findEnding } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';
 import {
@@ -100,8 +100,8 @@ export function pendingCompletionTitle({
   outline,
   progress,
 }: ScreenContext): string | null {
-  const end = completed?.component === null && findEnd(outline, progress);
-  return end ? builtWords.endTitles[end] : null;
+  const end = completed?.component === null && findEnding(outline, progress);
+  return end ? builtWords.endingTitles[end] : null;
 }
 
 function formatMetadata(item: Entry, { progress }: ScreenContext): string {

@@ -1,5 +1,5 @@
 import { hasOwnWay } from '../../../../learner/index.ts';
-import { findEnd } from '../../../built/built.ts';
+import { findEnding } from '../../../built/built.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
 import { nextItem, type ScreenContext } from '../../session/world.ts';
 import type { ForegroundOptions, Screen } from '../screen.ts';
@@ -35,7 +35,7 @@ function homeFacts(state: HomeState, context: ScreenContext): HomeFacts {
     ...homeEdges(state, list),
     all: isAllShown(state, context),
     assigned: context.outline.assignment?.leads,
-    hasEnd: findEnd(context.outline, context.progress) !== null,
+    hasEnd: findEnding(context.outline, context.progress) !== null,
     hasScene: sceneAtHome(state, context) !== undefined,
     atGoal: state.selected?.kind === 'goal',
     outermost: state.search === null,

@@ -7,7 +7,7 @@ import {
   spreadLine,
   wrapLine,
 } from '../../../../text/index.ts';
-import type { Built, Figures, FileFigures } from '../../../built/built.ts';
+import type { BuiltSummary, FileStats, StatsByExercise } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
@@ -15,16 +15,24 @@ import { waysOn } from './ways-on.ts';
 import { words } from './wording.ts';
 
 /** How much the learner wrote, and what the course wrote. */
-export function shareLines({ own, references }: Built, figures: Figures, width: number): Line[] {
-  const files = own.flatMap(({ id }) => figures[id] ?? []);
-  const others = references > 0 ? builtWords.references(references) : builtWords.frame;
-  const written = builtWords.written('You', own.length, files);
+export function shareLines(
+  { passed, referenceCount }: BuiltSummary,
+  figures: StatsByExercise,
+  width: number,
+): Line[] {
+  const files = passed.flatMap(({ id }) => figures[id] ?? []);
+  const others = referenceCount > 0 ? builtWords.references(referenceCount) : builtWords.frame;
+  const written = builtWords.written('You', passed.length, files);
   return wrapLine([span(written), span(` ${others}`, 'muted')], width);
 }
 
 /** Each own part: its name, the learner's file, and what it does. */
-export function ownLines({ own }: Built, figures: Figures, width: number): Line[] {
-  return own.flatMap((exercise) => [
+export function ownLines(
+  { passed }: BuiltSummary,
+  figures: StatsByExercise,
+  width: number,
+): Line[] {
+  return passed.flatMap((exercise) => [
     ...nameLines(exercise, figures[exercise.id], width),
     ...(exercise.does ? indentLines(wrapLine(line(exercise.does), width - 2), '  ') : []),
   ]);
@@ -32,8 +40,8 @@ export function ownLines({ own }: Built, figures: Figures, width: number): Line[
 
 /** The file stands for the part; its figures take a row of their own where both do not fit. */
 function nameLines(
-  { file }: Built['own'][number],
-  figures: FileFigures | undefined,
+  { file }: BuiltSummary['passed'][number],
+  figures: FileStats | undefined,
   width: number,
 ) {
   const name = [span('● ', 'pass'), span(file, 'strong')];

@@ -3,7 +3,12 @@ import { titleOf } from '../../../../learner/index.ts';
 import { sum } from '../../../../platform/index.ts';
 import { cutLine, fillLine, type Line, type Span, span, wrapLine } from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
-import { type Figures, findBuilt, findEnd, isBuilt } from '../../../built/built.ts';
+import {
+  areAllExercisesPassed,
+  findEnding,
+  type StatsByExercise,
+  summarizeBuilt,
+} from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { statusSymbol } from '../../components/symbols.ts';
@@ -54,14 +59,14 @@ export function partPage(state: PartState, context: ScreenContext): Page {
 
 /** Does the screen show the end of a way? */
 export function isEndPage({ component }: PartState, { outline, progress }: ScreenContext): boolean {
-  return component === null && findEnd(outline, progress) !== null;
+  return component === null && findEnding(outline, progress) !== null;
 }
 
 /** What was built, part by part, and the ways to go on. */
-function endBlocks(files: Figures, context: ScreenContext): Line[][] {
+function endBlocks(files: StatsByExercise, context: ScreenContext): Line[][] {
   const width = partWidth(context);
-  const built = findBuilt(context.outline, context.progress);
-  const items = built.end === 'course' ? clusterItems(context.outline) : [];
+  const built = summarizeBuilt(context.outline, context.progress);
+  const items = built.ending === 'course' ? clusterItems(context.outline) : [];
   const notes = [
     ...(items.length > 0 ? [`${figures(items, context)}.`] : []),
     words.files(context.storageName ?? context.workspace),
@@ -97,7 +102,7 @@ function headLines(
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const built = isBuilt(items, context.progress);
+  const built = areAllExercisesPassed(items, context.progress);
   const meaning = component === null ? courseMeaning(items, context) : (meanings[component] ?? '');
   return [
     titleLine(component, built, context),
@@ -121,8 +126,8 @@ export function titleFor(
   { outline, progress }: ScreenContext,
 ): string {
   if (component === null) {
-    const end = built && findEnd(outline, progress);
-    return end ? builtWords.ends[end] : 'Your cluster';
+    const end = built && findEnding(outline, progress);
+    return end ? builtWords.endings[end] : 'Your cluster';
   }
   const title = outline.components.find(({ id }) => id === component)?.title ?? component;
   return built ? words.partDone(title) : title;
@@ -178,7 +183,7 @@ function partLines(context: ScreenContext, width: number): Line[] {
     if (exercises === 0 || id === warmUp) return [];
     return [
       tableLine(
-        statusSymbol(isBuilt(items, context.progress) ? 'done' : 'open'),
+        statusSymbol(areAllExercisesPassed(items, context.progress) ? 'done' : 'open'),
         [title, `${passed} of ${exercises} built`, `${points} of ${most}`],
         width,
       ),
@@ -204,7 +209,7 @@ function tableLine(
 
 function nextLines(items: readonly OutlineItem[], context: ScreenContext, width: number): Line[] {
   const next = nextItem(context.outline, context.progress);
-  const built = isBuilt(items, context.progress);
+  const built = areAllExercisesPassed(items, context.progress);
   const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, context.progress));
   const texts = [
     ...(unread.length > 0 && built ? [unreadText(unread.map(titleOf))] : []),

@@ -1,6 +1,6 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import { fillBlock, indentLines, type Line, span } from '../../../../text/index.ts';
-import { findBuilt, findEnd } from '../../../built/built.ts';
+import { findEnding, summarizeBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
@@ -45,7 +45,7 @@ export const partScreen: Screen<PartState, PartFacts> = {
           keys: ['s'],
           description: 'Save this page as Markdown for a README',
           footer: ({ end }) => ({ rank: end ? 2 : 8, label: 'save' }),
-          disabledReason: ({ own }) => !own && builtWords.nothing,
+          disabledReason: ({ own }) => !own && builtWords.nothingBuilt,
           press: (state) => ({ state, effects: [{ effect: 'save-built' }] }),
         },
         {
@@ -74,7 +74,7 @@ export const partScreen: Screen<PartState, PartFacts> = {
     ...edges(partPage(state, context), state.top),
     hasUnfinished: nextItem(context.outline, context.progress) !== undefined,
     end: isEndPage(state, context),
-    own: findBuilt(context.outline, context.progress).own.length > 0,
+    own: summarizeBuilt(context.outline, context.progress).passed.length > 0,
   }),
   initialEffects: begin,
   reducers: { 'built-measured': (state, { figures }) => ({ ...state, figures }) },
@@ -84,7 +84,7 @@ export const partScreen: Screen<PartState, PartFacts> = {
 /** That an end was shown is kept, so that the next start does not lead there again. */
 function begin({ component }: PartState, { outline, progress }: ScreenContext): Effect[] {
   if (component !== null) return [];
-  const end = findEnd(outline, progress);
+  const end = findEnding(outline, progress);
   return [{ effect: 'measure-built' }, ...(end ? [{ effect: 'keep-seen-end', end } as const] : [])];
 }
 

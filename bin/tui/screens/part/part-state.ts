@@ -1,4 +1,4 @@
-import type { Figures } from '../../../built/built.ts';
+import type { StatsByExercise } from '../../../built/built.ts';
 
 /** What the learner has built: one part of the cluster, or all of it, which becomes the end of a way once that is reached. */
 export interface PartState {
@@ -6,7 +6,7 @@ export interface PartState {
   /** Id of the component; null for the whole cluster. */
   readonly component: string | null;
   /** Of the learner's files, once they are measured. */
-  readonly figures: Figures;
+  readonly figures: StatsByExercise;
   /** First line that is visible. */
   readonly top: number;
 }

@@ -1,5 +1,5 @@
 import { titleOf } from '../../../../learner/index.ts';
-import { findEnd } from '../../../built/built.ts';
+import { findEnding } from '../../../built/built.ts';
 import { nextItem, type ScreenContext } from '../../session/world.ts';
 
 /** Something to do after an end. */
@@ -38,7 +38,7 @@ export const waysOn: readonly WayOn[] = [
   {
     title: 'Test your cluster.',
     text: ({ outline, progress }) =>
-      findEnd(outline, progress) === 'course'
+      findEnding(outline, progress) === 'course'
         ? 'See how much of the behavior in the official conformance tests it supports.'
         : null,
     command: 'npx course cluster check',
