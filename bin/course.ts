@@ -2,8 +2,8 @@
 import { isWindows, makeRenamesPatient } from '../platform/index.ts';
 // The CLI's entry point: runs the command in argv and sets the exit code.
 import { exitCode } from './exit-code.ts';
-import { exitWithSighup } from './hang-up.ts';
-import { findRuntimeProblem } from './unsupported.ts';
+import { exitWithSighup } from './exit-with-sighup.ts';
+import { findRuntimeProblem } from './find-runtime-problem.ts';
 
 // The reader may close the pipe early, as `head` does, or the terminal may close. Neither is an
 // error, and the work continues.

@@ -2,8 +2,8 @@ import { CommanderError } from 'commander';
 import { ClassInputError } from '../classroom/index.ts';
 import { AuthorError } from '../exercises/index.ts';
 import { UsageError } from '../platform/index.ts';
+import { describeSystemError } from './describe-system-error.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
-import { describeSystemError } from './machine-trouble.ts';
 import { createProgram } from './program.ts';
 import { hasMentionedNpxCourse, printText } from './terminal.ts';
 
@@ -11,7 +11,7 @@ import { hasMentionedNpxCourse, printText } from './terminal.ts';
 export async function run(args: readonly string[]): Promise<ExitCode> {
   const code = await runCommand(args);
   if (process.stderr.isTTY && (hasMentionedNpxCourse() || args.includes('--help'))) {
-    const { getNpxWarning } = await import('./foreign-folder.ts');
+    const { getNpxWarning } = await import('./npx-warning.ts');
     const warning = getNpxWarning(process.cwd(), process.argv[1]!);
     if (warning) printText(`\n${warning}`, process.stderr);
   }

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { getNpxWarning } from '../bin/foreign-folder.ts';
+import { getNpxWarning } from '../bin/npx-warning.ts';
 import { formatCd, leadsToCourse } from './command-folder.ts';
 import { workspaceFiles } from './workspace-files.ts';
 

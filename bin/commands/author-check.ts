@@ -30,7 +30,7 @@ import {
 } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { mapConcurrently } from '../in-lanes.ts';
+import { mapConcurrently } from '../map-concurrently.ts';
 import { printText } from '../terminal.ts';
 import { needsClone } from './needs-clone.ts';
 

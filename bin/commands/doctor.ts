@@ -20,9 +20,9 @@ import {
   statePath,
 } from '../../learner/index.ts';
 import { clusterFinding, isWindows, UsageError, windowsAdvice } from '../../platform/index.ts';
-import { describeSystemError } from '../machine-trouble.ts';
+import { describeSystemError } from '../describe-system-error.ts';
+import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
-import { findRuntimeProblem } from '../unsupported.ts';
 import { missingKubectl } from './cluster/kubectl-here.ts';
 import { adviseInstall } from './cluster/lesson-tools.ts';
 import { podsFinding, servicesFinding } from './doctor-cluster.ts';

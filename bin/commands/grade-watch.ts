@@ -3,7 +3,7 @@ import { formatResultsJson, type Grader, type ResultRecord } from '../../grader/
 import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchGrading } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { exitWithSighup } from '../hang-up.ts';
+import { exitWithSighup } from '../exit-with-sighup.ts';
 import { isInBackground } from '../job-control.ts';
 import { printColored, printData } from '../terminal.ts';
 import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';

@@ -3,7 +3,7 @@ import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';
-import { findCulprits } from './culprits.ts';
+import { findCulprits } from './find-culprits.ts';
 import { chooseOwnParts, type OwnPartsOptions } from './own-parts.ts';
 import { printSimulation, tellMissingPart } from './print-simulation.ts';
 import { findDivergence } from './story/divergence.ts';

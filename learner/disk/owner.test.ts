@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { describeSystemError } from '../../bin/machine-trouble.ts';
+import { describeSystemError } from '../../bin/describe-system-error.ts';
 import { resetExercise } from '../backups/backups.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { openProgress } from '../progress/progress.ts';

@@ -1,5 +1,5 @@
 import { diagnoseParts } from '../../../cluster/index.ts';
-import { findCulprit } from '../culprits.ts';
+import { findCulprit } from '../find-culprits.ts';
 import type { Blame } from './blame-wording.ts';
 
 /** The fewest files with which the cluster does something wrong, and what; undefined when it never does. */

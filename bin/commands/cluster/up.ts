@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { describeSystemError } from '../../machine-trouble.ts';
+import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
 import { clusterDebuggerText, downFirst } from '../debugger-words.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';

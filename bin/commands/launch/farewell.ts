@@ -16,7 +16,7 @@ import { line, printLines, wrapLine } from '../../../text/index.ts';
 import { findDueEnding } from '../../built/built.ts';
 import { builtWords } from '../../built/wording.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
-import { exitWithSighup } from '../../hang-up.ts';
+import { exitWithSighup } from '../../exit-with-sighup.ts';
 import { getTerminalInfo, printText } from '../../terminal.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
 import type { LearnerDesk } from './learner-desk.ts';

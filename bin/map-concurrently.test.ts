@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mapConcurrently } from './in-lanes.ts';
+import { mapConcurrently } from './map-concurrently.ts';
 
 const tick = () => new Promise<void>((resolve) => setTimeout(resolve, 1));
 

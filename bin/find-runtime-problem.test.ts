@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { builtFile } from '../grader/bundle/built-file.ts';
-import { findRuntimeProblem } from './unsupported.ts';
+import { findRuntimeProblem } from './find-runtime-problem.ts';
 
 const checkNodeVersion = (node: string) => findRuntimeProblem({ versions: { node } });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findCulprits } from './culprits.ts';
+import { findCulprits } from './find-culprits.ts';
 
 const parts = Array.from({ length: 20 }, (_, i) => `part-${i}`);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeSystemError } from './machine-trouble.ts';
+import { describeSystemError } from './describe-system-error.ts';
 
 const createSystemError = (code: string, path?: string) =>
   Object.assign(new Error('no'), { code, path });
