@@ -83,7 +83,7 @@ const eventSeconds = 3600;
 export interface ApiServerSurroundings
   extends Omit<
       RegistriesOptions,
-      'eventStore' | 'catalog' | 'admission' | 'book' | 'warn' | 'calls'
+      'eventStore' | 'catalog' | 'admission' | 'compiler' | 'warn' | 'calls'
     >,
     Loaders {
   readonly etcd: LeasingStore;
@@ -147,7 +147,7 @@ export class ApiServer implements Component, ApiBackend {
     const catalog = new Catalog(() => customResources);
     this.catalog = catalog;
     this.calls = new ExternalCalls(clock);
-    const book = new ExpressionCompiler(given.loadExpressions);
+    const compiler = new ExpressionCompiler(given.loadExpressions);
     const admission = new Admission({
       chain: parts['apiserver/admission'],
       plugins: (request) => plugins(request),
@@ -160,7 +160,7 @@ export class ApiServer implements Component, ApiBackend {
     });
     this.admission = admission;
     const warn = (text: string) => this.#warnings.push(text);
-    const shared = { ...given, catalog, admission, book, warn, calls: this.calls };
+    const shared = { ...given, catalog, admission, compiler, warn, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(crdResource);
     const customResources = new CrdCache(registry);
@@ -184,7 +184,7 @@ export class ApiServer implements Component, ApiBackend {
       given.known,
     );
     const plugins = createPluginLister({
-      compiler: book,
+      compiler,
       catalog,
       auth: () => this.guards,
       findKind: (apiVersion, kind) => catalog.findKind(apiVersion, kind),

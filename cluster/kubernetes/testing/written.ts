@@ -65,6 +65,6 @@ function strategyAmong(others: Client, resource: ResourceName): ResourceStrategy
     findNamespace: () => namespace,
     clock: manualClock(),
     serviceNetwork: '10.0.0.0/24',
-    book: new ExpressionCompiler(),
+    compiler: new ExpressionCompiler(),
   });
 }

@@ -73,7 +73,7 @@ export interface StrategySurroundings {
   /** Where the addresses of Services are taken from: `10.96.0.0/16`. */
   readonly serviceNetwork: string;
   /** Reads the expressions that objects have. */
-  readonly book: ExpressionCompiler;
+  readonly compiler: ExpressionCompiler;
 }
 
 /** What is special about a resource, as far as this cluster needs it. */
@@ -107,7 +107,7 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
 
 function findSpecial(
   resource: ResourceName,
-  { lifecycle, registries, serviceNetwork, book, clock }: StrategySurroundings,
+  { lifecycle, registries, serviceNetwork, compiler, clock }: StrategySurroundings,
 ): Partial<ResourceStrategy> {
   const special: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
@@ -132,7 +132,7 @@ function findSpecial(
     jobs: jobStrategy,
     leases: leaseStrategy,
     limitranges: limitRangeStrategy,
-    mutatingwebhookconfigurations: webhookStrategy(book),
+    mutatingwebhookconfigurations: webhookStrategy(compiler),
     namespaces: namespaceStrategy,
     networkpolicies: networkPolicyStrategy,
     nodes: nodeStrategy,
@@ -150,9 +150,9 @@ function findSpecial(
     rolebindings: roleBindingStrategy('namespace'),
     roles: roleStrategy('namespace'),
     secrets: secretStrategy,
-    validatingadmissionpolicies: policyStrategy(book),
+    validatingadmissionpolicies: policyStrategy(compiler),
     validatingadmissionpolicybindings: policyBindingStrategy,
-    validatingwebhookconfigurations: webhookStrategy(book),
+    validatingwebhookconfigurations: webhookStrategy(compiler),
     services: serviceStrategy(() => registries().list('services').items, serviceNetwork),
     statefulsets: statefulSetStrategy,
     storageclasses: storageClassStrategy,

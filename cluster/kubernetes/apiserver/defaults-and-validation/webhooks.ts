@@ -21,7 +21,7 @@ import { validateMatchConditions } from './policies/validate-expression.ts';
 import { checkClientConfig } from './webhook-address.ts';
 
 /** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
-export const webhookStrategy = (book: ExpressionCompiler): Partial<ResourceStrategy> => ({
+export const webhookStrategy = (compiler: ExpressionCompiler): Partial<ResourceStrategy> => ({
   default(object) {
     const { webhooks = [], ...configuration } = object as MutatingWebhookConfiguration;
     const isMutating = object.kind === 'MutatingWebhookConfiguration';
@@ -37,7 +37,7 @@ export const webhookStrategy = (book: ExpressionCompiler): Partial<ResourceStrat
       return [
         ...checkWebhook(field, each),
         ...validateMatchConditions(
-          book,
+          compiler,
           `${field}.matchConditions`,
           matchConditions,
           requestVariables,

@@ -59,7 +59,7 @@ export interface RegistriesOptions {
   /** Runs the admission plugins, which mutate and validate writes. */
   readonly admission: Pick<Admission, 'wrapStrategy'>;
   /** Compiles the CEL expressions in objects. */
-  readonly book: ExpressionCompiler;
+  readonly compiler: ExpressionCompiler;
   /** Sends a warning to the client that made the current request. */
   readonly warn: (text: string) => void;
   /** Calls conversion webhooks. */
@@ -209,7 +209,7 @@ export class Registries {
   #createStrategy(type: ApiResource): ResourceStrategy {
     const findNamespace = (name: string) => findObject(this.client, 'namespaces', '', name);
     const lifecycle = this.#options.parts['controllers/node-lifecycle'];
-    const { clock, catalog, book, serviceNetwork = defaultServiceNetwork } = this.#options;
+    const { clock, catalog, compiler, serviceNetwork = defaultServiceNetwork } = this.#options;
     const registries = () => this.client;
     if (isBuiltIn(type))
       return strategyOf(type.resource, {
@@ -218,7 +218,7 @@ export class Registries {
         findNamespace,
         clock,
         serviceNetwork,
-        book,
+        compiler,
       });
     if (isCustomResource(type))
       return customResourceStrategy(type, catalog, findNamespace, this.#options);

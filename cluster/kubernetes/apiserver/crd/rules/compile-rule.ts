@@ -4,7 +4,7 @@ import type { Rule, Schema } from '../schema.ts';
 
 /** The dependencies for compiling and evaluating a CRD's validation rules. */
 export interface RuleContext {
-  readonly book: ExpressionCompiler;
+  readonly compiler: ExpressionCompiler;
   /** Sends a warning to the client. */
   readonly warn: (source: string) => void;
 }

@@ -102,9 +102,9 @@ function evaluateRule(
   rule: Rule,
   node: ValueNode,
   budget: Budget,
-  { book, warn }: RuleContext,
+  { compiler, warn }: RuleContext,
 ): FieldError[] {
-  const { rule: condition, messageExpression } = compileRule(rule, node.schema, book);
+  const { rule: condition, messageExpression } = compileRule(rule, node.schema, compiler);
   if (condition.errors.length > 0) {
     warn(formatUnenforcedWarning(rule, condition));
     return [];

@@ -24,7 +24,7 @@ const versionOf = (spec: Schema) =>
 function validate(schema: Schema, spec: unknown, old?: unknown): string[] {
   const warnings: string[] = [];
   const object = (value: unknown): Unstructured => ({ metadata: { name: 'a' }, spec: value });
-  const context = { book: compiler, warn: (text: string) => warnings.push(`warning: ${text}`) };
+  const context = { compiler, warn: (text: string) => warnings.push(`warning: ${text}`) };
   const errors = validateCustomObject(
     object(spec),
     old === undefined ? old : object(old),
@@ -70,7 +70,7 @@ describe("a stored CRD with a rule that doesn't compile", () => {
     const names = { plural: 'as', singular: 'a', kind: 'A', listKind: 'AList' };
     const spec = { group: 'example.com', scope: 'Cluster', names, versions: [versionOf(broken)] };
     const stored = { metadata: { name: 'as.example.com' }, spec } as unknown as StoredCrd;
-    const context = { book: compiler, warn: () => {} };
+    const context = { compiler, warn: () => {} };
     expect(validateCrd(stored, stored, context)).toEqual([]);
     expect(validateCrd(stored, undefined, context)).toHaveLength(1);
   });

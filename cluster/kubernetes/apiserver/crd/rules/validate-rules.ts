@@ -99,9 +99,9 @@ function validateRuleExpressions(
   rulePath: string,
   rule: Rule,
   node: SchemaNode,
-  { book, warn }: RuleContext,
+  { compiler, warn }: RuleContext,
 ): FieldError[] {
-  const { rule: condition, messageExpression: message } = compileRule(rule, node.schema, book);
+  const { rule: condition, messageExpression: message } = compileRule(rule, node.schema, compiler);
   const invalidRule = (name: string, detail: string) => [
     invalidValue(`${rulePath}.${name}`, toGoRule(rule), detail),
   ];

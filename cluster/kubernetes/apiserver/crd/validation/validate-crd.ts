@@ -119,7 +119,7 @@ function validateRootSchema(path: string, schema: Schema, context: RuleContext):
   const root = asResource(schema);
   return [
     ...validateRules({ field: path, schema: root }, context),
-    ...validateRuleCosts(path, root, context.book),
+    ...validateRuleCosts(path, root, context.compiler),
   ];
 }
 
