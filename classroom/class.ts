@@ -27,9 +27,9 @@ import { serializeKnownNames } from './export/lms-table/known-names.ts';
 import { type GradeChange, listChangedJobs, listGradeChanges } from './gradebook/changes.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
-import type { JobFacts } from './gradebook/job-change.ts';
+import type { JobInputs } from './gradebook/job-change.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
-import { followProgress } from './grading/follow-progress.ts';
+import { pollProgress } from './grading/follow-progress.ts';
 import { gradeJobs } from './grading/grade-jobs.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { packTree } from './intake/pack-tree.ts';
@@ -156,17 +156,17 @@ export class CourseClass extends OpenedClass {
     await queue.startRun(submissions ? () => true : isOwnerAlive);
     let { all, done } = await data.progress();
     options.progress?.({ all, done });
-    const stop = submissions && followProgress(data, options.progress ?? (() => {}), 'teacher');
+    const stop = submissions && pollProgress(data, options.progress ?? (() => {}), 'teacher');
     await gradeJobs({
       queue,
       exercises: new Map(exercises.map(({ exercise }) => [exercise.id, exercise])),
       trees: this.trees,
-      lanes: options.lanes,
+      concurrency: options.lanes,
       sandbox: options.sandbox,
       fetchTree: submissions && ((tree) => fetchTree(submissions, this.trees, tree)),
-      staysFor: submissions && (() => data.hasUnfinishedJobs()),
+      shouldWait: submissions && (() => data.hasUnfinishedJobs()),
       // Counted here: to ask the store after each try would cost more with each learner.
-      settled: (_, how) => {
+      onSettled: (_, how) => {
         if (how === 'done' || how === 'aside') done += 1;
         if (!submissions) options.progress?.({ all, done });
       },
@@ -253,7 +253,7 @@ export class CourseClass extends OpenedClass {
 
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {
     const now = await this.gradebook();
-    const facts = new Map<string, JobFacts>();
+    const facts = new Map<string, JobInputs>();
     for (const job of listChangedJobs(before, now))
       facts.set(job, await this.store.data.getJobInputs(job));
     return listGradeChanges(before, now, (job) => facts.get(job)!);

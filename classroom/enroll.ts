@@ -21,8 +21,8 @@ import {
 import { followNames } from './follow-names.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
-import { extendArrivals, listExtensions } from './gradebook/extensions.ts';
-import { askAgain } from './gradebook/questions.ts';
+import { applyManualExtensions, getActiveExtensions } from './gradebook/extensions.ts';
+import { toStoredQuestions } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { TakenIn } from './intake/take-in.ts';
 import type { ClassData } from './store/class-data.ts';
@@ -77,8 +77,8 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       }
     }
   }
-  const extensions = listExtensions(await store.data.adjustments.extensions());
-  const findings = listFindings(extendArrivals(arrivals, extensions), assignment);
+  const extensions = getActiveExtensions(await store.data.adjustments.extensions());
+  const findings = listFindings(applyManualExtensions(arrivals, extensions), assignment);
   await input.accept?.({ learners, works, findings });
   await store.queue.put([...jobs.values()]);
   await store.data.enroll(learners, works);
@@ -103,7 +103,10 @@ function listEntries({ person, submissions }: LearnerSubmissions): [id: string, 
 async function keepQuestions(book: ClassData, { questions, notMatched }: Findings): Promise<void> {
   const before = JSON.parse((await book.getMetadata('questions')) ?? 'null');
   const decisions = (await book.adjustments.decisions()).length;
-  await book.setMetadata('questions', JSON.stringify(askAgain(questions, before, decisions)));
+  await book.setMetadata(
+    'questions',
+    JSON.stringify(toStoredQuestions(questions, before, decisions)),
+  );
   await book.setMetadata('not matched', JSON.stringify(notMatched));
 }
 

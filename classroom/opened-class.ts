@@ -7,11 +7,11 @@ import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { getShareByTests } from './gradebook/cell.ts';
 import { parseEvidence } from './gradebook/evidence.ts';
-import { listExtensions } from './gradebook/extensions.ts';
-import { type Gradebook, gradebook } from './gradebook/gradebook.ts';
+import { getActiveExtensions } from './gradebook/extensions.ts';
+import { computeGradebook, type Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
-import { listStopped, type StoppedWork } from './gradebook/stopped.ts';
+import { listRunFailures, type RunFailure } from './gradebook/stopped.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -40,7 +40,7 @@ export class OpenedClass {
     const records = await this.recordsToCount(works, overrides);
     const { count = 'tests' } = this.rules();
     const unsureTimes = await data.getMetadata('unsure times');
-    const grades = gradebook(this.rules(), {
+    const grades = computeGradebook(this.rules(), {
       works,
       overrides,
       ...(unsureTimes && { unsureTimes: JSON.parse(unsureTimes) }),
@@ -49,7 +49,7 @@ export class OpenedClass {
       learners: await data.learners(),
       jobs: await data.jobs(),
       decisions: await data.adjustments.decisions(),
-      extensions: listExtensions(await data.adjustments.extensions()),
+      extensions: getActiveExtensions(await data.adjustments.extensions()),
       shareOf: (id, job, byHand) => {
         const record = (job?.done && records.get(job.id)) || null;
         const isPlain = byHand.length === 0 && (count === 'tests' || !record);
@@ -62,8 +62,8 @@ export class OpenedClass {
   }
 
   /** The files that have no points because their tests could not run. */
-  listStopped(grades: Gradebook): Promise<StoppedWork[]> {
-    return listStopped(this.store.data, grades);
+  listStopped(grades: Gradebook): Promise<RunFailure[]> {
+    return listRunFailures(this.store.data, grades);
   }
 
   /** Who lost points for lateness, got a zero or got no grade, and why. */

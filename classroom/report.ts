@@ -1,7 +1,7 @@
 import { isInProgress } from '../grader/index.ts';
 import { addTo } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
-import { type ExerciseSummary, exerciseSummary, TestTally } from './gradebook/class-summary.ts';
+import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 import type { OpenedClass } from './opened-class.ts';
 import type { PageSources } from './page-sources.ts';
@@ -98,7 +98,7 @@ async function summaries(
     }
     const own = jobs.filter(({ exercise }) => exercise === column.id);
     const durations = own.map(({ durationMs }) => durationMs);
-    exercises.push(exerciseSummary(grades, column, durations, tally));
+    exercises.push(summarizeExercise(grades, column, durations, tally));
   }
   return { exercises, onlyWaiting };
 }

@@ -1,7 +1,7 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
-import type { NameReading } from '../intake/file-name.ts';
+import type { DecodedName } from '../intake/file-name.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { SideFile } from '../intake/side-file.ts';
@@ -71,7 +71,7 @@ export interface ClassSubmissions {
   readonly unparsed: readonly UnreadValue[];
   readonly partners: readonly Partner[];
   /** Entries whose names aren't UTF-8. */
-  readonly nonUtf8Names: readonly NameReading[];
+  readonly nonUtf8Names: readonly DecodedName[];
   /** Without a roster, everyone in the directory counts as a student of the class. */
   readonly hasRoster: boolean;
   /** Undefined if the teacher hasn't specified it. */

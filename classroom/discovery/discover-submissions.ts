@@ -4,10 +4,10 @@ import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import type { FoundAttempt } from '../intake/attempt.ts';
+import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { Label } from '../intake/downloads/label.ts';
 import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts';
-import type { ClassEntry } from '../intake/entry.ts';
+import type { SubmissionEntry } from '../intake/entry.ts';
 import { readFileLists } from '../intake/file-lists.ts';
 import { findEntries } from '../intake/find-entries.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
@@ -76,7 +76,7 @@ export async function discoverSubmissions(
     assignment.title,
   );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const uploadsByAttempt = new Map<FoundAttempt, AttemptUploads>();
+  const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
   const handIns: HandIn[] = [];
   for (const submission of groupHandIns(labels)) {
     for (const item of submission.attempts)
@@ -158,7 +158,7 @@ async function labelAllEntries(
   const passedOver: string[] = [];
   const ignored: string[] = [];
   for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
-    const isWork = (entry: ClassEntry) => {
+    const isWork = (entry: SubmissionEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
       if (!directory.doubtful.includes(entry) && !isTeacherFile(entry.name, roster !== null))
         return true;
@@ -187,7 +187,7 @@ async function labelAllEntries(
   return { labels, passedOver, ignored };
 }
 
-function listAttempts({ submissions }: MatchedLearner): FoundAttempt[] {
+function listAttempts({ submissions }: MatchedLearner): LocatedAttempt[] {
   return submissions.flatMap(({ attempts }) => attempts);
 }
 
@@ -205,7 +205,7 @@ interface AttemptUploads {
 }
 
 async function readUploads(
-  attempt: FoundAttempt,
+  attempt: LocatedAttempt,
   { dir, catalog, trees, timeZone, answers }: DiscoveryOptions & { answers: Answers },
   exercises: readonly string[],
 ): Promise<AttemptUploads> {

@@ -8,8 +8,8 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { caps } from '../intake/caps.ts';
-import { CollectedFiles } from '../intake/collected-files.ts';
+import { intakeLimits } from '../intake/caps.ts';
+import { FileCollector } from '../intake/collected-files.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -198,8 +198,8 @@ it("reads a zipped workspace regardless of what's in its node_modules", async ()
   const files = { 'etcd/lease.ts': 'work', 'node_modules/a/zeros': Buffer.alloc(2 ** 20) };
   await writeZip(join(dir, 'aabel.zip'), files, { 'node_modules/.bin/a': '../a/zeros' });
   expect((await enroll()).graded[0]).toBe('work');
-  const collected = new CollectedFiles(root, root);
-  for (let index = 0; index <= caps.entries; index++)
+  const collected = new FileCollector(root, root);
+  for (let index = 0; index <= intakeLimits.entries; index++)
     collected.offer(`node_modules/${index}.js`, 1);
   expect(collected.offer('lease.ts', 1)).toBe('lease.ts');
 });

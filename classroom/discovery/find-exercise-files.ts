@@ -1,4 +1,4 @@
-import { kindOfFile } from '../intake/entry.ts';
+import { getFileKind } from '../intake/entry.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
@@ -24,7 +24,7 @@ export function findExerciseFiles(
   const mayContainAny =
     contents.problem !== null ||
     matches.others.length > 0 ||
-    contents.leftOut.some((name) => kindOfFile(name) !== 'typescript') ||
+    contents.leftOut.some((name) => getFileKind(name) !== 'typescript') ||
     (listUngradableFiles(attempt).length > 0 &&
       listUngradableFiles(attempt).length >= missing.length) ||
     (contents.files.size === 0 && contents.others.length > 0);
@@ -44,7 +44,7 @@ export function findExerciseFiles(
 export function listUngradableFiles({ contents }: LoadedAttempt): string[] {
   return [
     ...contents.others,
-    ...contents.leftOut.filter((name) => kindOfFile(name) === 'typescript'),
+    ...contents.leftOut.filter((name) => getFileKind(name) === 'typescript'),
   ];
 }
 

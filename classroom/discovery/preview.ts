@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
-import { type Extensions, extendArrivals } from '../gradebook/extensions.ts';
+import { applyManualExtensions, type ManualExtensions } from '../gradebook/extensions.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
@@ -22,7 +22,7 @@ export interface Preview extends Findings {
 export async function previewClass(
   input: Omit<DiscoveryOptions, 'trees'>,
   assignment: Assignment,
-  extensions?: Extensions,
+  extensions?: ManualExtensions,
 ): Promise<Preview> {
   const trees = mkdtempSync(join(tmpdir(), 'course-preview-'));
   try {
@@ -32,7 +32,7 @@ export async function previewClass(
     );
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
     return {
-      ...listFindings(extendArrivals(discovered, extensions), assignment),
+      ...listFindings(applyManualExtensions(discovered, extensions), assignment),
       learners: discovered.learners.map((learner) =>
         describeLearner(learner, exercises, assignment),
       ),

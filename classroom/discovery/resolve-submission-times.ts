@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { computeLateness, getExtendedDueMs } from '../assignment/late-policy.ts';
-import type { UnsureTimes } from '../gradebook/gradebook.ts';
+import type { UncertainTimes } from '../gradebook/gradebook.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
@@ -75,7 +75,7 @@ function resolveTime(
 export function listUncertainTimes(
   { learners }: ClassSubmissions,
   assignment: Assignment,
-): UnsureTimes {
+): UncertainTimes {
   if (assignment.dueMs === null || assignment.late === null) return { unknown: [], byFiles: [] };
   const listIdsWhere = (
     isUncertain: (attempt: LoadedAttempt, learner: LearnerSubmissions) => boolean,

@@ -1,5 +1,5 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
-import { kindOfFile } from '../intake/entry.ts';
+import { getFileKind } from '../intake/entry.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
 import { chooseTime, type HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
@@ -70,7 +70,7 @@ function getUploadPath(path: string): string {
 
 /** Also matches an iCloud placeholder for an archive. */
 function isArchive(name: string): boolean {
-  return !['unknown', 'typescript'].includes(kindOfFile(name.replace(/\.icloud$/, '')));
+  return !['unknown', 'typescript'].includes(getFileKind(name.replace(/\.icloud$/, '')));
 }
 
 /** Creates an attempt from a subset of another attempt's files. */

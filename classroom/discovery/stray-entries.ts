@@ -1,5 +1,5 @@
 import type { Answers } from '../assignment/answers.ts';
-import type { FoundAttempt } from '../intake/attempt.ts';
+import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { HandIn } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import { holdsCode, type SideFile } from '../intake/side-file.ts';
@@ -34,7 +34,7 @@ export function isIgnored(subject: string, answers: Answers): boolean {
  * Reads an attempt that only has text without code, such as a receipt. Returns null for any other
  * attempt.
  */
-export async function readAsNotes({ parts }: FoundAttempt): Promise<SideFile[] | null> {
+export async function readAsNotes({ parts }: LocatedAttempt): Promise<SideFile[] | null> {
   if (parts.some(({ entry }) => entry.kind !== 'unknown')) return null;
   const filesByPart = await Promise.all(
     parts.map(({ entry }) => readSideFiles(entry.path, entry.name)),
@@ -55,7 +55,7 @@ const documentExtensions =
 const exemptionPattern = /extension|excuse|verlängerung|entschuldig|延期|请假/i;
 
 /** Returns whether an attempt only has documents, images or notes. */
-export function isDocument({ parts }: FoundAttempt, isNotes: boolean): boolean {
+export function isDocument({ parts }: LocatedAttempt, isNotes: boolean): boolean {
   return parts.every(
     ({ entry: { name, kind } }) =>
       kind === 'unknown' &&
@@ -93,7 +93,7 @@ export function attachDocuments(seats: readonly MatchedLearner[]): MatchedLearne
  */
 export function listStrayEntries(
   seats: readonly MatchedLearner[],
-  isNotes: (attempt: FoundAttempt) => boolean,
+  isNotes: (attempt: LocatedAttempt) => boolean,
 ): MatchedLearner[] {
   const ownerWarnings = listOwnerWarnings(seats);
   const hasEveryoneSubmitted = seats.every(({ submissions }) => submissions.length > 0);

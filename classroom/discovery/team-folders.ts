@@ -3,7 +3,7 @@ import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { Label } from '../intake/downloads/label.ts';
-import { listNames } from '../intake/entry.ts';
+import { listDirNames } from '../intake/entry.ts';
 import type { EntryPlace, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind } from '../intake/folder-names.ts';
 import type { HandIn } from '../intake/hand-in.ts';
@@ -41,7 +41,7 @@ export function labelSharedWork(
 ): readonly Label[] {
   const members = entries.filter((entry) => entry.kind === 'folder' && !isWorkspacePart(entry));
   const kind = classifyFolder(basename(dir));
-  const areEmpty = members.every(({ path }) => listNames(path).length === 0);
+  const areEmpty = members.every(({ path }) => listDirNames(path).length === 0);
   const mayBeTeam = dir === rootDir ? kind === 'team' && areEmpty : kind === 'team' || areEmpty;
   if (!mayBeTeam || kind === 'section' || members.length === 0) return labels;
   const owners = [{ ids: [formatFolder(rootDir, dir)], name: basename(dir) }];

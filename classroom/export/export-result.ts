@@ -1,4 +1,4 @@
-import { type GradebookRow, hasNothing } from '../gradebook/gradebook.ts';
+import { type GradebookRow, hasNoWork } from '../gradebook/gradebook.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 
 /** An exported file, with messages for the teacher. */
@@ -21,8 +21,8 @@ export function createExportResult(
 ): ExportResult {
   const formatIds = (rows: readonly GradebookRow[]) =>
     formatNameList(rows.map(({ learner }) => learner.id));
-  const unmatched = ungraded.filter(({ cells }) => hasNothing(cells));
-  const rest = ungraded.filter(({ cells }) => !hasNothing(cells));
+  const unmatched = ungraded.filter(({ cells }) => hasNoWork(cells));
+  const rest = ungraded.filter(({ cells }) => !hasNoWork(cells));
   const omissions = [
     ...(rest.length > 0
       ? [

@@ -2,7 +2,7 @@ import { formatJunitXml, type JunitSection } from '../../grader/index.ts';
 import { findLearnerRow } from '../adjustments/find-learner-row.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
-import { isOpen } from '../gradebook/questions.ts';
+import { isQuestionOpen } from '../gradebook/questions.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
@@ -45,7 +45,7 @@ export async function exportClass(
   const exported = await exportGrades(course, grades, format, options);
   const isPerLearner = ['junit', 'gradescope', 'github', ...archiveFormats].includes(format);
   const rows = isPerLearner ? await selectRows(course, grades, options) : grades.rows;
-  const questions = grades.questions.filter((question) => isOpen(question, rows));
+  const questions = grades.questions.filter((question) => isQuestionOpen(question, rows));
   const remarks = [
     ...exported.remarks,
     ...questions.map(({ text, remedy }) => `${text} ${remedy}`),

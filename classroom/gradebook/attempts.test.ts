@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import { type GradebookFacts, gradebook } from './gradebook.ts';
+import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
 const rules: GradingRules = {
@@ -49,14 +49,14 @@ const work = (exercise: string, attempt: number, points: number | null): StoredW
 });
 const cells = (works: StoredWork[], change: Partial<GradingRules> = {}, chosen?: number) => {
   const choice = { learner: 'ada', about: 'attempt' as const, reason: '', atMs: 1 };
-  const input: GradebookFacts = {
+  const input: GradebookInput = {
     learners: [ada],
     works,
     jobs: [2, 4, 6, 8].map(job),
     overrides: [],
     decisions: chosen === undefined ? [] : [{ ...choice, value: chosen }],
   };
-  return gradebook({ ...rules, ...change }, input).rows[0]!.cells;
+  return computeGradebook({ ...rules, ...change }, input).rows[0]!.cells;
 };
 
 // Attempt 1 is on time. Attempts 2 and 3 are late and lose 50%.
@@ -115,11 +115,11 @@ it('a late mark without a time gets the minimum penalty', () => {
   const marked = { ...work('etcd/watch', 1, 6), submittedMs: null, late: true };
   const learners = [{ ...ada, submittedMs: null }];
   const input = { learners, works: [marked], jobs: [job(6)], overrides: [] };
-  expect(gradebook(rules, input).rows[0]).toMatchObject({
+  expect(computeGradebook(rules, input).rows[0]).toMatchObject({
     lateMs: 0,
     percentOff: 50,
     total: 3,
   });
   const onTime = { ...input, works: [{ ...marked, late: false }] };
-  expect(gradebook(rules, onTime).rows[0]).toMatchObject({ percentOff: 0, total: 6 });
+  expect(computeGradebook(rules, onTime).rows[0]).toMatchObject({ percentOff: 0, total: 6 });
 });

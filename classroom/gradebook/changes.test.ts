@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JobSummary, StoredLearner } from '../store/parse-rows.ts';
 import { listGradeChanges } from './changes.ts';
-import { type GradebookFacts, gradebook } from './gradebook.ts';
+import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
 const rules: GradingRules = {
@@ -36,17 +36,21 @@ const job = (id: string, points: number): JobSummary => ({
   aside: null,
 });
 const work = (id: string) => ({ learner: 'ada', exercise: 'etcd/watch', job: id, missing: null });
-const createInput = (id: string, points: number): GradebookFacts => {
+const createInput = (id: string, points: number): GradebookInput => {
   return { learners: [ada], works: [work(id)], jobs: [job(id, points)], overrides: [] };
 };
-const before = gradebook(rules, createInput('a', 6));
+const before = computeGradebook(rules, createInput('a', 6));
 const jobs = {
   a: { submission: 's1', suite: 't1', version: '1' },
   b: { submission: 's2', suite: 't1', version: '1' },
   c: { submission: 's1', suite: 't2', version: '2' },
 };
-const diffGrades = (after: GradebookFacts, change: Partial<GradingRules> = {}) =>
-  listGradeChanges(before, gradebook({ ...rules, ...change }, after), (id) => jobs[id as 'a']);
+const diffGrades = (after: GradebookInput, change: Partial<GradingRules> = {}) =>
+  listGradeChanges(
+    before,
+    computeGradebook({ ...rules, ...change }, after),
+    (id) => jobs[id as 'a'],
+  );
 
 it('reports a changed grade with its reasons', () => {
   expect(diffGrades(createInput('b', 8))).toEqual([
@@ -104,7 +108,7 @@ describe('a changed late penalty', () => {
     ['ada', { attempts: [{ time, stubs: [] }], extension: 'the roster', excused: 'the roster' }],
   ]);
 
-  it.each<[string, Partial<GradebookFacts>, Partial<GradingRules>]>([
+  it.each<[string, Partial<GradebookInput>, Partial<GradingRules>]>([
     [
       'the submission time changed from 3 Jan 1970, 00:00 UTC to 1 Jan 1970, 00:00 UTC (commit 1234567)',
       { learners: [ada], evidence },
@@ -123,8 +127,8 @@ describe('a changed late penalty', () => {
     ['the late policy changed', {}, { late: null }],
   ])('reports that %s', (cause, changed, rule) => {
     const [change] = listGradeChanges(
-      gradebook({ ...rules, ...due }, late),
-      gradebook({ ...rules, ...due, ...rule }, { ...late, ...changed }),
+      computeGradebook({ ...rules, ...due }, late),
+      computeGradebook({ ...rules, ...due, ...rule }, { ...late, ...changed }),
       () => jobs.a,
     );
     expect(change!.reasons).toEqual([

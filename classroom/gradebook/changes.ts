@@ -3,7 +3,7 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradebookCell } from './cell.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
-import { type JobFacts, tellJobChange } from './job-change.ts';
+import { describeJobChange, type JobInputs } from './job-change.ts';
 import { formatDeadline, formatSubmissionTime } from './penalties.ts';
 
 /** A change in one student's grade between two runs. */
@@ -24,7 +24,7 @@ export interface GradeChange {
 export function listGradeChanges(
   before: Gradebook,
   after: Gradebook,
-  getJobInputs: (job: string) => JobFacts,
+  getJobInputs: (job: string) => JobInputs,
 ): GradeChange[] {
   const rowsById = new Map(after.rows.map((row) => [row.learner.id, row]));
   return before.rows.flatMap((row) => {
@@ -68,7 +68,7 @@ interface CellState extends RowState {
 function compareRows(
   before: RowState,
   after: RowState,
-  getJobInputs: (job: string) => JobFacts,
+  getJobInputs: (job: string) => JobInputs,
 ): string[] {
   const [previous, current] = [before.row, after.row];
   if (previous.excused && current.excused) return [];
@@ -105,7 +105,7 @@ function formatCell({ status, points, of, override, held, open }: GradebookCell)
 function listReasons(
   previous: CellState,
   current: CellState,
-  getJobInputs: (job: string) => JobFacts,
+  getJobInputs: (job: string) => JobInputs,
 ): string[] {
   const [before, after] = [previous.cell, current.cell];
   const serializeOverrides = ({ override, groups }: GradebookCell) =>
@@ -121,7 +121,7 @@ function listReasons(
     before.count !== after.count &&
       `${after.count ?? 'tests'} count instead of ${before.count ?? 'tests'}`,
     ...(before.job !== after.job ? listSubmissionChanges(previous, current) : []),
-    before.job !== after.job && tellJobChange(before, after, getJobInputs),
+    before.job !== after.job && describeJobChange(before, after, getJobInputs),
     ...(before.percentOff !== after.percentOff && !after.held
       ? listLatenessChanges(previous, current)
       : []),

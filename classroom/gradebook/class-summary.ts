@@ -4,35 +4,40 @@ import { isDecided } from './cell.ts';
 import { type Gradebook, hasGrade } from './gradebook.ts';
 import type { GradebookColumn } from './grading-rules.ts';
 
-/** How a class did at one test. */
+/** Class-wide statistics for one test. */
 export interface TestSummary {
   readonly group: string;
   readonly name: string;
-  /** Learners in whose work it came out wrong. */
+  /** The number of students whose code failed the test. */
   readonly wrong: number;
   readonly timedOut: number;
-  /** Learners in whose work it waits for what is not written yet. */
+  /** The number of students who haven't written the code that the test needs. */
   readonly unwritten: number;
 }
 
-/** How many learners failed a test: it came out wrong, or ran out of time. */
+/** Counts the students who failed a test, including timeouts. */
 export function countFailed({ wrong, timedOut }: TestSummary): number {
   return wrong + timedOut;
 }
 
-/** How a class did at one exercise. Counts are learners; those who are excused are in none. */
+/**
+ * Class-wide statistics for one exercise. Counts are numbers of students, excluding excused ones.
+ */
 export interface ExerciseSummary {
   readonly column: GradebookColumn;
   readonly submitted: number;
   readonly passed: number;
-  /** Of those who submitted and whose work is graded; null when there are none. */
+  /** The mean over graded submissions, or null if there are none. */
   readonly meanPoints: number | null;
   readonly medianMs: number | null;
-  /** Tests that somebody failed or has not written yet, most failed first. */
+  /** The tests that at least one student failed or hasn't implemented, most failures first. */
   readonly hardest: readonly TestSummary[];
 }
 
-/** Gathers test results of one exercise; feed it each job's record with the number of learners that it stands for. */
+/**
+ * Accumulates test results for one exercise. Add each job's record with the number of students who
+ * share that job.
+ */
 export class TestTally {
   private readonly tests = new Map<
     string,
@@ -41,16 +46,16 @@ export class TestTally {
 
   add(record: ResultRecord, learners: number): void {
     for (const test of record.tests) {
-      const what = whatOf(test);
-      if (what === null) continue;
+      const outcome = classifyTest(test);
+      if (outcome === null) continue;
       const { id, group, name } = test;
-      const known = this.tests.get(id) ?? { group, name, wrong: 0, timedOut: 0, unwritten: 0 };
-      known[what] += learners;
-      this.tests.set(id, known);
+      const summary = this.tests.get(id) ?? { group, name, wrong: 0, timedOut: 0, unwritten: 0 };
+      summary[outcome] += learners;
+      this.tests.set(id, summary);
     }
   }
 
-  /** Tests that somebody failed or has not written yet, most failed first. */
+  /** The tests that at least one student failed or hasn't implemented, most failures first. */
   get hardest(): TestSummary[] {
     return [...this.tests.values()].sort(
       (a, b) => countFailed(b) - countFailed(a) || b.unwritten - a.unwritten,
@@ -58,14 +63,14 @@ export class TestTally {
   }
 }
 
-function whatOf(test: TestResult): 'wrong' | 'timedOut' | 'unwritten' | null {
+function classifyTest(test: TestResult): 'wrong' | 'timedOut' | 'unwritten' | null {
   if (getAwaitedStep(test) !== null) return 'unwritten';
   if (!isFailure(test)) return null;
   return test.status === 'timed-out' ? 'timedOut' : 'wrong';
 }
 
-/** Sums up an exercise of a class. `durations` are those of its jobs, in ms. */
-export function exerciseSummary(
+/** Computes the class-wide statistics for an exercise. `durations` are its job durations in ms. */
+export function summarizeExercise(
   { rows, rules }: Gradebook,
   column: GradebookColumn,
   durations: readonly number[],
@@ -89,12 +94,15 @@ export function exerciseSummary(
   };
 }
 
-/** How many learners with a grade have how much of all points: ten bars, the last with those who have everything or nearly. */
-export function distribution({ rows, of }: Gradebook): number[] {
-  const bars = Array<number>(10).fill(0);
+/**
+ * Returns a histogram of graded students' totals, in ten buckets of 10% each. The last bucket
+ * includes full marks.
+ */
+export function getScoreHistogram({ rows, of }: Gradebook): number[] {
+  const buckets = Array<number>(10).fill(0);
   for (const { total } of rows.filter(hasGrade)) {
     const share = of === 0 ? 0 : total / of;
-    bars[Math.min(9, Math.max(0, Math.floor(share * 10)))]! += 1;
+    buckets[Math.min(9, Math.max(0, Math.floor(share * 10)))]! += 1;
   }
-  return bars;
+  return buckets;
 }

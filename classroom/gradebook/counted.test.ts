@@ -15,7 +15,7 @@ import { sumPoints } from './points.ts';
 
 const points = { A: 20, B: 30, C: 50 };
 const steps = { First: ['A', 'B'], Second: ['C'] };
-const catalog = readCatalog(courseRoot).map((one) => ({ ...one, points, steps }));
+const catalog = readCatalog(courseRoot).map((entry) => ({ ...entry, points, steps }));
 const exercise = 'etcd/watch';
 
 let root: string;
@@ -29,7 +29,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-/** An attempt says how the tests of A, B and C end: `+ ++- +`. */
+/** Grades fake attempts. Each string has the test results for groups A, B and C: `+ ++- +`. */
 async function grade(rules: object, ...attempts: readonly string[]): Promise<void> {
   for (const [index, text] of attempts.entries())
     writeFiles(join(root, 'in/ada', `Version ${index + 1}`), { 'etcd/watch.ts': text });
@@ -40,15 +40,17 @@ async function grade(rules: object, ...attempts: readonly string[]): Promise<voi
   await queue.startRun(() => false);
   for (const _ of attempts)
     for (const { id } of await queue.claim('me', 1000))
-      await queue.record(id, 'me', { record: recordOf(await course.readHandedIn(id)) });
+      await queue.record(id, 'me', { record: createRecord(await course.readHandedIn(id)) });
 }
 
-function recordOf(attempt: string) {
+function createRecord(attempt: string) {
   const tests = attempt
     .split(' ')
-    .flatMap((signs, group) =>
-      [...signs].map((sign, n) =>
-        createFakeTest('ABC'[group]!, `test ${n}`, { status: sign === '+' ? 'passed' : 'failed' }),
+    .flatMap((results, group) =>
+      [...results].map((result, n) =>
+        createFakeTest('ABC'[group]!, `test ${n}`, {
+          status: result === '+' ? 'passed' : 'failed',
+        }),
       ),
     );
   const groups = computeGroupPoints(points, tests);
@@ -59,16 +61,16 @@ function recordOf(attempt: string) {
   });
 }
 
-async function cell() {
+async function getCell() {
   return (await course.gradebook()).rows[0]!.cells[0]!;
 }
 
-async function feedback(): Promise<string> {
+async function renderFeedback(): Promise<string> {
   await course.report(0);
   return readFileSync(join(root, 'out/feedback/ada.html'), 'utf8');
 }
 
-it('a changed count gives other points without a new grading, and says why', async () => {
+it('changing `count` changes the points without a regrade, and reports why', async () => {
   await grade({}, '+ ++- +');
   await course.takeChanges();
   await grade({ count: 'steps' });
@@ -76,21 +78,21 @@ it('a changed count gives other points without a new grading, and says why', asy
     'etcd/watch: 9 of 10 -> 5 of 10, because steps count instead of tests',
   ]);
   await grade({ count: 'exercises' });
-  expect(await cell()).toMatchObject({ points: 0 });
-  expect(await feedback()).toContain('An exercise earns points only when it passes.');
+  expect(await getCell()).toMatchObject({ points: 0 });
+  expect(await renderFeedback()).toContain('An exercise earns points only when it passes.');
 });
 
-it('the best attempt is the one with most whole steps', async () => {
+it('the best attempt is chosen by completed steps when steps count', async () => {
   await grade({ attempts: 'best' }, '+ + -', '+ ++- +++-');
-  expect(await cell()).toMatchObject({ attempt: 2, points: 7.7 });
+  expect(await getCell()).toMatchObject({ attempt: 2, points: 7.7 });
   await grade({ attempts: 'best', count: 'steps' });
-  expect(await cell()).toMatchObject({ attempt: 1, points: 5 });
+  expect(await getCell()).toMatchObject({ attempt: 1, points: 5 });
 });
 
-it('lateness is taken off the steps, and the exports add up', async () => {
+it('the late penalty applies to step points, and the exports add up', async () => {
   const late = { due: '2026-11-01T12:00:00Z', late: { percentPerDay: 10 } };
   await grade({ count: 'steps', ...late }, '+ ++- +');
-  expect(await cell()).toMatchObject({ earned: 5, points: 4.5 });
+  expect(await getCell()).toMatchObject({ earned: 5, points: 4.5 });
   const { data } = await course.exportAs('gradescope', { learner: 'ada' });
   const { score, tests } = JSON.parse(String(data)) as {
     score: number;
@@ -99,21 +101,21 @@ it('lateness is taken off the steps, and the exports add up', async () => {
   expect([score, ...tests.map((test) => test.score)]).toEqual([4.5, 0, 0, 5]);
 });
 
-it('the feedback says why a step gives nothing, until points by hand make it whole', async () => {
+it('the feedback explains why a step earns nothing, until an override completes it', async () => {
   await grade({ count: 'steps' }, '+ ++- +');
-  expect(await feedback()).toContain('Step 1 (First): 1 of its 4 tests doesn&#39;t pass.');
-  expect(await feedback()).toContain('>0 of 2<');
+  expect(await renderFeedback()).toContain('Step 1 (First): 1 of its 4 tests doesn&#39;t pass.');
+  expect(await renderFeedback()).toContain('>0 of 2<');
   await course.override({ learner: 'ada', exercise, group: 'B', points: 30, reason: 'our fault' });
-  expect(await cell()).toMatchObject({ points: 10 });
-  expect(await feedback()).not.toContain('Step 1');
-  expect(await feedback()).toContain('>2 of 2<');
+  expect(await getCell()).toMatchObject({ points: 10 });
+  expect(await renderFeedback()).not.toContain('Step 1');
+  expect(await renderFeedback()).toContain('>2 of 2<');
 });
 
-it('all that is read has the scale of the assignment, and a group is stored on its own', async () => {
+it("group points are shown on the assignment's scale but stored on the exercise's", async () => {
   await grade({}, '+ ++- +');
   await course.override({ learner: 'ada', exercise, group: 'B', points: 15, reason: 'talk' });
-  expect(await cell()).toMatchObject({ points: 8.5, groups: [{ points: 15 }] });
-  expect(await feedback()).toContain('B: manually set to 1.5 of 3: talk.');
+  expect(await getCell()).toMatchObject({ points: 8.5, groups: [{ points: 15 }] });
+  expect(await renderFeedback()).toContain('B: manually set to 1.5 of 3: talk.');
   const read = (file: string) => readFileSync(join(root, 'out', file), 'utf8');
   expect(read('feedback/ada.md')).toMatch(/9 of 10 points.*\| 2 of 3 \| 2 of 3 \|/s);
   expect(read('index.html')).toContain('B: Manually set to 1.5: talk');
@@ -130,29 +132,29 @@ it.each([
   { unit: 'percent', points: 100, stored: 30, total: 1.24 },
   { unit: 'percent', points: 50, stored: 15, total: 0.81 },
 ] as const)(
-  '$points ($unit) for a group are $stored of its own',
-  async ({ stored, total, ...given }) => {
+  '$points ($unit) for a group is stored as $stored',
+  async ({ stored, total, ...override }) => {
     await grade({ count: 'steps', exercises: { [exercise]: 1.24 } }, '+ ++- +');
-    await course.override({ learner: 'ada', exercise, group: 'B', reason: 'r', ...given });
-    expect(await cell()).toMatchObject({ points: total, groups: [{ points: stored }] });
+    await course.override({ learner: 'ada', exercise, group: 'B', reason: 'r', ...override });
+    expect(await getCell()).toMatchObject({ points: total, groups: [{ points: stored }] });
   },
 );
 
-it('a new reason on the marking page leaves the points of a group as they were stored', async () => {
+it("editing only the reason on the marking page keeps a group's stored points", async () => {
   await grade({ exercises: { [exercise]: 0.5 } }, '+ ++- +');
-  const given = { learner: 'ada', exercise, group: 'B', reason: 'r' };
-  await course.override({ ...given, points: 7 });
-  await course.override({ ...given, points: 0.04, unit: 'assignment', reason: 'new' });
-  expect((await cell()).groups).toEqual([{ group: 'B', points: 7, reason: 'new' }]);
+  const override = { learner: 'ada', exercise, group: 'B', reason: 'r' };
+  await course.override({ ...override, points: 7 });
+  await course.override({ ...override, points: 0.04, unit: 'assignment', reason: 'new' });
+  expect((await getCell()).groups).toEqual([{ group: 'B', points: 7, reason: 'new' }]);
 });
 
-it('the feedback says why a group gives nothing although most of its tests pass', async () => {
+it('the feedback explains why a group earns nothing although most of its tests pass', async () => {
   await grade({}, '+ -++ +');
-  expect(await cell()).toMatchObject({ points: 7 });
-  expect(await feedback()).toContain('B&quot; earns points only when its first test passes.');
+  expect(await getCell()).toMatchObject({ points: 7 });
+  expect(await renderFeedback()).toContain('B&quot; earns points only when its first test passes.');
 });
 
-it('each exercise has 100 points of its own, from which the pages convert', () => {
+it('every exercise has 100 internal points, which the pages scale from', () => {
   for (const { id, points } of readCatalog(courseRoot))
     expect(sumPoints(Object.values(points)), id).toBe(100);
 });

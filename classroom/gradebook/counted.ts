@@ -4,23 +4,26 @@ import { getExerciseSteps, listGroupPoints, type Step, scoreGroups } from '../..
 import type { GradebookCell } from './cell.ts';
 import { scalePoints } from './points.ts';
 
-type Counted = Pick<ExerciseMetadata, 'steps' | 'points'>;
+type ExerciseScoring = Pick<ExerciseMetadata, 'steps' | 'points'>;
 
-/** A step whose tests have earned points that do not count. */
-export interface HeldStep extends Step {
+/** A step with passing tests whose points are withheld. */
+export interface WithheldStep extends Step {
   readonly tests: number;
   readonly notPassed: number;
 }
 
-/** The record with the points that count in a cell, on its scale. A group with points by hand shows what it would have without them. */
-export function countRecord(
+/**
+ * Returns a copy of a test record with the points that count in the cell, on the cell's scale. An
+ * overridden group shows what it would have earned without the override.
+ */
+export function rescoreRecord(
   cell: GradebookCell,
-  exercise: Counted,
+  exercise: ExerciseScoring,
   record: ResultRecord,
 ): ResultRecord {
-  const { count = 'tests', groups: byHand } = cell;
+  const { count = 'tests', groups: overrides } = cell;
   const counted = listGroupPoints(record, exercise.points).map(({ group }, index) => {
-    const others = byHand.filter((given) => given.group !== group);
+    const others = overrides.filter((override) => override.group !== group);
     return scoreGroups(count, exercise, record, others)[index]!;
   });
   const scale = (points: number) => scalePoints(points, cell.of);
@@ -34,20 +37,20 @@ export function countRecord(
   return { ...record, groups, points: scale(points), maxPoints: cell.of };
 }
 
-/** The steps in which tests pass, and give nothing because others do not pass. */
-export function listHeldSteps(
+/** Lists the steps that have passing tests but earn nothing, because other tests fail. */
+export function listWithheldSteps(
   cell: GradebookCell,
-  exercise: Counted,
+  exercise: ExerciseScoring,
   record: ResultRecord,
-): HeldStep[] {
-  const byHand = new Set(cell.groups.map(({ group }) => group));
-  const held = scoreGroups(cell.count ?? 'tests', exercise, record, cell.groups)
-    .filter(({ group, earned }) => earned === 0 && !byHand.has(group))
+): WithheldStep[] {
+  const overrides = new Set(cell.groups.map(({ group }) => group));
+  const withheld = scoreGroups(cell.count ?? 'tests', exercise, record, cell.groups)
+    .filter(({ group, earned }) => earned === 0 && !overrides.has(group))
     .map(({ group }) => group);
   return getExerciseSteps(exercise).flatMap((step) => {
-    const own = record.tests.filter(({ group }) => step.groups.includes(group));
-    const passed = own.filter(({ status }) => status === 'passed');
-    if (!passed.some(({ group }) => held.includes(group))) return [];
-    return [{ ...step, tests: own.length, notPassed: own.length - passed.length }];
+    const stepTests = record.tests.filter(({ group }) => step.groups.includes(group));
+    const passed = stepTests.filter(({ status }) => status === 'passed');
+    if (!passed.some(({ group }) => withheld.includes(group))) return [];
+    return [{ ...step, tests: stepTests.length, notPassed: stepTests.length - passed.length }];
   });
 }

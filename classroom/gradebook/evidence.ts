@@ -3,24 +3,30 @@ import type { TimeSource } from '../intake/hand-in-time.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { getAttemptNumber } from './attempts.ts';
 
-/** The time that decides whether work is late, and where it comes from. */
+/** The time that determines whether work is late, and its source. */
 export interface SubmissionTime {
-  /** Null if no time is known. */
+  /** Epoch ms, or null if unknown. */
   readonly ms: number | null;
-  /** `mark`: only a late mark or a name says that the work is late. Absent in classes graded by older versions. */
+  /**
+   * `mark` means that only a late mark or a file name says that the work is late. Missing in
+   * classes graded by older versions.
+   */
   readonly source?: TimeSource | 'teacher' | 'mark';
-  /** The source in words. */
+  /** A description of the source. */
   readonly detail?: string;
 }
 
-/** What a class records about a learner to explain their grade. No grade depends on it. */
+/**
+ * The details that are stored as JSON to explain a student's grade. They never affect the grade
+ * itself.
+ */
 export interface Evidence {
   /** Oldest first. */
   readonly attempts: readonly {
     readonly time: SubmissionTime;
     readonly stubs: readonly string[];
   }[];
-  /** Where the extension and the excuse come from, in words. */
+  /** Descriptions of where the extension and the excuse came from. */
   readonly extension: string;
   readonly excused: string;
 }
@@ -32,14 +38,14 @@ const sourceNames: Readonly<Record<TimeSource, string>> = {
   files: 'the newest file in the folder',
 };
 
-/** Collects the evidence about a learner whose times are settled. */
+/** Collects the evidence for a student. Call it after resolving the submission times. */
 export function collectEvidence(
   { person, attempts }: LearnerSubmissions,
   exercises: readonly string[],
 ): Evidence {
   return {
     attempts: attempts.map((attempt) => ({
-      time: describeTime(attempt),
+      time: toSubmissionTime(attempt),
       stubs: exercises.filter((id) => attempt.matches.untouched.has(id)),
     })),
     extension: person.sources?.extension ?? 'the roster',
@@ -47,7 +53,7 @@ export function collectEvidence(
   };
 }
 
-function describeTime({ time, late, lateName, lateMarkSource }: LoadedAttempt): SubmissionTime {
+function toSubmissionTime({ time, late, lateName, lateMarkSource }: LoadedAttempt): SubmissionTime {
   if (time === null) {
     if (!late) return { ms: null };
     const detail = lateName
@@ -55,17 +61,17 @@ function describeTime({ time, late, lateName, lateMarkSource }: LoadedAttempt): 
       : `a late mark in ${lateMarkSource ?? 'the download'}`;
     return { ms: null, source: 'mark', detail };
   }
-  // The roster and the teacher's answers rank with a platform, but name themselves.
+  // Times from the roster and the teacher's answers rank as platform times, but have a `detail`.
   const source = time.source === 'platform' && time.detail ? 'teacher' : time.source;
   return { ms: time.ms, source, detail: time.detail ?? sourceNames[time.source] };
 }
 
-/** Parses the evidence that a class has stored, by learner. Older versions stored none. */
+/** Parses a class's stored evidence into a map by student id. Older versions didn't store any. */
 export function parseEvidence(stored: string | null): ReadonlyMap<string, Evidence> {
   return new Map(JSON.parse(stored ?? '[]'));
 }
 
-/** The stored time of a work, with its source if that was recorded. */
+/** Returns an attempt's stored submission time, with its source if that was recorded. */
 export function findSubmissionTime(
   work: Pick<StoredWork, 'attempt' | 'submittedMs'>,
   learner: StoredLearner,
@@ -73,6 +79,6 @@ export function findSubmissionTime(
 ): SubmissionTime {
   const ms = work.submittedMs ?? learner.submittedMs;
   const recorded = evidence?.attempts[getAttemptNumber(work) - 1]?.time;
-  // An older version may have regraded the class since, which leaves the evidence behind.
+  // The evidence may be stale if an older version has regraded the class since.
   return recorded?.ms === ms ? recorded : { ms };
 }

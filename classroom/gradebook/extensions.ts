@@ -2,31 +2,37 @@ import type { Extension } from '../assignment/late-policy.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import type { ManualExtension } from '../store/adjustment-log.ts';
 
-/** The extensions by hand that count, by learner. They stand above those of the roster. */
-export type Extensions = ReadonlyMap<string, ManualExtension>;
+/** The active manual extensions by student id. They override those in the roster. */
+export type ManualExtensions = ReadonlyMap<string, ManualExtension>;
 
-/** Of all that were ever given, oldest first, the last one of each learner counts. */
-export function listExtensions(given: readonly ManualExtension[]): Extensions {
-  const last = new Map(given.map((one) => [one.learner, one]));
-  return new Map([...last].filter(([, { extension }]) => extension !== null));
+/**
+ * Returns each student's latest manual extension, unless it was removed. `history` must be ordered
+ * oldest first.
+ */
+export function getActiveExtensions(history: readonly ManualExtension[]): ManualExtensions {
+  const latest = new Map(history.map((entry) => [entry.learner, entry]));
+  return new Map([...latest].filter(([, { extension }]) => extension !== null));
 }
 
-/** A learner with the extension that counts. */
+/** Applies a student's manual extension, if they have one. */
 export function withExtension<Learner extends { id: string; extension: Extension | null }>(
   learner: Learner,
-  extensions?: Extensions,
+  extensions?: ManualExtensions,
 ): Learner {
-  const given = extensions?.get(learner.id);
-  return given ? { ...learner, extension: given.extension } : learner;
+  const manual = extensions?.get(learner.id);
+  return manual ? { ...learner, extension: manual.extension } : learner;
 }
 
-/** For questions and notes only. The times that a class keeps do not depend on an extension by hand, which can be taken back. */
-export function extendArrivals(
-  arrivals: ClassSubmissions,
-  extensions?: Extensions,
+/**
+ * Applies manual extensions, for use in questions and notes only. Stored submission times must not
+ * depend on an extension that can be removed later.
+ */
+export function applyManualExtensions(
+  discovered: ClassSubmissions,
+  extensions?: ManualExtensions,
 ): ClassSubmissions {
-  const learners = arrivals.learners.map((one) => {
-    return { ...one, person: withExtension(one.person, extensions) };
+  const learners = discovered.learners.map((learner) => {
+    return { ...learner, person: withExtension(learner.person, extensions) };
   });
-  return { ...arrivals, learners };
+  return { ...discovered, learners };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JobSummary, StoredLearner } from '../store/parse-rows.ts';
-import { distribution } from './class-summary.ts';
-import { type GradebookFacts, gradebook } from './gradebook.ts';
+import { getScoreHistogram } from './class-summary.ts';
+import { computeGradebook, type GradebookInput } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
 const rules: GradingRules = {
@@ -35,39 +35,39 @@ const graded: JobSummary = {
   durationMs: 1,
   aside: null,
 };
-const facts = (change: Partial<GradebookFacts> = {}): GradebookFacts => ({
+const createInput = (change: Partial<GradebookInput> = {}): GradebookInput => ({
   learners: [ada],
   works: [{ learner: 'ada', exercise: 'etcd/watch', job: 'a', missing: null }],
   jobs: [graded],
   overrides: [],
   ...change,
 });
-const cell = (change: Partial<GradebookFacts>, with_ = rules) =>
-  gradebook(with_, facts(change)).rows[0]!.cells[0]!;
+const getCell = (change: Partial<GradebookInput>, gradingRules = rules) =>
+  computeGradebook(gradingRules, createInput(change)).rows[0]!.cells[0]!;
 
-describe('a cell of the gradebook', () => {
-  it("is the record's share of the class's points", () => {
-    expect(cell({})).toMatchObject({ status: 'failed', points: 6, of: 10, earned: 6 });
+describe('a gradebook cell', () => {
+  it("scales the test score to the assignment's points", () => {
+    expect(getCell({})).toMatchObject({ status: 'failed', points: 6, of: 10, earned: 6 });
   });
 
-  it('loses what the late rule takes off, and gets it back when the rule changes', () => {
+  it('applies the late penalty, and drops it when the policy or the extension changes', () => {
     const late = { learners: [{ ...ada, submittedMs: 1_000_001 }] };
-    expect(cell(late)).toMatchObject({ points: 5.4, earned: 6 });
-    expect(cell(late, { ...rules, late: null })).toMatchObject({ points: 6 });
+    expect(getCell(late)).toMatchObject({ points: 5.4, earned: 6 });
+    expect(getCell(late, { ...rules, late: null })).toMatchObject({ points: 6 });
     expect(
-      cell({ learners: [{ ...ada, submittedMs: 1_000_001, extension: { hours: 1 } }] }),
+      getCell({ learners: [{ ...ada, submittedMs: 1_000_001, extension: { hours: 1 } }] }),
     ).toMatchObject({ points: 6 });
   });
 
-  it('is what the teacher set last, whatever the grade or the lateness', () => {
-    const given = { learner: 'ada', exercise: 'etcd/watch', reason: 'r', atMs: 1 };
+  it("uses the teacher's latest override, regardless of the score", () => {
+    const override = { learner: 'ada', exercise: 'etcd/watch', reason: 'r', atMs: 1 };
     const overrides = [
-      { ...given, points: 1 },
-      { ...given, points: 9 },
+      { ...override, points: 1 },
+      { ...override, points: 9 },
     ];
-    expect(cell({ overrides })).toMatchObject({ points: 9, earned: 6, override: { points: 9 } });
-    const taken = [...overrides, { ...given, points: null }];
-    expect(cell({ overrides: taken })).toMatchObject({ points: 6, override: null });
+    expect(getCell({ overrides })).toMatchObject({ points: 9, earned: 6, override: { points: 9 } });
+    const removed = [...overrides, { ...override, points: null }];
+    expect(getCell({ overrides: removed })).toMatchObject({ points: 6, override: null });
   });
 
   it.each([
@@ -91,12 +91,14 @@ describe('a cell of the gradebook', () => {
       },
     ],
     ['not-submitted', { works: [] }],
-  ])('is %s without a verdict', (status, change) => {
-    expect(cell(change)).toMatchObject({ status, points: 0 });
+  ])("is %s when there's no verdict", (status, change) => {
+    expect(getCell(change)).toMatchObject({ status, points: 0 });
   });
 });
 
-it('the distribution puts nobody out of the picture', () => {
+it('the histogram includes every student, even those above full marks', () => {
   const rows = [0, 0.99, 1, 5, 9, 9.5, 10, 12].map((total) => ({ total }));
-  expect(distribution({ rows, of: 10, rules } as never)).toEqual([2, 1, 0, 0, 0, 1, 0, 0, 0, 4]);
+  expect(getScoreHistogram({ rows, of: 10, rules } as never)).toEqual([
+    2, 1, 0, 0, 0, 1, 0, 0, 0, 4,
+  ]);
 });

@@ -11,157 +11,167 @@ import {
   type ShareCalculator,
 } from './cell.ts';
 import type { Evidence } from './evidence.ts';
-import { type Extensions, withExtension } from './extensions.ts';
+import { type ManualExtensions, withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { sumPoints } from './points.ts';
 import {
-  type AskedQuestion,
+  filterUnanswered,
   holdCells,
-  isOpen,
+  isQuestionOpen,
   type Question,
-  withoutChosen,
+  type StoredQuestion,
 } from './questions.ts';
 
-/** One learner's line. */
+/** One student's row in the gradebook. */
 export interface GradebookRow {
   readonly learner: StoredLearner;
-  /** True: this learner gets no grade. The cells tell how the work went, and no cell has points. */
+  /** True if the student gets no grade. The cells still have a status, but no points. */
   readonly excused: boolean;
-  /** Why, where the teacher excused them by command; for the teacher alone. */
+  /** The reason for a manual excuse. Only the teacher sees it. */
   readonly excuse?: string;
-  /** Who or what excused them, and gave them their extension, in words; absent where that wasn't recorded. */
+  /** Descriptions of who or what excused the student and granted the extension, if recorded. */
   readonly excusedBy?: string | undefined;
   readonly extendedBy?: string | undefined;
-  /** The attempt that the teacher chose by command, and why. */
+  /** The attempt that the teacher chose manually, and the reason. */
   readonly choice?: Pick<Decision, 'value' | 'reason'> | null;
-  /** The extension by hand, as the teacher wrote it. The learner has it in place of the roster's. */
+  /** The manual extension as the teacher typed it. It replaces the one in the roster. */
   readonly extended?: string;
-  /** The teacher's comment on the whole work, which the learner reads. It can have several lines. */
+  /** The teacher's overall comment, which the student sees. May have several lines. */
   readonly comment?: string;
-  /** True: a person has marked each exercise that was handed in, as it counts now. */
+  /** True if a person has marked the current version of every submitted exercise. */
   readonly marked?: boolean;
-  /** Of the attempt that was latest among those that count. */
+  /** The greatest lateness among the attempts that count. */
   readonly lateMs: number;
   readonly percentOff: number;
-  /** In the order of the gradebook's exercises. */
+  /** In the same order as `rules.exercises`. */
   readonly cells: readonly GradebookCell[];
   readonly total: number;
-  /** Full points of the exercises that could not be graded or are not graded yet: the total says nothing of them. */
+  /**
+   * The maximum points of the exercises that are pending or couldn't be graded. They don't
+   * contribute to `total`.
+   */
   readonly undecided: number;
 }
 
-/** A class's grades. It is computed from what the store holds each time, so that a changed rule needs no new grading. */
+/**
+ * A class's grades. They're recomputed from the store each time, so changing a rule doesn't require
+ * a regrade. A snapshot is saved as JSON during a grading run, so the field names must stay stable.
+ */
 export interface Gradebook {
   readonly rules: GradingRules;
   readonly rows: readonly GradebookRow[];
-  /** The sum of all columns' points. */
+  /** The maximum total points. */
   readonly of: number;
-  /** What the teacher has not answered yet. */
+  /** The questions that the teacher hasn't answered yet. */
   readonly questions: readonly Question[];
-  /** Absent in classes of older versions. */
-  readonly unsureTimes?: UnsureTimes;
+  /** Missing in classes saved by older versions. */
+  readonly unsureTimes?: UncertainTimes;
 }
 
-/** Learners whose time of submission the teacher should state, by id. */
-export interface UnsureTimes {
-  /** Nothing tells when they handed in, so it counts as in time. */
+/** The ids of students whose submission time the teacher should confirm. Stored as JSON. */
+export interface UncertainTimes {
+  /** No submission time is known, so they count as on time. */
   readonly unknown: readonly string[];
-  /** They are late by the times of their files alone. */
+  /** Late based only on file times. */
   readonly byFiles: readonly string[];
-  /** They are in time by a time that they can choose. */
+  /** On time based on a timestamp that the student controls. */
   readonly byLearner?: readonly string[];
-  /** The platform calls them late, and does not tell how late. */
+  /** Marked late by the platform, which doesn't say how late. */
   readonly marked?: readonly string[];
 }
 
-/** What a gradebook is made from. */
-export interface GradebookFacts {
+export interface GradebookInput {
   readonly learners: readonly StoredLearner[];
-  /** Of a learner's attempts at an exercise, the oldest comes first. */
+  /** Each student's attempts at an exercise must be ordered oldest first. */
   readonly works: readonly StoredWork[];
   readonly jobs: readonly JobSummary[];
-  /** Oldest first, as the decisions are. */
+  /** Overrides and decisions must be ordered oldest first. */
   readonly overrides: readonly Override[];
   readonly decisions?: readonly Decision[];
-  readonly extensions?: Extensions;
-  readonly questions?: readonly AskedQuestion[];
-  readonly unsureTimes?: UnsureTimes;
-  /** By learner. */
+  readonly extensions?: ManualExtensions;
+  readonly questions?: readonly StoredQuestion[];
+  readonly unsureTimes?: UncertainTimes;
+  /** By student id. */
   readonly evidence?: ReadonlyMap<string, Evidence>;
-  /** Needed where steps or exercises count, or a group has points by hand. */
+  /** Required if steps or exercises count, or if a test group has manual points. */
   readonly shareOf?: ShareCalculator;
 }
 
-/** Makes the gradebook. */
-export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook {
-  const jobs = new Map(facts.jobs.map((job) => [job.id, job]));
-  const works = groupBy(facts.works, cellKey);
-  const overrides = groupBy(facts.overrides, cellKey);
-  // The last decision about the same counts.
+/** Computes the gradebook from the stored results, overrides and decisions. */
+export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
+  const jobs = new Map(input.jobs.map((job) => [job.id, job]));
+  const works = groupBy(input.works, cellKey);
+  const overrides = groupBy(input.overrides, cellKey);
+  // The last decision on each topic wins.
   const decisions = new Map(
-    (facts.decisions ?? []).map((made) => [`${made.learner}\n${made.about}`, made]),
+    (input.decisions ?? []).map((decision) => [`${decision.learner}\n${decision.about}`, decision]),
   );
-  const hasUnmatched = hasUnmatchedWork(facts.learners);
-  const asked = withoutChosen(facts.questions ?? [], facts.decisions ?? []);
-  const rows = facts.learners.map((stored) => {
-    const learner = withExtension(stored, facts.extensions);
+  const hasUnmatched = hasUnmatchedWork(input.learners);
+  const unanswered = filterUnanswered(input.questions ?? [], input.decisions ?? []);
+  const rows = input.learners.map((stored) => {
+    const learner = withExtension(stored, input.extensions);
     const { id } = learner;
-    const evidence = facts.evidence?.get(id);
-    const made = rules.exercises.map((column) =>
+    const evidence = input.evidence?.get(id);
+    const computed = rules.exercises.map((column) =>
       computeCell(rules, column, {
         learner,
         jobs,
         evidence,
-        shareOf: facts.shareOf ?? ((_, job) => getShareByTests(job)),
+        shareOf: input.shareOf ?? ((_, job) => getShareByTests(job)),
         works: works.get(`${id}\n${column.id}`) ?? [],
         overrides: overrides.get(`${id}\n${column.id}`) ?? [],
         chosen: decisions.get(`${id}\nattempt`)?.value ?? null,
       }),
     );
-    const isMissed = hasUnmatched && learner.inRoster && hasNothing(made);
-    const cells = isMissed
-      ? made.map((cell) => ({ ...cell, open: true }))
-      : holdCells(id, made, asked);
-    const decided = decisions.get(`${id}\nexcused`);
-    const excused = Boolean(decided?.value ?? isExcused(learner, rules));
+    const mayBeUnmatched = hasUnmatched && learner.inRoster && hasNoWork(computed);
+    const cells = mayBeUnmatched
+      ? computed.map((cell) => ({ ...cell, open: true }))
+      : holdCells(id, computed, unanswered);
+    const excuseDecision = decisions.get(`${id}\nexcused`);
+    const excused = Boolean(excuseDecision?.value ?? isExcused(learner, rules));
     const choice = decisions.get(`${id}\nattempt`) ?? null;
-    const extension = facts.extensions?.get(id);
+    const extension = input.extensions?.get(id);
     const extended = extension?.text;
-    const byHand = { excuse: decided?.reason ?? '', choice, ...(extended && { extended }) };
+    const manual = { excuse: excuseDecision?.reason ?? '', choice, ...(extended && { extended }) };
     const listedBy = learner.excused ? evidence?.excused : 'the assignment';
     const sources = {
-      ...(excused && { excusedBy: decided?.value ? nameMarker(decided) : listedBy }),
+      ...(excused && {
+        excusedBy: excuseDecision?.value ? formatAuthor(excuseDecision) : listedBy,
+      }),
       ...(learner.extension && {
-        extendedBy: extension ? nameMarker(extension) : evidence?.extension,
+        extendedBy: extension ? formatAuthor(extension) : evidence?.extension,
       }),
     };
-    return { ...makeRow(rules, learner, cells, excused), ...byHand, ...sources };
+    return { ...createRow(rules, learner, cells, excused), ...manual, ...sources };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
-  const unsureTimes = facts.unsureTimes && followExtensions(facts.unsureTimes, rows);
-  const questions = asked.filter((question) => isOpen(question, rows));
+  const unsureTimes = input.unsureTimes && adjustForExtensions(input.unsureTimes, rows);
+  const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
   return { rules, rows, of, questions, ...(unsureTimes && { unsureTimes }) };
 }
 
-function nameMarker({ author }: Pick<Decision, 'author'>): string {
+function formatAuthor({ author }: Pick<Decision, 'author'>): string {
   return author ? `${author}, manually` : 'a teacher';
 }
 
-/** A learner whom an extension by hand has made punctual is no longer told of as late. */
-function followExtensions(times: UnsureTimes, rows: readonly GradebookRow[]): UnsureTimes {
-  const inTime = rows.filter(({ extended, percentOff }) => extended && percentOff === 0);
-  if (inTime.length === 0) return times;
-  const isInTime = (id: string) => inTime.some(({ learner }) => learner.id === id);
+/** Stops reporting students as late if a manual extension has made them on time. */
+function adjustForExtensions(times: UncertainTimes, rows: readonly GradebookRow[]): UncertainTimes {
+  const onTime = rows.filter(({ extended, percentOff }) => extended && percentOff === 0);
+  if (onTime.length === 0) return times;
+  const isOnTime = (id: string) => onTime.some(({ learner }) => learner.id === id);
   const { unknown, byFiles, byLearner = [], marked = [] } = times;
   return {
-    unknown: [...new Set([...unknown, ...marked.filter(isInTime)])],
-    byFiles: byFiles.filter((id) => !isInTime(id)),
-    byLearner: [...new Set([...byLearner, ...byFiles.filter(isInTime)])],
-    marked: marked.filter((id) => !isInTime(id)),
+    unknown: [...new Set([...unknown, ...marked.filter(isOnTime)])],
+    byFiles: byFiles.filter((id) => !isOnTime(id)),
+    byLearner: [...new Set([...byLearner, ...byFiles.filter(isOnTime)])],
+    marked: marked.filter((id) => !isOnTime(id)),
   };
 }
 
-/** Whether there is work of somebody whom the roster does not know. It can be that of a learner from whom nothing was found. */
+/**
+ * Returns whether there's a submission from someone who isn't on the roster. It may belong to a
+ * student who seems to have submitted nothing.
+ */
 function hasUnmatchedWork(learners: readonly StoredLearner[]): boolean {
   return (
     learners.some(({ inRoster, entry }) => !inRoster && entry !== null) &&
@@ -169,28 +179,33 @@ function hasUnmatchedWork(learners: readonly StoredLearner[]): boolean {
   );
 }
 
-/** True when nothing was found from a learner, and no points were given by hand. */
-export function hasNothing(cells: readonly GradebookCell[]): boolean {
+/** Returns whether a student has no submission and no manual points. */
+export function hasNoWork(cells: readonly GradebookCell[]): boolean {
   return cells.every((cell) => cell.status === 'not-submitted' && !cell.override);
 }
 
-/** Whether a learner's total is a grade: all is decided, and nobody excused them. Only grades count in a mean. */
+/**
+ * Returns whether a student's total is a final grade: every cell is decided and they aren't
+ * excused. Only final grades count toward a mean.
+ */
 export function hasGrade({ excused, undecided }: GradebookRow): boolean {
   return !excused && !undecided;
 }
 
 function isExcused({ id, excused }: StoredLearner, rules: GradingRules): boolean {
-  return Boolean(excused || rules.excused?.some((named) => normalizeId(named) === normalizeId(id)));
+  return Boolean(
+    excused || rules.excused?.some((excusedId) => normalizeId(excusedId) === normalizeId(id)),
+  );
 }
 
-function makeRow(
+function createRow(
   rules: GradingRules,
   learner: StoredLearner,
   cells: readonly GradebookCell[],
   excused: boolean,
 ): GradebookRow {
-  const counting = cells.filter(({ attempt }) => attempt !== null);
-  const late = counting.length > 0 ? counting : [getAttemptLateness({}, learner, rules)];
+  const submitted = cells.filter(({ attempt }) => attempt !== null);
+  const late = submitted.length > 0 ? submitted : [getAttemptLateness({}, learner, rules)];
   const undecided = cells.filter((cell) => !isDecided(cell)).map(({ of }) => of);
   return {
     learner,

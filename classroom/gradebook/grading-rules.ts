@@ -2,14 +2,17 @@ import type { ScoringMode } from '../../grader/index.ts';
 import type { LateRule } from '../assignment/assignment.ts';
 import type { AttemptRule } from './attempts.ts';
 
-/** An exercise as a column. */
+/** An exercise's column in the gradebook. */
 export interface GradebookColumn {
   readonly id: string;
   readonly title: string;
   readonly points: number;
 }
 
-/** The rules of a class as its store keeps them. What is optional is absent in classes of older versions. */
+/**
+ * A class's grading rules, as stored in its database. The optional fields are missing in classes
+ * saved by older versions.
+ */
 export interface GradingRules {
   readonly title: string;
   readonly exercises: readonly GradebookColumn[];
@@ -20,8 +23,8 @@ export interface GradingRules {
   readonly feedback: 'class' | 'practice';
   readonly attempts?: AttemptRule;
   readonly count?: ScoringMode;
-  /** How much it counts in a term. */
+  /** The assignment's weight in the term total. */
   readonly weight?: number;
-  /** Ids of learners whom the assignment excuses. */
+  /** The ids of the students that the assignment excuses. */
   readonly excused?: readonly string[];
 }

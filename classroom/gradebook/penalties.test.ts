@@ -68,8 +68,8 @@ afterAll(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-async function list(of: CourseClass = course) {
-  const { late, zero, ungraded } = await of.listPenalties(await of.gradebook());
+async function summarizePenalties(target: CourseClass = course) {
+  const { late, zero, ungraded } = await target.listPenalties(await target.gradebook());
   const explain = (penalties: typeof zero) =>
     Object.fromEntries(
       penalties.map(({ learner, reason, detail }) => [learner.id, `${reason} | ${detail}`]),
@@ -83,9 +83,9 @@ async function list(of: CourseClass = course) {
   };
 }
 
-it('lists each late penalty with its time, source and deadline, the largest first', async () => {
+it('lists each late penalty with its time, source and deadline, largest first', async () => {
   const due = '10 Nov 2020, 12:00 UTC';
-  expect((await list()).late).toEqual([
+  expect((await summarizePenalties()).late).toEqual([
     `closed | 10 of 10 points (100%) | 20 Nov 2020, 12:00 UTC, 10 d late, from the roster's "submitted" column | ${due}`,
     expect.stringMatching(
       /^commit \| 3 of 10 .* 3 d late, from commit \w{7}, which changed warm-up.ts/,
@@ -96,8 +96,8 @@ it('lists each late penalty with its time, source and deadline, the largest firs
   ]);
 });
 
-it('says why a learner got a zero', async () => {
-  expect((await list()).zero).toEqual({
+it('explains why a student got a zero', async () => {
+  expect((await summarizePenalties()).zero).toEqual({
     closed: expect.stringMatching(/^Too late to earn points \| 20 Nov 2020.*; due 10 Nov 2020/),
     nothing: 'Nothing submitted | ',
     stub: 'Unchanged stub | ',
@@ -107,8 +107,8 @@ it('says why a learner got a zero', async () => {
   });
 });
 
-it('says why a learner has no grade', async () => {
-  expect((await list()).ungraded).toEqual({
+it('explains why a student has no grade', async () => {
+  expect((await summarizePenalties()).ungraded).toEqual({
     ill: 'Excused by the roster | ',
     listed: 'Excused by the assignment | ',
     absent: 'Excused by Kim, manually | In hospital',
@@ -116,21 +116,21 @@ it('says why a learner has no grade', async () => {
   });
 });
 
-it("shows the lists on the class's page", async () => {
+it('shows the lists on the class page', async () => {
   expect(readFileSync(await course.report(0), 'utf8')).toMatch(
     /id="penalties".*>closed<.*10 of 10 points.*Scored zero.*&lt;copied&gt;.*No grade.*In hospital.*id="learners"/s,
   );
 });
 
-it('keeps the grades of a class without stored evidence, and says what is known', async () => {
+it("keeps the same grades without stored evidence, and notes that the source wasn't recorded", async () => {
   const { data: book } = course.store;
   const evidence = (await book.getMetadata('evidence'))!;
   const { data } = await course.exportAs('json', {});
   await book.setMetadata('evidence', '[]');
-  const { late } = await list();
-  const without = await course.exportAs('json', {});
+  const { late } = await summarizePenalties();
+  const withoutEvidence = await course.exportAs('json', {});
   await book.setMetadata('evidence', evidence);
-  expect(without.data).toBe(data);
+  expect(withoutEvidence.data).toBe(data);
   expect(late[1]).toMatch(/^commit \| 3 of 10 .* 3 d late, source not recorded/);
 });
 
@@ -141,13 +141,13 @@ async function gradeAnother(name: string, csv: string, answers = new Answers()) 
     const learners = parseRoster(csv, 'roster.csv', 'UTC', undefined, 'UTC', { answers });
     await other.enroll(join(root, name), assignment, learners, [], undefined, answers);
     await other.grade(assignment, { lanes: 1, sandbox: 'auto' });
-    return await list(other);
+    return await summarizePenalties(other);
   } finally {
     await other.close();
   }
 }
 
-it('lists a better attempt that lost its place to the late penalty', async () => {
+it('lists a better attempt that lost out because of its late penalty', async () => {
   writeFiles(join(root, 'best/7-8 - Ada Abel - Nov 9, 2020 1100 AM'), stub);
   writeFiles(join(root, 'best/7-8 - Ada Abel - Nov 20, 2020 1100 AM'), solved);
   expect(await gradeAnother('best', 'id,name\nada,Ada Abel')).toMatchObject({
@@ -160,7 +160,7 @@ it('lists a better attempt that lost its place to the late penalty', async () =>
   });
 });
 
-it("names the column that a teacher's answer gave a meaning", async () => {
+it("names the source column when the time comes from a teacher's answer", async () => {
   writeFiles(join(root, 'answer/ada'), solved);
   const csv = 'id,Received\nada,2020-11-11T11:00:00Z';
   expect((await gradeAnother('answer', csv)).ungraded.ada).toMatch(
@@ -170,7 +170,7 @@ it("names the column that a teacher's answer gave a meaning", async () => {
   expect(late[0]).toContain(`from the roster's "Received" column`);
 });
 
-it("names Moodle's grading worksheet", async () => {
+it("names Moodle's grading worksheet as the source of a time", async () => {
   writeFiles(join(root, 'moodle/Ada Abel_7_assignsubmission_file'), solved);
   const csv = `Identifier,Full name,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade)
 Participant 7,Ada Abel,Submitted for grading,,10,"Wednesday, 11 November 2020, 11:00 AM",-`;

@@ -7,59 +7,62 @@ import type { SubmissionTime } from './evidence.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { sumPoints } from './points.ts';
-import type { StoppedWork } from './stopped.ts';
+import type { RunFailure } from './stopped.ts';
 
-/** Why a learner lost points, or has no grade. */
+/** An explanation of why a student lost points or has no grade. */
 export interface Penalty {
   readonly learner: GradebookRow['learner'];
-  /** A few words that learners with the same cause share. */
+  /** A short label, shared by all students with the same cause. */
   readonly reason: string;
-  /** The evidence for this learner; empty where the reason says it all. */
+  /** The evidence for this student. Empty if the reason is enough. */
   readonly detail: string;
 }
 
-/** What one late submission cost. A learner who submitted exercises at different times can have several. */
+/**
+ * The points lost for one late submission. A student who submitted exercises at different times can
+ * have several.
+ */
 export interface LatePenalty extends Penalty {
   readonly lost: number;
-  /** Such as `2 of 10 points (20%)`. */
+  /** For example, `2 of 10 points (20%)`. */
   readonly cost: string;
   readonly deadline: string;
 }
 
-/** Everybody whose grade is lower than their tests alone would make it, is zero, or is missing. */
+/** The students who got a late penalty, a zero, or no grade. */
 export interface Penalties {
-  /** The largest loss first. */
+  /** Largest loss first. */
   readonly late: readonly LatePenalty[];
   readonly zero: readonly Penalty[];
   readonly ungraded: readonly Penalty[];
 }
 
-/** Lists a class's penalties. `stopped` explains the files whose tests couldn't run. */
-export function listPenalties(grades: Gradebook, stopped: readonly StoppedWork[]): Penalties {
+/** Lists a class's penalties. `failures` explains the files whose tests couldn't run. */
+export function listPenalties(grades: Gradebook, failures: readonly RunFailure[]): Penalties {
   const { rows, rules, of } = grades;
-  const stoppedBy = groupBy(stopped, ({ learner }) => learner.id);
+  const failuresByLearner = groupBy(failures, ({ learner }) => learner.id);
   return {
-    late: rows.flatMap((row) => listLate(row, rules)).sort((a, b) => b.lost - a.lost),
+    late: rows.flatMap((row) => listLatePenalties(row, rules)).sort((a, b) => b.lost - a.lost),
     zero: rows
       .filter((row) => hasGrade(row) && row.total === 0 && of > 0)
-      .map((row) => explainZero(row, rules, stoppedBy.get(row.learner.id) ?? [])),
+      .map((row) => explainZero(row, rules, failuresByLearner.get(row.learner.id) ?? [])),
     ungraded: rows.filter((row) => !hasGrade(row)).map((row) => explainUngraded(row, grades)),
   };
 }
 
-/** A time with its source: `22 Dec 2026, 15:00 CET (the roster)`. */
+/** Formats a time with its source: `22 Dec 2026, 15:00 CET (the roster)`. */
 export function formatSubmissionTime({ ms, detail }: SubmissionTime, rules: GradingRules): string {
-  const moment = ms === null ? 'an unknown time' : formatDateTime(ms, rules);
-  return detail ? `${moment} (${detail})` : moment;
+  const formatted = ms === null ? 'an unknown time' : formatDateTime(ms, rules);
+  return detail ? `${formatted} (${detail})` : formatted;
 }
 
-/** A learner's own deadline, and the source of their extension. */
+/** Formats a student's own deadline, with the source of their extension. */
 export function formatDeadline(row: GradebookRow, rules: GradingRules): string {
   const dueMs = getExtendedDueMs(rules.dueMs, row.learner.extension, rules.timeZone);
   if (dueMs === null) return 'none';
-  const moment = formatDateTime(dueMs, rules);
-  if (dueMs === rules.dueMs) return moment;
-  return `${moment} (extended${row.extendedBy ? ` by ${row.extendedBy}` : ''})`;
+  const formatted = formatDateTime(dueMs, rules);
+  if (dueMs === rules.dueMs) return formatted;
+  return `${formatted} (extended${row.extendedBy ? ` by ${row.extendedBy}` : ''})`;
 }
 
 const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string>> = {
@@ -71,15 +74,15 @@ const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string
   files: 'Based on file times',
 };
 
-function listLate(row: GradebookRow, rules: GradingRules): LatePenalty[] {
+function listLatePenalties(row: GradebookRow, rules: GradingRules): LatePenalty[] {
   if (row.excused) return [];
   const submitted = row.cells
     .filter(({ attempt }) => attempt !== null)
     .map((cell) => ({ ...cell, ...cell.outscored }));
-  const cut = submitted.filter((cell) => lostToLateness(cell) > 0);
-  return [...groupBy(cut, ({ attempt }) => attempt).values()].map((cells) => {
+  const penalized = submitted.filter((cell) => getPointsLostToLateness(cell) > 0);
+  return [...groupBy(penalized, ({ attempt }) => attempt).values()].map((cells) => {
     const { time = { ms: null }, lateMs, percentOff, outscored } = cells[0]!;
-    const lost = sumPoints(cells.map(lostToLateness));
+    const lost = sumPoints(cells.map(getPointsLostToLateness));
     const scope = submitted.some((cell) => cell.percentOff !== percentOff || !takesPenalty(cell))
       ? ` in ${listNames(cells.map(({ exercise }) => exercise))}`
       : '';
@@ -88,7 +91,7 @@ function listLate(row: GradebookRow, rules: GradingRules): LatePenalty[] {
       reason: time.source ? lateReasons[time.source] : 'Based on a time with no recorded source',
       detail: describeLateness(time, lateMs, rules),
       lost,
-      cost: `${lost} of ${sumPoints(cells.map(pointsInTime))} points (${percentOff}%${outscored ? ', so an earlier attempt counts' : ''})${scope}`,
+      cost: `${lost} of ${sumPoints(cells.map(getPointsIfOnTime))} points (${percentOff}%${outscored ? ', so an earlier attempt counts' : ''})${scope}`,
       deadline: formatDeadline(row, rules),
     };
   });
@@ -116,12 +119,12 @@ function formatDelay(ms: number): string {
     .join(' ');
 }
 
-function pointsInTime({ override, earned }: GradebookCell): number {
+function getPointsIfOnTime({ override, earned }: GradebookCell): number {
   return override?.points ?? earned;
 }
 
-function lostToLateness(cell: GradebookCell): number {
-  return isDecided(cell) ? pointsInTime(cell) - cell.points : 0;
+function getPointsLostToLateness(cell: GradebookCell): number {
+  return isDecided(cell) ? getPointsIfOnTime(cell) - cell.points : 0;
 }
 
 type Cause = readonly [reason: string, detail?: string];
@@ -129,12 +132,12 @@ type Cause = readonly [reason: string, detail?: string];
 function explainZero(
   row: GradebookRow,
   rules: GradingRules,
-  stopped: readonly StoppedWork[],
+  failures: readonly RunFailure[],
 ): Penalty {
   const explain = (cell: GradebookCell): Cause => {
     const best = { ...cell, ...cell.outscored };
     const { override, groups, time = { ms: null }, lateMs } = best;
-    if (lostToLateness(best) > 0) {
+    if (getPointsLostToLateness(best) > 0) {
       const days = rules.late?.closesAfterDays;
       const closing = days === undefined ? '' : `, closed ${countNoun(days, 'day')} later`;
       const evidence = `${describeLateness(time, lateMs, rules)}; due ${formatDeadline(row, rules)}${closing}`;
@@ -144,17 +147,17 @@ function explainZero(
     if (groups.length > 0) return ['Set manually', groups[0]!.reason];
     if (cell.status === 'not-submitted') return ['Nothing submitted'];
     if (cell.isStub) return ['Unchanged stub'];
-    const cause = stopped.find(({ exercise }) => exercise === cell.exercise)?.cause;
+    const cause = failures.find(({ exercise }) => exercise === cell.exercise)?.cause;
     if (cause) return ["The tests couldn't run", cause];
     if (cell.count) return [cell.count === 'steps' ? 'No step is complete' : 'No exercise passes'];
     return ['No scoring test passes'];
   };
-  // Missing exercises explain a zero only if all are missing.
-  const counting = row.cells.filter(({ of }) => of > 0);
-  const present = counting.filter(
+  // Missing exercises only explain a zero if all of them are missing.
+  const scored = row.cells.filter(({ of }) => of > 0);
+  const present = scored.filter(
     ({ status, override, groups }) => status !== 'not-submitted' || override || groups.length > 0,
   );
-  return combineCauses(row, present.length > 0 ? present : counting, explain);
+  return combineCauses(row, present.length > 0 ? present : scored, explain);
 }
 
 function explainUngraded(row: GradebookRow, { questions }: Gradebook): Penalty {
@@ -167,11 +170,11 @@ function explainUngraded(row: GradebookRow, { questions }: Gradebook): Penalty {
     };
   const explain = ({ held, open, status, aside }: GradebookCell): Cause => {
     if (held) {
-      const own = questions.filter(({ learners }) => learners.includes(learner.id));
+      const learnerQuestions = questions.filter(({ learners }) => learners.includes(learner.id));
       // A question's first sentence says what it is about.
       return [
         'Waiting for your answer',
-        own.map(({ text }) => text.split(/(?<=[.?]) (?=\p{Lu})|\n/u)[0]).join(' '),
+        learnerQuestions.map(({ text }) => text.split(/(?<=[.?]) (?=\p{Lu})|\n/u)[0]).join(' '),
       ];
     }
     if (open) return ["Nothing found, but an entry that isn't in the roster may be theirs"];
@@ -187,7 +190,10 @@ function explainUngraded(row: GradebookRow, { questions }: Gradebook): Penalty {
   );
 }
 
-/** Exercises are named unless one cause explains the whole assignment. */
+/**
+ * Merges the causes for several cells, naming the exercises unless one cause covers the whole
+ * assignment.
+ */
 function combineCauses(
   row: GradebookRow,
   cells: readonly GradebookCell[],
@@ -199,12 +205,12 @@ function combineCauses(
   if (groups.length === 1 && cells.length === row.cells.length) return { learner, reason, detail };
   const isMixed = cells.some((cell) => explain(cell)[0] !== reason);
   const parts = groups.map((group) => {
-    const [own, evidence] = explain(group[0]!);
+    const [groupReason, evidence] = explain(group[0]!);
     const names =
       group.length > maxNamedExercises
         ? `${group.length} exercises`
         : listNames(group.map(({ exercise }) => exercise));
-    return [names, isMixed && own, evidence].filter(Boolean).join(': ');
+    return [names, isMixed && groupReason, evidence].filter(Boolean).join(': ');
   });
   return { learner, reason: isMixed ? 'Several reasons' : reason, detail: parts.join('; ') };
 }

@@ -1,22 +1,33 @@
-/** Points as a gradebook shows them: hundredths. */
+/** Rounds points to two decimals, as the gradebook shows them. */
 export function roundPoints(points: number): number {
   return Math.round(points * 100) / 100;
 }
 
-/** The sum of points, without the tails that fractions leave. */
+/** Adds up points, rounding away floating-point error. */
 export function sumPoints(points: readonly number[]): number {
-  return roundPoints(points.reduce((total, one) => total + one, 0));
+  return roundPoints(points.reduce((total, value) => total + value, 0));
 }
 
-/** The groups of each exercise have so many points in all. Records and points by hand for a group are stored on this scale. */
-export const ownPoints = 100;
+/**
+ * The internal total of every exercise's test groups. Records and group overrides are stored on
+ * this scale.
+ */
+export const internalMaxPoints = 100;
 
-/** An exercise's own points as they count in an assignment that gives it `of`. Pages show only these. */
-export function scalePoints(own: number, of: number): number {
-  return roundPoints((own / ownPoints) * of);
+/**
+ * Converts internal points to an assignment in which the exercise is worth `maxPoints`. Pages only
+ * show this scale.
+ */
+export function scalePoints(internalPoints: number, maxPoints: number): number {
+  return roundPoints((internalPoints / internalMaxPoints) * maxPoints);
 }
 
-/** The reverse of `scalePoints` for a group. What is shown as its full points gives exactly `worth`, which makes it whole. */
-export function unscalePoints(points: number, of: number, worth: number): number {
-  return points === scalePoints(worth, of) || of === 0 ? worth : (points / of) * ownPoints;
+/**
+ * Inverts `scalePoints` for a test group. The displayed maximum maps to exactly `groupPoints`, so
+ * the group counts as complete.
+ */
+export function unscalePoints(points: number, maxPoints: number, groupPoints: number): number {
+  return points === scalePoints(groupPoints, maxPoints) || maxPoints === 0
+    ? groupPoints
+    : (points / maxPoints) * internalMaxPoints;
 }

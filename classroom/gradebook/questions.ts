@@ -1,69 +1,84 @@
 import type { Decision } from '../store/adjustment-log.ts';
 import { type GradebookCell, takesPenalty } from './cell.ts';
 
-/** What only the teacher can decide. Without the answer, a grade would rest on a guess. */
+/**
+ * A question that only the teacher can answer, and without which a grade would be a guess. Stored
+ * as JSON.
+ */
 export interface Question {
   readonly about: 'groups' | 'owner' | 'attempt' | 'time' | 'unread';
-  /** What `--answer` calls it, if it's answered that way. */
+  /** The subject to use with `--answer`, if the question is answered that way. */
   readonly subject?: string;
-  /** Ids of those whose grades depend on it. */
+  /** The ids of the students whose grades depend on it. */
   readonly learners: readonly string[];
-  /** Their exercises that have no grade until it is answered. */
+  /** The exercises that stay ungraded until it's answered. */
   readonly exercises: readonly string[];
-  /** Where they differ from learner to learner: each one's own. */
+  /** Overrides `exercises` for individual students. */
   readonly held?: readonly (readonly [learner: string, exercises: readonly string[]])[];
-  /** For a time: the attempts that it concerns. */
+  /** For a `time` question, the numbers of the affected attempts. */
   readonly attempts?: readonly number[];
   readonly text: string;
-  /** How to answer. */
+  /** Instructions for answering. */
   readonly remedy: string;
 }
 
-/** A question as a class keeps it. */
-export interface AskedQuestion extends Question {
-  /** How many decisions there were when it was asked first. An earlier choice was among other attempts. */
+/** A question as stored with the class. */
+export interface StoredQuestion extends Question {
+  /**
+   * The number of decisions when it was first asked. Earlier choices were made among different
+   * attempts.
+   */
   readonly since: number;
 }
 
-/** The questions of a new run. `before` is null for a class that has kept none yet: its choices hold. */
-export function askAgain(
+/**
+ * Prepares a new run's questions for storage. `previous` is null if the class has never stored any,
+ * in which case its existing choices stay valid.
+ */
+export function toStoredQuestions(
   questions: readonly Question[],
-  before: readonly AskedQuestion[] | null,
-  decisions: number,
-): AskedQuestion[] {
-  const known = new Map(before?.map(({ text, since }) => [text, since]));
+  previous: readonly StoredQuestion[] | null,
+  decisionCount: number,
+): StoredQuestion[] {
+  const sinceByText = new Map(previous?.map(({ text, since }) => [text, since]));
   return questions.map((question) => ({
     ...question,
-    since: known.get(question.text) ?? (before ? decisions : 0),
+    since: sinceByText.get(question.text) ?? (previous ? decisionCount : 0),
   }));
 }
 
-/** Leaves out the questions that the teacher has answered by choosing an attempt. */
-export function withoutChosen(
-  questions: readonly AskedQuestion[],
+/** Filters out the questions that the teacher answered by choosing an attempt. */
+export function filterUnanswered(
+  questions: readonly StoredQuestion[],
   decisions: readonly Decision[],
 ): Question[] {
   return questions.filter(({ about, learners, since }) => {
-    const isChoice = (made: Decision) => made.about === 'attempt' && made.learner === learners[0];
+    const isChoice = (decision: Decision) =>
+      decision.about === 'attempt' && decision.learner === learners[0];
     return about !== 'attempt' || !decisions.slice(since).findLast(isChoice)?.value;
   });
 }
 
-/** Takes the points from those cells of a learner that wait for an answer. Points by hand stay. */
+/**
+ * Puts a student's cells on hold, with no points, if they're waiting for an answer. Manual points
+ * are kept.
+ */
 export function holdCells(
   learner: string,
   cells: readonly GradebookCell[],
   questions: readonly Question[],
 ): GradebookCell[] {
-  const own = questions.filter(({ learners }) => learners.includes(learner));
-  const held = new Set(own.flatMap((question) => listHeld(question, learner)));
+  const learnerQuestions = questions.filter(({ learners }) => learners.includes(learner));
+  const held = new Set(
+    learnerQuestions.flatMap((question) => listHeldExercises(question, learner)),
+  );
   return cells.map((cell) =>
     held.has(cell.exercise) && !cell.override ? { ...cell, held: true, points: 0 } : cell,
   );
 }
 
-/** Whether the answer can still change the grade of one of these learners. */
-export function isOpen(
+/** Returns whether the answer could still change the grade in one of these rows. */
+export function isQuestionOpen(
   question: Question,
   rows: readonly { learner: { id: string }; excused: boolean; cells: readonly GradebookCell[] }[],
 ): boolean {
@@ -71,7 +86,7 @@ export function isOpen(
   const dependsOn = (cell: GradebookCell, learner: string) =>
     about === 'time'
       ? takesPenalty(cell) && attempts.includes(cell.attempt ?? 0)
-      : cell.held && listHeld(question, learner).includes(cell.exercise);
+      : cell.held && listHeldExercises(question, learner).includes(cell.exercise);
   return rows.some(
     ({ learner, excused, cells }) =>
       !excused &&
@@ -80,6 +95,6 @@ export function isOpen(
   );
 }
 
-function listHeld({ held, exercises }: Question, learner: string): readonly string[] {
+function listHeldExercises({ held, exercises }: Question, learner: string): readonly string[] {
   return held?.find(([id]) => id === learner)?.[1] ?? exercises;
 }

@@ -2,60 +2,63 @@ import type { ResultRecord } from '../../grader/index.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 
-/** A file that has no points for one cause. Its zero says little of what the learner can do. */
-export interface StoppedWork {
+/**
+ * A file that scored zero for a single cause, such as a syntax error. That zero says little about
+ * the student's ability.
+ */
+export interface RunFailure {
   readonly learner: GradebookRow['learner'];
   readonly exercise: string;
-  /** A sentence, with the line where there is one. */
+  /** One sentence, with the line number if there is one. */
   readonly cause: string;
-  /** The learner is excused, or has points by hand for the whole. */
-  readonly isSettled: boolean;
+  /** True if the student is excused or has manual points for the whole exercise. */
+  readonly isResolved: boolean;
 }
 
-/** The files whose tests could not begin. */
-export async function listStopped(book: ClassData, { rows }: Gradebook): Promise<StoppedWork[]> {
+/** Lists the files whose tests couldn't run. */
+export async function listRunFailures(book: ClassData, { rows }: Gradebook): Promise<RunFailure[]> {
   const causes = new Map<string, string | null>();
-  const stopped: StoppedWork[] = [];
+  const failures: RunFailure[] = [];
   for (const { learner, cells, excused } of rows)
     for (const { exercise, job, status, earned, override, held } of cells) {
       if (job === null || earned > 0 || held) continue;
       if (status !== 'failed' && status !== 'timed-out') continue;
       if (!causes.has(job)) {
         const record = await book.getRecord(job);
-        causes.set(job, record && tellCause(record));
+        causes.set(job, record && describeCause(record));
       }
       const cause = causes.get(job);
       if (cause)
-        stopped.push({ learner, exercise, cause, isSettled: excused || override !== null });
+        failures.push({ learner, exercise, cause, isResolved: excused || override !== null });
     }
-  return stopped;
+  return failures;
 }
 
-const problems: Readonly<Record<string, string>> = {
+const problemLabels: Readonly<Record<string, string>> = {
   syntax: 'The file has a syntax error',
   load: 'The file fails to load',
   'timed-out': 'The file times out while loading',
 };
 
-function tellCause({ problem, tests }: ResultRecord): string | null {
+function describeCause({ problem, tests }: ResultRecord): string | null {
   if (problem) {
     const { kind, message, at } = problem;
-    const place = at ? ` (${at.file}, line ${at.line})` : '';
-    const said = firstLine(message).replace(/^.*?:\d+:\d+: /, (where) =>
+    const location = at ? ` (${at.file}, line ${at.line})` : '';
+    const summary = firstLine(message).replace(/^.*?:\d+:\d+: /, (where) =>
       kind === 'syntax' && at ? '' : where,
     );
-    return `${problems[kind] ?? "The file can't be run"}${place}: ${said.replace(/^your /, 'the ')}`;
+    return `${problemLabels[kind] ?? "The file can't be run"}${location}: ${summary.replace(/^your /, 'the ')}`;
   }
   if (tests.some(({ status }) => status === 'passed')) return null;
-  const lacking = tests.find(({ message }) => message.startsWith('Your file exports no '));
-  if (lacking) return firstLine(lacking.message).replace('Your', 'The');
-  const slow = tests.find(({ status }) => status === 'timed-out');
-  if (!slow) return null;
-  return `The code times out${slow.at ? ` (${slow.at.file}, line ${slow.at.line})` : ''}, and no test passes.`;
+  const missingExport = tests.find(({ message }) => message.startsWith('Your file exports no '));
+  if (missingExport) return firstLine(missingExport.message).replace('Your', 'The');
+  const timedOut = tests.find(({ status }) => status === 'timed-out');
+  if (!timedOut) return null;
+  return `The code times out${timedOut.at ? ` (${timedOut.at.file}, line ${timedOut.at.line})` : ''}, and no test passes.`;
 }
 
-const longest = 200;
+const maxMessageLength = 200;
 
 function firstLine(message: string): string {
-  return message.split('\n')[0]!.slice(0, longest).replace(/\.?$/, '.');
+  return message.split('\n')[0]!.slice(0, maxMessageLength).replace(/\.?$/, '.');
 }

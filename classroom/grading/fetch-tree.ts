@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { unpackTree } from '../intake/pack-tree.ts';
 import type { SharedSubmissions } from '../store/class-store.ts';
 
-/** Brings a submission from the store, unless it lies below `trees` already. */
+/**
+ * Downloads a submission's files from the shared store into `trees`, unless they're already there.
+ * `tree` is their content hash.
+ */
 export async function fetchTree(
   submissions: SharedSubmissions,
   trees: string,

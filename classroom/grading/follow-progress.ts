@@ -1,28 +1,34 @@
 import type { ClassData } from '../store/class-data.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
 
-/** To count takes longer with each learner: at most this part of the time goes to it. Many workers do it at once. */
-const mostShare = { teacher: 0.02, worker: 0.005 };
-const leastPauseMs = 1000;
+/**
+ * The maximum fraction of time spent counting progress, which gets slower as the class grows.
+ * Workers get less, because many of them poll at once.
+ */
+const maxTimeShare = { teacher: 0.02, worker: 0.005 };
+const minIntervalMs = 1000;
 
-/** Tells again and again how far a class is that many computers grade. Gives a function that ends it. */
-export function followProgress(
+/**
+ * Polls the progress of a class that several machines are grading. Returns a function that stops
+ * polling.
+ */
+export function pollProgress(
   book: Pick<ClassData, 'progress'>,
-  show: (progress: ClassProgress) => void,
-  who: keyof typeof mostShare,
+  onProgress: (progress: ClassProgress) => void,
+  role: keyof typeof maxTimeShare,
 ): () => void {
   let timer: NodeJS.Timeout | undefined;
-  let isOver = false;
-  const look = async () => {
+  let isStopped = false;
+  const poll = async () => {
     const started = Date.now();
     const progress = await book.progress().catch(() => null);
-    if (isOver) return;
-    if (progress) show(progress);
-    timer = setTimeout(look, Math.max(leastPauseMs, (Date.now() - started) / mostShare[who]));
+    if (isStopped) return;
+    if (progress) onProgress(progress);
+    timer = setTimeout(poll, Math.max(minIntervalMs, (Date.now() - started) / maxTimeShare[role]));
   };
-  timer = setTimeout(look, leastPauseMs);
+  timer = setTimeout(poll, minIntervalMs);
   return () => {
-    isOver = true;
+    isStopped = true;
     clearTimeout(timer);
   };
 }

@@ -3,93 +3,100 @@ import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
 import type { Job, JobQueue, RecordOutcome } from '../store/job-queue.ts';
-import { Lane } from './lane.ts';
-import { ownOwner } from './owner.ts';
+import { GradingProcess } from './lane.ts';
+import { getOwnerId } from './owner.ts';
 import { pause } from './pause.ts';
 
-/** An owner of another computer that says nothing for so long is gone. */
+/**
+ * A job's owner on another machine is presumed dead if it doesn't renew its lease for this long.
+ */
 const leaseMs = 30_000;
 const renewEveryMs = 10_000;
 
-/** What is needed to work off a class's jobs. */
-export interface JobWork {
+export interface GradeJobsOptions {
   readonly queue: JobQueue;
-  /** The exercises that jobs name, with their answer keys. */
+  /** The exercises that jobs refer to, by id, with their answer keys. */
   readonly exercises: ReadonlyMap<string, Exercise>;
-  /** Folder of the submissions by tree. */
+  /** The directory of submitted files, with one subdirectory per content hash. */
   readonly trees: string;
-  /** How many are graded at a time. */
-  readonly lanes: number;
+  /** The number of files to grade in parallel. */
+  readonly concurrency: number;
   readonly sandbox: SandboxPolicy;
-  /** Makes the files of a submission ready below `trees`. Absent: they are there. */
+  /** Downloads a submission's files into `trees`. Omit it if they're already there. */
   readonly fetchTree?: ((tree: string) => Promise<void>) | undefined;
-  /** Throws when this computer must not grade a job, because its verdict could be another one. */
-  readonly examine?: (job: Job) => Promise<void>;
-  /** Asked when there is nothing to claim: whether to stay, since what others hold can become free. Absent: no. */
-  readonly staysFor?: (() => Promise<boolean>) | undefined;
-  /** Told after each try. */
-  readonly settled: (job: Job, how: RecordOutcome) => void;
-  /** Stops after the jobs under way. */
+  /** Throws if this machine must not grade a job, because it might produce a different verdict. */
+  readonly validateJob?: (job: Job) => Promise<void>;
+  /**
+   * Called when there's nothing to claim. Return true to keep waiting, since other owners may
+   * release their jobs. Defaults to false.
+   */
+  readonly shouldWait?: (() => Promise<boolean>) | undefined;
+  /** Called after each try. */
+  readonly onSettled: (job: Job, outcome: RecordOutcome) => void;
+  /** Stops after the jobs in progress. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The work of one lane, which can have a processor of its own. */
-type LaneWork = JobWork & { readonly processor: number | undefined };
+/** The options for one grading loop, which may be pinned to a processor. */
+type LoopOptions = GradeJobsOptions & { readonly processor: number | undefined };
 
-/** Works off all jobs, several at a time; resolves when none is left to claim. */
-export async function gradeJobs(work: JobWork): Promise<void> {
-  const owner = ownOwner();
+/** Grades jobs in parallel, and resolves when there are none left to claim. */
+export async function gradeJobs(options: GradeJobsOptions): Promise<void> {
+  const owner = getOwnerId();
   const failed = new AbortController();
-  const signal = work.signal ? AbortSignal.any([work.signal, failed.signal]) : failed.signal;
-  // With fewer lanes, other programs have the other processors, and nobody knows which.
-  const all = listProcessors();
-  const processors = all.length === work.lanes ? all : [];
-  const ends = await Promise.allSettled(
-    Array.from({ length: work.lanes }, (_, lane) =>
-      workLane({ ...work, signal, processor: processors[lane] }, owner).catch((error: unknown) => {
-        failed.abort();
-        throw error;
-      }),
+  const signal = options.signal ? AbortSignal.any([options.signal, failed.signal]) : failed.signal;
+  // Only pin processors when using all of them. Otherwise we can't know which ones other programs
+  // are using.
+  const available = listProcessors();
+  const processors = available.length === options.concurrency ? available : [];
+  const results = await Promise.allSettled(
+    Array.from({ length: options.concurrency }, (_, index) =>
+      runGradingLoop({ ...options, signal, processor: processors[index] }, owner).catch(
+        (error: unknown) => {
+          failed.abort();
+          throw error;
+        },
+      ),
     ),
   );
-  for (const end of ends) if (end.status === 'rejected') throw end.reason;
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
 }
 
-async function workLane(work: LaneWork, owner: string): Promise<void> {
-  const lane = new Lane({ sandbox: work.sandbox });
+async function runGradingLoop(options: LoopOptions, owner: string): Promise<void> {
+  const gradingProcess = new GradingProcess({ sandbox: options.sandbox });
   try {
-    while (!work.signal?.aborted) {
-      const jobs = await work.queue.claim(owner, leaseMs);
-      if (jobs.length > 0) await gradeSubmission(work, owner, lane, jobs);
-      else if (await work.staysFor?.()) await pause(work.signal);
+    while (!options.signal?.aborted) {
+      const jobs = await options.queue.claim(owner, leaseMs);
+      if (jobs.length > 0) await gradeSubmission(options, owner, gradingProcess, jobs);
+      else if (await options.shouldWait?.()) await pause(options.signal);
       else return;
     }
   } finally {
-    await lane.close();
+    await gradingProcess.close();
   }
 }
 
-/** Grades the jobs of one submission, one after the other. */
+/** Grades one submission's jobs in sequence. */
 async function gradeSubmission(
-  work: LaneWork,
+  options: LoopOptions,
   owner: string,
-  lane: Lane,
+  gradingProcess: GradingProcess,
   jobs: readonly Job[],
 ): Promise<void> {
   const waiting = new Set(jobs);
-  const idsLeft = () => Array.from(waiting, ({ id }) => id);
+  const getRemainingIds = () => Array.from(waiting, ({ id }) => id);
   const renewal = setInterval(() => {
-    work.queue.renew(idsLeft(), owner, leaseMs).catch(() => {});
+    options.queue.renew(getRemainingIds(), owner, leaseMs).catch(() => {});
   }, renewEveryMs);
   try {
-    for (const job of jobs) await work.examine?.(job);
-    await work.fetchTree?.(jobs[0]!.tree);
+    for (const job of jobs) await options.validateJob?.(job);
+    await options.fetchTree?.(jobs[0]!.tree);
     for (const job of jobs) {
-      if (work.signal?.aborted) return;
-      const exercise = work.exercises.get(job.exercise)!;
-      const root = join(work.trees, job.tree);
-      const { processor } = work;
-      const result = await lane.grade({
+      if (options.signal?.aborted) return;
+      const exercise = options.exercises.get(job.exercise)!;
+      const root = join(options.trees, job.tree);
+      const { processor } = options;
+      const result = await gradingProcess.grade({
         exercise,
         root,
         file: job.file,
@@ -97,11 +104,11 @@ async function gradeSubmission(
         processor,
       });
       waiting.delete(job);
-      work.settled(job, await work.queue.record(job.id, owner, result));
+      options.onSettled(job, await options.queue.record(job.id, owner, result));
     }
   } finally {
     clearInterval(renewal);
-    // Where that fails, they are free when the lease ends.
-    await work.queue.release(idsLeft(), owner).catch(() => {});
+    // If this fails, the jobs are released when the lease expires.
+    await options.queue.release(getRemainingIds(), owner).catch(() => {});
   }
 }

@@ -1,25 +1,26 @@
-// A lane's own process: grades what it is told, one file at a time, until the parent is gone.
+// The entry point of a GradingProcess, bundled as lane-process.js. Grades one file per message
+// until the parent disconnects.
 import { Grader } from '../../grader/hosting.ts';
 import type { TryResult } from '../store/job-queue.ts';
-import type { LaneOrder, LaneStart } from './lane-protocol.ts';
+import type { GradingMessage, GradingProcessOptions } from './lane-protocol.ts';
 
-const { sandbox } = JSON.parse(process.argv[2] ?? '{}') as LaneStart;
+const { sandbox } = JSON.parse(process.argv[2] ?? '{}') as GradingProcessOptions;
 const grader = Grader.open(sandbox);
 grader.warmUp();
 
-process.on('message', (order: LaneOrder) => {
-  grade(order).then((answer) => process.send?.(answer));
+process.on('message', (request: GradingMessage) => {
+  grade(request).then((result) => process.send?.(result));
 });
-// The parent ended, however it ended: nothing here may outlive it.
+// Never outlive the parent, however it exited.
 process.on('disconnect', () => {
   grader.close().finally(() => process.exit(0));
 });
-// Ctrl+C reaches every process of the terminal; the parent decides what it means.
+// Ctrl+C reaches every process in the terminal. Let the parent handle it.
 process.on('SIGINT', () => {});
 
-async function grade(order: LaneOrder): Promise<TryResult> {
+async function grade(request: GradingMessage): Promise<TryResult> {
   try {
-    return { record: await grader.grade(order) };
+    return { record: await grader.grade(request) };
   } catch (error) {
     return { failure: `the grader failed: ${(error as Error).message}` };
   }

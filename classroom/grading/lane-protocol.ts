@@ -1,18 +1,21 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
 
-/** Parent -> lane: one file to grade. The lane answers with a TryResult. */
-export interface LaneOrder {
+/**
+ * A request from the parent to grade one file. The grading process replies with the result of the
+ * try.
+ */
+export interface GradingMessage {
   readonly exercise: Exercise;
   readonly root: string;
   readonly file: string;
-  /** Whose file it is; see GradeRequest. */
+  /** Identifies the submission that the file belongs to. See GradeRequest. */
   readonly owner?: string;
   /** See GradeRequest. */
   readonly processor?: number | undefined;
 }
 
-/** What a lane is started with, as JSON in its only argument. */
-export interface LaneStart {
+/** The startup options, passed as JSON in the process's only argument. */
+export interface GradingProcessOptions {
   readonly sandbox: SandboxPolicy;
 }

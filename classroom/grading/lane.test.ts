@@ -3,43 +3,43 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { notebook, readReferenceSource } from '../../grader/engine/testing/exercises.ts';
-import { Lane } from './lane.ts';
+import { GradingProcess } from './lane.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lane '));
-const order = { exercise: notebook, root, file: notebook.file };
-let lane: Lane;
+const request = { exercise: notebook, root, file: notebook.file };
+let gradingProcess: GradingProcess;
 
 beforeAll(() => {
   mkdirSync(dirname(join(root, notebook.file)), { recursive: true });
   writeFileSync(join(root, notebook.file), readReferenceSource(notebook));
 });
-afterEach(() => lane.close());
+afterEach(() => gradingProcess.close());
 afterAll(() => rmSync(root, { recursive: true }));
 
-describe('a lane', () => {
-  it('grades one file after another in one process', async () => {
-    lane = new Lane({ sandbox: 'auto' });
-    expect(await lane.grade(order)).toMatchObject({ record: { status: 'passed' } });
-    const { pid } = lane;
-    expect(await lane.grade(order)).toMatchObject({ record: { status: 'passed' } });
-    expect(lane.pid).toBe(pid);
+describe('GradingProcess', () => {
+  it('reuses one process for consecutive files', async () => {
+    gradingProcess = new GradingProcess({ sandbox: 'auto' });
+    expect(await gradingProcess.grade(request)).toMatchObject({ record: { status: 'passed' } });
+    const { pid } = gradingProcess;
+    expect(await gradingProcess.grade(request)).toMatchObject({ record: { status: 'passed' } });
+    expect(gradingProcess.pid).toBe(pid);
   });
 
-  it('goes on in a new process after so many gradings, so that nothing piles up', async () => {
-    lane = new Lane({ sandbox: 'auto' }, 1);
-    await lane.grade(order);
-    const { pid } = lane;
-    expect(await lane.grade(order)).toMatchObject({ record: { status: 'passed' } });
-    expect(lane.pid).not.toBe(pid);
+  it('restarts the process after the maximum number of files', async () => {
+    gradingProcess = new GradingProcess({ sandbox: 'auto' }, 1);
+    await gradingProcess.grade(request);
+    const { pid } = gradingProcess;
+    expect(await gradingProcess.grade(request)).toMatchObject({ record: { status: 'passed' } });
+    expect(gradingProcess.pid).not.toBe(pid);
   });
 
-  it('tells when its process was killed in the middle, and goes on in another', async () => {
-    lane = new Lane({ sandbox: 'auto' });
-    await lane.grade(order);
-    process.kill(lane.pid!, 'SIGSTOP');
-    const answer = lane.grade(order);
-    process.kill(lane.pid!, 'SIGKILL');
-    expect(await answer).toEqual({ trouble: 'the grading process exited (SIGKILL)' });
-    expect(await lane.grade(order)).toMatchObject({ record: { status: 'passed' } });
+  it('reports a process that was killed mid-run, and recovers with a new one', async () => {
+    gradingProcess = new GradingProcess({ sandbox: 'auto' });
+    await gradingProcess.grade(request);
+    process.kill(gradingProcess.pid!, 'SIGSTOP');
+    const result = gradingProcess.grade(request);
+    process.kill(gradingProcess.pid!, 'SIGKILL');
+    expect(await result).toEqual({ trouble: 'the grading process exited (SIGKILL)' });
+    expect(await gradingProcess.grade(request)).toMatchObject({ record: { status: 'passed' } });
   });
 });

@@ -1,70 +1,80 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { builtFile } from '../../grader/hosting.ts';
 import type { TryResult } from '../store/job-queue.ts';
-import type { LaneOrder, LaneStart } from './lane-protocol.ts';
+import type { GradingMessage, GradingProcessOptions } from './lane-protocol.ts';
 
-/** No grading lasts that long: the engine ends one after five times a test's limit of the learner's own time. */
-const answerWithinMs = 5 * 60_000;
+/**
+ * No grading should take this long: the engine stops one once the student's code has used five
+ * times a test's time limit.
+ */
+const responseTimeoutMs = 5 * 60_000;
 
-/** After so many gradings a process is replaced: what piles up in one never grows with the class. Costs a start, 0.1 s. */
-const gradingsOfAProcess = 500;
+/**
+ * The process is replaced after this many files, so that leaks don't grow with the class size. A
+ * restart costs 0.1 s.
+ */
+const maxFilesPerProcess = 500;
 
-/** A process that grades one file at a time. When it dies, only that one try is lost, and a new one takes its place. */
-export class Lane {
+/**
+ * A child process that grades one file at a time. If it dies, only the current try is lost, and the
+ * next call starts a new process.
+ */
+export class GradingProcess {
   private child: ChildProcess | undefined;
-  private graded = 0;
+  private gradedCount = 0;
 
   constructor(
-    private readonly start: LaneStart,
-    private readonly most = gradingsOfAProcess,
+    private readonly options: GradingProcessOptions,
+    private readonly maxFiles = maxFilesPerProcess,
   ) {}
 
-  /** The process's id; undefined while there is none. */
+  /** The process id, or undefined if no process is running. */
   get pid(): number | undefined {
     return this.child?.pid;
   }
 
-  /** Grades one file. Never throws: a lane that dies is a trouble of ours. */
-  async grade(order: LaneOrder): Promise<TryResult> {
-    if (this.graded >= this.most) await this.close();
+  /** Grades one file. Never throws: if the process dies, the result reports an internal error. */
+  async grade(request: GradingMessage): Promise<TryResult> {
+    if (this.gradedCount >= this.maxFiles) await this.close();
     this.child ??= this.startProcess();
-    this.graded += 1;
-    return this.answer(this.child, order);
+    this.gradedCount += 1;
+    return this.sendRequest(this.child, request);
   }
 
-  private answer(child: ChildProcess, order: LaneOrder): Promise<TryResult> {
+  private sendRequest(child: ChildProcess, request: GradingMessage): Promise<TryResult> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => child.kill('SIGKILL'), answerWithinMs);
+      const timer = setTimeout(() => child.kill('SIGKILL'), responseTimeoutMs);
       const settle = (result: TryResult) => {
         clearTimeout(timer);
-        child.off('message', onAnswer);
-        child.off('exit', onDeath);
+        child.off('message', onMessage);
+        child.off('exit', onExit);
         resolve(result);
       };
-      const onAnswer = (answer: unknown) => settle(answer as TryResult);
-      const onDeath = (code: number | null, signal: string | null) =>
+      const onMessage = (message: unknown) => settle(message as TryResult);
+      const onExit = (code: number | null, signal: string | null) =>
         settle({ failure: `the grading process exited (${signal ?? `exit code ${code}`})` });
-      child.once('message', onAnswer);
-      child.once('exit', onDeath);
-      // Where it is dead already, its exit is on the way.
-      child.send(order, (error) => void (error && child.kill('SIGKILL')));
+      child.once('message', onMessage);
+      child.once('exit', onExit);
+      // If the process is already dead, its exit event is on the way.
+      child.send(request, (error) => void (error && child.kill('SIGKILL')));
     });
   }
 
-  /** Ends the process; resolves when it is gone. */
+  /** Stops the process and resolves when it has exited. */
   async close(): Promise<void> {
     const { child } = this;
     if (!child) return;
-    const gone = new Promise((resolve) => child.once('exit', resolve));
+    const exited = new Promise((resolve) => child.once('exit', resolve));
     child.disconnect();
-    await gone;
+    await exited;
   }
 
   private startProcess(): ChildProcess {
-    this.graded = 0;
+    this.gradedCount = 0;
     const { PATH, HOME, TMPDIR } = process.env;
-    const child = fork(builtFile('lane-process.js'), [JSON.stringify(this.start)], {
-      // A clean environment: nothing to read in it, and certificates named there would slow node's start.
+    const child = fork(builtFile('lane-process.js'), [JSON.stringify(this.options)], {
+      // Use a minimal environment, so there's nothing in it to read. Certificate variables would
+      // also slow down Node's startup.
       env: { PATH, HOME, TMPDIR },
       execArgv: [],
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

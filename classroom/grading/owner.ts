@@ -1,23 +1,33 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 
-/** Names this process so that another one can tell whether it still lives, also after its number was given away again. */
-export function ownOwner(): string {
-  return `${hostname()} ${process.pid} ${startOf(process.pid) ?? '?'}`;
+/**
+ * Returns this process's id as a job owner. It includes the start time, so that other processes can
+ * check whether it's alive even if its pid is reused.
+ */
+export function getOwnerId(): string {
+  return `${hostname()} ${process.pid} ${getStartTime(process.pid) ?? '?'}`;
 }
 
-/** Whether the process behind an owner's name may still live. One of another machine may: only its lease tells. */
+/**
+ * Returns whether an owner's process may still be alive. Always true for another machine, where
+ * only the lease can tell.
+ */
 export function isOwnerAlive(owner: string): boolean {
   const [host, pid, start] = owner.split(' ');
   if (host !== hostname()) return true;
-  return start === '?' ? isRunning(Number(pid)) : startOf(Number(pid)) === start;
+  return start === '?' ? isRunning(Number(pid)) : getStartTime(Number(pid)) === start;
 }
 
-/** When a process began, in the kernel's ticks; null where it is not running or that cannot be known. */
-function startOf(pid: number): string | null {
+/**
+ * Returns a process's start time in clock ticks, or null if it isn't running or the time is
+ * unavailable.
+ */
+function getStartTime(pid: number): string | null {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The state comes first behind the name in parentheses; Z is a process that has ended.
+    // The state is the first field after the parenthesized name. Z is a zombie, which has already
+    // exited.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return fields[0] === 'Z' ? null : (fields[19] ?? null);
   } catch {

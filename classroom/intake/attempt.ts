@@ -1,32 +1,36 @@
 import type { ZoneDoubt } from './downloads/read-moment.ts';
-import type { ClassEntry } from './entry.ts';
+import type { SubmissionEntry } from './entry.ts';
 
-/** What somebody handed in at one time. */
+/** What someone submitted at one time. */
 export interface Attempt {
-  /** The entry in the class's folder that it came in, the first of several. */
+  /**
+   * The path of its entry in the submissions directory, or of the first one if there are several.
+   */
   readonly path: string;
-  /** Which one it is of the learner's own, from 1. */
+  /** Its position among the student's attempts, starting at 1. */
   readonly number?: number;
-  /** The order in which the system received it, where it counts its files. */
+  /** The platform's sequence number, if it numbers uploads. */
   readonly serial?: number;
-  /** Whether the system that it comes from calls it late; undefined when it does not say. */
+  /** Whether the platform marked it as late. Undefined if the platform doesn't say. */
   readonly late?: boolean;
-  /** Where the time that the system tells can be in another zone. */
+  /** Set if the time zone of the platform's timestamp is ambiguous. */
   readonly zone?: ZoneDoubt | undefined;
 }
 
-/** An attempt before its entries are read. */
-export interface FoundAttempt extends Attempt {
+/** An attempt whose entries have been found but not read yet. */
+export interface LocatedAttempt extends Attempt {
   readonly parts: readonly AttemptPart[];
-  /** What the system put beside them, such as a receipt or a typed text. */
-  readonly notes?: readonly ClassEntry[];
-  /** When, ms, as the platform tells. Null: it does not. Undefined: as the files say. */
+  /** Files that the platform added, such as a receipt or a text box entry. */
+  readonly notes?: readonly SubmissionEntry[];
+  /**
+   * The platform's timestamp in epoch ms. Null if the time is unknown, and undefined if the file
+   * times should be used.
+   */
   readonly submittedMs?: number | null;
 }
 
-/** One entry of an attempt. */
 export interface AttemptPart {
-  readonly entry: ClassEntry;
-  /** The learner's own name for the file; empty for a folder or archive as a whole. */
+  readonly entry: SubmissionEntry;
+  /** The student's original file name. Empty if the entry is a whole folder or archive. */
   readonly file: string;
 }

@@ -1,26 +1,32 @@
-/** What one learner's entry may hold. Far above a finished workspace, far below what hurts. */
-export const caps = {
-  /** Files and folders in all, wanted or not, but for those in folders such as `node_modules`. */
+/**
+ * Limits for one student's submission. They're far above a finished workspace, and far below
+ * anything harmful.
+ */
+export const intakeLimits = {
+  /**
+   * All files and folders, whether or not they're used, except those in folders such as
+   * `node_modules`.
+   */
   entries: 20_000,
-  /** TypeScript files that are kept. */
+  /** Stored TypeScript files. */
   files: 500,
-  /** Bytes of one kept file; the grader itself reads no more than 64 KiB. */
+  /** The size of one stored file. The grader itself reads at most 64 KiB. */
   fileBytes: 256 * 1024,
-  /** Bytes of an archive on disk, and of all that comes out of it while it is read. */
+  /** The size of an archive on disk, and of everything extracted from it. */
   archiveBytes: 64 * 1024 * 1024,
   unpackedBytes: 256 * 1024 * 1024,
-  /** Archives inside a submission, and how deep one may lie in another. */
+  /** The number of archives inside a submission, and how deeply they can be nested. */
   archives: 20,
   archiveDepth: 3,
-  /** How many times larger than its archive a file may be. */
+  /** The compression ratio of a file in an archive. */
   ratio: 200,
-  /** Characters of a path and folders in it. */
+  /** A path's length in characters, and its depth in folders. */
   pathLength: 240,
   depth: 12,
-  /** Bytes of one name in UTF-8: file systems take no more. */
+  /** The length of one name in UTF-8, which is the limit in file systems. */
   nameBytes: 255,
-  /** Bytes of a table that lists the files of a download. */
+  /** The size of a table that lists a download's files. */
   listBytes: 4 * 1024 * 1024,
-  /** Remarks that are kept of one entry. */
+  /** The number of messages about skipped files that are kept per submission. */
   remarks: 50,
 } as const;

@@ -1,11 +1,14 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { countOwners } from './downloads/label-entries.ts';
 
-/** Limits for a download as a whole. They leave room for 2,000 learners who each submit a whole workspace. */
+/** Limits for a whole download. They allow for 2,000 students who each submit a full workspace. */
 export const downloadLimits = {
-  /** Entries side by side in the folder that holds the submissions. */
+  /** Entries directly in the submissions directory. */
   submissions: 20_000,
-  /** Canvas and Blackboard make an entry of each file. This many per learner, on average, count as one submission. */
+  /**
+   * Canvas and Blackboard create an entry per file. Up to this many per student, on average, count
+   * as one submission.
+   */
   filesPerOwner: 100,
   /** Files and folders in the archive. */
   entries: 2_000_000,
@@ -15,7 +18,10 @@ export const downloadLimits = {
   ratioFromBytes: 256 * 2 ** 20,
 } as const;
 
-/** Throws ClassInputError if `names` are too many submissions. Files that a platform labels with the same learner count once. */
+/**
+ * Throws ClassInputError if there are too many submissions. Files that a platform labels with the
+ * same student count once.
+ */
 export function checkSubmissionCount(path: string, names: readonly string[]): void {
   const { submissions } = downloadLimits;
   if (names.length <= submissions) return;
@@ -26,7 +32,10 @@ export function checkSubmissionCount(path: string, names: readonly string[]): vo
     throw limitError(path, `has ${formatCount(count)} submissions`, formatCount(submissions));
 }
 
-/** `found` and `limit` are phrases such as "has 30,000 files" and "20,000". */
+/**
+ * Creates the error for an exceeded limit. `found` and `limit` are phrases such as "has 30,000
+ * files" and "20,000".
+ */
 export function limitError(path: string, found: string, limit: string): ClassInputError {
   return new ClassInputError(
     `${path} ${found}, but the limit is ${limit}. No grades were changed.`,

@@ -1,8 +1,11 @@
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
-import { encodePath, type NameReading, readDirectory } from './file-name.ts';
+import { type DecodedName, encodePath, readDirectory } from './file-name.ts';
 
-/** How work lies in the class's folder. `clone` is a working copy of a repository, `packed` an archive that is not opened here. */
+/**
+ * The form of an entry. `clone` is a git working copy, `repository` is a bare repository, and
+ * `packed` is an unsupported archive.
+ */
 export type EntryKind =
   | 'folder'
   | 'clone'
@@ -15,18 +18,17 @@ export type EntryKind =
   | 'packed'
   | 'unknown';
 
-/** One entry of the class's folder. */
-export interface ClassEntry extends NameReading {
-  /** The name without the ending that tells its kind. */
+/** A file or folder in the submissions directory, usually one student's upload. */
+export interface SubmissionEntry extends DecodedName {
+  /** The name without the extension that determines its kind. */
   readonly stem: string;
-  /** For `encodePath`. */
+  /** Pass this through `encodePath` before using it with `fs`. */
   readonly path: string;
   readonly kind: EntryKind;
-  /** When it was last modified, ms. */
   readonly modifiedMs: number;
 }
 
-const endings: readonly (readonly [string, EntryKind])[] = [
+const extensions: readonly (readonly [string, EntryKind])[] = [
   ['.tar.gz', 'tar.gz'],
   ['.tgz', 'tar.gz'],
   ['.tar', 'tar'],
@@ -35,84 +37,96 @@ const endings: readonly (readonly [string, EntryKind])[] = [
   ['.ts', 'typescript'],
   ['.ts.txt', 'typescript'],
   ...['.7z', '.rar', '.tar.xz', '.txz', '.tar.bz2', '.tbz2', '.tar.zst', '.gz', '.xz', '.bz2'].map(
-    (ending) => [ending, 'packed'] as const,
+    (extension) => [extension, 'packed'] as const,
   ),
 ];
 
-/** What systems, platforms (Brightspace's list of its download) and this course's own commands leave in folders. */
+/**
+ * Files left behind by operating systems, platforms (Brightspace's index.html) and the course's own
+ * commands.
+ */
 export const systemFiles =
   /^(?:\..*|~\$.*|Thumbs\.db|desktop\.ini|__MACOSX|node_modules|Icon\r|index\.html|assignment\.json|submission_metadata\.yml)$/i;
 
-/** Microsoft Teams keeps these beside "Submitted files". */
-export const drafts = /^(?:working files|arbeitsdateien|fichiers de travail|archivos de trabajo)$/i;
+/** Microsoft Teams puts these folders next to "Submitted files". */
+export const draftsFolderPattern =
+  /^(?:working files|arbeitsdateien|fichiers de travail|archivos de trabajo)$/i;
 
-/** Mostly lists of a teacher. */
-const tables = /\.(?:csv|tsv|xls[xm]?|ods|json|ya?ml)$/i;
+/** These are usually the teacher's lists. */
+const tablePattern = /\.(?:csv|tsv|xls[xm]?|ods|json|ya?ml)$/i;
 
-/** What iCloud leaves of `1002.zip` while the file is not on the computer: `.1002.zip.icloud`. */
-const placeholder = /^\.(.+)\.icloud$/;
+/**
+ * iCloud's placeholder for a file that hasn't been downloaded: `.1002.zip.icloud` for `1002.zip`.
+ */
+const placeholderPattern = /^\.(.+)\.icloud$/;
 
-/** What lies in a class's folder. */
-export interface ClassFolder {
-  readonly entries: readonly ClassEntry[];
-  /** Tables, links and placeholders: they are a learner's only where they have a learner's name. */
-  readonly doubtful: readonly ClassEntry[];
-  /** What is nobody's work. */
+/** The contents of a submissions directory. */
+export interface EntryListing {
+  readonly entries: readonly SubmissionEntry[];
+  /**
+   * Tables, links and placeholders, which only count as submissions if they're named after a
+   * student.
+   */
+  readonly doubtful: readonly SubmissionEntry[];
+  /** The names of items that aren't submissions. */
   readonly passedOver: readonly string[];
 }
 
 /**
- * Reads a class's folder by name. Files of the system and the paths in `known` (the output folder, the roster) are no learners'
- * work. A name that is not UTF-8 is read in the way that `isLearners` accepts, else in the likeliest. Throws when there is no such
- * folder.
+ * Lists a submissions directory, sorted by name. Skips system files and `excludedPaths`, such as
+ * the output directory and the roster. A name that isn't UTF-8 is decoded in the encoding that
+ * `matchesLearner` accepts, or else the most likely one. Throws if the directory doesn't exist.
  */
-export function readClassFolder(
+export function readSubmissionsDir(
   dir: string,
-  known: readonly string[] = [],
-  isLearners: (entry: ClassEntry) => boolean = () => false,
-): ClassFolder {
-  const folder = {
-    entries: [] as ClassEntry[],
-    doubtful: [] as ClassEntry[],
+  excludedPaths: readonly string[] = [],
+  matchesLearner: (entry: SubmissionEntry) => boolean = () => false,
+): EntryListing {
+  const listing = {
+    entries: [] as SubmissionEntry[],
+    doubtful: [] as SubmissionEntry[],
     passedOver: [] as string[],
   };
   for (const { name, path, readings } of readDirectory(dir).sort((a, b) =>
     a.name < b.name ? -1 : 1,
   )) {
     const stat = lstatSync(encodePath(path));
-    const isPlaceholder = placeholder.test(name);
+    const isPlaceholder = placeholderPattern.test(name);
     if (
-      known.includes(path) ||
+      excludedPaths.includes(path) ||
       (systemFiles.test(name) && !isPlaceholder) ||
-      isOutput(path, stat)
+      isOutputDir(path, stat)
     ) {
-      if (!name.startsWith('.')) folder.passedOver.push(name);
+      if (!name.startsWith('.')) listing.passedOver.push(name);
       continue;
     }
-    const kind = kindOf(path, name, stat);
-    const entries = readings.map((reading): ClassEntry => {
-      const stem = stemOf(reading.name.replace(placeholder, '$1'), kind);
+    const kind = getEntryKind(path, name, stat);
+    const entries = readings.map((reading): SubmissionEntry => {
+      const stem = getStem(reading.name.replace(placeholderPattern, '$1'), kind);
       return { ...reading, stem, path, kind, modifiedMs: stat.mtimeMs };
     });
-    const entry = (entries.length > 1 && entries.find(isLearners)) || entries[0]!;
-    const isDoubtful =
-      isPlaceholder || stat.isSymbolicLink() || (stat.isFile() && tables.test(name));
-    folder[isDoubtful ? 'doubtful' : 'entries'].push(entry);
+    const entry = (entries.length > 1 && entries.find(matchesLearner)) || entries[0]!;
+    const isUncertain =
+      isPlaceholder || stat.isSymbolicLink() || (stat.isFile() && tablePattern.test(name));
+    listing[isUncertain ? 'doubtful' : 'entries'].push(entry);
   }
-  return folder;
+  return listing;
 }
 
-/** An output folder of `course class`, also one of another run. */
-export function isOutput(path: string, stat: Stats): boolean {
-  const names = stat.isDirectory() ? listNames(path) : [];
+/** Returns whether a path is the output directory of any `course class` run. */
+export function isOutputDir(path: string, stat: Stats): boolean {
+  const names = stat.isDirectory() ? listDirNames(path) : [];
   return (
     names.includes('class.db') ||
     ['database.json', 'submissions'].every((name) => names.includes(name))
   );
 }
 
-/** Nothing where the folder cannot be read: whoever takes it in says so. */
-export function listNames(folder: string): string[] {
+/**
+ * Lists the names in a directory. Returns an empty array if it's unreadable, which is reported
+ * later during intake.
+ */
+export function listDirNames(folder: string): string[] {
   try {
     return readdirSync(encodePath(folder));
   } catch {
@@ -120,33 +134,36 @@ export function listNames(folder: string): string[] {
   }
 }
 
-/** What an entry is, by its name and what lies there. */
-export function kindOf(
+/** Determines an entry's kind from its name and what's on disk. */
+export function getEntryKind(
   path: string,
   name: string,
   stat: Stats = lstatSync(encodePath(path)),
 ): EntryKind {
   if (stat.isDirectory()) {
-    const names = new Set(listNames(path));
+    const names = new Set(listDirNames(path));
     if (['HEAD', 'objects', 'refs'].every((part) => names.has(part))) return 'repository';
     return names.has('.git') && lstatSync(encodePath(join(path, '.git'))).isDirectory()
       ? 'clone'
       : 'folder';
   }
-  return stat.isFile() ? kindOfFile(name) : 'unknown';
+  return stat.isFile() ? getFileKind(name) : 'unknown';
 }
 
-/** What a file is, by its name. */
-export function kindOfFile(name: string): EntryKind {
-  return endingOf(name)?.[1] ?? 'unknown';
+/** Determines a file's kind from its extension. */
+export function getFileKind(name: string): EntryKind {
+  return findExtension(name)?.[1] ?? 'unknown';
 }
 
-function endingOf(name: string): readonly [string, EntryKind] | undefined {
-  return endings.find(([ending]) => name.toLowerCase().endsWith(ending));
+function findExtension(name: string): readonly [string, EntryKind] | undefined {
+  return extensions.find(([extension]) => name.toLowerCase().endsWith(extension));
 }
 
-function stemOf(name: string, kind: EntryKind): string {
+function getStem(name: string, kind: EntryKind): string {
   if (kind === 'repository') return name.replace(/\.git$/, '');
   if (kind === 'folder' || kind === 'clone') return name;
-  return name.slice(0, name.length - (endingOf(name)?.[0] ?? tables.exec(name)?.[0] ?? '').length);
+  return name.slice(
+    0,
+    name.length - (findExtension(name)?.[0] ?? tablePattern.exec(name)?.[0] ?? '').length,
+  );
 }

@@ -1,40 +1,50 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { addTo } from '../../platform/index.ts';
-import { caps } from './caps.ts';
-import type { ClassEntry } from './entry.ts';
+import { intakeLimits } from './caps.ts';
+import type { SubmissionEntry } from './entry.ts';
 import { decodeName, encodePath } from './file-name.ts';
 import { fileName } from './find-work/bare-name.ts';
 
-const cell = /"((?:[^"]|"")*)"|[^;,\t]+/g;
+const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;
 
-/** What tables in a download say of its entries: for the name of an entry, the other cells of the only row that has it. */
+/**
+ * Reads the CSV and TSV files that list a download's entries. Maps an entry's name to the other
+ * cells in its row, if exactly one row has that name.
+ */
 export function readFileLists(
-  tables: readonly ClassEntry[],
-  entries: readonly ClassEntry[],
+  tables: readonly SubmissionEntry[],
+  entries: readonly SubmissionEntry[],
 ): Map<string, string> {
   const names = new Set(entries.map(({ name }) => name.normalize()));
-  const found = new Map<string, string[]>();
+  const rowsByName = new Map<string, string[]>();
   for (const cells of tables.flatMap(readRows)) {
-    const [name, other] = new Set(cells.map(fileName).filter((one) => names.has(one)));
+    const [name, other] = new Set(cells.map(fileName).filter((cell) => names.has(cell)));
     if (name === undefined || other !== undefined) continue;
-    const rest = cells.filter((one) => fileName(one) !== name).join('; ');
-    addTo(found, name, rest);
+    const rest = cells.filter((cell) => fileName(cell) !== name).join('; ');
+    addTo(rowsByName, name, rest);
   }
-  return new Map([...found].flatMap(([name, rows]) => (rows.length > 1 ? [] : [[name, rows[0]!]])));
+  return new Map(
+    [...rowsByName].flatMap(([name, rows]) => (rows.length > 1 ? [] : [[name, rows[0]!]])),
+  );
 }
 
-function readRows({ name, path }: ClassEntry): string[][] {
+function readRows({ name, path }: SubmissionEntry): string[][] {
   if (!/\.[ct]sv$/i.test(name)) return [];
   return readText(encodePath(path))
     .split(/\r?\n/)
-    .map((line) => [...line.matchAll(cell)].map(([all, quoted]) => (quoted ?? all).trim()));
+    .map((line) =>
+      [...line.matchAll(cellPattern)].map(([match, quoted]) => (quoted ?? match).trim()),
+    );
 }
 
-/** Empty for a link, and for what cannot be read: a list is only one more clue. */
+/**
+ * Reads a list file. Returns an empty string for a link or an unreadable file, because a list is
+ * only an extra hint.
+ */
 function readText(path: Buffer): string {
   try {
     const stat = lstatSync(path);
-    if (!stat.isFile() || stat.size > caps.listBytes) return '';
+    if (!stat.isFile() || stat.size > intakeLimits.listBytes) return '';
     return decodeName(readFileSync(path))[0]!
       .name.replace(/^\uFEFF/, '')
       .normalize();

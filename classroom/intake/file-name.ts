@@ -4,34 +4,39 @@ import { join } from 'node:path';
 import { codePages } from '../tables/code-pages.ts';
 import { decodeAs, likelyReadings } from '../tables/likely-readings.ts';
 
-/** One way to read a name. */
-export interface NameReading {
+/** One way to decode a file name. */
+export interface DecodedName {
   readonly name: string;
-  /** The code page in which it was read; absent for UTF-8. */
+  /** The code page that was used. Omitted for UTF-8. */
   readonly encoding?: string;
 }
 
-/** Something that lies in a folder. */
-export interface FolderItem extends NameReading {
-  /** For `encodePath`. */
+export interface DirectoryItem extends DecodedName {
+  /** Pass this through `encodePath` before using it with `fs`. */
   readonly path: string;
-  /** All ways to read its name, the likeliest first. */
-  readonly readings: readonly NameReading[];
+  /** Every possible decoding of the name, most likely first. */
+  readonly readings: readonly DecodedName[];
 }
 
-/** In a path, a byte of a name that is not UTF-8 stands as a lone surrogate, as with Python's `surrogateescape`. */
+/**
+ * In a path, each byte that isn't valid UTF-8 is stored as a lone surrogate, like Python's
+ * `surrogateescape`.
+ */
 const escapeBase = 0xdc00;
 const escapedByte = /([\udc80-\udcff])/u;
 
-/** Lists a folder, also names that an archive from Windows has left in its code page. Throws node's error. */
-export function readDirectory(dir: string): FolderItem[] {
+/**
+ * Lists a directory, including names that a Windows archive left in a legacy code page. Throws
+ * Node's error on failure.
+ */
+export function readDirectory(dir: string): DirectoryItem[] {
   return readdirSync(encodePath(dir), 'buffer').map((bytes) => {
     const readings = decodeName(bytes);
     return { ...readings[0]!, readings, path: join(dir, escapeName(bytes)) };
   });
 }
 
-/** A path of `readDirectory` as node's functions need it. */
+/** Converts a path from `readDirectory` back to the raw bytes that `fs` needs. */
 export function encodePath(path: string): Buffer {
   const parts = path.split(escapedByte);
   return Buffer.concat(
@@ -41,8 +46,10 @@ export function encodePath(path: string): Buffer {
   );
 }
 
-/** What a file's name can say, the likeliest first. There is at least one reading. */
-export function decodeName(bytes: Buffer): NameReading[] {
+/**
+ * Returns the possible decodings of a file name, most likely first. There is always at least one.
+ */
+export function decodeName(bytes: Buffer): DecodedName[] {
   if (isUtf8(bytes)) return [{ name: bytes.toString() }];
   const pages = new Set([...likelyReadings(bytes).map(({ page }) => page), ...codePages]);
   return [...pages].flatMap((page) => {

@@ -3,17 +3,26 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { checkSubmissionCount, downloadLimits } from './download-limits.ts';
 import { labelIlias } from './downloads/ilias.ts';
 import { countOwners } from './downloads/label-entries.ts';
-import { type ClassEntry, type ClassFolder, drafts, listNames, readClassFolder } from './entry.ts';
+import {
+  draftsFolderPattern,
+  type EntryListing,
+  listDirNames,
+  readSubmissionsDir,
+  type SubmissionEntry,
+} from './entry.ts';
 import { classifyFolder } from './folder-names.ts';
 import { listZip } from './reading/read-zip.ts';
 
 /** A folder in which learners' entries lie side by side. */
-export interface EntryPlace extends ClassFolder {
+export interface EntryPlace extends EntryListing {
   readonly dir: string;
 }
 
 /** The id of the learner whose name an entry has; undefined where the roster knows nobody of it. `beside` are all entries of its folder. */
-export type FindLearner = (entry: ClassEntry, beside?: readonly ClassEntry[]) => string | undefined;
+export type FindLearner = (
+  entry: SubmissionEntry,
+  beside?: readonly SubmissionEntry[],
+) => string | undefined;
 
 /** What the roster, the assignment and the course know about the names in a download. */
 export interface NameClues {
@@ -22,7 +31,7 @@ export interface NameClues {
   /** Whether a name only says what was submitted, such as "Week 1" or "Submissions". */
   readonly isGeneric: (name: string) => boolean;
   /** Whether an entry is an exercise's file or a chapter's folder. */
-  readonly isWorkspacePart: (entry: ClassEntry) => boolean;
+  readonly isWorkspacePart: (entry: SubmissionEntry) => boolean;
 }
 
 interface Search extends NameClues {
@@ -57,18 +66,18 @@ export async function findEntries(
 /** Returns `place` without the folders that hold other learners' entries, followed by the places in those folders. */
 function expand(place: EntryPlace, search: Search, depth: number, isRoot: boolean): EntryPlace[] {
   const { findLearner, isGeneric } = search;
-  const isOwned = (entry: ClassEntry) =>
+  const isOwned = (entry: SubmissionEntry) =>
     findLearner(entry, place.entries) !== undefined || countOwners([entry.name]) > 0;
   const hasOwners = place.entries.some(isOwned);
-  const entries = place.entries.filter(({ name }) => hasOwners || !drafts.test(name));
+  const entries = place.entries.filter(({ name }) => hasOwners || !draftsFolderPattern.test(name));
   const isOnly = isRoot && entries.filter(({ kind }) => kind !== 'unknown').length === 1;
   // Beside a learner's entry, an unknown name is probably another learner, who chose the names inside.
-  const mayOpen = (entry: ClassEntry) =>
+  const mayOpen = (entry: SubmissionEntry) =>
     entry.kind === 'folder' &&
     depth <= maxDepth &&
     (!hasOwners || ((classifyFolder(entry.name) || isGeneric(entry.name)) && !isOwned(entry))) &&
     !search.isWorkspacePart(entry) &&
-    (isOnly || listNames(entry.path).length <= downloadLimits.submissions);
+    (isOnly || listDirNames(entry.path).length <= downloadLimits.submissions);
   const direct = new Set(listLearners([place], search));
   const folders = entries.filter(mayOpen).flatMap((entry) => {
     const places = expand(readPlace(entry.path, search), search, depth + 1, isOnly);
@@ -103,7 +112,7 @@ function expand(place: EntryPlace, search: Search, depth: number, isRoot: boolea
 
 /** Whether a folder holds submissions, rather than being one. `isOnly` means that it wraps the whole download. */
 function holdsSubmissions(
-  { name }: ClassEntry,
+  { name }: SubmissionEntry,
   places: readonly EntryPlace[],
   search: Search,
   isOnly: boolean,
@@ -135,7 +144,8 @@ function findTeams(siblings: readonly EntryPlace[], search: Search): EntryPlace[
   const hasPartner = teams
     .map(listMembers)
     .some(
-      (members) => members.length > 1 && members.some(({ path }) => listNames(path).length === 0),
+      (members) =>
+        members.length > 1 && members.some(({ path }) => listDirNames(path).length === 0),
     );
   return hasPartner && new Set(names).size === names.length ? teams : [];
 }
@@ -148,8 +158,8 @@ function listLearners(places: readonly EntryPlace[], { findLearner }: Search): s
 }
 
 function readPlace(dir: string, { known, findLearner }: Search): EntryPlace {
-  checkSubmissionCount(dir, listNames(dir));
-  return { ...readClassFolder(dir, known, (entry) => findLearner(entry) !== undefined), dir };
+  checkSubmissionCount(dir, listDirNames(dir));
+  return { ...readSubmissionsDir(dir, known, (entry) => findLearner(entry) !== undefined), dir };
 }
 
 /** Throws ClassInputError when work of the same learner lies in two places: one of them can be drafts, or an older download. */

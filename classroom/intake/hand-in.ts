@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
-import type { AttemptPart, FoundAttempt } from './attempt.ts';
+import type { AttemptPart, LocatedAttempt } from './attempt.ts';
 import { keyOfOwner, type Label, type Owner } from './downloads/label.ts';
 import { bareName } from './find-work/bare-name.ts';
 
@@ -9,7 +9,7 @@ export interface HandIn {
   readonly owners: readonly Owner[];
   /** Names of its entries, as the class's folder shows them. */
   readonly names: readonly string[];
-  readonly attempts: readonly FoundAttempt[];
+  readonly attempts: readonly LocatedAttempt[];
   /** What lists in the download say of its entries. */
   readonly rows?: readonly string[];
   /** Whether it belongs to the folder that it is in, such as a team's. */
@@ -58,7 +58,7 @@ function splitResubmissions(labels: readonly Label[]): (readonly Label[])[] {
   return attempts;
 }
 
-function attemptOf(labels: readonly Label[]): FoundAttempt {
+function attemptOf(labels: readonly Label[]): LocatedAttempt {
   const { submittedMs, late, serial, zone } = labels[0]!;
   // A note of the system's own, such as a receipt, is only of interest where nothing else came.
   const files = labels.filter(({ file }) => file !== null);
@@ -78,7 +78,7 @@ function attemptOf(labels: readonly Label[]): FoundAttempt {
 }
 
 /** For the order only: an attempt without a time of its own stays where it is. */
-function timeOf({ submittedMs, parts }: FoundAttempt): number {
+function timeOf({ submittedMs, parts }: LocatedAttempt): number {
   return submittedMs === undefined
     ? Math.max(...parts.map(({ entry }) => entry.modifiedMs))
     : (submittedMs ?? 0);

@@ -1,5 +1,5 @@
-import { caps } from './caps.ts';
-import { kindOfFile } from './entry.ts';
+import { intakeLimits } from './caps.ts';
+import { getFileKind } from './entry.ts';
 
 /** Folders whose files are never a learner's work. */
 const passedFolders = /^(?:\.(?!\.?$).*|node_modules|__MACOSX|dist|Feedback Attachment\(s\))$/;
@@ -45,7 +45,7 @@ export function pathVerdict(name: string): PathVerdict {
   if (wrong) return { refuse: wrong };
   if (placeholders.test(file)) return { refuse: placeholderAdvice };
   if (usualFiles.test(file)) return { is: 'note' };
-  const kind = kindOfFile(file);
+  const kind = getFileKind(file);
   const path = parts.join('/').normalize('NFC');
   if (kind === 'packed') return { refuse: packedAdvice };
   if (kind !== 'unknown') return { keep: path.replace(typeScript, '.ts') };
@@ -72,9 +72,11 @@ function wrongWith(name: string, parts: readonly string[]): string | null {
   if (name.includes('\\')) return 'it contains a backslash';
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
   if (/[\u0000-\u001f\u007f]/.test(name)) return 'it contains control characters';
-  if (name.length > caps.pathLength) return `it's longer than ${caps.pathLength} characters`;
-  if (parts.some((part) => Buffer.byteLength(part) > caps.nameBytes))
-    return `it has a name longer than ${caps.nameBytes} bytes`;
-  if (parts.length > caps.depth) return `it's nested more than ${caps.depth} folders deep`;
+  if (name.length > intakeLimits.pathLength)
+    return `it's longer than ${intakeLimits.pathLength} characters`;
+  if (parts.some((part) => Buffer.byteLength(part) > intakeLimits.nameBytes))
+    return `it has a name longer than ${intakeLimits.nameBytes} bytes`;
+  if (parts.length > intakeLimits.depth)
+    return `it's nested more than ${intakeLimits.depth} folders deep`;
   return null;
 }

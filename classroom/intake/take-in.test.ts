@@ -23,9 +23,9 @@ import {
   writeTarGz,
   writeZip,
 } from '../testing/made-archives.ts';
-import { caps } from './caps.ts';
+import { intakeLimits } from './caps.ts';
 import { labelEntries } from './downloads/label-entries.ts';
-import { readClassFolder } from './entry.ts';
+import { readSubmissionsDir } from './entry.ts';
 import { groupHandIns } from './hand-in.ts';
 import { type TakenIn, takeIn } from './take-in.ts';
 
@@ -46,7 +46,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 function findHandIns() {
-  return groupHandIns(labelEntries(readClassFolder(dir).entries, { dir, timeZone: null }));
+  return groupHandIns(labelEntries(readSubmissionsDir(dir).entries, { dir, timeZone: null }));
 }
 
 /** Takes in the only attempt in the class's folder. */
@@ -350,10 +350,10 @@ describe('what is left out', () => {
   });
 
   it('a file that is too large', async () => {
-    writeFiles(join(dir, 'ada'), { ...work, 'big.ts': 'x'.repeat(caps.fileBytes + 1) });
+    writeFiles(join(dir, 'ada'), { ...work, 'big.ts': 'x'.repeat(intakeLimits.fileBytes + 1) });
     const taken = await takeInOnly();
     expect(taken.remarks).toEqual([
-      `"big.ts" was left out: it's ${caps.fileBytes + 1} bytes, over the limit of ${caps.fileBytes}`,
+      `"big.ts" was left out: it's ${intakeLimits.fileBytes + 1} bytes, over the limit of ${intakeLimits.fileBytes}`,
     ]);
   });
 
@@ -383,7 +383,7 @@ describe('what cannot be read', () => {
 
   it('a tar bomb', async () => {
     const path = join(dir, 'ada.tar.gz');
-    await writeTarGz(path, { 'a.txt': 'x'.repeat(caps.unpackedBytes + 1024) });
+    await writeTarGz(path, { 'a.txt': 'x'.repeat(intakeLimits.unpackedBytes + 1024) });
     await expectProblem('bomb', /it's more than \d+ bytes unpacked/);
   });
 
@@ -423,7 +423,7 @@ describe('what cannot be read', () => {
 
   it('too many files', async () => {
     const many = Object.fromEntries(
-      Array.from({ length: caps.entries + 1 }, (_, i) => [`${i}.txt`, '']),
+      Array.from({ length: intakeLimits.entries + 1 }, (_, i) => [`${i}.txt`, '']),
     );
     await writeTarGz(join(dir, 'ada.tar.gz'), many);
     await expectProblem('many', /more than 20000 files/);

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FoundAttempt } from './attempt.ts';
-import { caps } from './caps.ts';
-import { CollectedFiles, type FileCommit, type FileElsewhere } from './collected-files.ts';
-import { kindOfFile } from './entry.ts';
+import type { LocatedAttempt } from './attempt.ts';
+import { intakeLimits } from './caps.ts';
+import { type BranchFile, FileCollector, type FileCommit } from './collected-files.ts';
+import { getFileKind } from './entry.ts';
 import { chooseTime, type HandInTime } from './hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './reading/read-part.ts';
@@ -33,7 +33,7 @@ export interface TakenIn {
   readonly notes: readonly string[];
   /** The files that are not graded and not known to be harmless. */
   readonly sides: readonly SideFile[];
-  readonly elsewhere: readonly FileElsewhere[];
+  readonly elsewhere: readonly BranchFile[];
   /** Whose it says that it is. */
   readonly signatures: ReadonlySet<string>;
   /** Why nothing of it can be graded; null when it was read. */
@@ -48,7 +48,7 @@ const tries = 3;
  * without a zone are read in `timeZone`, or in this computer's own.
  */
 export async function takeIn(
-  attempt: FoundAttempt,
+  attempt: LocatedAttempt,
   trees: string,
   timeZone: string | null = null,
 ): Promise<TakenIn> {
@@ -59,7 +59,7 @@ export async function takeIn(
 }
 
 async function readAttempt(
-  attempt: FoundAttempt,
+  attempt: LocatedAttempt,
   how: { readonly trees: string; readonly timeZone: string | null; readonly keeps: boolean },
   triesLeft = tries,
 ): Promise<TakenIn> {
@@ -67,7 +67,7 @@ async function readAttempt(
   const dir = join(trees, `.new-${randomUUID()}`);
   mkdirSync(trees, { recursive: true });
   if (keeps) mkdirSync(dir, { mode: 0o700 });
-  const files = new CollectedFiles(keeps ? dir : null, `${dir}-archives`);
+  const files = new FileCollector(keeps ? dir : null, `${dir}-archives`);
   try {
     const told = [await readParts(attempt, files, timeZone), await openArchives(files, timeZone)];
     if (keeps) keepTree(dir, join(trees, files.treeHash));
@@ -85,8 +85,8 @@ async function readAttempt(
 
 /** One part that cannot be read does not spoil the others. */
 async function readParts(
-  { parts }: FoundAttempt,
-  files: CollectedFiles,
+  { parts }: LocatedAttempt,
+  files: FileCollector,
   timeZone: string | null,
 ): Promise<HandInTime | null> {
   const times: (HandInTime | null)[] = [];
@@ -94,7 +94,7 @@ async function readParts(
     const { name, kind } = part.entry;
     const isWhole = parts.length === 1 || kind === 'typescript';
     try {
-      const sink = isWhole ? files : files.below(part.file || name);
+      const sink = isWhole ? files : files.withPrefix(part.file || name);
       const count = files.count;
       times.push(await readPart(part, sink, timeZone));
       // An empty folder or clone is what platforms make for those who hand in nothing.
@@ -102,7 +102,7 @@ async function readParts(
     } catch (error) {
       if (parts.length === 1 || isInterrupted(error)) throw error;
       if (kind === 'unknown') files.others.push(name);
-      else files.leaveOut(part.file || name, (error as Error).message);
+      else files.skip(part.file || name, (error as Error).message);
     }
   }
   return chooseTime(times);
@@ -110,7 +110,7 @@ async function readParts(
 
 /** Opens the archives that lay in the submission, and those in them. Alone, an archive is the submission. */
 async function openArchives(
-  files: CollectedFiles,
+  files: FileCollector,
   timeZone: string | null,
   depth = 1,
 ): Promise<HandInTime | null> {
@@ -119,16 +119,18 @@ async function openArchives(
   const times: (HandInTime | null)[] = [];
   for (const { name, path } of archives) {
     try {
-      if (depth > caps.archiveDepth)
-        throw new IntakeProblem(`it's nested inside more than ${caps.archiveDepth} other archives`);
-      const sink = isWhole ? files : files.below(name);
+      if (depth > intakeLimits.archiveDepth)
+        throw new IntakeProblem(
+          `it's nested inside more than ${intakeLimits.archiveDepth} other archives`,
+        );
+      const sink = isWhole ? files : files.withPrefix(name);
       if (isWhole) files.wrapper += `${name}/`;
       const count = files.count;
-      times.push(await readArchive(path, kindOfFile(name), sink, timeZone));
+      times.push(await readArchive(path, getFileKind(name), sink, timeZone));
       requireFiles(files, count);
     } catch (error) {
       if (isWhole || isInterrupted(error)) throw error;
-      files.leaveOut(name, (error as Error).message);
+      files.skip(name, (error as Error).message);
     }
   }
   if (archives.length > 0) times.push(await openArchives(files, timeZone, depth + 1));
@@ -136,7 +138,7 @@ async function openArchives(
 }
 
 /** Throws IntakeProblem when nothing came to `count`. */
-function requireFiles(files: CollectedFiles, count: number): void {
+function requireFiles(files: FileCollector, count: number): void {
   if (files.count === count) throw new IntakeProblem('it contains no files');
 }
 
@@ -147,7 +149,7 @@ function isInterrupted(error: unknown): boolean {
 
 /** The platform's word counts, also that it tells nothing; then what the entries hold, then their age. */
 function timeOf(
-  { submittedMs, parts }: FoundAttempt,
+  { submittedMs, parts }: LocatedAttempt,
   told: readonly (HandInTime | null)[],
 ): HandInTime | null {
   if (submittedMs === null) return null;
@@ -165,14 +167,14 @@ function keepTree(dir: string, target: string): void {
   }
 }
 
-function describeFiles(files: CollectedFiles): Omit<TakenIn, 'time' | 'problem'> {
+function describeFiles(files: FileCollector): Omit<TakenIn, 'time' | 'problem'> {
   const { paths, treeHash } = files;
-  const hashes = new Map(paths.map((path) => [path, files.hashOf(path)]));
+  const hashes = new Map(paths.map((path) => [path, files.getHash(path)]));
   return { tree: treeHash, files: hashes, ...namesIn(files) };
 }
 
 /** What is told of files besides their content. */
-function namesIn(files: CollectedFiles) {
+function namesIn(files: FileCollector) {
   const { leftOut, remarks, others, notes, sides, elsewhere, wrapper, signatures } = files;
   const names = { leftOut, remarks, others, notes, sides, elsewhere, wrapper, signatures };
   return { ...names, times: files.times, commits: files.commits };

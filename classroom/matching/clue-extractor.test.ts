@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
-import type { ClassEntry } from '../intake/entry.ts';
+import type { SubmissionEntry } from '../intake/entry.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
 import { matchLearners } from './match-learners.ts';
 
@@ -15,7 +15,13 @@ function assign(
   title = 'Week 12: Stores',
 ): string[] {
   const entries = stems.map(
-    (stem): ClassEntry => ({ name: `${stem}.zip`, stem, path: stem, kind: 'zip', modifiedMs: 0 }),
+    (stem): SubmissionEntry => ({
+      name: `${stem}.zip`,
+      stem,
+      path: stem,
+      kind: 'zip',
+      modifiedMs: 0,
+    }),
   );
   const learners = matchLearners(
     groupHandIns(labelEntries(entries, { dir: '/nowhere', timeZone: null })),

@@ -1,7 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
-import type { ClassEntry } from '../intake/entry.ts';
+import type { SubmissionEntry } from '../intake/entry.ts';
 import type { FindLearner, NameClues } from '../intake/find-entries.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
 import { ClueExtractor } from './clue-extractor.ts';
@@ -20,8 +20,8 @@ export function createLearnerFinder(
 ): FindLearner {
   const index = new RosterIndex(roster ?? []);
   const defaultExtractor = new ClueExtractor(index, title);
-  const extractors = new WeakMap<readonly ClassEntry[], ClueExtractor>();
-  const extractorFor = (entries: readonly ClassEntry[]) => {
+  const extractors = new WeakMap<readonly SubmissionEntry[], ClueExtractor>();
+  const extractorFor = (entries: readonly SubmissionEntry[]) => {
     const extractor =
       extractors.get(entries) ??
       new ClueExtractor(
@@ -32,7 +32,7 @@ export function createLearnerFinder(
     extractors.set(entries, extractor);
     return extractor;
   };
-  const find = (entry: ClassEntry, extractor: ClueExtractor) => {
+  const find = (entry: SubmissionEntry, extractor: ClueExtractor) => {
     const [label] = labelEntries([entry], { dir: '', timeZone: null });
     const match = matchOwner(index, label!.owners[0]!, [entry.name], extractor);
     return match?.isCertain && match.method !== 'group' ? match.learners[0]!.id : undefined;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
-import type { ClassEntry } from '../intake/entry.ts';
+import type { SubmissionEntry } from '../intake/entry.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
 import { matchLearners } from './match-learners.ts';
 
@@ -10,7 +10,7 @@ import { matchLearners } from './match-learners.ts';
  * Classroom clone, and anything else a folder.
  */
 function match(names: readonly string[], ...roster: string[]) {
-  const entries = names.map((name): ClassEntry => {
+  const entries = names.map((name): SubmissionEntry => {
     const stem = name.replace(/\.zip$/, '');
     const kind = stem !== name ? 'zip' : name.startsWith('week-1-') ? 'clone' : 'folder';
     return { name, stem, path: `/nowhere/${name}`, kind, modifiedMs: 0 };

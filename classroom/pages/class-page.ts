@@ -2,7 +2,11 @@ import { type Markup, markup } from '../../text/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
-import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
+import {
+  countFailed,
+  type ExerciseSummary,
+  getScoreHistogram,
+} from '../gradebook/class-summary.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
@@ -104,7 +108,7 @@ ${renderTable(['Exercise', 'Identical to', 'Students'], body)}`;
 }
 
 function renderHistogram(gradebook: Gradebook): Markup {
-  const bars = distribution(gradebook);
+  const bars = getScoreHistogram(gradebook);
   const maxCount = Math.max(1, ...bars);
   const shapes = bars.map((count, index) => {
     const height = Math.round((count / maxCount) * 120);

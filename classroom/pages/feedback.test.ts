@@ -3,8 +3,8 @@ import {
   createFakeRecord,
   fakeExercise as exercise,
 } from '../../grader/verdict/testing/fake-record.ts';
-import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
-import { type GradebookFacts, gradebook } from '../gradebook/gradebook.ts';
+import { summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
+import { computeGradebook, type GradebookInput } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { renderClassPage } from './class-page.ts';
@@ -33,7 +33,7 @@ const learner = (id: string, overrides: Partial<StoredLearner> = {}): StoredLear
   inRoster: true,
   ...overrides,
 });
-const input: GradebookFacts = {
+const input: GradebookInput = {
   learners: [
     learner('ada'),
     learner('cleo', { problem: 'it is no zip archive' }),
@@ -49,7 +49,7 @@ const input: GradebookFacts = {
   ].map((job) => ({ ...job, status: 'failed' as const, durationMs: 1, aside: null })),
   overrides: [],
 };
-const grades = gradebook(rules, input);
+const grades = computeGradebook(rules, input);
 const renderBothFormats = (id: string, overrides: object = {}) => {
   const row = grades.rows.find((one) => one.learner.id === id)!;
   const part = { exercise, cell: row.cells[0]!, record: id === 'cleo' ? null : createFakeRecord() };
@@ -111,7 +111,7 @@ describe('feedback', () => {
 });
 
 it('the class mean and histogram only count students who have a grade', () => {
-  const summary = exerciseSummary(grades, rules.exercises[0]!, [1], new TestTally());
+  const summary = summarizeExercise(grades, rules.exercises[0]!, [1], new TestTally());
   expect(summary).toMatchObject({ submitted: 2, meanPoints: 2 });
   const html = renderClassPage({
     gradebook: grades,

@@ -10,9 +10,9 @@ import {
 } from '../../grader/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
-import { countRecord, listHeldSteps } from '../gradebook/counted.ts';
+import { listWithheldSteps, rescoreRecord } from '../gradebook/counted.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { ownPoints, roundPoints } from '../gradebook/points.ts';
+import { internalMaxPoints, roundPoints } from '../gradebook/points.ts';
 import { describeManualPenalty, words } from './wording.ts';
 
 /**
@@ -91,7 +91,7 @@ export function listFeedbackExercises({ row, parts }: Feedback): readonly Exerci
   if (isUnreadable(row)) return [];
   if (!row.excused) return parts;
   // On the assignment's scale, an excused student's points would look like a grade.
-  return parts.map((part) => ({ ...part, cell: { ...part.cell, of: ownPoints } }));
+  return parts.map((part) => ({ ...part, cell: { ...part.cell, of: internalMaxPoints } }));
 }
 
 /** Returns the notes shown next to one exercise's results. */
@@ -141,7 +141,7 @@ export function getVisibleRecord({
   exercise,
 }: ExerciseFeedback): ResultRecord | null {
   if (cell.held || cell.status === 'not-gradable' || cell.status === 'waiting') return null;
-  return record && countRecord(cell, exercise, record);
+  return record && rescoreRecord(cell, exercise, record);
 }
 
 /** Checks that the submission couldn't be read and has no manual points. */
@@ -188,7 +188,7 @@ function explainWithheldPoints({ cell, exercise, record }: ExerciseFeedback): st
     return findBlockingTests(record.groups ? record.tests : [])
       .filter((test) => isFailure(test) && !cell.groups.some(({ group }) => group === test.group))
       .map(({ group }) => words.blockedGroup(group));
-  const held = listHeldSteps(cell, exercise, record);
+  const held = listWithheldSteps(cell, exercise, record);
   if (held.length === 0) return [];
   return [words.count[cell.count], ...(cell.count === 'steps' ? held.map(words.heldStep) : [])];
 }

@@ -3,7 +3,7 @@ import type { LostComment } from '../adjustments/commented-files.ts';
 import { isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
-import type { StoppedWork } from '../gradebook/stopped.ts';
+import type { RunFailure } from '../gradebook/stopped.ts';
 import { formatRowName, renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';
@@ -14,7 +14,7 @@ import { describeManualPenalty, words } from './wording.ts';
 export interface AttentionData {
   readonly gradebook: Gradebook;
   readonly lostComments?: readonly LostComment[];
-  readonly stopped?: readonly StoppedWork[];
+  readonly stopped?: readonly RunFailure[];
   /** One line for each entry whose owner is unclear. */
   readonly notMatched?: readonly string[];
   /** Informational notes from `class grade`. */
@@ -72,7 +72,7 @@ function renderIssueRows({
   const hasRoster = rows.some(({ learner }) => learner.inRoster);
   return [
     ...stopped
-      .filter(({ isSettled }) => !isSettled)
+      .filter(({ isResolved }) => !isResolved)
       .map((work) => renderRow(work, work.exercise, `No points. ${work.cause}`)),
     ...rows.flatMap((row) => listIssues(row).map((remark) => renderRow(row, ...remark))),
     ...lostComments.map(({ learner, exercise, text }) =>

@@ -4,8 +4,8 @@ import {
   createFakeRecord,
   fakeExercise as exercise,
 } from '../../grader/verdict/testing/fake-record.ts';
-import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
-import { gradebook } from '../gradebook/gradebook.ts';
+import { summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
+import { computeGradebook } from '../gradebook/gradebook.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { renderClassPage } from './class-page.ts';
 import { formatFeedbackMarkdown } from './feedback.ts';
@@ -18,7 +18,7 @@ const records: Readonly<Record<string, ResultRecord>> = {
   ada: createFakeRecord({ tests: [good!, { ...bad!, status: 'passed' }, waiting] }),
   bob: createFakeRecord({ tests: [good!, bad!, waiting] }),
 };
-const grades = gradebook(
+const grades = computeGradebook(
   {
     title: 'Week 1',
     exercises: [{ id: exercise.id, title: exercise.title, points: 10 }],
@@ -75,7 +75,7 @@ it('the class page counts unimplemented and failed tests separately, per test an
   const tally = new TestTally();
   for (const record of Object.values(records)) tally.add(record, 1);
   const [column] = grades.rules.exercises;
-  const summary = exerciseSummary(grades, column!, [1, 1], tally);
+  const summary = summarizeExercise(grades, column!, [1, 1], tally);
   expect(summary.hardest).toEqual([
     { group: 'B', name: 'two', wrong: 1, timedOut: 0, unwritten: 0 },
     { group: 'B', name: 'three', wrong: 0, timedOut: 0, unwritten: 2 },
@@ -96,7 +96,7 @@ it('the class page counts unimplemented and failed tests separately, per test an
 it("a test that no one failed isn't listed as the most often failed", () => {
   const tally = new TestTally();
   tally.add(records.ada!, 1);
-  const summary = exerciseSummary(grades, grades.rules.exercises[0]!, [1], tally);
+  const summary = summarizeExercise(grades, grades.rules.exercises[0]!, [1], tally);
   const html = renderClassPage({
     gradebook: grades,
     exercises: [summary],

@@ -1,5 +1,5 @@
 import { takesPenalty } from '../gradebook/cell.ts';
-import type { Gradebook, UnsureTimes } from '../gradebook/gradebook.ts';
+import type { Gradebook, UncertainTimes } from '../gradebook/gradebook.ts';
 import { formatNameList } from './format-name-list.ts';
 
 /**
@@ -7,7 +7,7 @@ import { formatNameList } from './format-name-list.ts';
  * for students to leave out.
  */
 export function describeUncertainTimes(
-  { unknown, byFiles, byLearner = [], marked = [] }: UnsureTimes,
+  { unknown, byFiles, byLearner = [], marked = [] }: UncertainTimes,
   nameOf: (id: string) => string | undefined,
 ): string[] {
   const warn = (cause: string, ids: readonly string[]) => {

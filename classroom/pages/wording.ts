@@ -5,7 +5,7 @@ import {
   type GroupOverride,
   takesPenalty,
 } from '../gradebook/cell.ts';
-import type { HeldStep } from '../gradebook/counted.ts';
+import type { WithheldStep } from '../gradebook/counted.ts';
 import { scalePoints } from '../gradebook/points.ts';
 
 /** The user-facing text of the class report and the feedback files. */
@@ -59,7 +59,7 @@ export const words = {
     exercises: 'An exercise earns points only when it passes.',
   },
   blockedGroup: (group: string) => `"${group}" earns points only when its first test passes.`,
-  heldStep: ({ number, title, tests, notPassed }: HeldStep) =>
+  heldStep: ({ number, title, tests, notPassed }: WithheldStep) =>
     `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? "doesn't" : "don't"} pass.`,
   matchEntry:
     'Put the entry\'s name in the right student\'s "entry" column. If it belongs to none of them, move the entry out of the folder. Then run `class grade` again.',

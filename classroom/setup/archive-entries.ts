@@ -9,7 +9,7 @@ import {
   RandomAccessReader,
   type ZipFile,
 } from 'yauzl';
-import { kindOfFile } from '../intake/entry.ts';
+import { getFileKind } from '../intake/entry.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
 
 /** A file, folder or link in a downloaded archive. */
@@ -27,7 +27,7 @@ export interface ArchiveEntry {
 
 /** Checks by file name whether `readArchiveEntries` supports a file. */
 export function isArchive(path: string): boolean {
-  return ['zip', 'tar', 'tar.gz'].includes(kindOfFile(path));
+  return ['zip', 'tar', 'tar.gz'].includes(getFileKind(path));
 }
 
 /**
@@ -35,12 +35,12 @@ export function isArchive(path: string): boolean {
  * requested. Library errors propagate unchanged.
  */
 export function readArchiveEntries(path: string): AsyncGenerator<ArchiveEntry> {
-  return kindOfFile(path) === 'zip' ? readZipEntries(path) : readTarEntries(path);
+  return getFileKind(path) === 'zip' ? readZipEntries(path) : readTarEntries(path);
 }
 
 /** Returns the number of entries that a zip archive declares, or 0 for a tar archive. */
 export async function countZipEntries(path: string): Promise<number> {
-  if (kindOfFile(path) !== 'zip') return 0;
+  if (getFileKind(path) !== 'zip') return 0;
   const zip = await openZip(path);
   zip.close();
   return zip.entryCount;
@@ -118,7 +118,7 @@ function getEntryName({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entry
 
 async function* readTarEntries(path: string): AsyncGenerator<ArchiveEntry> {
   const archive = extract({ filenameEncoding: 'latin1' } as object);
-  const unzip = kindOfFile(path) === 'tar.gz' ? [createGunzip()] : [];
+  const unzip = getFileKind(path) === 'tar.gz' ? [createGunzip()] : [];
   // Errors reach the loop below through the last stream.
   pipeline([createReadStream(encodePath(path)), ...unzip, archive], () => {});
   for await (const entry of archive) {

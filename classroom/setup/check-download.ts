@@ -6,7 +6,7 @@ import {
   formatCount,
   limitError,
 } from '../intake/download-limits.ts';
-import { kindOfFile, systemFiles } from '../intake/entry.ts';
+import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath } from '../intake/file-name.ts';
 import { countZipEntries, readArchiveEntries } from './archive-entries.ts';
 
@@ -50,7 +50,7 @@ function listTopLevel(paths: readonly string[]): string[] {
   const byName = groupBy(paths, (path) => path.split('/', 1)[0]!);
   const names = [...byName.keys()].filter((name) => name !== '' && !systemFiles.test(name));
   const [wrapper, ...others] = names.filter(
-    (name) => byName.get(name)![0] !== name || kindOfFile(name) !== 'unknown',
+    (name) => byName.get(name)![0] !== name || getFileKind(name) !== 'unknown',
   );
   const { submissions } = downloadLimits;
   const inside = wrapper && others.length === 0 ? byName.get(wrapper)! : [];

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { StoredAnswers } from '../assignment/answers.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
-import { type Extensions, listExtensions } from '../gradebook/extensions.ts';
+import { getActiveExtensions, type ManualExtensions } from '../gradebook/extensions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
 
@@ -39,7 +39,7 @@ export interface PreviousRun {
   readonly rules: GradingRules;
   readonly hasRoster: boolean;
   readonly groups: GroupMeaning | undefined;
-  readonly extensions: Extensions;
+  readonly extensions: ManualExtensions;
 }
 
 /**
@@ -60,7 +60,7 @@ export async function loadPreviousRun(
       rules: JSON.parse(rules),
       hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
       groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
-      extensions: listExtensions(await data.adjustments.extensions()),
+      extensions: getActiveExtensions(await data.adjustments.extensions()),
     };
   } finally {
     await store.close();

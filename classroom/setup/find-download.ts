@@ -4,7 +4,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { checkSubmissionCount } from '../intake/download-limits.ts';
 import { countOwners } from '../intake/downloads/label-entries.ts';
-import { type ClassEntry, listNames, readClassFolder } from '../intake/entry.ts';
+import { listDirNames, readSubmissionsDir, type SubmissionEntry } from '../intake/entry.ts';
 import { decodeName } from '../intake/file-name.ts';
 import { createLearnerFinder } from '../matching/find-learner.ts';
 import { isArchive, readArchiveEntries } from './archive-entries.ts';
@@ -24,11 +24,11 @@ export async function findDownload(
   excludedPaths: readonly string[],
   roster: readonly RosterLearner[] | null,
 ): Promise<string | undefined> {
-  checkSubmissionCount(dir, listNames(dir));
-  const { entries } = readClassFolder(dir, excludedPaths);
+  checkSubmissionCount(dir, listDirNames(dir));
+  const { entries } = readSubmissionsDir(dir, excludedPaths);
   if (entries.length > maxDownloads || !entries.every(({ name }) => isArchive(name))) return;
   const findLearner = createLearnerFinder(roster);
-  const downloads: ClassEntry[] = [];
+  const downloads: SubmissionEntry[] = [];
   for (const entry of entries) {
     if (findLearner(entry) || countOwners([entry.name]) > 0) return;
     if (roster?.some(({ group }) => group === entry.stem)) return;
@@ -52,7 +52,7 @@ export async function findDownload(
  * extra level with its name.
  */
 export function findSubmissionsRoot(unpacked: string, archive: string): string {
-  const { entries, doubtful } = readClassFolder(unpacked);
+  const { entries, doubtful } = readSubmissionsDir(unpacked);
   const [only, ...others] = [...entries, ...doubtful];
   if (only?.kind !== 'folder' || others.length > 0) return unpacked;
   const isWrapper =

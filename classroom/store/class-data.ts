@@ -1,6 +1,6 @@
 import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
-import type { JobFacts } from '../gradebook/job-change.ts';
+import type { JobInputs } from '../gradebook/job-change.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress } from './job-queue.ts';
@@ -173,7 +173,7 @@ export class ClassData {
   }
 
   /** Returns the inputs that determined a job's result. */
-  async getJobInputs(job: string): Promise<JobFacts> {
+  async getJobInputs(job: string): Promise<JobInputs> {
     const record = await this.getRecord(job);
     const row = await this.#database.get('select tree, file, suite from jobs where id = ?', job);
     const { tree, file, suite } = row!;

@@ -1,6 +1,6 @@
 import type { KnownNames } from '../export/lms-table/known-names.ts';
 import { getOutcome } from '../export/outcome.ts';
-import { type GradebookRow, hasNothing } from '../gradebook/gradebook.ts';
+import { type GradebookRow, hasNoWork } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { type Attendance, followLearners, hasRoster } from './follow-learners.ts';
@@ -118,7 +118,7 @@ function makeCell(
   const percent = typeof points === 'number' ? (100 * points) / (week.grades!.of || 1) : null;
   const outcome = getOutcome(row);
   if (typeof outcome === 'string') return { week, row, status: outcome, percent };
-  return { week, row, status: hasNothing(row.cells) ? 'not-submitted' : 'graded', percent };
+  return { week, row, status: hasNoWork(row.cells) ? 'not-submitted' : 'graded', percent };
 }
 
 /** Only rosters tell that somebody has joined or left. */

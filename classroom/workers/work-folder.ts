@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isOwnerAlive, ownOwner } from '../grading/owner.ts';
+import { getOwnerId, isOwnerAlive } from '../grading/owner.ts';
 
 const prefix = 'course-work-';
 
@@ -12,7 +12,7 @@ const prefix = 'course-work-';
 export function makeWorkFolder(parent = tmpdir()): string {
   for (const name of readdirSync(parent))
     if (name.startsWith(prefix) && !isOwnerAlive(readOwner(name))) removeOthers(join(parent, name));
-  const folder = join(parent, `${prefix}${encodeURIComponent(ownOwner())}`);
+  const folder = join(parent, `${prefix}${encodeURIComponent(getOwnerId())}`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   return folder;
 }

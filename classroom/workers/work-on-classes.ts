@@ -3,7 +3,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { getSandboxReport } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
-import { followProgress } from '../grading/follow-progress.ts';
+import { pollProgress } from '../grading/follow-progress.ts';
 import { gradeJobs } from '../grading/grade-jobs.ts';
 import { pause } from '../grading/pause.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -111,25 +111,25 @@ class Worker {
     { data, queue, submissions }: ClassStore,
     isOnly: boolean,
   ): Promise<void> {
-    const { lanes, sandbox, signal, tell, progress } = this.#options;
+    const { lanes: concurrency, sandbox, signal, tell, progress } = this.#options;
     const demand = JSON.parse((await data.getMetadata('demand')) ?? 'null') as ClassDemand | null;
     // It is being begun.
     if (!demand) return;
     examineDemand(demand, getSandboxReport().strength);
     if (!this.#told.has(entry.id)) tell(`Grading "${entry.title}" (${entry.id}).`);
     this.#told.add(entry.id);
-    const stop = followProgress(data, progress, 'worker');
+    const stop = pollProgress(data, progress, 'worker');
     await gradeJobs({
       queue,
-      lanes,
+      concurrency,
       sandbox,
       signal,
       exercises: this.#exercises,
       trees: this.#trees,
       fetchTree: (tree) => fetchTree(submissions!, this.#trees, tree),
-      staysFor: isOnly ? () => data.hasUnfinishedJobs() : undefined,
-      examine: (job) => examineJob(job, this.#exercises),
-      settled: (_, how) => {
+      shouldWait: isOnly ? () => data.hasUnfinishedJobs() : undefined,
+      validateJob: (job) => examineJob(job, this.#exercises),
+      onSettled: (_, how) => {
         if (how !== 'not-yours') this.graded += 1;
       },
     }).finally(stop);

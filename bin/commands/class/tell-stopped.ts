@@ -9,7 +9,8 @@ export async function tellStopped(course: CourseClass, grades: Gradebook): Promi
   const zeros = grades.rows.filter(({ total, undecided }) => total === 0 && undecided === 0);
   const lines = (await course.listStopped(grades))
     .filter(
-      ({ isSettled, learner }) => !isSettled && !zeros.some((row) => row.learner.id === learner.id),
+      ({ isResolved, learner }) =>
+        !isResolved && !zeros.some((row) => row.learner.id === learner.id),
     )
     .map(
       ({ learner: { id, name }, exercise, cause }) =>

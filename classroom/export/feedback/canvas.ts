@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import { type EntryKind, kindOfFile } from '../../intake/entry.ts';
+import { type EntryKind, getFileKind } from '../../intake/entry.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import {
@@ -62,7 +62,7 @@ export function planCanvasFeedback({ rows, entriesJson }: PlannerInput): Deliver
 function createDelivery({ account, uploads, recipients }: Mailbox): Delivery[] {
   const [newest] = uploads
     .flatMap(({ file, serial }) => {
-      const format = formatsByKind[kindOfFile(file ?? '')];
+      const format = formatsByKind[getFileKind(file ?? '')];
       return format && serial !== undefined ? [{ form: format, serial }] : [];
     })
     .sort((a, b) => b.serial - a.serial);

@@ -1,7 +1,7 @@
 import { addTo } from '../../../platform/index.ts';
 import { CommentedFiles } from '../../adjustments/commented-files.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { type Gradebook, type GradebookRow, hasNothing } from '../../gradebook/gradebook.ts';
+import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
 import type { OpenedClass } from '../../opened-class.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
@@ -59,7 +59,7 @@ export async function exportFeedbackArchive(
       `The archive contains feedback for ${chosen.length - unreached.length} of ${chosen.length} students.`,
       ...remarks,
     ],
-    complete: unreached.every((row) => row.excused || (hasNothing(row.cells) && !isUngraded(row))),
+    complete: unreached.every((row) => row.excused || (hasNoWork(row.cells) && !isUngraded(row))),
   };
 }
 

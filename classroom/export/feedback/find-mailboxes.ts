@@ -4,7 +4,7 @@ import type { Platform } from '../../assignment/account.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';
 import { labelMoodle } from '../../intake/downloads/moodle.ts';
-import type { ClassEntry } from '../../intake/entry.ts';
+import type { SubmissionEntry } from '../../intake/entry.ts';
 import { couldBeSamePerson } from '../../matching/name-words.ts';
 import { listNameVariants } from '../../matching/normalize.ts';
 
@@ -72,7 +72,7 @@ function groupRowsByEntry(rows: readonly GradebookRow[], entriesJson: string | n
 
 function readUploads(platform: Platform, names: readonly string[]): [string, Upload][] {
   const entries = names.map(
-    (name): ClassEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }),
+    (name): SubmissionEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }),
   );
   const [moodle, canvas] = [labelMoodle(entries), labelCanvas(entries)];
   return names.flatMap((entry, index): [string, Upload][] => {

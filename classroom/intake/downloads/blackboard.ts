@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { Label, LabelPlace } from './label.ts';
 import { readMoment } from './read-moment.ts';
@@ -9,7 +9,7 @@ const upload = /^(.+)_([^_]+)_attempt_(\d{4})-(\d\d)-(\d\d)-(\d\d)-(\d\d)-(\d\d)
 
 /** Blackboard, "Assignment File Download". Each attempt has its time, in the server's zone; the receipt names the zone. */
 export function labelBlackboard(
-  entries: readonly ClassEntry[],
+  entries: readonly SubmissionEntry[],
   place: LabelPlace,
 ): (Label | null)[] {
   const parts = entries.map(({ name }) => upload.exec(name));

@@ -1,5 +1,5 @@
 import { parseWallClock } from '../../assignment/written-date.ts';
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import type { Label, LabelPlace, Owner } from './label.ts';
 import { placeInZone } from './read-moment.ts';
 
@@ -11,7 +11,7 @@ const upload = /^(\d+)-\d+ - (.+)$/;
  * versions put the school's id before the name, and the file's name behind the time.
  */
 export function labelBrightspace(
-  entries: readonly ClassEntry[],
+  entries: readonly SubmissionEntry[],
   place: LabelPlace,
 ): (Label | null)[] {
   return entries.map((entry) => {

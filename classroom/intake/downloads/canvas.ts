@@ -1,4 +1,4 @@
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import { keyOfOwner, type Label } from './label.ts';
 
 // lib/content_zipper.rb of instructure/canvas-lms: the sortable name without signs, LATE, the user's number, the file's number
@@ -11,7 +11,7 @@ const typed = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(?:text|link)\
  * Canvas, "Download submissions": `exampleann_LATE_12345_678901_file-1.ts`. The archive's files carry the time of the download,
  * so only the mark LATE tells when they came.
  */
-export function labelCanvas(entries: readonly ClassEntry[]): (Label | null)[] {
+export function labelCanvas(entries: readonly SubmissionEntry[]): (Label | null)[] {
   const labels = entries.map(labelOne);
   const serials = labels.flatMap((label) => label?.serial ?? []);
   // Canvas numbers every file once. Where a number comes twice, the names only look alike: `lab_3_2_ann`, `lab_3_2_ben`.
@@ -26,7 +26,7 @@ function hasOneNameEach(labels: readonly (Label | null)[]): boolean {
   return owners.every((owner) => names.get(keyOfOwner(owner)) === owner.name);
 }
 
-function labelOne(entry: ClassEntry): Label | null {
+function labelOne(entry: SubmissionEntry): Label | null {
   const [, name = '', late, user, serial, file] = upload.exec(entry.name) ?? [];
   if (user !== undefined)
     return {
@@ -40,7 +40,7 @@ function labelOne(entry: ClassEntry): Label | null {
     : { ...ownedBy(entry, typedBy, typist, typedLate), file: null };
 }
 
-function ownedBy(entry: ClassEntry, user: string, name: string, late: string | undefined) {
+function ownedBy(entry: SubmissionEntry, user: string, name: string, late: string | undefined) {
   return {
     entry,
     owners: [{ ids: [], name, accounts: [{ platform: 'Canvas' as const, name: user }] }],

@@ -1,10 +1,10 @@
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import { bareName } from '../find-work/bare-name.ts';
 import type { Label, LabelPlace } from './label.ts';
 
 /** Single files that are named for learner and exercise: `ann_mvcc-store.ts`, `mvcc-store - Ann Example.ts`. */
 export function labelExerciseFiles(
-  entries: readonly ClassEntry[],
+  entries: readonly SubmissionEntry[],
   { exercises = new Set() }: LabelPlace,
 ): (Label | null)[] {
   return entries.map((entry) => {
@@ -19,7 +19,7 @@ export function labelExerciseFiles(
   });
 }
 
-function labelFile(entry: ClassEntry, owner: string, exercise: string): Label {
+function labelFile(entry: SubmissionEntry, owner: string, exercise: string): Label {
   const owners = [{ ids: [owner], name: owner }];
   return { entry, owners, file: `${exercise}.ts`, mark: '' };
 }

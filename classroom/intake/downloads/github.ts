@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { Account } from '../../assignment/account.ts';
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import type { Label, LabelPlace } from './label.ts';
 
 /**
@@ -8,7 +8,10 @@ import type { Label, LabelPlace } from './label.ts';
  * (cmd/gh-classroom/clone/student-repos/student-repos.go of github/gh-classroom). Both parts can hold hyphens, so every user
  * name that the common beginning allows is offered, the longest first.
  */
-export function labelGithub(entries: readonly ClassEntry[], { dir }: LabelPlace): (Label | null)[] {
+export function labelGithub(
+  entries: readonly SubmissionEntry[],
+  { dir }: LabelPlace,
+): (Label | null)[] {
   const clones = entries.filter(isRepository);
   const [, slug] = /^(.+)-submissions$/.exec(basename(dir)) ?? [];
   const start = slug !== undefined && clones.every(({ stem }) => stem.startsWith(`${slug}-`));
@@ -23,7 +26,7 @@ export function labelGithub(entries: readonly ClassEntry[], { dir }: LabelPlace)
   });
 }
 
-function isRepository({ kind }: ClassEntry): boolean {
+function isRepository({ kind }: SubmissionEntry): boolean {
   return kind === 'clone' || kind === 'repository';
 }
 

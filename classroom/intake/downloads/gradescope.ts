@@ -1,7 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { Label, LabelPlace, Owner } from './label.ts';
 import { readMoment } from './read-moment.ts';
@@ -14,7 +14,7 @@ interface Metadata {
 
 /** Gradescope, "Export submissions": folders `submission_123`; `submission_metadata.yml` beside them says whose and when. */
 export function labelGradescope(
-  entries: readonly ClassEntry[],
+  entries: readonly SubmissionEntry[],
   { dir }: LabelPlace,
 ): (Label | null)[] {
   const known = readMetadata(encodePath(join(dir, 'submission_metadata.yml')));
@@ -35,7 +35,7 @@ export function labelGradescope(
 
 const ownName = /^submission_\d+$/;
 
-function labelNobody(entry: ClassEntry): Label {
+function labelNobody(entry: SubmissionEntry): Label {
   const accounts = [{ platform: 'Gradescope', name: entry.stem }] as const;
   return { entry, owners: [{ ids: [], name: '', accounts }], file: '', mark: entry.name };
 }

@@ -1,11 +1,11 @@
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import type { Label } from './label.ts';
 
 /** Last name, first name, login and ILIAS' own number: getDirectoryNameFromUserData in class.ilExSubmission.php. */
 const upload = /^(\p{L}[^_]*)_(\p{L}[^_]*)_(.+)_(\d+)$/u;
 
 /** ILIAS, "Download All Returned Files": folders such as `Example_Ann_aexample_6543`. */
-export function labelIlias(entries: readonly ClassEntry[]): (Label | null)[] {
+export function labelIlias(entries: readonly SubmissionEntry[]): (Label | null)[] {
   const found = entries.map(({ kind, name }) => (kind === 'folder' ? upload.exec(name) : null));
   const logins = found.flatMap((parts) => parts?.[3] ?? []);
   // Where a login comes twice, the names only look alike: `Ann_Lee_lab_3`, `Ben_Lee_lab_3`.

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Files, writeFiles } from '../../testing/made-archives.ts';
-import { readClassFolder } from '../entry.ts';
+import { readSubmissionsDir } from '../entry.ts';
 import { groupHandIns } from '../hand-in.ts';
 import { idOfOwner } from './label.ts';
 import { labelEntries } from './label-entries.ts';
@@ -22,7 +22,7 @@ function summarize(files: Files | readonly string[]) {
     Array.isArray(files) ? Object.fromEntries(files.map((name) => [name, ''])) : (files as Files),
   );
   const place = { dir, timeZone: 'UTC', exercises: new Set(['mvccstore', 'lease']) };
-  const handIns = groupHandIns(labelEntries(readClassFolder(dir).entries, place));
+  const handIns = groupHandIns(labelEntries(readSubmissionsDir(dir).entries, place));
   return handIns.map(({ owners, attempts }) => [
     owners.map((owner) => `${idOfOwner(owner)} ${owner.name}`).join(' + '),
     ...attempts.map(({ parts, submittedMs, late }) => {
@@ -184,7 +184,7 @@ it('passes over what is no submission, but not an essay', () => {
     'ann/a.ts': '',
     'essay.docx': '',
   });
-  const { entries, doubtful, passedOver } = readClassFolder(dir, [join(dir, 'notes.txt')]);
+  const { entries, doubtful, passedOver } = readSubmissionsDir(dir, [join(dir, 'notes.txt')]);
   expect(entries.map(({ name }) => name)).toEqual(['ann', 'essay.docx']);
   expect(doubtful.map(({ name }) => name)).toEqual(['grades.xlsx', 'roster.csv']);
   expect(passedOver).toHaveLength(5);

@@ -1,4 +1,4 @@
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import { labelBlackboard } from './blackboard.ts';
 import { labelBrightspace } from './brightspace.ts';
 import { labelCanvas } from './canvas.ts';
@@ -33,7 +33,9 @@ export function countOwners(names: readonly string[]): number {
   const entries = names
     // Receipts would be read.
     .filter((name) => !name.endsWith('.txt'))
-    .map((name): ClassEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }));
+    .map(
+      (name): SubmissionEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }),
+    );
   const place = { dir: '', timeZone: null };
   const owners = platforms.map((label) => {
     const found = label(entries, place).flatMap((one) => one?.owners ?? []);
@@ -43,7 +45,7 @@ export function countOwners(names: readonly string[]): number {
 }
 
 /** Says of each entry whose it is and when it came, in the way of the system that it was downloaded from; else by its plain name. */
-export function labelEntries(entries: readonly ClassEntry[], place: LabelPlace): Label[] {
+export function labelEntries(entries: readonly SubmissionEntry[], place: LabelPlace): Label[] {
   const ways = labellers.map((label) => label(entries, place));
   return entries.map((entry, index) => {
     const found = ways.map((labels) => labels[index]).find((label) => label != null);
@@ -52,7 +54,7 @@ export function labelEntries(entries: readonly ClassEntry[], place: LabelPlace):
 }
 
 /** The learner's id, login or name, with any ending. */
-function labelPlain(entry: ClassEntry): Label {
+function labelPlain(entry: SubmissionEntry): Label {
   const { stem, name } = entry;
   return { entry, owners: [{ ids: [stem], name: stem }], file: '', mark: name };
 }

@@ -1,5 +1,5 @@
 import type { Account } from '../../assignment/account.ts';
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import type { ZoneClues, ZoneDoubt } from './read-moment.ts';
 
 /** Who handed something in, as the name of an entry tells it. */
@@ -27,7 +27,7 @@ export function idOfOwner({ ids, accounts = [], name }: Owner): string {
 
 /** What the name of an entry tells in the way of the system that it was downloaded from. */
 export interface Label {
-  readonly entry: ClassEntry;
+  readonly entry: SubmissionEntry;
   /** Several where people handed in together. */
   readonly owners: readonly Owner[];
   /** The learner's own name for the file; empty for a folder as a whole, null for a note of the system's own. */
@@ -56,6 +56,6 @@ export interface LabelPlace extends ZoneClues {
 
 /** Reads the entries' names in one system's way; gives null for those that are not of this system. */
 export type Labeller = (
-  entries: readonly ClassEntry[],
+  entries: readonly SubmissionEntry[],
   place: LabelPlace,
 ) => readonly (Label | null)[];

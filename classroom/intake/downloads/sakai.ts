@@ -1,4 +1,4 @@
-import type { ClassEntry } from '../entry.ts';
+import type { SubmissionEntry } from '../entry.ts';
 import type { Label } from './label.ts';
 
 /** `Example, Ann(aexample)`, several with `; ` between them; without folders, the kind and the name of the file behind it. */
@@ -11,7 +11,7 @@ const person = /([^,();]+,[^()]*)\(([^()\s]+)\)/g;
  * Sakai, "Download All" (zipSubmissions in AssignmentServiceImpl.java): a folder for each submission below one for the assignment,
  * with the time in `timestamp.txt`.
  */
-export function labelSakai(entries: readonly ClassEntry[]): (Label | null)[] {
+export function labelSakai(entries: readonly SubmissionEntry[]): (Label | null)[] {
   return entries.map((entry) => {
     const [, people, file = ''] = upload.exec(entry.name) ?? [];
     const [, team] = group.exec(entry.name) ?? [];

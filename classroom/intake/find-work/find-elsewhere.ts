@@ -1,12 +1,12 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import type { FileElsewhere } from '../collected-files.ts';
+import type { BranchFile } from '../collected-files.ts';
 import { type FoundWork, findWork } from './find-work.ts';
 
 /** Exercises on which nobody has worked in the files that count, but on another branch: exercise -> the branch. */
 export function findElsewhere(
   catalog: readonly Exercise[],
   { files, untouched }: FoundWork,
-  elsewhere: readonly FileElsewhere[],
+  elsewhere: readonly BranchFile[],
 ): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const branch of new Set(elsewhere.map((file) => file.branch))) {

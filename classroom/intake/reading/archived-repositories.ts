@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { isPassedOver } from '../safe-path.ts';
@@ -42,8 +42,8 @@ export class ArchivedRepositories {
         this.#hasWorkingFiles ||= !isPassedOver(name);
         return sink.offer(name, bytes);
       },
-      keep: (path, content, time) =>
-        isGitFile(path) ? this.#unpack(path, content) : sink.keep(path, content, time),
+      add: (path, content, time) =>
+        isGitFile(path) ? this.#unpack(path, content) : sink.add(path, content, time),
     };
   }
 
@@ -58,7 +58,7 @@ export class ArchivedRepositories {
         this.#repositories.size === 1 &&
         (isBare ? this.#kept.length === 0 : !this.#hasWorkingFiles);
       const isReadable = !this.#isTooLarge() && (isAlone || !isBare);
-      if (isBare && !isReadable) this.#files.leaveOut(`${name}/HEAD`, bareAdvice);
+      if (isBare && !isReadable) this.#files.skip(`${name}/HEAD`, bareAdvice);
       if (!isReadable) continue;
       writeFileSync(join(dir, 'packed-refs'), refs);
       if (isAlone) return readGit(dir, 'repository', this.#files);
@@ -82,9 +82,9 @@ export class ArchivedRepositories {
 
   #isTooLarge(): boolean {
     return (
-      this.#bytes > caps.archiveBytes ||
-      this.#entries > caps.entries ||
-      this.#repositories.size > caps.archives
+      this.#bytes > intakeLimits.archiveBytes ||
+      this.#entries > intakeLimits.entries ||
+      this.#repositories.size > intakeLimits.archives
     );
   }
 

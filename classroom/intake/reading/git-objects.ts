@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ExecaError, execa } from 'execa';
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import { encodePath } from '../file-name.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { chooseHead, parseRefs, type Ref, readRefs, readShallow } from './refs.ts';
@@ -84,7 +84,7 @@ export class GitObjects {
         cwd: this.dir,
         encoding: 'buffer',
         timeout,
-        maxBuffer: caps.unpackedBytes,
+        maxBuffer: intakeLimits.unpackedBytes,
         stripFinalNewline: false,
         ...(input === undefined ? { stdin: 'ignore' as const } : { input }),
       });

@@ -45,7 +45,7 @@ async function readCommit(
   try {
     const entries = await listTree(git, commit);
     for (const { path, kind } of entries)
-      if (kind === 'submodule' && isEmpty(join(root, path))) files.leaveOut(path, submoduleAdvice);
+      if (kind === 'submodule' && isEmpty(join(root, path))) files.skip(path, submoduleAdvice);
     const ids = kept.map(({ content }) => blobIds(content));
     await noteCommits(git, { commit, entries }, kept, files);
     await noteElsewhere(git, files, { commit, entries }, ids.flat());

@@ -1,6 +1,6 @@
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
-import { kindOfFile } from '../entry.ts';
+import { getFileKind } from '../entry.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import type { GitObjects } from './git-objects.ts';
 import { listTree, readContents, type TreeEntry } from './read-tree.ts';
@@ -35,7 +35,7 @@ export async function noteElsewhere(
       few.map(({ id }) => id),
     );
     few.forEach(({ path }, index) => {
-      files.noteElsewhere({ branch, path, text: contents[index]!.toString('utf8') });
+      files.recordBranchFile({ branch, path, text: contents[index]!.toString('utf8') });
     });
   };
   await note('HEAD', entries);
@@ -46,7 +46,7 @@ export async function noteElsewhere(
 }
 
 function isTypeScript({ kind, path, bytes }: TreeEntry): boolean {
-  return kind === 'file' && kindOfFile(path) === 'typescript' && bytes <= caps.fileBytes;
+  return kind === 'file' && getFileKind(path) === 'typescript' && bytes <= intakeLimits.fileBytes;
 }
 
 /** A clone can lack the commits of a branch. */

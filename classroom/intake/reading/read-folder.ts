@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync } from 'node:fs';
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
-import { encodePath, type FolderItem, readDirectory } from '../file-name.ts';
+import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
 import { chooseTime, type HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 
@@ -16,13 +16,13 @@ export function readFolder(root: string, files: FileSink): HandInTime | null {
     for (const entry of entries) {
       const name = prefix + entry.name;
       if (entry.isFolder) {
-        if (depth >= caps.depth)
-          files.leaveOut(name, `it's nested more than ${caps.depth} folders deep`);
+        if (depth >= intakeLimits.depth)
+          files.skip(name, `it's nested more than ${intakeLimits.depth} folders deep`);
         else if (skippedFolders.has(entry.name)) files.offer(`${name}/.`, 0);
         else visit(entry.path, `${name}/`, depth + 1);
       } else if (entry.isFile) {
         times.push(readOne(entry.path, name, files));
-      } else files.leaveOut(name, "it's a link or a device, not a regular file");
+      } else files.skip(name, "it's a link or a device, not a regular file");
     }
   };
   visit(root, '', 0);
@@ -30,7 +30,7 @@ export function readFolder(root: string, files: FileSink): HandInTime | null {
 }
 
 /** Something in a learner's folder. A link is neither a file nor a folder. */
-interface ListedItem extends FolderItem {
+interface ListedItem extends DirectoryItem {
   readonly isFolder: boolean;
   readonly isFile: boolean;
 }
@@ -54,7 +54,7 @@ function listInner(folder: string, name: string, files: FileSink): ListedItem[] 
   try {
     return listFolder(folder);
   } catch (error) {
-    files.leaveOut(name, (error as Error).message);
+    files.skip(name, (error as Error).message);
     return [];
   }
 }
@@ -65,7 +65,7 @@ export function readOne(path: string, name: string, files: FileSink): HandInTime
   try {
     fd = openSync(encodePath(path), openFlags);
   } catch (error) {
-    files.leaveOut(
+    files.skip(
       name,
       `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
     );
@@ -77,7 +77,7 @@ export function readOne(path: string, name: string, files: FileSink): HandInTime
     const kept = files.offer(name, stat.size);
     if (kept === null) return null;
     const time: HandInTime = { ms: stat.mtimeMs, source: 'files' };
-    return files.keep(kept, readFileSync(fd), time) ? time : null;
+    return files.add(kept, readFileSync(fd), time) ? time : null;
   } finally {
     closeSync(fd);
   }

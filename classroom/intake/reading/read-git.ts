@@ -17,7 +17,7 @@ export async function readGit(
     const time = await readCommitTime(git, commit);
     const entries = await listTree(git, commit);
     const wanted = entries.flatMap(({ path: name, kind: what, id, bytes }) => {
-      if (what !== 'file') files.leaveOut(name, linkAdvice);
+      if (what !== 'file') files.skip(name, linkAdvice);
       const kept = what === 'file' ? files.offer(name, bytes) : null;
       return kept === null ? [] : [{ kept, id }];
     });
@@ -25,8 +25,8 @@ export async function readGit(
     const contents = await readContents(git, blobs);
     const times = await dateBlobs(git, commit, blobs);
     wanted.forEach(({ kept, id }, index) => {
-      if (files.keep(kept, contents[index]!))
-        files.noteCommit(kept, { time: times.get(id)!, isModified: false });
+      if (files.add(kept, contents[index]!))
+        files.recordCommit(kept, { time: times.get(id)!, isModified: false });
     });
     const ids = entries.map(({ id }) => id);
     await noteElsewhere(git, files, { commit, entries }, ids);

@@ -1,9 +1,9 @@
 import { accessSync, constants, lstatSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { AttemptPart } from '../attempt.ts';
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
-import { type EntryKind, kindOf } from '../entry.ts';
+import { type EntryKind, getEntryKind } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
@@ -46,8 +46,8 @@ export async function readArchive(
   const { size, mtimeMs } = statSync(encodePath(path));
   requireReadable(path);
   if (size === 0) throw new IntakeProblem("it's empty, possibly from an interrupted upload");
-  if (size > caps.archiveBytes)
-    throw new IntakeProblem(`it's ${size} bytes, over the limit of ${caps.archiveBytes}`);
+  if (size > intakeLimits.archiveBytes)
+    throw new IntakeProblem(`it's ${size} bytes, over the limit of ${intakeLimits.archiveBytes}`);
   const kind = findPacking(path, named);
   if (kind === 'bundle') return readGit(path, kind, files);
   const repositories = new ArchivedRepositories(files);
@@ -91,7 +91,7 @@ function whyUnknown(path: string): string {
 /** A repository can lie alone in the learner's folder. */
 async function readLearnersFolder(path: string, files: FileSink): Promise<HandInTime | null> {
   const [only, ...more] = listFolder(path).filter(({ name }) => !name.startsWith('.'));
-  const kind = only && more.length === 0 ? kindOf(only.path, only.name) : 'folder';
+  const kind = only && more.length === 0 ? getEntryKind(only.path, only.name) : 'folder';
   if (kind === 'clone') return readClone(only!.path, files);
   if (kind === 'repository') return readGit(only!.path, kind, files);
   const [sink, kept] = recordFiles(files);
@@ -103,7 +103,7 @@ async function readLearnersFolder(path: string, files: FileSink): Promise<HandIn
       return sink.offer(name, bytes);
     },
   });
-  for (const prefix of clones.slice(0, caps.archives))
+  for (const prefix of clones.slice(0, intakeLimits.archives))
     await noteNestedCommits(join(path, prefix, '.git'), prefix, kept, files);
   return readTimestamp(path) ?? newest;
 }

@@ -2,8 +2,8 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { groupBy } from '../../../platform/index.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
-import { caps } from '../caps.ts';
-import { drafts, isOutput, kindOf } from '../entry.ts';
+import { intakeLimits } from '../caps.ts';
+import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { isHarmless, type SideFile, textOf } from '../side-file.ts';
 
@@ -16,10 +16,11 @@ export async function readSideFiles(
   if (used.has(path) || isHarmless(name)) return [];
   try {
     const stat = lstatSync(encodePath(path));
-    if (stat.isFile() && stat.size <= caps.listBytes) return await readFile(path, name);
-    if (name !== '' && (isOutput(path, stat) || (stat.isDirectory() && isHarmless(`${name}/.`))))
+    if (stat.isFile() && stat.size <= intakeLimits.listBytes) return await readFile(path, name);
+    if (name !== '' && (isOutputDir(path, stat) || (stat.isDirectory() && isHarmless(`${name}/.`))))
       return [];
-    const isOpen = kindOf(path, name, stat) === 'folder' && !drafts.test(basename(name));
+    const isOpen =
+      getEntryKind(path, name, stat) === 'folder' && !draftsFolderPattern.test(basename(name));
     if (name !== '' && !isOpen) return [{ name, text: null }];
     const found: SideFile[] = [];
     for (const item of readDirectory(path))

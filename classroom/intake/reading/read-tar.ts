@@ -3,7 +3,7 @@ import { Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
 import { encodePath } from '../file-name.ts';
 import { laterOf, packedTime } from '../hand-in-time.ts';
@@ -22,8 +22,8 @@ export async function readTar(
   files: FileSink,
 ): Promise<number | null> {
   const archive = extract();
-  const packed = counter('bytes packed', caps.archiveBytes);
-  const unpacked = counter('bytes unpacked', caps.unpackedBytes);
+  const packed = counter('bytes packed', intakeLimits.archiveBytes);
+  const unpacked = counter('bytes unpacked', intakeLimits.unpackedBytes);
   const file = createReadStream(encodePath(path));
   const streams = gzipped
     ? [file, packed, createGunzip(), unpacked, archive]
@@ -46,7 +46,7 @@ async function takeEntries(
     const { name, size = 0, type, mtime } = entry.header;
     const kept = ordinary.has(type) ? files.offer(name, size) : null;
     if (!ordinary.has(type) && type !== 'directory')
-      files.leaveOut(name, "it's a link or a device, not a regular file");
+      files.skip(name, "it's a link or a device, not a regular file");
     if (kept === null) {
       entry.resume();
       continue;
@@ -54,7 +54,7 @@ async function takeEntries(
     const chunks: Buffer[] = [];
     for await (const chunk of entry) chunks.push(chunk as Buffer);
     const ms = mtime?.getTime() ?? 0;
-    if (files.keep(kept, Buffer.concat(chunks), packedTime(ms))) newest = laterOf(newest, ms);
+    if (files.add(kept, Buffer.concat(chunks), packedTime(ms))) newest = laterOf(newest, ms);
   }
   return newest;
 }

@@ -1,6 +1,6 @@
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl';
 import { wallClockToEpochMs } from '../../assignment/time-zone.ts';
-import { caps } from '../caps.ts';
+import { intakeLimits } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
 import { decodeName, encodePath } from '../file-name.ts';
 import { laterOf, packedTime } from '../hand-in-time.ts';
@@ -26,10 +26,10 @@ export async function readZip(
       const kept = offerEntry(entry, files);
       if (kept === null) continue;
       bytes += entry.uncompressedSize;
-      if (bytes > caps.unpackedBytes)
-        throw new IntakeProblem(`it's more than ${caps.unpackedBytes} bytes unpacked`);
+      if (bytes > intakeLimits.unpackedBytes)
+        throw new IntakeProblem(`it's more than ${intakeLimits.unpackedBytes} bytes unpacked`);
       const ms = changedMs(entry, timeZone);
-      if (files.keep(kept, await readContent(zip, entry), packedTime(ms)))
+      if (files.add(kept, await readContent(zip, entry), packedTime(ms)))
         newest = laterOf(newest, ms);
     }
     return newest;
@@ -48,7 +48,7 @@ export async function listZip(path: string): Promise<string[]> {
     try {
       for await (const entry of zip.eachEntry()) {
         names.add(nameOf(entry).split('/')[0]!);
-        if (names.size > caps.files) break;
+        if (names.size > intakeLimits.files) break;
       }
     } finally {
       if (zip.isOpen) zip.close();
@@ -76,14 +76,14 @@ function offerEntry(entry: Entry, files: FileSink): string | null {
   const name = nameOf(entry);
   if (name.endsWith('/')) return null;
   if (!isOrdinary(entry)) {
-    files.leaveOut(name, "it's a link or a device, not a regular file");
+    files.skip(name, "it's a link or a device, not a regular file");
     return null;
   }
   if (!entry.canDecodeFileData()) {
     const why = entry.isEncrypted()
       ? "it's encrypted. Ask for an archive without a password"
       : "its compression method isn't supported. Unpack the archive in place";
-    files.leaveOut(name, why);
+    files.skip(name, why);
     return null;
   }
   return files.offer(name, entry.uncompressedSize);
@@ -120,7 +120,10 @@ function changedMs(entry: Entry, timeZone: string | null): number {
 }
 
 function refuseBomb({ compressedSize, uncompressedSize }: Entry): void {
-  if (uncompressedSize > caps.fileBytes && uncompressedSize > compressedSize * caps.ratio)
+  if (
+    uncompressedSize > intakeLimits.fileBytes &&
+    uncompressedSize > compressedSize * intakeLimits.ratio
+  )
     throw new IntakeProblem(
       `a file of ${uncompressedSize} bytes is compressed to ${compressedSize}, which exceeds the compression limit`,
     );

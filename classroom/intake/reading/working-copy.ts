@@ -25,14 +25,14 @@ export function recordFiles(files: FileSink): [FileSink, readonly WorkingFile[]]
       names.set(path, name);
       return path;
     },
-    keep(path, content, time) {
-      const isKept = files.keep(path, content, time);
+    add(path, content, time) {
+      const isKept = files.add(path, content, time);
       if (isKept) kept.push({ name: names.get(path)!, path, content });
       return isKept;
     },
-    leaveOut: (name, why) => files.leaveOut(name, why),
-    noteElsewhere: (file) => files.noteElsewhere(file),
-    noteCommit: (path, commit) => files.noteCommit(path, commit),
+    skip: (name, why) => files.skip(name, why),
+    recordBranchFile: (file) => files.recordBranchFile(file),
+    recordCommit: (path, commit) => files.recordCommit(path, commit),
   };
   return [sink, kept];
 }
@@ -51,7 +51,7 @@ export async function noteCommits(
   kept.forEach(({ name, path }, index) => {
     const own = ids[index]!.find((id) => times.has(id));
     const id = own ?? blobs.find((entry) => entry.path === name)?.id;
-    if (id) files.noteCommit(path, { time: times.get(id)!, isModified: own === undefined });
+    if (id) files.recordCommit(path, { time: times.get(id)!, isModified: own === undefined });
   });
 }
 

@@ -1,5 +1,5 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
-import { type Gradebook, gradebook } from '../../../gradebook/gradebook.ts';
+import { computeGradebook, type Gradebook } from '../../../gradebook/gradebook.ts';
 import type { JobSummary, StoredLearner } from '../../../store/parse-rows.ts';
 import { parseKnownNames, serializeKnownNames } from '../known-names.ts';
 import type { TableFile } from '../table-file.ts';
@@ -21,7 +21,7 @@ export function createFakeGradebook(learners: readonly FakeLearner[]): Gradebook
     late: null,
     feedback: 'class' as const,
   };
-  const grades = gradebook(rules, {
+  const grades = computeGradebook(rules, {
     learners: learners.map(toStoredLearner),
     works: learners.map(({ id }) => {
       return { learner: id, exercise: 'etcd/watch', job: id, missing: null };
