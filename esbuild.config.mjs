@@ -101,7 +101,7 @@ const programs = await build({
     'suite-thread': 'grader/engine/thread/main.ts',
     'play-thread': 'grader/simulation/play-thread.ts',
     'cluster-program': 'cluster/daemon/main.ts',
-    'lane-process': 'classroom/grading/lane-process.ts',
+    'lane-process': 'classroom/grading/grading-process-main.ts',
     'build-content': 'scripts/build-content.ts',
   },
   format: 'esm',

@@ -11,7 +11,7 @@ import { getActiveExtensions } from './gradebook/extensions.ts';
 import { computeGradebook, type Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
-import { listRunFailures, type RunFailure } from './gradebook/stopped.ts';
+import { listRunFailures, type RunFailure } from './gradebook/run-failures.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { listModulePaths } from '../../grader/index.ts';
 import { listBareTokens } from '../../text/index.ts';
-import type { FileCommit } from '../intake/collected-files.ts';
+import type { FileCommit } from '../intake/file-collector.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
 import type { LoadedAttempt } from './class-submissions.ts';

@@ -8,8 +8,8 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { intakeLimits } from '../intake/caps.ts';
-import { FileCollector } from '../intake/collected-files.ts';
+import { FileCollector } from '../intake/file-collector.ts';
+import { intakeLimits } from '../intake/intake-limits.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);

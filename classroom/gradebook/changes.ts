@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradebookCell } from './cell.ts';
+import { describeJobChange, type JobInputs } from './describe-job-change.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
-import { describeJobChange, type JobInputs } from './job-change.ts';
 import { formatDeadline, formatSubmissionTime } from './penalties.ts';
 
 /** A change in one student's grade between two runs. */

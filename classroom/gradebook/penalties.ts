@@ -7,7 +7,7 @@ import type { SubmissionTime } from './evidence.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { sumPoints } from './points.ts';
-import type { RunFailure } from './stopped.ts';
+import type { RunFailure } from './run-failures.ts';
 
 /** An explanation of why a student lost points or has no grade. */
 export interface Penalty {

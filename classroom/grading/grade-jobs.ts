@@ -3,7 +3,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
 import type { Job, JobQueue, RecordOutcome } from '../store/job-queue.ts';
-import { GradingProcess } from './lane.ts';
+import { GradingProcess } from './grading-process.ts';
 import { getOwnerId } from './owner.ts';
 import { pause } from './pause.ts';
 

@@ -1,9 +1,9 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { addTo } from '../../platform/index.ts';
-import { intakeLimits } from './caps.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { decodeName, encodePath } from './file-name.ts';
 import { fileName } from './find-work/bare-name.ts';
+import { intakeLimits } from './intake-limits.ts';
 
 const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;
 

@@ -1,5 +1,5 @@
-import { intakeLimits } from './caps.ts';
 import { getFileKind } from './entry.ts';
+import { intakeLimits } from './intake-limits.ts';
 
 /** Folders whose files are never a learner's work. */
 const passedFolders = /^(?:\.(?!\.?$).*|node_modules|__MACOSX|dist|Feedback Attachment\(s\))$/;

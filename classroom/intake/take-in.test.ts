@@ -23,10 +23,10 @@ import {
   writeTarGz,
   writeZip,
 } from '../testing/made-archives.ts';
-import { intakeLimits } from './caps.ts';
 import { labelEntries } from './downloads/label-entries.ts';
 import { readSubmissionsDir } from './entry.ts';
 import { groupHandIns } from './hand-in.ts';
+import { intakeLimits } from './intake-limits.ts';
 import { type TakenIn, takeIn } from './take-in.ts';
 
 const work: Files = { 'etcd/mvcc-store.ts': 'export class MvccStore {}', 'etcd/helper.ts': '1;' };

@@ -10,9 +10,9 @@ import {
 } from '../../grader/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
-import { listWithheldSteps, rescoreRecord } from '../gradebook/counted.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { internalMaxPoints, roundPoints } from '../gradebook/points.ts';
+import { listWithheldSteps, rescoreRecord } from '../gradebook/rescore-record.ts';
 import { describeManualPenalty, words } from './wording.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { LostComment } from '../adjustments/commented-files.ts';
 import { isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
-import type { RunFailure } from '../gradebook/stopped.ts';
+import type { RunFailure } from '../gradebook/run-failures.ts';
 import { formatRowName, renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';

@@ -5,8 +5,8 @@ import {
   type GroupOverride,
   takesPenalty,
 } from '../gradebook/cell.ts';
-import type { WithheldStep } from '../gradebook/counted.ts';
 import { scalePoints } from '../gradebook/points.ts';
+import type { WithheldStep } from '../gradebook/rescore-record.ts';
 
 /** The user-facing text of the class report and the feedback files. */
 export const words = {

@@ -1,6 +1,6 @@
 import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
-import type { JobInputs } from '../gradebook/job-change.ts';
+import type { JobInputs } from '../gradebook/describe-job-change.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress } from './job-queue.ts';

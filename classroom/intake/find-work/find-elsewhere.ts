@@ -1,5 +1,5 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import type { BranchFile } from '../collected-files.ts';
+import type { BranchFile } from '../file-collector.ts';
 import { type FoundWork, findWork } from './find-work.ts';
 
 /** Exercises on which nobody has worked in the files that count, but on another branch: exercise -> the branch. */

@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { intakeLimits } from '../caps.ts';
-import type { FileSink } from '../collected-files.ts';
+import type { FileSink } from '../file-collector.ts';
 import type { HandInTime } from '../hand-in-time.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { isPassedOver } from '../safe-path.ts';
 import { readGit } from './read-git.ts';
 import { noteNestedCommits, recordFiles, type WorkingFile } from './working-copy.ts';

@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ExecaError, execa } from 'execa';
-import { intakeLimits } from '../caps.ts';
 import { encodePath } from '../file-name.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { chooseHead, parseRefs, type Ref, readRefs, readShallow } from './refs.ts';
 

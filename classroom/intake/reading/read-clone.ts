@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FileSink } from '../collected-files.ts';
+import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';

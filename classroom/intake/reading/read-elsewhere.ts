@@ -1,6 +1,6 @@
-import { intakeLimits } from '../caps.ts';
-import type { FileSink } from '../collected-files.ts';
 import { getFileKind } from '../entry.ts';
+import type { FileSink } from '../file-collector.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import type { GitObjects } from './git-objects.ts';
 import { listTree, readContents, type TreeEntry } from './read-tree.ts';

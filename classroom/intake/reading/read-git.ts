@@ -1,4 +1,4 @@
-import type { FileSink } from '../collected-files.ts';
+import type { FileSink } from '../file-collector.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { GitObjects } from './git-objects.ts';
 import { noteElsewhere } from './read-elsewhere.ts';

@@ -1,11 +1,11 @@
 import { accessSync, constants, lstatSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { AttemptPart } from '../attempt.ts';
-import { intakeLimits } from '../caps.ts';
-import type { FileSink } from '../collected-files.ts';
 import { type EntryKind, getEntryKind } from '../entry.ts';
+import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { pathVerdict } from '../safe-path.ts';
 import { ArchivedRepositories } from './archived-repositories.ts';

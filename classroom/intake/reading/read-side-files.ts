@@ -2,9 +2,9 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { groupBy } from '../../../platform/index.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
-import { intakeLimits } from '../caps.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { isHarmless, type SideFile, textOf } from '../side-file.ts';
 
 /** The files at and below `path`, but for the paths in `used` and for what is known to be harmless. Links are not followed. */

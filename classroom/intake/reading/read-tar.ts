@@ -3,10 +3,10 @@ import { Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
-import { intakeLimits } from '../caps.ts';
-import type { FileSink } from '../collected-files.ts';
+import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
 import { laterOf, packedTime } from '../hand-in-time.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { brokenArchive } from './find-packing.ts';
 

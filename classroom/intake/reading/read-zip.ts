@@ -1,9 +1,9 @@
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl';
 import { wallClockToEpochMs } from '../../assignment/time-zone.ts';
-import { intakeLimits } from '../caps.ts';
-import type { FileSink } from '../collected-files.ts';
+import type { FileSink } from '../file-collector.ts';
 import { decodeName, encodePath } from '../file-name.ts';
 import { laterOf, packedTime } from '../hand-in-time.ts';
+import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { isPassedOver } from '../safe-path.ts';
 import { brokenArchive } from './find-packing.ts';

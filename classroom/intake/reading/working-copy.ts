@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { FileSink } from '../collected-files.ts';
+import type { FileSink } from '../file-collector.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { GitObjects } from './git-objects.ts';
 import type { Head } from './read-elsewhere.ts';

@@ -44,15 +44,13 @@ async function grade(rules: object, ...attempts: readonly string[]): Promise<voi
 }
 
 function createRecord(attempt: string) {
-  const tests = attempt
-    .split(' ')
-    .flatMap((results, group) =>
-      [...results].map((result, n) =>
-        createFakeTest('ABC'[group]!, `test ${n}`, {
-          status: result === '+' ? 'passed' : 'failed',
-        }),
-      ),
-    );
+  const tests = attempt.split(' ').flatMap((results, group) =>
+    [...results].map((result, n) =>
+      createFakeTest('ABC'[group]!, `test ${n}`, {
+        status: result === '+' ? 'passed' : 'failed',
+      }),
+    ),
+  );
   const groups = computeGroupPoints(points, tests);
   return createFakeRecord({
     tests,

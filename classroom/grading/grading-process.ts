@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { builtFile } from '../../grader/hosting.ts';
 import type { TryResult } from '../store/job-queue.ts';
-import type { GradingMessage, GradingProcessOptions } from './lane-protocol.ts';
+import type { GradingMessage, GradingProcessOptions } from './grading-protocol.ts';
 
 /**
  * No grading should take this long: the engine stops one once the student's code has used five

@@ -2,7 +2,7 @@
 // until the parent disconnects.
 import { Grader } from '../../grader/hosting.ts';
 import type { TryResult } from '../store/job-queue.ts';
-import type { GradingMessage, GradingProcessOptions } from './lane-protocol.ts';
+import type { GradingMessage, GradingProcessOptions } from './grading-protocol.ts';
 
 const { sandbox } = JSON.parse(process.argv[2] ?? '{}') as GradingProcessOptions;
 const grader = Grader.open(sandbox);

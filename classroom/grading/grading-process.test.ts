@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { notebook, readReferenceSource } from '../../grader/engine/testing/exercises.ts';
-import { GradingProcess } from './lane.ts';
+import { GradingProcess } from './grading-process.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lane '));
 const request = { exercise: notebook, root, file: notebook.file };

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { makeVisible } from '../../text/index.ts';
-import { intakeLimits } from './caps.ts';
 import { getFileKind } from './entry.ts';
 import type { HandInTime } from './hand-in-time.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
+import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { isPassedOver, pathVerdict } from './safe-path.ts';
 import { holdsCode, isHarmless, type SideFile, textOf } from './side-file.ts';
