@@ -1,5 +1,5 @@
 import { ApiError } from 'course/kit';
-import { type ClusterParts, type PartName, Standstill } from '#cluster';
+import { type ClusterParts, EtcdUnavailableError, type PartName } from '#cluster';
 import {
   type CallPicture,
   type Choice,
@@ -79,7 +79,7 @@ export class StoryRun implements SimulationRun {
       if (this.#scene) this.#live(this.#scene);
       else this.#beginScene();
     } catch (error) {
-      if (error instanceof Standstill) this.#breakOff(error.message);
+      if (error instanceof EtcdUnavailableError) this.#breakOff(error.message);
       else if (error instanceof ApiError) this.#breakOff(refusalText(error));
       else throw error;
     }

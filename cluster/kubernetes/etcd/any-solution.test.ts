@@ -5,10 +5,13 @@ import { describe, expect, it } from 'vitest';
 import { liveThroughCrashes, valuesOf } from './testing/live-through-crashes.ts';
 import { newEtcd } from './testing/reference-etcd.ts';
 
-const exercise = join(import.meta.dirname, '../../../grader/answer-keys/etcd/raft-log-replication');
-const accepted = readdirSync(join(exercise, 'accepted')).map((file) => `accepted/${file}`);
+const answerKeyDir = join(
+  import.meta.dirname,
+  '../../../grader/answer-keys/etcd/raft-log-replication',
+);
+const accepted = readdirSync(join(answerKeyDir, 'accepted')).map((file) => `accepted/${file}`);
 
-interface Part {
+interface ReplicationPart {
   readonly Replication: new (
     id: number,
     voters: readonly number[],
@@ -16,26 +19,28 @@ interface Part {
   ) => ReplicationHalf;
 }
 
-/** The same part, and the length of the longest log that it has had. */
-function measured({ Replication }: Part) {
-  const seen = { longest: 0 };
+/** Wraps a replication module to record the maximum length that its log reaches. */
+function measureLogLength({ Replication }: ReplicationPart) {
+  const stats = { maxLength: 0 };
   class MeasuredReplication extends Replication {
     override propose(data: string) {
-      seen.longest = Math.max(seen.longest, this.lastIndex);
+      stats.maxLength = Math.max(stats.maxLength, this.lastIndex);
       return super.propose(data);
     }
   }
-  return { part: { Replication: MeasuredReplication }, seen };
+  return { part: { Replication: MeasuredReplication }, stats };
 }
 
-describe('a log that is cut', () => {
-  it.each(['reference.ts', ...accepted])('can be any solution: %s', async (file) => {
-    const { part, seen } = measured((await import(join(exercise, file))) as Part);
+describe('Raft log truncation', () => {
+  it.each(['reference.ts', ...accepted])('works with the solution %s', async (file) => {
+    const { part, stats } = measureLogLength(
+      (await import(join(answerKeyDir, file))) as ReplicationPart,
+    );
     const clock = manualClock();
     const etcd = newEtcd(clock, { 'etcd/raft-log-replication': part });
     const written = liveThroughCrashes(etcd, clock, 1);
     expect(valuesOf(etcd)).toEqual(written);
-    expect(seen.longest).toBeLessThan(1500);
+    expect(stats.maxLength).toBeLessThan(1500);
     expect(new Set(etcd.status.map(({ index }) => index)).size).toBe(1);
     etcd.stop(etcd.leader.id);
     expect(valuesOf(etcd)).toEqual(written);

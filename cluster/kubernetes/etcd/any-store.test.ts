@@ -12,13 +12,13 @@ const types = declaredTypes({
 });
 
 it.each(readdirSync(folder))(
-  'etcd can go on after a restart with any solution: %s',
+  'restores etcd after a restart with the store solution %s',
   async (file) => {
-    // A solution can print.
+    // Solutions may log to the console.
     vi.spyOn(console, 'log').mockImplementation(() => {});
     const part = (await import(join(folder, file))) as { MvccStore: new () => MultiVersionStore };
     expect(part.MvccStore).toBeDefined();
-    // As the cluster takes a file.
+    // Load the module the same way as the cluster does.
     expectSameAnswers(narrowExports(part, types).MvccStore, 4);
   },
 );

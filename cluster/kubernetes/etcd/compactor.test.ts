@@ -11,8 +11,8 @@ beforeEach(() => {
   etcd = newEtcd(clock);
 });
 
-/** So many minutes pass, with a write in each; gives the revisions of the writes. */
-function pass(minutes: number, ...compactors: Compactor[]): number[] {
+/** Advances the clock with one write per minute. Returns the revisions of the writes. */
+function advanceMinutes(minutes: number, ...compactors: Compactor[]): number[] {
   return Array.from({ length: minutes }, () => {
     clock.advance(60_000);
     for (const compactor of compactors) compactor.turn();
@@ -28,33 +28,33 @@ function canRead(revision: number): boolean {
   }
 }
 
-describe('the compaction', () => {
-  it('keeps five to ten minutes', () => {
+describe('Compactor', () => {
+  it('keeps five to ten minutes of history', () => {
     const compactor = new Compactor(etcd, clock);
-    const revisions = pass(20, compactor);
+    const revisions = advanceMinutes(20, compactor);
     expect(revisions.filter(canRead)).toEqual(revisions.slice(-6));
-    revisions.push(...pass(4, compactor));
+    revisions.push(...advanceMinutes(4, compactor));
     expect(revisions.filter(canRead)).toEqual(revisions.slice(-10));
   });
 
-  it('is done by one of two apiservers', () => {
+  it('lets only one of two apiservers compact', () => {
     const [a, b] = [new Compactor(etcd, clock), new Compactor(etcd, clock)];
-    pass(20, a, b);
+    advanceMinutes(20, a, b);
     expect(etcd.range('compact_rev_key').kvs[0]!.version).toBe(4);
   });
 
-  it('is taken over when the apiserver that did it is gone', () => {
+  it('takes over when the apiserver that was compacting is gone', () => {
     const [a, b] = [new Compactor(etcd, clock), new Compactor(etcd, clock)];
-    pass(10, a, b);
-    const [old] = pass(20, b);
+    advanceMinutes(10, a, b);
+    const [old] = advanceMinutes(20, b);
     expect(canRead(old!)).toBe(false);
   });
 
-  it('goes on after somebody has compacted by hand', () => {
+  it('keeps working after a manual compaction', () => {
     const compactor = new Compactor(etcd, clock);
-    const revision = pass(14, compactor).at(-1)!;
+    const revision = advanceMinutes(14, compactor).at(-1)!;
     etcd.compact(revision);
-    pass(10, compactor);
+    advanceMinutes(10, compactor);
     expect(canRead(revision)).toBe(false);
   });
 });

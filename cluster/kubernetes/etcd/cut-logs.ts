@@ -1,29 +1,33 @@
 import type { Cluster } from 'course/kit';
 import type { Member } from './member.ts';
 
-/** The most entries that a log keeps. The real etcd takes 100,000, but a learner's log is quicker with fewer. */
-const mostEntries = 1000;
-/** The most characters in them. */
-const mostCharacters = 8 * 2 ** 20;
+/**
+ * The number of entries at which the log is truncated. The real etcd uses 100,000, but a learner's
+ * log is faster with fewer.
+ */
+const maxLogEntries = 1000;
+/** The total entry length at which the log is truncated. */
+const maxLogCharacters = 8 * 2 ** 20;
 
-/** How full the log of a member is: 1 if it is time to begin another. */
-export function fullnessOf({ appliedIndex, appliedCharacters }: Member): number {
-  return Math.max(appliedIndex / mostEntries, appliedCharacters / mostCharacters);
+/** Returns how full a member's log is, where 1 means that it's due for truncation. */
+export function getLogFullness({ appliedIndex, appliedCharacters }: Member): number {
+  return Math.max(appliedIndex / maxLogEntries, appliedCharacters / maxLogCharacters);
 }
 
 /**
- * Lets all members begin an empty log when the old log is long and all of them have carried it out. They then have the same
- * state, so no member needs the old entries again. A member that has crashed gets the leader's state now, not when it starts
- * again. Messages under way speak of the old log, so they are lost. Raft can bear that.
+ * Resets every member to an empty Raft log, once the log is full and all running members have
+ * applied it. Their states are then identical, so nobody needs the old entries. A stopped member
+ * catches up now rather than when it restarts. In-flight messages refer to the old log and are
+ * dropped, which Raft tolerates.
  */
-export function cutLogs(cluster: Cluster<Member>, leader: Member): void {
-  if (fullnessOf(leader) < 1) return;
+export function truncateLogs(cluster: Cluster<Member>, leader: Member): void {
+  if (getLogFullness(leader) < 1) return;
   const running = cluster.running.map((id) => cluster.node(id));
-  const isDone = (member: Member) =>
+  const isCaughtUp = (member: Member) =>
     member.leader === leader.id && member.appliedIndex === leader.lastIndex;
-  if (!running.every(isDone)) return;
+  if (!running.every(isCaughtUp)) return;
   const { entries } = leader.savedLog;
-  for (const id of cluster.ids) cluster.node(id).cutLog(entries);
+  for (const id of cluster.ids) cluster.node(id).truncateLog(entries);
   for (const { id } of cluster.network.flights) cluster.network.lose(id);
-  cluster.took(running.map((member) => member.tellLog()));
+  cluster.took(running.map((member) => member.syncLogRole()));
 }

@@ -11,8 +11,8 @@ beforeEach(() => {
   etcd = newEtcd(clock);
 });
 
-/** Time passes without any client. */
-function pass(seconds: number): void {
+/** Advances time without any client requests. */
+function advanceSeconds(seconds: number): void {
   for (let tick = 0; tick < seconds * 10; tick++) {
     clock.advance(100);
     etcd.tick();
@@ -24,21 +24,21 @@ function read(key: string): string | undefined {
   return etcd.range(key).kvs[0]?.value;
 }
 
-/** The different states of the members; one if all have the same. */
-function states() {
+/** Returns the members' distinct states. The set has one entry if they all agree. */
+function distinctStates() {
   return new Set(
     etcd.status.map(({ index, revision, dbSize }) => `${index} ${revision} ${dbSize}`),
   );
 }
 
-describe('an etcd of three members', () => {
-  it('takes a request without options as one without options', () => {
+describe('a three-member etcd', () => {
+  it('accepts requests with missing or undefined options', () => {
     expect(etcd.put('a', 'x')).toEqual({ revision: 2 });
     expect(etcd.put('a', 'y', { lease: undefined, prevKv: true }).prevKv?.value).toBe('x');
     expect(etcd.deleteRange('a')).toEqual({ revision: 4, deleted: 1 });
   });
 
-  it('can put a key without changing its value', () => {
+  it("keeps a key's value on a put with ignoreValue", () => {
     etcd.grant(7, 60);
     etcd.put('a', 'x');
     etcd.put('a', '', { ignoreValue: true, lease: 7 });
@@ -47,15 +47,15 @@ describe('an etcd of three members', () => {
     expect(() => etcd.put('a', 'y', { ignoreValue: true })).toThrow('value is provided');
   });
 
-  it('elects a new leader also when no client asks for anything', () => {
-    const old = etcd.leader;
-    etcd.stop(old.id);
-    pass(5);
-    expect(etcd.status.map(({ leader }) => leader)).not.toContain(old.id);
-    expect(etcd.status[0]!.term).toBeGreaterThan(old.term);
+  it('elects a new leader even without client requests', () => {
+    const oldLeader = etcd.leader;
+    etcd.stop(oldLeader.id);
+    advanceSeconds(5);
+    expect(etcd.status.map(({ leader }) => leader)).not.toContain(oldLeader.id);
+    expect(etcd.status[0]!.term).toBeGreaterThan(oldLeader.term);
   });
 
-  it('lets another member lead when somebody wants that', () => {
+  it('transfers leadership on request', () => {
     for (const id of [3, 1, 2, 2]) {
       etcd.put('a', String(id));
       expect(etcd.moveLeader(id)).toBe(id);
@@ -66,7 +66,7 @@ describe('an etcd of three members', () => {
     expect(etcd.moveLeader(3)).toBe(2);
   });
 
-  it('answers nobody when two members have crashed, and everybody when one of them is back', () => {
+  it('is unavailable with two members down and recovers when one restarts', () => {
     etcd.put('a', 'x');
     etcd.stop(1);
     etcd.stop(2);
@@ -76,52 +76,53 @@ describe('an etcd of three members', () => {
     expect(read('a')).toBe('x');
   });
 
-  it('tells a watcher each change once, whoever leads', () => {
+  it('delivers each change to a watcher once, across leader changes', () => {
     const watch = etcd.watch('a');
-    const told = () => etcd.drain(watch).flatMap(({ events }) => events.map(({ kv }) => kv.value));
+    const drainValues = () =>
+      etcd.drain(watch).flatMap(({ events }) => events.map(({ kv }) => kv.value));
     etcd.put('a', '1');
-    expect(told()).toEqual(['1']);
+    expect(drainValues()).toEqual(['1']);
     etcd.put('b', 'x');
     const { revision } = etcd.put('b', 'y');
-    expect(told()).toEqual([]);
+    expect(drainValues()).toEqual([]);
     etcd.compact(revision);
     etcd.stop(etcd.leader.id);
     etcd.put('a', '2');
-    expect(told()).toEqual(['2']);
-    expect(told()).toEqual([]);
+    expect(drainValues()).toEqual(['2']);
+    expect(drainValues()).toEqual([]);
   });
 });
 
 describe('a lease', () => {
-  it('gets an id from etcd if the client chooses none', () => {
+  it("gets a generated id if the client doesn't choose one", () => {
     const ids = [1, 2, 3].map(() => etcd.grant(0, 60).id);
     expect(new Set([0, ...ids]).size).toBe(4);
     expect([...etcd.leases()].sort()).toEqual(ids.sort());
     expect(() => etcd.grant(ids[0]!, 60)).toThrow('lease already exists');
   });
 
-  it('deletes its keys at one revision on every member when it has run out', () => {
+  it('deletes its keys in a single revision on every member when it expires', () => {
     etcd.grant(7, 5);
     etcd.put('a', 'x', { lease: 7 });
     const { revision } = etcd.put('b', 'x', { lease: 7 });
     const watch = etcd.watch('\0', { rangeEnd: '\0' });
-    pass(4);
+    advanceSeconds(4);
     expect(etcd.drain(watch)).toEqual([]);
-    pass(2);
-    pass(1);
+    advanceSeconds(2);
+    advanceSeconds(1);
     expect(etcd.drain(watch).flatMap(({ events }) => events)).toMatchObject([
       { type: 'DELETE', kv: { key: 'a', modRevision: revision + 1 } },
       { type: 'DELETE', kv: { key: 'b', modRevision: revision + 1 } },
     ]);
     expect(etcd.status.map((member) => member.revision)).toEqual(Array(3).fill(revision + 1));
-    expect(states().size).toBe(1);
+    expect(distinctStates().size).toBe(1);
   });
 
-  it('lives on as long as somebody keeps it alive, and not after it was revoked', () => {
+  it("lasts while it's kept alive, until it's revoked", () => {
     etcd.grant(7, 5);
     etcd.put('a', 'x', { lease: 7 });
     for (let i = 0; i < 5; i++) {
-      pass(4);
+      advanceSeconds(4);
       expect(etcd.keepAlive(7)).toEqual({ id: 7, ttl: 5 });
     }
     expect(read('a')).toBe('x');
@@ -131,31 +132,31 @@ describe('a lease', () => {
     expect(() => etcd.keepAlive(7)).toThrow('requested lease not found');
   });
 
-  it('survives a change of leader, with its full time and an election’s time more', () => {
+  it('restarts with its full TTL plus the election timeout after a leader change', () => {
     etcd.grant(7, 60);
     etcd.put('a', 'x', { lease: 7 });
-    pass(50);
+    advanceSeconds(50);
     etcd.stop(etcd.leader.id);
     expect(etcd.timeToLive(7)).toEqual({ id: 7, ttl: 61, grantedTtl: 60, keys: ['a'] });
-    pass(60);
+    advanceSeconds(60);
     expect(read('a')).toBe('x');
-    pass(1);
+    advanceSeconds(1);
     expect(read('a')).toBeUndefined();
   });
 
-  it('is not ended by a member that led once', () => {
+  it("isn't expired by a former leader", () => {
     etcd.grant(7, 5);
-    pass(3);
+    advanceSeconds(3);
     etcd.stop(etcd.leader.id);
     etcd.keepAlive(7);
     etcd.restart();
-    pass(4);
+    advanceSeconds(4);
     expect(etcd.leases()).toEqual([7]);
   });
 });
 
-describe('a log that was cut', () => {
-  it('is not missed by a member that starts again', () => {
+describe('log truncation', () => {
+  it("doesn't affect a member that restarts afterwards", () => {
     etcd.grant(7, 3600);
     etcd.stop(etcd.leader.id);
     for (let i = 0; i < 1100; i++) {
@@ -163,16 +164,16 @@ describe('a log that was cut', () => {
       etcd.tick();
     }
     etcd.restart();
-    pass(5);
-    expect(states().size).toBe(1);
+    advanceSeconds(5);
+    expect(distinctStates().size).toBe(1);
     etcd.stop(etcd.leader.id);
     expect(read('a')).toBe('1099');
     expect(etcd.leases()).toEqual([7]);
   });
 
-  it.each([1, 2, 3])('loses nothing, whoever crashes when (seed %i)', (seed) => {
+  it.each([1, 2, 3])('loses no writes under random crashes (seed %i)', (seed) => {
     const written = liveThroughCrashes(etcd, clock, seed);
     expect(valuesOf(etcd)).toEqual(written);
-    expect(states().size).toBe(1);
+    expect(distinctStates().size).toBe(1);
   });
 });

@@ -20,8 +20,8 @@ import {
 } from 'course/kit';
 import { callAsRemote } from '#small-cluster';
 import { type FilteredRangeOptions, filterRange } from './filter-range.ts';
-import { writeSnapshot } from './member.ts';
-import { type MemberStatus, statusOf } from './member-status.ts';
+import { createSnapshot } from './member.ts';
+import { getMemberStatus, type MemberStatus } from './member-status.ts';
 import { Members } from './members.ts';
 import type { EtcdParts } from './parts.ts';
 import type { SavedLines } from './saved/saved-state.ts';
@@ -29,9 +29,10 @@ import { Watchers } from './watchers.ts';
 import type { FullPutOptions } from './write.ts';
 
 /**
- * etcd with three members, as its clients see it. The leader answers each request, and a write when a majority has it. While
- * a client waits, Raft's time passes. On a real clock, call `tick` every 100 ms and `expireLeases` in each round. If two
- * members have crashed, every request throws Standstill.
+ * The client interface of a three-member etcd. The leader serves every request, and a write returns
+ * once a majority has it. Calls are synchronous: Raft ticks while the client waits. With a real
+ * clock, call `tick` every 100 ms and `expireLeases` every round. If two members are down, every
+ * request throws EtcdUnavailableError.
  */
 export class EtcdCluster implements KeyValueStore {
   readonly #members: Members;
@@ -40,8 +41,9 @@ export class EtcdCluster implements KeyValueStore {
   readonly #random: Random;
 
   /**
-   * `saved` is what an earlier etcd has left behind. Only with it, even if it is empty, `takeLog` has something to give. Replace
-   * it with a new `snapshot` at once, because the old log can end in a damaged line. Throws DamagedState.
+   * `saved` is the state from a previous run. `takeLog` only returns lines if it's provided, even
+   * if empty. Replace it with a new `snapshot` right away, because the old log may end in a partial
+   * line. Throws DamagedState.
    */
   constructor(parts: EtcdParts, clock: Clock, random: Random, saved?: SavedLines) {
     this.#members = new Members(parts, clock, random, saved);
@@ -51,72 +53,83 @@ export class EtcdCluster implements KeyValueStore {
   }
 
   /**
-   * The writes that a majority has committed since the last call, one on each line. Have them on disk before any client gets an
-   * answer.
+   * Returns the writes committed since the last call, one per line. Persist them before responding
+   * to any client.
    */
   takeLog(): readonly string[] {
     return this.#members.takeLog();
   }
 
-  /** The whole state as lines. The log before it is no longer needed. */
+  /** Serializes the complete state as lines. The earlier log is then no longer needed. */
   snapshot(): readonly string[] {
-    return writeSnapshot(this.#members.mostAdvanced);
+    return createSnapshot(this.#members.mostAdvanced);
   }
 
-  /** The member that leads, and its term. If no member leads, there is an election first. */
+  /** The current leader and its term. Runs an election first if there is no leader. */
   get leader(): { readonly id: number; readonly term: number } {
     const { id, term } = this.#members.awaitLeader();
     return { id, term };
   }
 
-  /** The store's revision and Raft's term, as far as any member knows them. */
+  /** The latest store revision and Raft term known to any member. */
   get head(): { readonly revision: number; readonly term: number } {
     const { term, state } = this.#members.mostAdvanced;
     return { revision: state.store.revision, term };
   }
 
-  /** Whether it has room for more. Whoever lets clients in has to ask, because it takes what comes. */
+  /**
+   * Whether the store is below its size limit. Callers must check this, because etcd itself doesn't
+   * enforce it.
+   */
   get hasRoom(): boolean {
     return this.#members.mostAdvanced.state.hasRoom;
   }
 
-  /** Whether more than half of its members run. */
+  /** Whether a majority of the members is running. */
   get hasQuorum(): boolean {
     return this.#members.hasQuorum;
   }
 
-  /** The ids of the members that run. */
+  /** The ids of the running members. */
   get running(): readonly number[] {
     return this.#members.running.map(({ id }) => id);
   }
 
-  /** The status of each member that runs. */
+  /** The status of each running member. */
   get status(): readonly MemberStatus[] {
-    return this.#members.running.map(statusOf);
+    return this.#members.running.map(getMemberStatus);
   }
 
-  /** A member crashes. */
+  /** Simulates a member's crash. */
   stop(id: number): void {
     this.#members.stop(id);
   }
 
-  /** Starts members that have crashed, by default all of them. Gives their ids. */
+  /** Restarts stopped members, by default all of them. Returns their ids. */
   restart(ids = this.#members.stopped): readonly number[] {
     for (const id of ids) this.#members.start(id);
     return ids;
   }
 
-  /** Lets the member `id` lead. Gives the id of the member that leads then: another one if `id` does not run. */
+  /**
+   * Transfers leadership to member `id`. Returns the resulting leader's id, which differs if `id`
+   * isn't running.
+   */
   moveLeader(id: number): number {
     return this.#members.moveLeader(id);
   }
 
-  /** Lets 100 ms pass for Raft, with heartbeats, and an election if the leader is silent. */
+  /**
+   * Advances Raft by 100 ms, sending heartbeats and starting an election if the leader has gone
+   * silent.
+   */
   tick(): void {
     this.#members.tick();
   }
 
-  /** Each write is checked before Raft has it, because no member could apply a malformed entry. */
+  /**
+   * Writes are validated before they're proposed, because no member could apply a malformed entry.
+   */
   put(key: string, value: string, options?: FullPutOptions): PutResponse {
     etcdArguments.put(key, value, options);
     return this.#members.write({ call: 'put', key, value, options });
@@ -145,23 +158,23 @@ export class EtcdCluster implements KeyValueStore {
     return this.#watchers.watch(key, options);
   }
 
-  /** Without a quorum, a watch is only silent. */
+  /** Without a quorum, a watch returns nothing instead of throwing. */
   drain(watchId: number): readonly WatchResponse[] {
     return this.hasQuorum ? this.#watchers.drain(watchId) : [];
   }
 
-  /** The revision up to which `drain` has given all events of the watcher. */
-  reached(watchId: number): number | undefined {
-    return this.#watchers.reached(watchId);
+  /** Returns the revision up to which `drain` has delivered all of the watcher's events. */
+  deliveredRevision(watchId: number): number | undefined {
+    return this.#watchers.deliveredRevision(watchId);
   }
 
   cancel(watchId: number): void {
     this.#watchers.cancel(watchId);
   }
 
-  /** Grants a lease for `ttl` seconds. For id 0, etcd chooses an id. */
+  /** Grants a lease for `ttl` seconds. If `id` is 0, etcd chooses one. */
   grant(id: number, ttl: number): LeaseGrantResponse {
-    return this.#members.write({ call: 'grant', lease: id || this.#freeLease(), ttl });
+    return this.#members.write({ call: 'grant', lease: id || this.#newLeaseId(), ttl });
   }
 
   revoke(id: number): LeaseRevokeResponse {
@@ -176,14 +189,14 @@ export class EtcdCluster implements KeyValueStore {
     return this.#leases.timeToLive(id, this.#clock.now());
   }
 
-  /** Ids of all leases, the first to run out first. */
+  /** Returns all lease ids, ordered by expiry. */
   leases(): readonly number[] {
     return this.#leases.leases();
   }
 
-  /** Revokes the leases that have run out, on all members. Does nothing while no member leads. */
+  /** Revokes expired leases on all members. Does nothing while there is no leader. */
   expireLeases(): void {
-    const expired = this.#members.presentLeader?.state.leases.expired(this.#clock.now()) ?? [];
+    const expired = this.#members.currentLeader?.state.leases.expired(this.#clock.now()) ?? [];
     for (const id of expired) this.revoke(id);
   }
 
@@ -191,8 +204,8 @@ export class EtcdCluster implements KeyValueStore {
     return this.#members.awaitLeader().state.leases;
   }
 
-  /** An id that no lease has, below 2^53, because larger numbers are not exact. */
-  #freeLease(): number {
+  /** Picks an unused lease id below 2^53, because larger numbers lose precision. */
+  #newLeaseId(): number {
     for (;;) {
       const id = this.#random.intn(2 ** 21) * 2 ** 32 + this.#random.intn(2 ** 32);
       if (id !== 0 && !this.#leases.has(id)) return id;

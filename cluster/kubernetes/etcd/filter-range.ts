@@ -1,6 +1,9 @@
 import type { KeyOperations, KeyValue, RangeOptions, RangeResponse } from 'course/kit';
 
-/** A range request with the bounds that `etcdctl lock` needs and a learner's store does not know. 0 or absent: no bound. */
+/**
+ * Range options with the revision bounds that `etcdctl lock` needs and a learner's store doesn't
+ * support. 0 or undefined means no bound.
+ */
 export interface FilteredRangeOptions extends RangeOptions {
   readonly minModRevision?: number;
   readonly maxModRevision?: number;
@@ -8,18 +11,21 @@ export interface FilteredRangeOptions extends RangeOptions {
   readonly maxCreateRevision?: number;
 }
 
-/** Answers a range request with bounds from a store that knows none. As in etcd, `count` is that of the whole range. */
+/**
+ * Applies revision bounds on top of a store that doesn't support them. As in etcd, `count` covers
+ * the whole range, ignoring the bounds.
+ */
 export function filterRange(
   store: Pick<KeyOperations, 'range'>,
   key: string,
   options: FilteredRangeOptions = {},
 ): RangeResponse {
-  const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision, ...known } =
+  const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision, ...baseOptions } =
     options;
   if (!minModRevision && !maxModRevision && !minCreateRevision && !maxCreateRevision)
-    return store.range(key, known);
-  const { limit = 0, ...all } = known;
-  const response = store.range(key, all);
+    return store.range(key, baseOptions);
+  const { limit = 0, ...unlimited } = baseOptions;
+  const response = store.range(key, unlimited);
   const kvs = response.kvs.filter(
     ({ modRevision, createRevision }: KeyValue) =>
       isWithin(modRevision, minModRevision, maxModRevision) &&

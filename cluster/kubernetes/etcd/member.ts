@@ -14,57 +14,63 @@ import type { EtcdParts } from './parts.ts';
 import type { CommitLog } from './saved/commit-log.ts';
 import type { SavedState } from './saved/saved-state.ts';
 import { snapshotLines } from './saved/snapshot.ts';
-import { type Answer, type Request, StateMachine } from './state-machine.ts';
+import { type ApplyResult, type Proposal, StateMachine } from './state-machine.ts';
 
-/** etcd's own: 10 ticks of 100 ms until an election, a heartbeat at each tick. */
+/** etcd's defaults: an election after 10 ticks of 100 ms, and a heartbeat on every tick. */
 const timing = { electionTick: 10, heartbeatTick: 1 } as const;
-const electionMs = 1000;
+const electionTimeoutMs = 1000;
 
-/** What all members of one etcd have in common. */
-export interface Membership {
+/** The configuration that all members of one etcd share. */
+export interface MemberConfig {
   readonly parts: EtcdParts;
   readonly clock: Clock;
   readonly voters: readonly number[];
-  /** Notes what the members carry out. */
+  /** Records the writes that the members apply. */
   readonly log?: CommitLog | undefined;
 }
 
-/** One member of etcd: a Raft node, and the state machine that carries out what was committed. */
+/** One etcd member: a Raft node plus the state machine that applies committed entries. */
 export class Member implements ClusterNode {
   readonly id: number;
   readonly state: StateMachine;
-  readonly #membership: Membership;
+  readonly #config: MemberConfig;
   readonly #election: ElectionHalf;
   #log: ReplicationHalf;
   #raft: RaftNode;
-  /** How many entries were cut from the log. */
-  #cut: number;
+  /** The number of entries that were truncated from the log. */
+  #truncatedCount: number;
   #appliedCharacters = 0;
-  #leads = false;
-  #answers: readonly Answer[] = [];
+  #isLeader = false;
+  #results: readonly ApplyResult[] = [];
 
-  /** `before` is the same member as it was when it stopped. It had its log and its state on disk. A new one begins with `saved`. */
-  constructor(membership: Membership, id: number, before?: Member, saved?: SavedState) {
-    const { parts, clock, voters, log } = membership;
+  /**
+   * On a restart, `previous` is the member's stopped instance, whose log and state count as
+   * persisted. A new member starts from `saved`.
+   */
+  constructor(config: MemberConfig, id: number, previous?: Member, saved?: SavedState) {
+    const { parts, clock, voters, log } = config;
     this.id = id;
-    this.#membership = membership;
-    this.state = before?.state ?? new StateMachine(parts, clock, log, saved);
+    this.#config = config;
+    this.state = previous?.state ?? new StateMachine(parts, clock, log, saved);
     this.state.leases.demote();
-    this.#cut = before ? before.#cut : this.state.applied;
-    this.#log = this.#newLog(before?.savedLog);
-    const hardState = before ? before.#raft.hardState : saved && { term: saved.term, vote: 0 };
+    this.#truncatedCount = previous ? previous.#truncatedCount : this.state.applied;
+    this.#log = this.#newLog(previous?.savedLog);
+    const hardState = previous ? previous.#raft.hardState : saved && { term: saved.term, vote: 0 };
     this.#election = new parts['etcd/raft-leader-election'].Election({
       id,
       voters,
       seed: id,
       ...timing,
-      log: new EndOf(() => this.#log),
+      log: new CurrentLogEnd(() => this.#log),
       ...(hardState && { hardState }),
     });
     this.#raft = new RaftNode(this.#election, this.#log);
   }
 
-  /** Whether it leads and has carried out an entry of its own term. Then it has every write that a client was told of. */
+  /**
+   * Whether it's the leader and has applied an entry from its own term, which guarantees that it
+   * has every acknowledged write.
+   */
   get isReady(): boolean {
     return this.#raft.role === 'leader' && this.state.appliedTerm === this.#raft.term;
   }
@@ -73,22 +79,22 @@ export class Member implements ClusterNode {
     return this.#raft.term;
   }
 
-  /** The member that leads, as far as this one knows; 0 for none. */
+  /** The leader according to this member, or 0 if there is none. */
   get leader(): number {
     return this.#raft.leader;
   }
 
-  /** Index of the last entry that it has carried out, in its log as it is now. */
+  /** The index of the last applied entry, relative to the last truncation. */
   get appliedIndex(): number {
-    return this.state.applied - this.#cut;
+    return this.state.applied - this.#truncatedCount;
   }
 
-  /** How long the entries are that it has carried out, in its log as it is now. */
+  /** The total length of the entries applied since the last truncation. */
   get appliedCharacters(): number {
     return this.#appliedCharacters;
   }
 
-  /** Index of the last entry in its log. */
+  /** The index of the last entry in its log. */
   get lastIndex(): number {
     return this.#log.lastIndex;
   }
@@ -106,34 +112,37 @@ export class Member implements ClusterNode {
     return this.#raft.step(message);
   }
 
-  propose(request: Request): Message[] {
+  propose(request: Proposal): Message[] {
     return this.#raft.propose(JSON.stringify(request));
   }
 
-  /** Carries out the entries that were committed since the last call. */
+  /** Applies the entries committed since the last call. */
   apply(): void {
     const entries = this.#raft.takeCommitted();
-    this.#answers = entries.flatMap((entry) => this.state.apply(entry) ?? []);
+    this.#results = entries.flatMap((entry) => this.state.apply(entry) ?? []);
     for (const { data } of entries) this.#appliedCharacters += data.length;
-    this.#tellLeases();
+    this.#syncLessorRole();
   }
 
-  /** The answer to a request, if it was carried out in the last call of `apply`. */
-  answerTo(request: number): Answer | undefined {
-    return this.#answers.find(({ id }) => id === request);
+  /** Returns a request's result if the last call to `apply` applied it. */
+  getResult(requestId: number): ApplyResult | undefined {
+    return this.#results.find(({ id }) => id === requestId);
   }
 
-  /** Carries out the rest of `entries`, the leader's log, and begins an empty log. All members do this at the same moment. */
-  cutLog(entries: readonly Entry[]): void {
+  /**
+   * Applies the rest of the leader's log, `entries`, and starts an empty log. All members must do
+   * this at the same time.
+   */
+  truncateLog(entries: readonly Entry[]): void {
     for (const entry of entries.slice(this.appliedIndex)) this.state.apply(entry);
-    this.#cut = this.state.applied;
+    this.#truncatedCount = this.state.applied;
     this.#appliedCharacters = 0;
     this.#log = this.#newLog();
     this.#raft = new RaftNode(this.#election, this.#log);
   }
 
-  /** Tells a new log who leads. */
-  tellLog(): Message[] {
+  /** Passes the current role and leader on to a new log. */
+  syncLogRole(): Message[] {
     const { role, term, leader } = this.#election;
     if (role === 'leader') return this.#log.becomeLeader(term);
     this.#log.becomeFollower(term, leader);
@@ -141,22 +150,22 @@ export class Member implements ClusterNode {
   }
 
   #newLog(saved?: SavedLog): ReplicationHalf {
-    const { parts, voters } = this.#membership;
+    const { parts, voters } = this.#config;
     return new parts['etcd/raft-log-replication'].Replication(this.id, voters, saved);
   }
 
-  /** Leases run out only on the leader. */
-  #tellLeases(): void {
+  /** Promotes or demotes the lessor, because leases only expire on the leader. */
+  #syncLessorRole(): void {
     const { leases } = this.state;
-    const leads = this.isReady;
-    if (leads && !this.#leads) leases.promote(this.#membership.clock.now(), electionMs);
-    if (!leads && this.#leads) leases.demote();
-    this.#leads = leads;
+    const isLeader = this.isReady;
+    if (isLeader && !this.#isLeader) leases.promote(this.#config.clock.now(), electionTimeoutMs);
+    if (!isLeader && this.#isLeader) leases.demote();
+    this.#isLeader = isLeader;
   }
 }
 
-/** The end of a member's log, which can be cut meanwhile. */
-class EndOf implements LogEnd {
+/** Exposes the end of a member's current log, which truncation may replace at any time. */
+class CurrentLogEnd implements LogEnd {
   readonly #log: () => LogEnd;
 
   constructor(log: () => LogEnd) {
@@ -172,11 +181,11 @@ class EndOf implements LogEnd {
   }
 }
 
-/** The state of a member, as the lines of a snapshot. */
-export function writeSnapshot({ term, state }: Member): string[] {
+/** Serializes a member's state as the lines of a snapshot. */
+export function createSnapshot({ term, state }: Member): string[] {
   const { applied: index, store } = state;
   const leases = state.leases.leases().map((id) => {
-    // The time that is left does not matter: a lease goes on with its full time.
+    // The remaining time isn't saved, because a restored lease gets its full TTL.
     return { id, ttl: state.leases.timeToLive(id, 0).grantedTtl };
   });
   const { kvs } = store.range(fromKey, { rangeEnd: fromKey });

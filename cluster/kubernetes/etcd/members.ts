@@ -1,36 +1,45 @@
 import { BlankTrace, type Clock, Cluster, EtcdError, type Random } from 'course/kit';
-import { cutLogs, fullnessOf } from './cut-logs.ts';
+import { getLogFullness, truncateLogs } from './cut-logs.ts';
 import { Member } from './member.ts';
 import type { EtcdParts } from './parts.ts';
 import { CommitLog } from './saved/commit-log.ts';
 import { readSaved, type SavedLines } from './saved/saved-state.ts';
-import { standForElection } from './stand-for-election.ts';
-import { Standstill } from './standstill.ts';
+import { forceElection } from './stand-for-election.ts';
+import { EtcdUnavailableError } from './standstill.ts';
 import type { Write } from './write.ts';
 
 const voters = [1, 2, 3];
-/** More than any election takes, with votes split again and again. */
-const mostTicks = 2000;
-/** How often a member tries to lead. Others can win, for example because it does not have all entries yet. */
-const mostElections = 5;
-/** In so many ticks, all members carry out what one of them has. Their log can be cut only then. */
+/** Longer than any election takes, even with repeated split votes. */
+const maxWaitTicks = 2000;
+/**
+ * How many elections a leadership transfer tries. Another member may win, for example if this one
+ * is missing entries.
+ */
+const maxElectionAttempts = 5;
+/**
+ * Enough ticks for all members to apply an entry that one of them has. Only then can the log be
+ * truncated.
+ */
 const ticksToCatchUp = 5;
 
-/** The three members of etcd, which agree on every write. While a request waits for them, Raft's time passes. */
+/**
+ * The three etcd members, which agree on every write through Raft. Raft ticks while a request
+ * waits.
+ */
 export class Members {
   readonly #cluster: Cluster<Member>;
   readonly #log: CommitLog | undefined;
   #running: readonly Member[] | undefined;
-  #requests = 0;
+  #lastRequestId = 0;
 
   constructor(parts: EtcdParts, clock: Clock, random: Random, lines?: SavedLines) {
     let saved = lines && readSaved(lines);
     const log = saved && new CommitLog(saved.index);
-    const startMember = (id: number, before?: Member) =>
-      new Member({ parts, clock, voters, log }, id, before, saved);
+    const startMember = (id: number, previous?: Member) =>
+      new Member({ parts, clock, voters, log }, id, previous, saved);
     this.#cluster = new Cluster(voters, random, startMember, new BlankTrace());
     this.#log = log;
-    // A member that starts again has a state of its own.
+    // A member that restarts later uses its own state.
     saved = undefined;
   }
 
@@ -39,18 +48,24 @@ export class Members {
     return this.#running;
   }
 
-  /** The writes that were committed since the last call, as lines. Empty if nothing was saved when this began. */
+  /**
+   * Returns the writes committed since the last call, as lines. Always empty if no saved state was
+   * passed to the constructor.
+   */
   takeLog(): readonly string[] {
     return this.#log?.take() ?? [];
   }
 
-  /** The member that has carried out most. It has all that was ever answered, also when no majority runs. */
+  /**
+   * The member that has applied the most entries. It has every acknowledged write, even without a
+   * quorum.
+   */
   get mostAdvanced(): Member {
     const all = this.#cluster.ids.map((id) => this.#cluster.node(id));
     return all.reduce((a, b) => (b.state.applied > a.state.applied ? b : a));
   }
 
-  /** Ids of the members that have crashed. */
+  /** The ids of the stopped members. */
   get stopped(): readonly number[] {
     return this.#cluster.stopped;
   }
@@ -65,67 +80,74 @@ export class Members {
     this.#running = undefined;
   }
 
-  /** A tick of 100 ms passes: messages arrive, timers run, and the members carry out what was committed. */
+  /** Advances by one 100 ms tick: delivers messages, runs timers and applies committed entries. */
   tick(): void {
     this.#cluster.tick();
     for (const member of this.running) member.apply();
-    const leader = this.presentLeader;
-    if (leader) cutLogs(this.#cluster, leader);
+    const leader = this.currentLeader;
+    if (leader) truncateLogs(this.#cluster, leader);
   }
 
-  /** The member that leads now; undefined during an election, and when no majority runs. */
-  get presentLeader(): Member | undefined {
+  /** The current leader, or undefined during an election or without a quorum. */
+  get currentLeader(): Member | undefined {
     return this.hasQuorum ? this.running.find(({ isReady }) => isReady) : undefined;
   }
 
-  /** Waits until a member leads. Throws Standstill. */
+  /** Ticks until there is a leader. Throws EtcdUnavailableError. */
   awaitLeader(): Member {
-    return this.#until(() => this.presentLeader, 'a leader to be elected');
+    return this.#tickUntil(() => this.currentLeader, 'a leader to be elected');
   }
 
-  /** Lets a member lead. Gives the id of the member that leads afterwards: another one if `id` does not run. */
+  /**
+   * Transfers leadership. Returns the resulting leader's id, which differs if `id` isn't running.
+   */
   moveLeader(id: number): number {
-    for (let election = 0; election < mostElections; election++) {
+    for (let election = 0; election < maxElectionAttempts; election++) {
       const leader = this.awaitLeader();
       const member = this.running.find((each) => each.id === id);
       if (!member || member === leader) return leader.id;
-      standForElection(this.#cluster, member);
+      forceElection(this.#cluster, member);
       this.tick();
     }
     return this.awaitLeader().id;
   }
 
-  /** Proposes a write to the leader and waits for the answer. Throws the refusal, or Standstill. */
+  /**
+   * Proposes a write to the leader and waits for the result. Throws EtcdError if it's rejected, or
+   * EtcdUnavailableError.
+   */
   write<T>(write: Write): T {
     const leader = this.awaitLeader();
-    const request = { id: ++this.#requests, write };
+    const request = { id: ++this.#lastRequestId, write };
     this.#cluster.took([leader.propose(request)]);
-    const answer = this.#until(
-      () => leader.answerTo(request.id),
+    const result = this.#tickUntil(
+      () => leader.getResult(request.id),
       `request ${request.id} to be committed`,
     );
-    // While clients write without a pause, a member always has an entry to carry out.
-    for (let tick = 0; tick < ticksToCatchUp && fullnessOf(leader) > 2; tick++) this.tick();
-    // A new error, whose stack begins with the client: the member did what it must.
-    if ('refusal' in answer) throw new EtcdError(answer.refusal.code);
-    return answer.value as T;
+    // Under continuous writes some member always lags, so let them catch up for a truncation.
+    for (let tick = 0; tick < ticksToCatchUp && getLogFullness(leader) > 2; tick++) this.tick();
+    // Throw a new error so that the stack points to the client. The member behaved correctly.
+    if ('error' in result) throw new EtcdError(result.error.code);
+    return result.value as T;
   }
 
   get hasQuorum(): boolean {
     return this.running.length > voters.length / 2;
   }
 
-  /** Lets Raft's time pass until there is something. */
-  #until<T>(what: () => T | undefined, name: string): T {
+  /** Ticks until `poll` returns a value. */
+  #tickUntil<T>(poll: () => T | undefined, description: string): T {
     if (!this.hasQuorum)
-      throw new Standstill(
+      throw new EtcdUnavailableError(
         `only ${this.running.length} of ${voters.length} etcd members are running`,
       );
-    for (let tick = 0; tick < mostTicks; tick++) {
-      const found = what();
-      if (found !== undefined) return found;
+    for (let tick = 0; tick < maxWaitTicks; tick++) {
+      const value = poll();
+      if (value !== undefined) return value;
       this.tick();
     }
-    throw new Standstill(`etcd timed out after ${mostTicks} ticks waiting for ${name}`);
+    throw new EtcdUnavailableError(
+      `etcd timed out after ${maxWaitTicks} ticks waiting for ${description}`,
+    );
   }
 }

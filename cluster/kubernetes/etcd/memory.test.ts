@@ -8,18 +8,18 @@ import { newEtcd } from './testing/reference-etcd.ts';
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-/** Megabytes in use. */
-function memory(): number {
+/** Returns the heap size after a garbage collection. */
+function heapUsedMb(): number {
   collectGarbage();
   return process.memoryUsage().heapUsed / 2 ** 20;
 }
 
-it('etcd needs no more memory after a day of ten writes a minute than after an hour', () => {
+it('uses about as much memory after a day of ten writes per minute as after an hour', () => {
   const clock = manualClock();
   const etcd = newEtcd(clock);
   const compactor = new Compactor(etcd, clock);
   const watch = etcd.watch('node-', { rangeEnd: 'node.' });
-  const liveFor = (hours: number) => {
+  const runForHours = (hours: number) => {
     for (let write = 0; write < hours * 600; write++) {
       clock.advance(6000);
       etcd.put(`node-${write % 10}`, `${write} `.padEnd(500, 'x'));
@@ -30,10 +30,10 @@ it('etcd needs no more memory after a day of ten writes a minute than after an h
       compactor.turn();
     }
   };
-  liveFor(1);
-  const afterAnHour = memory();
-  liveFor(23);
-  const afterADay = memory();
+  runForHours(1);
+  const afterAnHour = heapUsedMb();
+  runForHours(23);
+  const afterADay = heapUsedMb();
   expect(etcd.range('node-', { rangeEnd: 'node.' }).count).toBe(10);
   expect(afterADay - afterAnHour).toBeLessThan(5);
 });

@@ -12,7 +12,10 @@ import type {
   Watchable,
 } from 'course/kit';
 
-/** What etcd needs of the exercises' files of which each member is made: the references, or the learner's. */
+/**
+ * The exercise modules that each etcd member is built from: either reference solutions or the
+ * learner's files.
+ */
 export interface EtcdParts {
   readonly 'etcd/mvcc-store': { readonly MvccStore: new () => MultiVersionStore };
   readonly 'etcd/watch': { readonly WatchHub: new (history: ChangeHistory) => Watchable };
@@ -35,7 +38,7 @@ export interface EtcdParts {
   };
 }
 
-/** Their names. */
+/** The ids of those exercises. */
 export const etcdParts = [
   'etcd/mvcc-store',
   'etcd/watch',

@@ -4,30 +4,30 @@ import { WatchHub } from '#reference/etcd/watch';
 import type { EtcdCluster } from './etcd-cluster.ts';
 import { newEtcd } from './testing/reference-etcd.ts';
 
-/** Asks for changes that are compacted. */
+/** A buggy watch hub that requests compacted changes. */
 class LateHub extends WatchHub {
-  readonly #late: ChangeHistory;
+  readonly #watchedHistory: ChangeHistory;
 
   constructor(history: ChangeHistory) {
     super(history);
-    this.#late = history;
+    this.#watchedHistory = history;
   }
 
   override drain(): WatchResponse[] {
-    this.#late.changes(this.#late.compactRevision);
+    this.#watchedHistory.changes(this.#watchedHistory.compactRevision);
     return [];
   }
 }
 
-/** The stack of the refusal that comes of it. */
-function stackOf(ask: () => unknown): string {
+/** Returns the stack of the EtcdError that `call` throws. */
+function getErrorStack(call: () => unknown): string {
   try {
-    ask();
+    call();
   } catch (error) {
     if (error instanceof EtcdError) return error.stack!;
     throw error;
   }
-  throw new Error('nothing was refused');
+  throw new Error('expected an EtcdError');
 }
 
 let etcd: EtcdCluster;
@@ -36,10 +36,10 @@ beforeEach(() => {
   etcd.compact(etcd.put('a', 'x').revision);
 });
 
-describe('the error of a refusal that nobody handles', () => {
-  it('names the hub that asked for what is compacted, and not the store that refused', () => {
+describe('the stack of an unhandled EtcdError', () => {
+  it('points to the hub that requested compacted changes, not to the store', () => {
     const id = etcd.watch('a');
-    const stack = stackOf(() => etcd.drain(id));
+    const stack = getErrorStack(() => etcd.drain(id));
     expect(stack).toContain('LateHub.drain');
     expect(stack).not.toContain('MvccStore');
   });
@@ -48,8 +48,8 @@ describe('the error of a refusal that nobody handles', () => {
     readTooLate: () => etcd.range('a', { revision: 1 }),
     compactTwice: () => etcd.compact(1),
   };
-  it.each(Object.entries(clients))('names the client, and not the store: %s', (name, ask) => {
-    const stack = stackOf(ask);
+  it.each(Object.entries(clients))('points to the client %s, not to the store', (name, call) => {
+    const stack = getErrorStack(call);
     expect(stack).toContain(name);
     expect(stack).not.toContain('MvccStore');
   });

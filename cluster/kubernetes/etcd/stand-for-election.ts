@@ -1,15 +1,14 @@
 import type { Cluster } from 'course/kit';
 import type { Member } from './member.ts';
 
-/** More than any election timeout. */
-const mostTicks = 20;
+/** Longer than any election timeout. */
+const maxTicks = 20;
 
 /**
- * Lets a member ask for votes at once, as etcd does with MsgTimeoutNow, which a learner's election does not know. So its clock
- * runs ahead until it no longer waits for the leader.
+ * Makes a member start an election immediately. etcd uses MsgTimeoutNow for this, but a learner's
+ * election doesn't support it, so the member's clock is advanced until it times out.
  */
-export function standForElection(cluster: Cluster<Member>, member: Member): void {
+export function forceElection(cluster: Cluster<Member>, member: Member): void {
   const { term } = member;
-  for (let tick = 0; tick < mostTicks && member.term === term; tick++)
-    cluster.took([member.tick()]);
+  for (let tick = 0; tick < maxTicks && member.term === term; tick++) cluster.took([member.tick()]);
 }

@@ -1,4 +1,6 @@
-/** Somebody waits for what never comes: a part does not do what the others need. */
-export class Standstill extends Error {
+/**
+ * Thrown when etcd can't make progress, because it has no quorum or an exercise's module is faulty.
+ */
+export class EtcdUnavailableError extends Error {
   override readonly name = 'Standstill';
 }

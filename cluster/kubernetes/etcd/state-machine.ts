@@ -14,95 +14,98 @@ import type { SavedState } from './saved/saved-state.ts';
 import { WatchedHistory } from './watched-history.ts';
 import type { FullPutOptions, Write } from './write.ts';
 
-/** The data of a log entry. `id` is the number of the client's request. */
-export interface Request {
+/** The payload of a Raft log entry. `id` identifies the client's request. */
+export interface Proposal {
   readonly id: number;
   readonly write: Write;
 }
 
-/** What a request gave, or the error with which etcd refused it. */
-export type Answer = { readonly id: number } & Outcome;
+/** A request's return value, or the error that etcd rejected it with. */
+export type ApplyResult = { readonly id: number } & Outcome;
 
-type Outcome = { readonly value: unknown } | { readonly refusal: EtcdError };
+type Outcome = { readonly value: unknown } | { readonly error: EtcdError };
 
 /**
- * The store and the leases of one member. Only entries of the log change them, so all members have the same. They lie on
- * disk, so a member still has them when it starts again.
+ * One member's store and leases. Only log entries change them, so they're identical on all members.
+ * They count as persisted, so a member keeps them across a restart.
  */
 export class StateMachine {
   readonly store: MultiVersionStore;
   readonly leases: Leases;
-  /** The same store, as clients see it. */
+  /** The client-facing API of the same store. */
   readonly server: EtcdServer;
-  readonly #versions: MultiVersionStore;
+  readonly #mvcc: MultiVersionStore;
   readonly #clock: Clock;
   readonly #log: CommitLog | undefined;
-  /** How many entries it has carried out. */
+  /** The number of entries applied. */
   applied = 0;
-  /** The term of the last one. */
+  /** The term of the last applied entry. */
   appliedTerm = 0;
 
-  /** Tells `log` what it carries out, and begins with `saved`. */
+  /** Starts from `saved` and records applied writes in `log`. */
   constructor(parts: EtcdParts, clock: Clock, log?: CommitLog, saved?: SavedState) {
     const { Lessor, LeasedStore } = parts['etcd/lease'];
     const newStore = () => new parts['etcd/mvcc-store'].MvccStore();
-    const versions = saved ? new RegionStore(newStore, saved) : newStore();
-    this.#versions = versions;
-    this.leases = new Lessor(versions);
-    const store = new LeasedStore(versions, this.leases);
+    const mvcc = saved ? new RegionStore(newStore, saved) : newStore();
+    this.#mvcc = mvcc;
+    this.leases = new Lessor(mvcc);
+    const store = new LeasedStore(mvcc, this.leases);
     const watches = new parts['etcd/watch'].WatchHub(new WatchedHistory(store));
     this.server = new EtcdServer({ store, watches, txn: parts['etcd/txn-cas-cad'].txn });
     this.store = store;
     this.#clock = clock;
     this.#log = log;
-    if (saved) this.#goOn(saved);
+    if (saved) this.#restore(saved);
   }
 
-  /** Whether clients may write more. */
+  /** Whether the store is below its size limit. */
   get hasRoom(): boolean {
-    return !(this.#versions instanceof RegionStore) || this.#versions.hasRoom;
+    return !(this.#mvcc instanceof RegionStore) || this.#mvcc.hasRoom;
   }
 
-  /** Carries out the next entry of the log. The first entry of a leader holds no request, so there is no answer. */
-  apply(entry: Entry): Answer | undefined {
+  /** Applies the next log entry. Returns undefined for a leader's first entry, which is empty. */
+  apply(entry: Entry): ApplyResult | undefined {
     const { term, data } = entry;
     this.applied += 1;
     this.appliedTerm = term;
     if (data === '') return undefined;
-    const { id, write } = readRequest(entry);
-    const outcome = this.#try(write);
+    const { id, write } = parseProposal(entry);
+    const outcome = this.#tryExecute(write);
     if ('value' in outcome) this.#log?.note({ index: this.applied, term, write });
     return { id, ...outcome };
   }
 
-  /** Takes up the leases of a snapshot, and repeats what was written after it. */
-  #goOn({ index, leases, kvs, writes }: SavedState): void {
+  /** Restores the snapshot's leases and replays the writes that came after it. */
+  #restore({ index, leases, kvs, writes }: SavedState): void {
     const now = this.#clock.now();
     for (const { id, ttl } of leases) this.leases.grant(id, ttl, now);
     for (const { key, lease } of kvs) if (this.leases.has(lease)) this.leases.attach(key, lease);
-    for (const write of writes) this.#try(write);
+    for (const write of writes) this.#tryExecute(write);
     this.applied = index;
   }
 
-  /** A refusal is an outcome, too. When a write is repeated, only a compaction can be refused: the snapshot has done it. */
-  #try(write: Write): Outcome {
+  /**
+   * Executes a write and returns any EtcdError as its outcome. During replay, only a compaction can
+   * fail, because the snapshot already includes it.
+   */
+  #tryExecute(write: Write): Outcome {
     try {
-      return { value: this.#carryOut(write) };
+      return { value: this.#execute(write) };
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;
-      return { refusal: error };
+      return { error };
     }
   }
 
   #put(key: string, value: string, { ignoreValue, ...options }: FullPutOptions = {}): PutResponse {
     if (!ignoreValue) return this.server.put(key, value, options);
     if (value !== '') throw new EtcdError('ValueProvided');
-    const [present] = this.server.range(key).kvs;
-    if (!present) throw new EtcdError('KeyNotFound');
-    return this.server.put(key, present.value, options);
+    const [current] = this.server.range(key).kvs;
+    if (!current) throw new EtcdError('KeyNotFound');
+    return this.server.put(key, current.value, options);
   }
 
-  #carryOut(write: Write): unknown {
+  #execute(write: Write): unknown {
     const { server, leases } = this;
     switch (write.call) {
       case 'put':
@@ -121,11 +124,14 @@ export class StateMachine {
   }
 }
 
-/** All members carry out the same entries. Read only once, a value needs room only once. */
-const requests = new WeakMap<Entry, Request>();
+/**
+ * All members apply the same entries. Parsing each one only once lets them share its values in
+ * memory.
+ */
+const parsedProposals = new WeakMap<Entry, Proposal>();
 
-function readRequest(entry: Entry): Request {
-  const request = requests.get(entry) ?? (JSON.parse(entry.data) as Request);
-  requests.set(entry, request);
-  return request;
+function parseProposal(entry: Entry): Proposal {
+  const proposal = parsedProposals.get(entry) ?? (JSON.parse(entry.data) as Proposal);
+  parsedProposals.set(entry, proposal);
+  return proposal;
 }

@@ -7,8 +7,9 @@ import {
 } from 'course/kit';
 
 /**
- * A store as a watch hub sees it. Who asks for changes that are compacted is refused here, and not by the store: the mistake is
- * the hub's, so the store's lines must not stand in the error.
+ * The store as the watch hub sees it. Requests for compacted changes are rejected here rather than
+ * by the store, because the mistake is the hub's and the store's code shouldn't appear in the stack
+ * trace.
  */
 export class WatchedHistory implements ChangeHistory {
   readonly #store: ChangeHistory;

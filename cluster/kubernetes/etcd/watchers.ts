@@ -4,18 +4,20 @@ import type { Member } from './member.ts';
 interface Watcher {
   readonly key: string;
   readonly options: WatchOptions;
-  /** The first revision that it has not looked at yet. */
+  /** The first revision that it hasn't seen yet. */
   next: number;
-  /** The member that serves it at present, and its id there. */
+  /** The member that currently serves it, and its watch id on that member. */
   member?: Member;
   watchId?: number;
 }
 
-/** Watchers that outlive the member that serves them. The next leader goes on where the old one stopped. */
+/**
+ * Watchers that outlive the member serving them. A new leader resumes where the old one stopped.
+ */
 export class Watchers {
   readonly #leader: () => Member;
-  readonly #all = new Map<number, Watcher>();
-  #ids = 0;
+  readonly #watchers = new Map<number, Watcher>();
+  #lastId = 0;
 
   constructor(leader: () => Member) {
     this.#leader = leader;
@@ -23,47 +25,51 @@ export class Watchers {
 
   watch(key: string, options: WatchOptions = {}): number {
     const { revision } = this.#leader().state.store;
-    const next = options.startRevision || revision + 1;
-    const id = ++this.#ids;
-    this.#all.set(id, { key, options, next });
+    const nextRevision = options.startRevision || revision + 1;
+    const id = ++this.#lastId;
+    this.#watchers.set(id, { key, options, next: nextRevision });
     return id;
   }
 
   drain(id: number): WatchResponse[] {
-    const watcher = this.#all.get(id);
+    const watcher = this.#watchers.get(id);
     if (!watcher) return [];
-    const { state } = this.#serve(watcher);
+    const { state } = this.#attachToLeader(watcher);
     const responses = state.server.drain(watcher.watchId!);
-    // Changes of other keys count as seen, too. Otherwise a compaction would end a watcher whose keys rest.
+    // Changes to other keys count as seen too. Otherwise a compaction would cancel a watcher whose
+    // keys are idle.
     watcher.next = Math.max(watcher.next, state.store.revision + 1);
-    if (responses.some(({ canceled }) => canceled)) this.#all.delete(id);
+    if (responses.some(({ canceled }) => canceled)) this.#watchers.delete(id);
     return responses.map((response) => ({ ...response, watchId: id }));
   }
 
-  /** The revision up to which the watcher has got all its events; undefined if it has ended. */
-  reached(id: number): number | undefined {
-    const watcher = this.#all.get(id);
+  /**
+   * Returns the revision up to which the watcher has received all events, or undefined if it has
+   * ended.
+   */
+  deliveredRevision(id: number): number | undefined {
+    const watcher = this.#watchers.get(id);
     return watcher && watcher.next - 1;
   }
 
   cancel(id: number): void {
-    const watcher = this.#all.get(id);
-    if (watcher) leave(watcher);
-    this.#all.delete(id);
+    const watcher = this.#watchers.get(id);
+    if (watcher) detach(watcher);
+    this.#watchers.delete(id);
   }
 
-  /** Lets the leader serve the watcher, and gives the leader. */
-  #serve(watcher: Watcher): Member {
+  /** Moves the watcher to the current leader if necessary, and returns the leader. */
+  #attachToLeader(watcher: Watcher): Member {
     const leader = this.#leader();
     if (watcher.member === leader) return leader;
-    leave(watcher);
-    const { key, options, next } = watcher;
+    detach(watcher);
+    const { key, options, next: nextRevision } = watcher;
     watcher.member = leader;
-    watcher.watchId = leader.state.server.watch(key, { ...options, startRevision: next });
+    watcher.watchId = leader.state.server.watch(key, { ...options, startRevision: nextRevision });
     return leader;
   }
 }
 
-function leave({ member, watchId }: Watcher): void {
+function detach({ member, watchId }: Watcher): void {
   if (watchId !== undefined) member?.state.server.cancel(watchId);
 }

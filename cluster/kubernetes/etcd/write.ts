@@ -1,12 +1,15 @@
 import type { DeleteRangeOptions, PutOptions, TxnRequest } from 'course/kit';
 
-/** With what a learner's store does not know. */
+/** Put options, including one that a learner's store doesn't support. */
 export interface FullPutOptions extends PutOptions {
-  /** Keep the value that the key has; the value given is then empty. */
+  /** Keeps the key's current value. The value in the request must be empty. */
   readonly ignoreValue?: boolean;
 }
 
-/** A write as the log holds it, in JSON. The arguments have names, because JSON turns an absent item of a list into `null`. */
+/**
+ * A write as it's stored in the log, as JSON. The arguments are named because JSON turns an
+ * undefined array element into `null`.
+ */
 export type Write =
   | { readonly call: 'put'; readonly key: string; readonly value: string; options?: FullPutOptions }
   | { readonly call: 'deleteRange'; readonly key: string; options?: DeleteRangeOptions }

@@ -1,6 +1,6 @@
 import type { WatchResponse } from 'course/kit';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
-import { Standstill } from '../etcd/standstill.ts';
+import { EtcdUnavailableError } from '../etcd/standstill.ts';
 import type { AnswerStream } from '../http/web-request.ts';
 
 /** A watcher's final response, with a reason if etcd itself failed. */
@@ -46,7 +46,9 @@ export class EtcdStream implements AnswerStream {
   }
 
   #reportProgress(): WatchResponse[] {
-    const revision = this.#reportsProgress ? this.#etcd.reached(this.#watchId) : undefined;
+    const revision = this.#reportsProgress
+      ? this.#etcd.deliveredRevision(this.#watchId)
+      : undefined;
     if (revision === undefined || revision === this.#reportedRevision) return [];
     this.#reportedRevision = revision;
     return [{ watchId: this.#watchId, revision, events: [] }];
@@ -57,7 +59,7 @@ export class EtcdStream implements AnswerStream {
     try {
       return this.#etcd.drain(this.#watchId);
     } catch (error) {
-      if (error instanceof Standstill) return [];
+      if (error instanceof EtcdUnavailableError) return [];
       throw error;
     }
   }

@@ -1,6 +1,6 @@
 import { EtcdError } from 'course/kit';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
-import { Standstill } from '../etcd/standstill.ts';
+import { EtcdUnavailableError } from '../etcd/standstill.ts';
 import type { EtcdCall, EtcdResponse, EtcdResults } from './etcd-call.ts';
 
 /**
@@ -18,7 +18,7 @@ export function handleEtcdCall(
     return { value, ...etcd.head };
   } catch (error) {
     if (error instanceof EtcdError) return { refused: error.code };
-    if (error instanceof Standstill) return { unavailable: error.message };
+    if (error instanceof EtcdUnavailableError) return { unavailable: error.message };
     throw error;
   }
 }

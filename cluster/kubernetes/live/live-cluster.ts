@@ -9,7 +9,7 @@ import type { MachineDescription } from '../components/kubelet/node-description.
 import { components } from '../components.ts';
 import { etcdParts } from '../etcd/parts.ts';
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
-import { Standstill } from '../etcd/standstill.ts';
+import { EtcdUnavailableError } from '../etcd/standstill.ts';
 import { ApiFront } from '../http/api-front.ts';
 import type { Loaders } from '../loaders.ts';
 import { MetricsServer } from '../node/metrics/metrics-server.ts';
@@ -309,7 +309,7 @@ export class LiveCluster {
   }
 
   #recordFailure(component: string, error: unknown, request?: string): void {
-    if (error instanceof Standstill && !this.#cluster.etcd.hasQuorum) return;
+    if (error instanceof EtcdUnavailableError && !this.#cluster.etcd.hasQuorum) return;
     const { stack = '', name, message } = error instanceof Error ? error : new Error(String(error));
     this.#failures.push({
       at: this.#clock.now(),

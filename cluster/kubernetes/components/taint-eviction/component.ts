@@ -7,7 +7,7 @@ export const component = defineController({
   parts: ['controllers/node-lifecycle', 'scheduler/taints-tolerations'],
   rank: 50,
   queueName: 'noexec_taint_pod',
-  // The real one uses the account of the node lifecycle controller, too.
+  // Upstream also shares the node lifecycle controller's account.
   role: controllerRole(
     'node-controller',
     allow(readVerbs, '', 'nodes'),

@@ -9,7 +9,10 @@ import {
 } from 'course/kit';
 import { findObject } from '#small-cluster';
 
-/** Deletes Jobs a while after their end, if they ask for it. Upstream: kubernetes pkg/controller/ttlafterfinished. */
+/**
+ * Deletes finished Jobs once their `ttlSecondsAfterFinished` has passed. Upstream: kubernetes
+ * pkg/controller/ttlafterfinished.
+ */
 export class TtlController implements Controller {
   readonly #client: Client;
   readonly #clock: Clock;
@@ -22,11 +25,11 @@ export class TtlController implements Controller {
   sync(key: string): SyncResult {
     const { namespace, name } = splitKey(key);
     const job = findObject(this.#client, 'jobs', namespace, name);
-    const end = job && findEnd(job);
-    const seconds = job?.spec?.ttlSecondsAfterFinished;
-    if (!end || seconds === undefined || job.metadata.deletionTimestamp) return undefined;
-    const left = parseTime(end) + seconds * 1000 - this.#clock.now();
-    if (left > 0) return { requeueAfterMs: left };
+    const finishTime = job && getFinishTime(job);
+    const ttlSeconds = job?.spec?.ttlSecondsAfterFinished;
+    if (!finishTime || ttlSeconds === undefined || job.metadata.deletionTimestamp) return undefined;
+    const remainingMs = parseTime(finishTime) + ttlSeconds * 1000 - this.#clock.now();
+    if (remainingMs > 0) return { requeueAfterMs: remainingMs };
     const { uid } = job.metadata;
     this.#client.delete('jobs', namespace, name, {
       preconditions: { uid },
@@ -36,8 +39,9 @@ export class TtlController implements Controller {
   }
 }
 
-function findEnd({ status }: Job): string | undefined {
-  const isEnd = (type: string) => type === 'Complete' || type === 'Failed';
-  return status?.conditions?.find(({ type, status: is }) => isEnd(type) && is === 'True')
-    ?.lastTransitionTime;
+function getFinishTime({ status }: Job): string | undefined {
+  const isTerminal = (type: string) => type === 'Complete' || type === 'Failed';
+  return status?.conditions?.find(
+    ({ type, status: conditionStatus }) => isTerminal(type) && conditionStatus === 'True',
+  )?.lastTransitionTime;
 }

@@ -3,7 +3,7 @@ import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { provisioners } from '../../objects/provisioners.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { tellClaim, tellVolume } from './tell-volumes.ts';
+import { summarizeClaimWrite, summarizeVolumeWrite } from './tell-volumes.ts';
 
 export const component = defineController({
   name: 'volume controller',
@@ -18,19 +18,19 @@ export const component = defineController({
     allow(readVerbs, '', 'pods'),
     allow(readVerbs, 'storage.k8s.io', 'storageclasses'),
   ),
-  tells: { persistentvolumes: tellVolume, persistentvolumeclaims: tellClaim },
+  tells: { persistentvolumes: summarizeVolumeWrite, persistentvolumeclaims: summarizeClaimWrite },
   start({ parts, client, events, queue, informer }) {
-    // Each can be what another one waits for, so they are looked at together.
-    const look = () => queue.add('all');
-    onAnyChange(informer('persistentvolumeclaims'), look);
-    onAnyChange(informer('persistentvolumes'), look);
-    onAnyChange(informer('storageclasses'), look);
+    // Any of these objects may unblock another, so they share one queue key.
+    const enqueue = () => queue.add('all');
+    onAnyChange(informer('persistentvolumeclaims'), enqueue);
+    onAnyChange(informer('persistentvolumes'), enqueue);
+    onAnyChange(informer('storageclasses'), enqueue);
     onAnyChange(informer('pods'), (pod) => {
-      if (claimsOf(pod).length > 0) look();
+      if (claimsOf(pod).length > 0) enqueue();
     });
     const { VolumeBinder } = parts['controllers/pv-binder'];
-    // A VolumeBinder hands all of it on to its VolumeControl.
-    const given = { client, events, provisioners };
-    return { controller: new VolumeBinder(given) };
+    // VolumeBinder passes all of these on to its VolumeControl.
+    const options = { client, events, provisioners };
+    return { controller: new VolumeBinder(options) };
   },
 });

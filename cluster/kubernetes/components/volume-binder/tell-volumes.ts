@@ -1,8 +1,12 @@
 import type { PersistentVolume, PersistentVolumeClaim } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
 
-/** What is worth telling of a write of a PersistentVolume. */
-export function tellVolume({ key: subject, before, after }: Write): WriteSummary | undefined {
+/** Summarizes a write that creates, reserves, releases or deletes a PersistentVolume. */
+export function summarizeVolumeWrite({
+  key: subject,
+  before,
+  after,
+}: Write): WriteSummary | undefined {
   const [old, volume] = [
     before as PersistentVolume | undefined,
     after as PersistentVolume | undefined,
@@ -25,8 +29,8 @@ export function tellVolume({ key: subject, before, after }: Write): WriteSummary
   return undefined;
 }
 
-/** What is worth telling of a write of a PersistentVolumeClaim. */
-export function tellClaim({ before, after }: Write): WriteSummary | undefined {
+/** Summarizes a write that binds a PersistentVolumeClaim. */
+export function summarizeClaimWrite({ before, after }: Write): WriteSummary | undefined {
   const [old, claim] = [
     before as PersistentVolumeClaim | undefined,
     after as PersistentVolumeClaim | undefined,

@@ -9,10 +9,10 @@ import {
   websiteResource,
 } from 'course/kit';
 
-/** Enough for an operator that cleans up in several steps. */
-const patienceMs = 10_000;
+/** Long enough for an operator that cleans up in several steps. */
+const gracePeriodMs = 10_000;
 
-interface Given {
+interface FinalizerSweeperOptions {
   readonly client: OperatorClient;
   readonly clock: Clock;
   readonly events: EventRecorder;
@@ -20,53 +20,64 @@ interface Given {
 }
 
 /**
- * The course swaps one operator for another while Websites exist, and the new one takes the finalizer of the old one for a
- * stranger's. So the course removes the finalizers of its own domain that hold a deleted Website for too long.
+ * Removes finalizers in the course's own domain that block a Website's deletion for too long. The
+ * course can swap operators while Websites exist, and the new operator treats the old one's
+ * finalizer as someone else's.
  */
-export class AbandonedFinalizers {
-  readonly #given: Given;
-  /** By uid: when the operator first worked after the deletion. */
-  #heldSince = new Map<string, number>();
+export class FinalizerSweeper {
+  readonly #options: FinalizerSweeperOptions;
+  /** The time of the operator's first sync after each deletion, by uid. */
+  #blockedSince = new Map<string, number>();
 
-  constructor(given: Given) {
-    this.#given = given;
+  constructor(options: FinalizerSweeperOptions) {
+    this.#options = options;
   }
 
-  /** The operator has worked, so it had its chance. One that only looks now and then must not lose its finalizer before. */
-  noteSync(): void {
-    const now = this.#given.clock.now();
-    const uids = this.#listHeld().map(({ metadata }) => metadata.uid);
-    this.#heldSince = new Map(uids.map((uid) => [uid, this.#heldSince.get(uid) ?? now]));
+  /**
+   * Starts the grace period after an operator sync, so that an operator that polls infrequently
+   * doesn't lose its finalizer before it has had a chance to run.
+   */
+  recordSync(): void {
+    const now = this.#options.clock.now();
+    const uids = this.#listBlocked().map(({ metadata }) => metadata.uid);
+    this.#blockedSince = new Map(uids.map((uid) => [uid, this.#blockedSince.get(uid) ?? now]));
   }
 
   sweep(): void {
-    const now = this.#given.clock.now();
-    for (const site of this.#listHeld())
-      if (now - (this.#heldSince.get(site.metadata.uid) ?? now) >= patienceMs) this.#release(site);
+    const now = this.#options.clock.now();
+    for (const site of this.#listBlocked())
+      if (now - (this.#blockedSince.get(site.metadata.uid) ?? now) >= gracePeriodMs)
+        this.#removeFinalizers(site);
   }
 
-  #listHeld(): Stored<Website>[] {
-    return this.#given.websites
+  #listBlocked(): Stored<Website>[] {
+    return this.#options.websites
       .list()
-      .filter(({ metadata }) => metadata.deletionTimestamp && metadata.finalizers?.some(isOurs));
+      .filter(
+        ({ metadata }) =>
+          metadata.deletionTimestamp && metadata.finalizers?.some(isCourseFinalizer),
+      );
   }
 
-  #release(site: Stored<Website>): void {
-    const { client, events } = this.#given;
+  #removeFinalizers(site: Stored<Website>): void {
+    const { client, events } = this.#options;
     const { finalizers = [] } = site.metadata;
-    const metadata = { ...site.metadata, finalizers: finalizers.filter((each) => !isOurs(each)) };
+    const metadata = {
+      ...site.metadata,
+      finalizers: finalizers.filter((each) => !isCourseFinalizer(each)),
+    };
     try {
       client.update('websites.course.example', { ...site, metadata });
     } catch (error) {
-      // The next sweep tries again.
+      // The next sweep retries.
       if (error instanceof ApiError) return;
       throw error;
     }
-    const message = `The course removed ${finalizers.filter(isOurs).join(', ')} because the current operator didn't.`;
+    const message = `The course removed ${finalizers.filter(isCourseFinalizer).join(', ')} because the current operator didn't.`;
     events.event(site, 'Warning', 'AbandonedFinalizer', message);
   }
 }
 
-function isOurs(finalizer: string): boolean {
+function isCourseFinalizer(finalizer: string): boolean {
   return finalizer.startsWith(`${websiteResource.group}/`);
 }

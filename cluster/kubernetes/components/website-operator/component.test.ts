@@ -13,157 +13,162 @@ import { definitionsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 type Operator = ClusterParts['controllers/operator']['WebsiteOperator'];
-type Given = ConstructorParameters<Operator>[0];
+type OperatorOptions = ConstructorParameters<Operator>[0];
 
-const websites = '/apis/course.example/v1/namespaces/shop/websites';
-const definition = `${definitionsPath}/websites.course.example`;
-const children: readonly ResourceName[] = ['configmaps', 'deployments', 'services', 'pods'];
+const websitesPath = '/apis/course.example/v1/namespaces/shop/websites';
+const crdPath = `${definitionsPath}/websites.course.example`;
+const childResources: readonly ResourceName[] = ['configmaps', 'deployments', 'services', 'pods'];
 
 let references: ClusterParts;
-let test: TestCluster;
+let testCluster: TestCluster;
 let api: TestApi;
 beforeAll(async () => {
   references = await loadReferences();
 });
 
-function begin(design?: new (given: Given) => Controller): void {
-  const own = design && { 'controllers/operator': { WebsiteOperator: design as Operator } };
-  test = new TestCluster({ ...references, ...own }, testAccess);
-  api = new TestApi(test);
-  test.you.create('namespaces', { metadata: { name: 'shop' } });
+function startCluster(design?: new (options: OperatorOptions) => Controller): void {
+  const overrides = design && { 'controllers/operator': { WebsiteOperator: design as Operator } };
+  testCluster = new TestCluster({ ...references, ...overrides }, testAccess);
+  api = new TestApi(testCluster);
+  testCluster.you.create('namespaces', { metadata: { name: 'shop' } });
 }
 
-function openWebsite(finalizers: string[] = []): void {
+function createWebsite(finalizers: string[] = []): void {
   expect(api.ask('POST', definitionsPath, websiteDefinition).code).toBe(201);
   const site = { apiVersion: 'course.example/v1', kind: 'Website', spec: { html: 'Hello' } };
-  expect(api.ask('POST', websites, { ...site, metadata: { name: 'menu', finalizers } }).code).toBe(
-    201,
-  );
-  expect(test.pass(10)).toEqual([]);
+  expect(
+    api.ask('POST', websitesPath, { ...site, metadata: { name: 'menu', finalizers } }).code,
+  ).toBe(201);
+  expect(testCluster.pass(10)).toEqual([]);
 }
 
-function listLeft(): string[] {
-  const labelled = { labelSelector: websiteLabel };
-  const kinds = children.filter((each) => test.you.list(each, '', labelled).items.length > 0);
-  const lists = test.you.list('configmaps', 'kube-public', {
+function listChildren(): string[] {
+  const labeled = { labelSelector: websiteLabel };
+  const kinds = childResources.filter(
+    (each) => testCluster.you.list(each, '', labeled).items.length > 0,
+  );
+  const lists = testCluster.you.list('configmaps', 'kube-public', {
     fieldSelector: 'metadata.name=websites',
   }).items;
   return [...kinds, ...lists.flatMap(({ data = {} }) => Object.keys(data))];
 }
 
-/** Has no finalizer and no owners, hears nothing, and asks the apiserver now and then which Websites there are. */
-class Sweeper implements Controller {
-  constructor(readonly given: Given) {
-    given.queue.add('all');
+/**
+ * An operator that polls the apiserver for Websites, without finalizers, owner references or event
+ * handlers.
+ */
+class PollingOperator implements Controller {
+  constructor(readonly options: OperatorOptions) {
+    options.queue.add('all');
   }
 
   sync(): SyncResult {
-    const { client, informers } = this.given;
+    const { client, informers } = this.options;
     const metadata = { namespace: 'shop', name: 'page', labels: { [websiteLabel]: 'menu' } };
     const isWanted = client.list('websites.course.example').items.length > 0;
-    const isThere = informers.configmaps.get('shop', 'page');
-    if (isWanted && !isThere) client.create('configmaps', { metadata });
-    if (isThere && !isWanted) client.delete('configmaps', 'shop', 'page');
+    const exists = informers.configmaps.get('shop', 'page');
+    if (isWanted && !exists) client.create('configmaps', { metadata });
+    if (exists && !isWanted) client.delete('configmaps', 'shop', 'page');
     return { requeueAfterMs: 45_000 };
   }
 }
 
 describe.each([
-  { name: 'the reference', design: undefined, made: [...children, 'shop.menu'] },
-  { name: 'a design without finalizers', design: Sweeper, made: ['configmaps'] },
-])('with $name, nothing is left', ({ design, made }) => {
+  { name: 'the reference', design: undefined, created: [...childResources, 'shop.menu'] },
+  { name: 'a design without finalizers', design: PollingOperator, created: ['configmaps'] },
+])('cleanup with $name', ({ design, created }) => {
   it.each([
-    ['a Website', `${websites}/menu`],
+    ['a Website', `${websitesPath}/menu`],
     ['its namespace', '/api/v1/namespaces/shop'],
-    ['its definition', definition],
-  ])('when %s is deleted', (_, url) => {
-    begin(design);
-    openWebsite();
-    expect(listLeft()).toEqual(made);
+    ['its CRD', crdPath],
+  ])('leaves nothing behind when %s is deleted', (_, url) => {
+    startCluster(design);
+    createWebsite();
+    expect(listChildren()).toEqual(created);
     api.ask('DELETE', url);
-    expect(test.pass(60)).toEqual([]);
-    expect([api.ask('GET', url).code, listLeft()]).toEqual([404, []]);
+    expect(testCluster.pass(60)).toEqual([]);
+    expect([api.ask('GET', url).code, listChildren()]).toEqual([404, []]);
   });
 });
 
-it('the operator works only while its definition is there', () => {
+it('runs the operator only while its CRD exists', () => {
   let syncs = 0;
-  begin(
-    class extends Sweeper {
+  startCluster(
+    class extends PollingOperator {
       override sync(): SyncResult {
         syncs += 1;
         return super.sync();
       }
     },
   );
-  test.pass(3);
+  testCluster.pass(3);
   expect(syncs).toBe(0);
-  openWebsite();
-  api.ask('DELETE', definition);
-  test.pass(15);
+  createWebsite();
+  api.ask('DELETE', crdPath);
+  testCluster.pass(15);
   syncs = 0;
-  test.pass(60);
-  expect([syncs, listLeft()]).toEqual([0, []]);
-  openWebsite();
-  expect(listLeft()).toEqual(['configmaps']);
+  testCluster.pass(60);
+  expect([syncs, listChildren()]).toEqual([0, []]);
+  createWebsite();
+  expect(listChildren()).toEqual(['configmaps']);
 });
 
-it('an operator that has not looked yet keeps its finalizer', () => {
-  begin(Sweeper);
-  openWebsite(['course.example/slow']);
-  api.ask('DELETE', `${websites}/menu`);
-  test.pass(30);
-  expect(api.ask('GET', `${websites}/menu`).code).toBe(200);
+it("keeps the finalizer of an operator that hasn't synced yet", () => {
+  startCluster(PollingOperator);
+  createWebsite(['course.example/slow']);
+  api.ask('DELETE', `${websitesPath}/menu`);
+  testCluster.pass(30);
+  expect(api.ask('GET', `${websitesPath}/menu`).code).toBe(200);
 });
 
-it("the finalizer of an earlier operator holds a Website only for a while, and a stranger's stays", () => {
-  begin();
-  openWebsite(['course.example/earlier', 'backup.example/keep']);
-  const readFinalizers = () => api.ask('GET', `${websites}/menu`).metadata?.finalizers;
-  api.ask('DELETE', `${websites}/menu`);
-  test.pass(5);
+it("removes an earlier operator's finalizer after a delay, but keeps a third-party one", () => {
+  startCluster();
+  createWebsite(['course.example/earlier', 'backup.example/keep']);
+  const readFinalizers = () => api.ask('GET', `${websitesPath}/menu`).metadata?.finalizers;
+  api.ask('DELETE', `${websitesPath}/menu`);
+  testCluster.pass(5);
   expect(readFinalizers()).toEqual(['course.example/earlier', 'backup.example/keep']);
-  test.pass(10);
+  testCluster.pass(10);
   expect(readFinalizers()).toEqual(['backup.example/keep']);
 });
 
-it('the operator leaves another kind with the same name alone', () => {
-  begin();
+it('ignores a different kind with the same resource name', () => {
+  startCluster();
   api.define('websites.course.example', { kind: 'Site' });
   const site = { apiVersion: 'course.example/v1', kind: 'Site', metadata: { name: 'menu' } };
-  expect(api.ask('POST', websites, site).code).toBe(201);
-  expect([test.pass(3), listLeft()]).toEqual([[], []]);
+  expect(api.ask('POST', websitesPath, site).code).toBe(201);
+  expect([testCluster.pass(3), listChildren()]).toEqual([[], []]);
 });
 
-it('the operator can neither read Secrets nor create Pods, nor delete Websites', () => {
-  begin();
-  openWebsite();
-  const client = test.cluster.clientOf('website operator');
-  const refusal = 'User "system:serviceaccount:kube-system:website-operator" cannot';
-  expect(() => client.list('secrets')).toThrow(refusal);
-  expect(() => client.create('pods', { metadata: { name: 'web' } })).toThrow(refusal);
+it("doesn't let the operator read Secrets, create Pods or delete Websites", () => {
+  startCluster();
+  createWebsite();
+  const client = testCluster.cluster.clientOf('website operator');
+  const denial = 'User "system:serviceaccount:kube-system:website-operator" cannot';
+  expect(() => client.list('secrets')).toThrow(denial);
+  expect(() => client.create('pods', { metadata: { name: 'web' } })).toThrow(denial);
   const resource = 'websites.course.example' as ResourceName;
-  expect(() => client.delete(resource, 'shop', 'menu')).toThrow(refusal);
+  expect(() => client.delete(resource, 'shop', 'menu')).toThrow(denial);
 });
 
-it('an Event tells why the apiserver refuses what the operator writes', () => {
-  begin(
-    class extends Sweeper {
+it("records an Event when the apiserver rejects the operator's write", () => {
+  startCluster(
+    class extends PollingOperator {
       override sync(): undefined {
-        this.given.client.create('services', { metadata: { namespace: 'shop', name: 'empty' } });
+        this.options.client.create('services', { metadata: { namespace: 'shop', name: 'empty' } });
       }
     },
   );
-  openWebsite();
-  const [event] = test.you.list('events', 'shop').items;
+  createWebsite();
+  const [event] = testCluster.you.list('events', 'shop').items;
   expect(event).toMatchObject({ reason: 'OperatorRefused', involvedObject: { name: 'empty' } });
   expect(event?.message).toContain('Service "empty" is invalid');
 });
 
-it('what you and the operator write is noted for the live screen', () => {
-  begin();
-  openWebsite();
-  const writes = test.cluster.takeWrites().filter(({ key }) => key === 'shop/menu');
+it("records the user's and the operator's writes for the live screen", () => {
+  startCluster();
+  createWebsite();
+  const writes = testCluster.cluster.takeWrites().filter(({ key }) => key === 'shop/menu');
   expect(writes.slice(0, 3).map(({ by, verb, resource }) => `${by}: ${verb} ${resource}`)).toEqual([
     'you: create websites.course.example',
     'website operator: update websites.course.example',
@@ -171,13 +176,13 @@ it('what you and the operator write is noted for the live screen', () => {
   ]);
 });
 
-it('an update that changes nothing is not noted, also for a kind without namespaces', () => {
-  begin();
+it("doesn't record a no-op update, even for a cluster-scoped kind", () => {
+  startCluster();
   api.define('widgets.example.com', { scope: 'Cluster' });
   const widgets = '/apis/example.com/v1/widgets';
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'one' } };
   const { code, ...stored } = api.ask('POST', widgets, widget);
   expect([code, api.ask('PUT', `${widgets}/one`, stored).code]).toEqual([201, 200]);
-  const writes = test.cluster.takeWrites().filter(({ key }) => key === 'one');
+  const writes = testCluster.cluster.takeWrites().filter(({ key }) => key === 'one');
   expect(writes.map(({ verb }) => verb)).toEqual(['create']);
 });

@@ -2,9 +2,9 @@ import { type Informer, type OperatorClient, type Website, websiteResource } fro
 import { customResourceName } from '../../apiserver/catalog/resource-names.ts';
 import { defineController } from '../../component.ts';
 import { allow, readVerbs } from '../roles.ts';
-import { AbandonedFinalizers } from './abandoned-finalizers.ts';
+import { FinalizerSweeper } from './abandoned-finalizers.ts';
 
-const manage = [...readVerbs, 'create', 'delete', 'patch', 'update'];
+const manageVerbs = [...readVerbs, 'create', 'delete', 'patch', 'update'];
 const { group } = websiteResource;
 
 export const component = defineController({
@@ -18,8 +18,8 @@ export const component = defineController({
     rules: [
       allow([...readVerbs, 'patch', 'update'], group, 'websites'),
       allow(['patch', 'update'], group, 'websites/status', 'websites/finalizers'),
-      allow(manage, '', 'configmaps', 'services'),
-      allow(manage, 'apps', 'deployments'),
+      allow(manageVerbs, '', 'configmaps', 'services'),
+      allow(manageVerbs, 'apps', 'deployments'),
     ],
   },
   tells: {},
@@ -30,14 +30,14 @@ export const component = defineController({
       deployments: informer('deployments'),
       services: informer('services'),
     };
-    const given = { client: client as unknown as OperatorClient, informers, queue, clock };
-    const abandoned = new AbandonedFinalizers({ ...given, events, websites: informers.websites });
-    const operator = new parts['controllers/operator'].WebsiteOperator(given);
+    const options = { client: client as unknown as OperatorClient, informers, queue, clock };
+    const sweeper = new FinalizerSweeper({ ...options, events, websites: informers.websites });
+    const operator = new parts['controllers/operator'].WebsiteOperator(options);
     const sync = (key: string) => {
       const result = operator.sync(key);
-      abandoned.noteSync();
+      sweeper.recordSync();
       return result;
     };
-    return { controller: { sync }, patrol: { everyMs: 1000, go: () => abandoned.sweep() } };
+    return { controller: { sync }, patrol: { everyMs: 1000, go: () => sweeper.sweep() } };
   },
 });

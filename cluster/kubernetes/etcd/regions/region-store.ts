@@ -19,15 +19,21 @@ import type { Region } from './region.ts';
 import { RegionMap } from './region-map.ts';
 import { type FindWrite, RegionTxn } from './region-txn.ts';
 
-/** However a learner's store looks for a key, among so many versions it finds it in some microseconds. */
-const usualVersions = 256;
-
-/** A store of this size still starts again with the memory that a core has: 100,000 small objects, or 128 MB in large ones. */
-const mostCharacters = 128 * 2 ** 20;
+/**
+ * With this few versions, any learner's store finds a key within microseconds, however it searches.
+ */
+const defaultMaxVersions = 256;
 
 /**
- * A store of any size, made of many small ones. An exercise's store can look at all that it has for each request, so each of
- * these gets few keys. It begins with a snapshot, and seems to have been compacted at the revision of the snapshot.
+ * The largest store that can still restart within the core process's memory: 100,000 small objects,
+ * or 128 MB of large ones.
+ */
+const maxStoreCharacters = 128 * 2 ** 20;
+
+/**
+ * A store of any size, sharded by key range into regions. A learner's store may scan all of its
+ * data on every request, so each region gets its own small one. It starts from a snapshot and
+ * behaves as if it had been compacted at that revision.
  */
 export class RegionStore implements MultiVersionStore {
   readonly #map: RegionMap;
@@ -35,13 +41,13 @@ export class RegionStore implements MultiVersionStore {
   #revision: number;
   #compactRevision: number;
 
-  /** A store that has been given more than `mostVersions` is divided. */
+  /** A region with more than `maxVersions` versions is split. */
   constructor(
     newStore: () => MultiVersionStore,
     { revision, kvs }: Pick<Snapshot, 'revision' | 'kvs'>,
-    mostVersions = usualVersions,
+    maxVersions = defaultMaxVersions,
   ) {
-    this.#map = new RegionMap({ newStore, mostVersions }, revision, kvs);
+    this.#map = new RegionMap({ newStore, maxVersions }, revision, kvs);
     this.#revision = revision;
     this.#compactRevision = revision === 1 ? 0 : revision;
   }
@@ -54,14 +60,14 @@ export class RegionStore implements MultiVersionStore {
     return this.#compactRevision;
   }
 
-  /** About how much room its present keys need, in characters. */
+  /** The approximate size of all current keys, in characters. */
   get size(): number {
     return this.#map.size;
   }
 
-  /** Whether it should be given more. It takes what comes. */
+  /** Whether it's below its size limit. It doesn't enforce the limit itself. */
   get hasRoom(): boolean {
-    return this.size < mostCharacters;
+    return this.size < maxStoreCharacters;
   }
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
@@ -83,7 +89,7 @@ export class RegionStore implements MultiVersionStore {
   }
 
   write(): WriteTxn {
-    return new RegionTxn({ store: this, finish: (changed) => this.#take(changed) });
+    return new RegionTxn({ store: this, onCommit: (changed) => this.#commit(changed) });
   }
 
   changes(fromRevision: number): KeyValueEvent[] {
@@ -95,53 +101,56 @@ export class RegionStore implements MultiVersionStore {
     if (revision <= this.#compactRevision) throw new EtcdError('Compacted');
     if (revision > this.#revision) throw new EtcdError('FutureRev');
     this.#compactRevision = revision;
-    this.#order.forget(revision);
+    this.#order.compact(revision);
     this.#map.compact(revision, this.#revision);
     return { revision: this.#revision };
   }
 
-  /** The regions in which the keys of a range are at present. */
+  /** Returns the regions that currently hold a range. */
   regionsOf(key: string, rangeEnd?: string): readonly Region[] {
     return this.#map.find(this.#revision, key, rangeEnd);
   }
 
-  /** Answers a reader for whom `now` is the present. */
-  rangeAt(now: number, key: string, options: RangeOptions, writeIn: FindWrite): RangeResponse {
+  /** Reads a range, treating `now` as the current revision. */
+  rangeAt(now: number, key: string, options: RangeOptions, findWrite: FindWrite): RangeResponse {
     if (key === '') throw new EtcdError('EmptyKey');
     const { rangeEnd } = options;
     const at = options.revision || now;
     if (at > now) throw new EtcdError('FutureRev');
     if (at < this.#compactRevision) throw new EtcdError('Compacted');
-    const found = this.#map
+    const results = this.#map
       .find(at, key, rangeEnd)
       .map(
-        (region) => writeIn(region, at)?.range(key, rangeEnd) ?? region.range(at, key, rangeEnd),
+        (region) => findWrite(region, at)?.range(key, rangeEnd) ?? region.range(at, key, rangeEnd),
       );
-    return joinAnswer(found, options, now);
+    return mergeRangeResults(results, options, now);
   }
 
-  #take(changed: readonly Region[]): void {
+  #commit(changed: readonly Region[]): void {
     this.#revision += 1;
-    this.#order.note(this.#revision, changed);
-    for (const region of new Set(changed)) this.#map.relieve(region, this.#revision);
+    this.#order.record(this.#revision, changed);
+    for (const region of new Set(changed)) this.#map.splitIfFull(region, this.#revision);
   }
 }
 
-/** The answer of all regions together. A page needs only the first of them, but their `count` is that of all. */
-function joinAnswer(
-  found: readonly (readonly KeyValue[])[],
+/**
+ * Merges the regions' results. A page only needs the first few regions, but `count` covers all of
+ * them.
+ */
+function mergeRangeResults(
+  results: readonly (readonly KeyValue[])[],
   options: RangeOptions,
   revision: number,
 ): RangeResponse {
   const { sort, limit, countOnly } = options;
-  // `flat` would copy each key ten times as slowly.
+  // `flat` would be ten times slower than `concat`.
   if (sort || !limit || countOnly)
-    return answerRange(([] as KeyValue[]).concat(...found), options, revision);
+    return answerRange(([] as KeyValue[]).concat(...results), options, revision);
   const page: KeyValue[] = [];
-  for (const kvs of found) {
+  for (const kvs of results) {
     if (page.length >= limit) break;
     page.push(...kvs.slice(0, limit - page.length));
   }
-  const count = found.reduce((sum, { length }) => sum + length, 0);
+  const count = results.reduce((sum, { length }) => sum + length, 0);
   return { ...answerRange(page, options, revision), count, more: count > limit };
 }

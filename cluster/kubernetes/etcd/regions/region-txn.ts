@@ -10,71 +10,70 @@ import {
 } from 'course/kit';
 import type { Region, RegionWrite } from './region.ts';
 
-/** The write under way in a region; undefined for the region as others see it. */
+/** Returns the write in progress in a region, or undefined to read the region's committed state. */
 export type FindWrite = (region: Region, at: number) => Pick<RegionWrite, 'range'> | undefined;
 
-/** What a write needs of its store. */
-export interface TxnSurroundings {
+export interface RegionTxnOptions {
   readonly store: {
     readonly revision: number;
     regionsOf(key: string, rangeEnd?: string): readonly Region[];
     rangeAt(revision: number, key: string, options: RangeOptions, find: FindWrite): RangeResponse;
   };
-  /** Takes the regions of all changes, in order, when the write ends. */
-  readonly finish: (changed: readonly Region[]) => void;
+  /** Called when the transaction ends, with the region of each change in order. */
+  readonly onCommit: (changed: readonly Region[]) => void;
 }
 
-/** A write in one region or in many. They all get the same revision. */
+/** A write transaction that may span several regions. All of its changes get the same revision. */
 export class RegionTxn implements WriteTxn {
-  readonly #given: TxnSurroundings;
-  readonly #next: number;
+  readonly #context: RegionTxnOptions;
+  readonly #nextRevision: number;
   readonly #writes = new Map<Region, RegionWrite>();
-  /** The region of each change. */
+  /** The region of each change, in order. */
   readonly #changed: Region[] = [];
 
-  constructor(given: TxnSurroundings) {
-    this.#given = given;
-    this.#next = given.store.revision + 1;
+  constructor(context: RegionTxnOptions) {
+    this.#context = context;
+    this.#nextRevision = context.store.revision + 1;
   }
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
     if (key === '') throw new EtcdError('EmptyKey');
-    const [region] = this.#given.store.regionsOf(key) as [Region];
-    const prevKv = this.#writeIn(region).put(key, value, options);
+    const [region] = this.#context.store.regionsOf(key) as [Region];
+    const prevKv = this.#getWrite(region).put(key, value, options);
     this.#changed.push(region);
-    return { revision: this.#next, ...(options?.prevKv && prevKv && { prevKv }) };
+    return { revision: this.#nextRevision, ...(options?.prevKv && prevKv && { prevKv }) };
   }
 
   deleteRange(key: string, options: DeleteRangeOptions = {}): DeleteRangeResponse {
     if (key === '') throw new EtcdError('EmptyKey');
-    const prevKvs = this.#given.store.regionsOf(key, options.rangeEnd).flatMap((region) => {
-      const gone = this.#writeIn(region).deleteRange(key, options);
-      for (const _ of gone) this.#changed.push(region);
-      return gone;
+    const prevKvs = this.#context.store.regionsOf(key, options.rangeEnd).flatMap((region) => {
+      const deleted = this.#getWrite(region).deleteRange(key, options);
+      for (const _ of deleted) this.#changed.push(region);
+      return deleted;
     });
     const response = { revision: this.#revision, deleted: prevKvs.length };
     return options.prevKv ? { ...response, prevKvs } : response;
   }
 
-  /** Sees what was written so far. */
+  /** Includes the transaction's own writes so far. */
   range(key: string, options: RangeOptions = {}): RangeResponse {
-    return this.#given.store.rangeAt(this.#revision, key, options, (region, at) =>
+    return this.#context.store.rangeAt(this.#revision, key, options, (region, at) =>
       at === this.#revision ? this.#writes.get(region) : undefined,
     );
   }
 
   end(): number {
     for (const write of this.#writes.values()) write.end();
-    if (this.#changed.length > 0) this.#given.finish(this.#changed);
-    return this.#given.store.revision;
+    if (this.#changed.length > 0) this.#context.onCommit(this.#changed);
+    return this.#context.store.revision;
   }
 
   get #revision(): number {
-    return this.#changed.length > 0 ? this.#next : this.#given.store.revision;
+    return this.#changed.length > 0 ? this.#nextRevision : this.#context.store.revision;
   }
 
-  #writeIn(region: Region): RegionWrite {
-    const write = this.#writes.get(region) ?? region.write(this.#next);
+  #getWrite(region: Region): RegionWrite {
+    const write = this.#writes.get(region) ?? region.write(this.#nextRevision);
     this.#writes.set(region, write);
     return write;
   }

@@ -7,7 +7,7 @@ import {
   type MultiVersionStore,
   type PutOptions,
 } from 'course/kit';
-import { OldNumbers } from './old-numbers.ts';
+import { RevisionMapper } from './old-numbers.ts';
 
 /** Which keys belong to a region, and since when. */
 export interface RegionPlace {
@@ -33,7 +33,7 @@ export interface RegionWrite {
 export class Region {
   readonly place: RegionPlace;
   readonly #store: MultiVersionStore;
-  readonly #numbers: OldNumbers;
+  readonly #numbers: RevisionMapper;
   #keyCount: number;
   #size: number;
   #versionCount: number;
@@ -50,7 +50,7 @@ export class Region {
     const txn = empty.write();
     for (const { key, value, lease } of kvs) txn.put(key, value, { lease });
     this.#compactedAt = txn.end();
-    this.#numbers = new OldNumbers(this.#compactedAt, kvs);
+    this.#numbers = new RevisionMapper(this.#compactedAt, kvs);
     this.#store = empty;
     this.place = place;
     this.#keyCount = kvs.length;
@@ -75,7 +75,7 @@ export class Region {
 
   /** What a range held at `revision`, by key. */
   range(revision: number, key: string, rangeEnd?: string): readonly KeyValue[] {
-    const at = this.#numbers.toOwn(revision);
+    const at = this.#numbers.toLocal(revision);
     if (rangeEnd === undefined) return this.#readKey(at, key);
     if (!this.#isWithin(key, rangeEnd)) return this.#read(at, key, rangeEnd);
     if (this.#all?.at !== at) this.#all = { at, kvs: this.#read(at, key, rangeEnd) };
@@ -93,7 +93,7 @@ export class Region {
         versions += 1;
         keys += prevKv ? 0 : 1;
         size += sizeOf({ key, value }) - (prevKv ? sizeOf(prevKv) : 0);
-        return prevKv && this.#numbers.restore(prevKv);
+        return prevKv && this.#numbers.toGlobalKv(prevKv);
       },
       deleteRange: (key, options) => {
         const { prevKvs = [] } = txn.deleteRange(key, { ...options, prevKv: true });
@@ -105,7 +105,7 @@ export class Region {
       range: (key, rangeEnd) => this.#restore(txn.range(key, { rangeEnd }).kvs),
       end: () => {
         txn.end();
-        if (versions > 0) this.#numbers.end();
+        if (versions > 0) this.#numbers.commit();
         this.#keyCount += keys;
         this.#size += size;
         this.#versionCount += versions;
@@ -115,13 +115,13 @@ export class Region {
 
   /** The changes at or after `revision`, oldest first. */
   changes(revision: number): KeyValueEvent[] {
-    const changes = this.#store.changes(this.#numbers.toOwn(revision - 1) + 1);
-    return changes.map((change) => ({ ...change, kv: this.#numbers.restore(change.kv) }));
+    const changes = this.#store.changes(this.#numbers.toLocal(revision - 1) + 1);
+    return changes.map((change) => ({ ...change, kv: this.#numbers.toGlobalKv(change.kv) }));
   }
 
   /** Forgets what no reader at or after `revision` can ask for. */
   compact(revision: number): void {
-    const at = this.#numbers.toOwn(revision);
+    const at = this.#numbers.toLocal(revision);
     if (at <= this.#compactedAt) return;
     this.#store.compact(at);
     this.#compactedAt = at;
@@ -145,7 +145,7 @@ export class Region {
   }
 
   #restore(kvs: readonly KeyValue[]): KeyValue[] {
-    return kvs.map((kv) => this.#numbers.restore(kv));
+    return kvs.map((kv) => this.#numbers.toGlobalKv(kv));
   }
 }
 
