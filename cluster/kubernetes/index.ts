@@ -5,7 +5,7 @@ export * from './cluster.ts';
 export { KubeProxy } from './components/kube-proxy/kube-proxy.ts';
 export * from './components/kubelet/kubelet.ts';
 export { groupSubject } from './components/roles.ts';
-export * from './etcd/standstill.ts';
+export * from './etcd/unavailable-error.ts';
 export type { Told } from './events/tell.ts';
 export * from './part-names.ts';
 export type * from './parts.ts';

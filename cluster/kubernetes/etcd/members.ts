@@ -1,11 +1,11 @@
 import { BlankTrace, type Clock, Cluster, EtcdError, type Random } from 'course/kit';
-import { getLogFullness, truncateLogs } from './cut-logs.ts';
+import { forceElection } from './force-election.ts';
 import { Member } from './member.ts';
 import type { EtcdParts } from './parts.ts';
 import { CommitLog } from './saved/commit-log.ts';
 import { readSaved, type SavedLines } from './saved/saved-state.ts';
-import { forceElection } from './stand-for-election.ts';
-import { EtcdUnavailableError } from './standstill.ts';
+import { getLogFullness, truncateLogs } from './truncate-logs.ts';
+import { EtcdUnavailableError } from './unavailable-error.ts';
 import type { Write } from './write.ts';
 
 const voters = [1, 2, 3];

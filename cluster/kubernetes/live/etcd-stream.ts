@@ -1,6 +1,6 @@
 import type { WatchResponse } from 'course/kit';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
-import { EtcdUnavailableError } from '../etcd/standstill.ts';
+import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
 import type { AnswerStream } from '../http/web-request.ts';
 
 /** A watcher's final response, with a reason if etcd itself failed. */

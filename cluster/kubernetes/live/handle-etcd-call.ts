@@ -1,6 +1,6 @@
 import { EtcdError } from 'course/kit';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
-import { EtcdUnavailableError } from '../etcd/standstill.ts';
+import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
 import type { EtcdCall, EtcdResponse, EtcdResults } from './etcd-call.ts';
 
 /**

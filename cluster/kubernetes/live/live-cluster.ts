@@ -9,7 +9,7 @@ import type { MachineDescription } from '../components/kubelet/node-description.
 import { components } from '../components.ts';
 import { etcdParts } from '../etcd/parts.ts';
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
-import { EtcdUnavailableError } from '../etcd/standstill.ts';
+import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
 import { ApiFront } from '../http/api-front.ts';
 import type { Loaders } from '../loaders.ts';
 import { MetricsServer } from '../node/metrics/metrics-server.ts';

@@ -3,7 +3,7 @@ import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { provisioners } from '../../objects/provisioners.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { summarizeClaimWrite, summarizeVolumeWrite } from './tell-volumes.ts';
+import { summarizeClaimWrite, summarizeVolumeWrite } from './summarize-writes.ts';
 
 export const component = defineController({
   name: 'volume controller',

@@ -2,7 +2,7 @@ import { type Informer, type OperatorClient, type Website, websiteResource } fro
 import { customResourceName } from '../../apiserver/catalog/resource-names.ts';
 import { defineController } from '../../component.ts';
 import { allow, readVerbs } from '../roles.ts';
-import { FinalizerSweeper } from './abandoned-finalizers.ts';
+import { FinalizerSweeper } from './finalizer-sweeper.ts';
 
 const manageVerbs = [...readVerbs, 'create', 'delete', 'patch', 'update'];
 const { group } = websiteResource;

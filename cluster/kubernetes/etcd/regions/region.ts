@@ -7,7 +7,7 @@ import {
   type MultiVersionStore,
   type PutOptions,
 } from 'course/kit';
-import { RevisionMapper } from './old-numbers.ts';
+import { RevisionMapper } from './revision-mapper.ts';
 
 /** Which keys belong to a region, and since when. */
 export interface RegionPlace {
