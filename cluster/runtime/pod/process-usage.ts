@@ -61,7 +61,7 @@ function readUsage(pid: number): ProcessUsage[] {
       {
         pid,
         parent: Number(fields[1]),
-        inner: Number(podPid),
+        podPid: Number(podPid),
         cpuSeconds: ticks / 100,
         memoryBytes: sizes.reduce((sum, kB) => sum + Number(kB) * 1024, 0),
       },
@@ -92,7 +92,7 @@ function readUsageFromPs(): ProcessUsage[] {
       return {
         pid: Number(pid),
         parent: Number(parent),
-        inner: Number(pid),
+        podPid: Number(pid),
         cpuSeconds,
         memoryBytes: Number(rss) * 1024,
       };

@@ -7,16 +7,16 @@ it('parses blocks, quotes and comments', () => {
   const position = 'my.conf:2';
   const location = {
     name: 'location',
-    words: ['~', '\\.php$'],
-    place: position,
-    block: [{ name: 'return', words: ['200', 'a;\n'], place: position }],
+    args: ['~', '\\.php$'],
+    position,
+    block: [{ name: 'return', args: ['200', 'a;\n'], position }],
   };
   expect(parseConfig(text, 'my.conf')).toEqual([
     {
       name: 'server',
-      words: [],
-      place: position,
-      block: [{ name: 'listen', words: ['80'], place: position }, location],
+      args: [],
+      position,
+      block: [{ name: 'listen', args: ['80'], position }, location],
     },
   ]);
 });

@@ -1,4 +1,4 @@
-import { request as ask, type IncomingMessage } from 'node:http';
+import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { connectToPeer } from '../outgoing-requests.ts';
 import type { Page } from '../site.ts';
@@ -35,7 +35,7 @@ export async function proxyPass(
   try {
     const socket = await connectToPeer(host, Number(port ?? 80));
     const response = await new Promise<IncomingMessage>((done, fail) => {
-      ask({ createConnection: () => socket, method, path, headers: requestHeaders }, done)
+      httpRequest({ createConnection: () => socket, method, path, headers: requestHeaders }, done)
         .once('error', fail)
         .end(body);
     });
