@@ -111,7 +111,7 @@ it.each([
 describe('the search', () => {
   const passages = listPassages(course);
   const find = (query: string) =>
-    searchDocuments(passages, query).map(({ document }) => (document as Passage).address);
+    searchDocuments(passages, query).map(({ doc }) => (doc as Passage).address);
 
   it('finds terms, lessons, sections and exercises, but no answer of a quiz', () => {
     expect(find('tombstone')[0]).toBe('glossary/#tombstone');

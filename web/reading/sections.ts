@@ -1,4 +1,4 @@
-import { lookUps, moreHeading } from '../../bin/index.ts';
+import { moreHeading, referenceBlocks } from '../../bin/index.ts';
 import type { Block, GlossaryEntry } from '../../content/index.ts';
 import {
   type Lesson,
@@ -40,7 +40,7 @@ function listSections(lesson: Lesson): Section[] {
   return cutAtHeadings([
     ...parts,
     ...(parts.some(isMore) ? [] : [moreHeading]),
-    ...lookUps(lesson),
+    ...referenceBlocks(lesson),
   ]);
 }
 

@@ -51,7 +51,7 @@ it.each([
 it('the search finds a term by each of its names', () => {
   const passages = listPassages(course);
   for (const query of ['退避', '回退', 'back-off'])
-    expect((searchDocuments(passages, query)[0]!.document as Passage).address).toBe(
+    expect((searchDocuments(passages, query)[0]!.doc as Passage).address).toBe(
       'glossary/#back-off',
     );
 });

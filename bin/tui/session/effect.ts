@@ -31,7 +31,7 @@ export type Effect =
     }
   | { readonly effect: 'keep-position'; readonly lesson: string; readonly position: Position }
   | { readonly effect: 'keep-read'; readonly lesson: string }
-  | { readonly effect: 'keep-shows-all'; readonly all: boolean }
+  | { readonly effect: 'keep-shows-all'; readonly showsAll: boolean }
   | { readonly effect: 'keep-seen-end'; readonly end: string }
   | { readonly effect: 'keep-place'; readonly place: Place }
   /** Begins a run and gives it the inputs; ends any other. */

@@ -1,7 +1,7 @@
 import { isJustFinished, isNew } from '../../../learner/index.ts';
 import type { ItemRef, Place } from '../ports.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
-import { showSelection } from '../screens/home/home-ways.ts';
+import { revealSelection } from '../screens/home/home-ways.ts';
 import { createPartState } from '../screens/part/part-state.ts';
 import type { ForegroundOptions } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
@@ -145,7 +145,7 @@ function selectOnHome(
   const [home, ...above] = screens;
   const { item } = inFrontOf(screens.at(-1)!);
   if (!isHome(home) || !item) return screens;
-  return [showSelection({ ...home, selected: item }, context), ...above];
+  return [revealSelection({ ...home, selected: item }, context), ...above];
 }
 
 function isHome(screen: ScreenState | undefined): screen is HomeState {

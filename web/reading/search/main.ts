@@ -46,8 +46,8 @@ function search(passages: readonly Passage[]): void {
   history.replaceState(null, '', query ? `?${new URLSearchParams({ q: query })}` : './');
 }
 
-function resultRow({ document, excerpt, words }: SearchResult) {
-  const { kind, title, address, within, language } = document as Passage;
+function resultRow({ doc, excerpt, words }: SearchResult) {
+  const { kind, title, address, within, language } = doc as Passage;
   // An exercise keeps its English title above a translated brief.
   const titleLanguage = kind === 'exercise' ? originalLanguage : language;
   const mark = (plain: string) =>

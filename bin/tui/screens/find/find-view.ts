@@ -82,7 +82,7 @@ const kindLabels = { lesson: 'lesson', exercise: 'exercise', term: 'glossary' } 
 
 /** Renders a result's symbol and title, and as much text around the match as fits. */
 function resultLine(
-  { document, excerpt }: SearchResult,
+  { doc, excerpt }: SearchResult,
   selected: boolean,
   words: readonly string[],
   context: ScreenContext,
@@ -91,14 +91,14 @@ function resultLine(
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
   const fit = context.spoken ? cutLine : fillLine;
   const title = fit(
-    markWords([span(document.title, ...(selected ? ['strong' as const] : []))], words),
+    markWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
-  const kind = context.spoken ? '' : `${document.kind.padEnd('exercise'.length)}  `;
+  const kind = context.spoken ? '' : `${doc.kind.padEnd('exercise'.length)}  `;
   const available = width - titleWidth - kind.length - 7;
   const row = [
     span(selected ? '▸ ' : '  ', 'accent'),
-    resultSymbol(document, context),
+    resultSymbol(doc, context),
     span(` ${kind}`, 'muted'),
     ...title,
     span('   '),
@@ -110,7 +110,7 @@ function resultLine(
   return selected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
-function resultSymbol({ kind, id }: SearchResult['document'], context: ScreenContext): Span {
+function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext): Span {
   if (kind === 'term') return span(context.spoken ? 'glossary:' : '≡', 'term');
   const item = findItem(context.outline, { kind, id });
   if (!item || context.spoken) return span(`${kindLabels[kind]}:`);
@@ -128,7 +128,7 @@ function startNearWord(text: string, word: string, available: number): string {
 }
 
 function excerptPanel(
-  { document, excerpt, matchCount }: SearchResult,
+  { doc, excerpt, matchCount }: SearchResult,
   words: readonly string[],
   context: ScreenContext,
   width: number,
@@ -138,8 +138,8 @@ function excerptPanel(
   const innerWidth = width - panelBorder.columns;
   return panel({
     spoken: context.spoken,
-    title: [span(document.title, 'strong')],
-    note: [span(`${kindLabels[document.kind]}${countLabel}`, 'muted')],
+    title: [span(doc.title, 'strong')],
+    note: [span(`${kindLabels[doc.kind]}${countLabel}`, 'muted')],
     lines: words.reduce(markLines, wrapLine([span(excerpt)], innerWidth)),
     width,
     height,

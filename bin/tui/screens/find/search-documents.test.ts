@@ -20,7 +20,7 @@ const documents = [
   text('exercise', 'Lessor', 'Build what grants a lease.'),
 ];
 const titles = (query: string) =>
-  searchDocuments(documents, query).map((result) => result.document.title);
+  searchDocuments(documents, query).map((result) => result.doc.title);
 
 it('lists title matches first, then text matches in course order', () => {
   expect(titles('lease')).toEqual(['lease', 'Watching', 'Lessor']);
@@ -67,7 +67,7 @@ it('finds nothing for a blank query', () => {
 
 it.each(['taints-tol', 'scheduler/taints'])('%s finds an exercise by its id', (query) => {
   const taints = { ...text('exercise', 'Keep off', 'No.'), id: 'scheduler/taints-tolerations' };
-  expect(searchDocuments([...documents, taints], query).map((result) => result.document)).toEqual([
+  expect(searchDocuments([...documents, taints], query).map((result) => result.doc)).toEqual([
     taints,
   ]);
 });

@@ -4,7 +4,7 @@ import { rememberLast } from '../../text/remember-last.ts';
 
 /** A lesson, exercise or glossary term that matches a query. */
 export interface SearchResult {
-  readonly document: SearchDocument;
+  readonly doc: SearchDocument;
   /** The normalized words of the query. */
   readonly words: readonly string[];
   /** The first matching paragraph. */
@@ -34,7 +34,7 @@ export const searchDocuments = rememberLast(
 function findWords(documents: readonly SearchDocument[], words: readonly string[]): SearchResult[] {
   if (words.length === 0) return [];
   const results = documents.flatMap((text) => searchDocument(text, words, documents) ?? []);
-  const isInTitle = ({ document }: SearchResult) => matchesName(document, words);
+  const isInTitle = ({ doc }: SearchResult) => matchesName(doc, words);
   return [...results.filter(isInTitle), ...results.filter((result) => !isInTitle(result))];
 }
 
@@ -50,21 +50,21 @@ export function splitQuery(query: string): string[] {
 }
 
 function searchDocument(
-  document: SearchDocument,
+  doc: SearchDocument,
   words: readonly string[],
   documents: readonly SearchDocument[],
 ) {
-  const paragraphs = paragraphsOf(document);
+  const paragraphs = paragraphsOf(doc);
   const hits = paragraphs.filter((paragraph) => includesAll(foldForSearch(paragraph), words));
-  const matchesTitle = matchesName(document, words);
+  const matchesTitle = matchesName(doc, words);
   if (hits.length === 0 && !matchesTitle) return undefined;
   const excerpt = hits[0] ?? paragraphs[0] ?? '';
   return {
-    document,
+    document: doc,
     words,
     excerpt,
     matchCount: hits.length,
-    ...findItemToOpen(document, documents),
+    ...findItemToOpen(doc, documents),
   };
 }
 
@@ -114,16 +114,16 @@ const paragraphs = new WeakMap<SearchDocument, readonly string[]>();
  * Splits Markdown into plain-text paragraphs. Quizzes are skipped, since they'd give away their
  * answers.
  */
-function paragraphsOf(document: SearchDocument): readonly string[] {
-  const cached = paragraphs.get(document);
+function paragraphsOf(doc: SearchDocument): readonly string[] {
+  const cached = paragraphs.get(doc);
   if (cached) return cached;
-  const parsed = document.text
+  const parsed = doc.text
     .replace(/^```quiz\n[\s\S]*?^```$/gm, '')
     .replace(/^```.*$/gm, '')
     .split(/\n\s*\n|\n(?=\s*(?:[-*|]|\d+\.)\s)/)
     .map(stripMarkdown)
     .filter(Boolean);
-  paragraphs.set(document, parsed);
+  paragraphs.set(doc, parsed);
   return parsed;
 }
 

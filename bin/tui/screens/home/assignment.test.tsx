@@ -14,15 +14,15 @@ const catalog = itemsOf(fixtureOutline).flatMap((item) =>
   item.kind === 'exercise' ? [item.exercise] : [],
 );
 
-async function playWith(exercise: string, now: string): Promise<TestApp> {
-  const given = { title: 'Week 4', exercises: { [exercise]: 12 }, due: '2027-01-15T12:00Z' };
-  const assignment = await readAssignment({ text: JSON.stringify(given), path: '' }, catalog);
+async function renderWithAssignment(exercise: string, now: string): Promise<TestApp> {
+  const definition = { title: 'Week 4', exercises: { [exercise]: 12 }, due: '2027-01-15T12:00Z' };
+  const assignment = await readAssignment({ text: JSON.stringify(definition), path: '' }, catalog);
   const outline = assign(fixtureOutline, assignment, Date.parse(now));
   return renderApp({ outline, progress: begunProgress }, small);
 }
 
-it('the map has the assignment with its deadline and what is left, and c follows it', async () => {
-  app = await playWith('apiserver/registry', '2027-01-10');
+it('shows the assignment with its deadline and remaining work, and c continues it', async () => {
+  app = await renderWithAssignment('apiserver/registry', '2027-01-10');
   const map = await app.lastFrame();
   expect(map).toMatch(/assignment .* 0 of 12 points/);
   expect(map).toMatch(/Assignment due .* Jan.*1 exercise left/);
@@ -31,13 +31,13 @@ it('the map has the assignment with its deadline and what is left, and c follows
   expect((await app.lastFrame()).split('\n')[0]).toContain('Optimistic concurrency');
 });
 
-it('the map offers hand-in when all exercises pass', async () => {
-  app = await playWith('etcd/mvcc-store', '2027-01-10');
+it('suggests submitting once all exercises pass', async () => {
+  app = await renderWithAssignment('etcd/mvcc-store', '2027-01-10');
   expect(await app.lastFrame()).toContain('To submit it: npx course hand-in');
 });
 
-it('long after the deadline, the map has the core path again', async () => {
-  app = await playWith('apiserver/registry', '2027-03-01');
+it('goes back to the core path long after the deadline', async () => {
+  app = await renderWithAssignment('apiserver/registry', '2027-03-01');
   expect(await app.lastFrame()).toMatch(/The core path.*Assignment was due/s);
 });
 
@@ -46,7 +46,7 @@ it.each([
   ['steps', 0],
   ['exercises', 0],
 ])(
-  'by %s, the exercise shows the points of the assignment and no others',
+  "shows only the assignment's points for an exercise when counting by %s",
   async (count, earned) => {
     const id = 'etcd/mvcc-store';
     const text = JSON.stringify({ exercises: { [id]: 12 }, count });
@@ -59,7 +59,7 @@ it.each([
     app = renderApp({ outline, progress, untouched: true }, small);
     app.ports.save();
     app.ports.verdict(begunRecord);
-    const picture = await app.lastFrame();
-    expect(picture.match(/[\d.]+ of +\d+ points/g)).toEqual([`${earned} of 12 points`]);
+    const frame = await app.lastFrame();
+    expect(frame.match(/[\d.]+ of +\d+ points/g)).toEqual([`${earned} of 12 points`]);
   },
 );

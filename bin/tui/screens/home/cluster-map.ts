@@ -16,13 +16,15 @@ import {
   standingOf,
 } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
-import { exercisesIn, partNames, partStanding, scoreText } from './parts.ts';
+import { componentNames, componentStatus, exercisesIn, formatConformanceScore } from './parts.ts';
 
-/** Size of the big map. */
-export const bigMap = { columns: 64, rows: 15 } as const;
+/** The size of the large map. */
+export const largeMapSize = { columns: 64, rows: 15 } as const;
 
-/** Where the parts of the cluster stand in the big map. */
-const places: Readonly<Record<string, readonly [column: number, row: number, width: number]>> = {
+/** The position of each component's box on the large map. */
+const componentBoxes: Readonly<
+  Record<string, readonly [column: number, row: number, width: number]>
+> = {
   apiserver: [1, 2, 34],
   etcd: [41, 2, 23],
   scheduler: [1, 6, 22],
@@ -32,22 +34,25 @@ const places: Readonly<Record<string, readonly [column: number, row: number, wid
   addons: [43, 11, 19],
 };
 
-/** A part that is not begun is a dotted outline, one in work has a line, a finished one a heavy line and a check. */
-const frames: Readonly<Record<ItemStatus, string>> = {
+/** Box borders by status: dotted if not started, solid if in progress, and heavy if finished. */
+const borders: Readonly<Record<ItemStatus, string>> = {
   open: '╭╮╰╯╌┆',
   begun: '╭╮╰╯─│',
   done: '┏┓┗┛━┃',
 };
 
-/** The cluster as a drawing: who talks to whom, and a lamp for each exercise. */
+/**
+ * Draws the cluster as a diagram of which component talks to which, with a status symbol for each
+ * exercise.
+ */
 export function drawMap(
   { outline, progress, conformanceScore }: ScreenContext,
   selected: string | null,
 ): Line[] {
-  return drawBigMap(outline, progress, selected, conformanceScore);
+  return drawLargeMap(outline, progress, selected, conformanceScore);
 }
 
-const drawBigMap = rememberLast(
+const drawLargeMap = rememberLast(
   (
     outline: Outline,
     progress: Progress,
@@ -55,30 +60,35 @@ const drawBigMap = rememberLast(
     score: ConformanceScore | undefined,
   ): Line[] => {
     const context = { outline, progress };
-    const canvas = new Canvas<Meaning>(bigMap.columns, bigMap.rows);
-    drawWires(canvas);
-    if (score) canvas.put(35, 0, scoreText(score), 'muted');
-    for (const [id, place] of Object.entries(places)) {
-      const [column, row, width] = place;
+    const canvas = new Canvas<Meaning>(largeMapSize.columns, largeMapSize.rows);
+    drawConnections(canvas);
+    if (score) canvas.put(35, 0, formatConformanceScore(score), 'muted');
+    for (const [id, box] of Object.entries(componentBoxes)) {
+      const [column, row, width] = box;
       const exercises = exercisesIn(context, id);
-      const standing = partStanding(exercises, context);
-      const look = id === selected ? 'focus' : standing === 'done' ? 'pass' : 'border';
-      canvas.frame([column, row], [width, 3], frames[standing], look);
-      drawTitle(canvas, column + 2, row, id, standing, id === selected);
-      drawLamps(canvas, column + 2, row + 1, width - 4, exercises, context);
+      const status = componentStatus(exercises, context);
+      const style = id === selected ? 'focus' : status === 'done' ? 'pass' : 'border';
+      canvas.frame([column, row], [width, 3], borders[status], style);
+      drawTitle(canvas, column + 2, row, id, status, id === selected);
+      drawExerciseStatuses(canvas, column + 2, row + 1, width - 4, exercises, context);
       drawCount(canvas, column + width - 2, row + 1, exercises, context);
       drawSteps(canvas, column + 2, row + 2, exercises, context);
     }
-    return canvas.lines().map((row, at) => {
+    return canvas.lines().map((row, rowIndex) => {
       const spans = row.map(({ text, tone }) => (tone === 'plain' ? span(text) : span(text, tone)));
-      return markParts(fillLine(spans, bigMap.columns), at);
+      return makeComponentsClickable(fillLine(spans, largeMapSize.columns), rowIndex);
     });
   },
 );
 
-/** A row of the map, in which a click into the box of a part picks it. Each sign takes one column. */
-function markParts(spans: Line, at: number): Line {
-  const boxes = Object.entries(places).filter(([, [, row]]) => row <= at && at < row + 3);
+/**
+ * Makes the component boxes in one map row clickable. Assumes that each character is one column
+ * wide.
+ */
+function makeComponentsClickable(spans: Line, rowIndex: number): Line {
+  const boxes = Object.entries(componentBoxes).filter(
+    ([, [, row]]) => row <= rowIndex && rowIndex < row + 3,
+  );
   const edges = boxes.flatMap(([, [left, , width]]) => [left, left + width]);
   let end = 0;
   return spans.flatMap((part) => {
@@ -93,8 +103,8 @@ function markParts(spans: Line, at: number): Line {
   });
 }
 
-/** Every line of the drawing means: is a client of. */
-function drawWires(canvas: Canvas<Meaning>): void {
+/** Draws the connections. Each one means "is a client of". */
+function drawConnections(canvas: Canvas<Meaning>): void {
   canvas.put(25, 0, 'kubectl', 'muted');
   canvas.put(28, 1, '│', 'border');
   canvas.put(35, 3, '──────', 'border');
@@ -102,7 +112,7 @@ function drawWires(canvas: Canvas<Meaning>): void {
   canvas.put(30, 5, '│', 'border');
   canvas.put(33, 5, '╰─────────────────────────╮', 'border');
   for (let row = 6; row < 10; row++) canvas.put(59, row, '│', 'border');
-  canvas.frame([0, 10], [64, 5], frames.begun, 'border');
+  canvas.frame([0, 10], [64, 5], borders.begun, 'border');
   canvas.put(2, 10, ' node ', 'muted');
 }
 
@@ -111,32 +121,35 @@ function drawTitle(
   column: number,
   row: number,
   id: string,
-  standing: ItemStatus,
+  status: ItemStatus,
   selected: boolean,
 ): void {
   const mark = selected ? '▸ ' : '';
-  const check = standing === 'done' ? ' ✓' : '';
-  const look = selected ? 'heading' : standing === 'open' ? 'muted' : 'strong';
-  canvas.put(column, row, ` ${mark}${partNames[id]}${check} `, look);
+  const check = status === 'done' ? ' ✓' : '';
+  const style = selected ? 'heading' : status === 'open' ? 'muted' : 'strong';
+  canvas.put(column, row, ` ${mark}${componentNames[id]}${check} `, style);
 }
 
-/** Lamps with air between them, as long as there is room for that and for the count behind them. */
-function drawLamps(
+/** Draws each exercise's status symbol, spaced apart if that still leaves space for the count. */
+function drawExerciseStatuses(
   canvas: Canvas<Meaning>,
   column: number,
   row: number,
-  room: number,
+  width: number,
   exercises: readonly OutlineItem[],
   context: Pick<ScreenContext, 'progress'>,
 ): void {
-  const step = 2 * exercises.length + 5 <= room ? 2 : 1;
+  const step = 2 * exercises.length + 5 <= width ? 2 : 1;
   exercises.forEach((item, index) => {
     const { text, as } = statusSymbol(standingOf(item, context.progress));
     canvas.put(column + step * index, row, text, as?.[0]);
   });
 }
 
-/** How many steps work of the first exercise that is in work, on the lower edge of its part. */
+/**
+ * Draws how many steps pass in the component's first unfinished exercise, on the bottom border of
+ * its box.
+ */
 function drawSteps(
   canvas: Canvas<Meaning>,
   column: number,
@@ -144,8 +157,10 @@ function drawSteps(
   exercises: readonly ExerciseItem[],
   { progress }: Pick<ScreenContext, 'progress'>,
 ): void {
-  const inWork = exercises.find((item) => standingOf(item, progress) === 'begun');
-  const { worked, all } = inWork ? countSteps(inWork.exercise, progress) : { worked: 0, all: 0 };
+  const inProgress = exercises.find((item) => standingOf(item, progress) === 'begun');
+  const { worked, all } = inProgress
+    ? countSteps(inProgress.exercise, progress)
+    : { worked: 0, all: 0 };
   if (worked === 0) return;
   const { text, as } = statusSymbol('begun');
   canvas.put(column, row, ` ${text} `, as?.[0]);

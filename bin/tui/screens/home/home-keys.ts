@@ -17,47 +17,48 @@ import { createPartState } from '../part/part-state.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import { selectedEntry } from './home-list.ts';
 import type { HomeState } from './home-state.ts';
-import { actAtHome, sceneAtHome, switchList } from './home-ways.ts';
+import { applyHomeAction, findOfferedScene, toggleFullCourse } from './home-ways.ts';
 
-/** What the keys of home look at. */
-export interface HomeFacts extends MoveKeyContext, SearchKeyContext, ContinueKeyContext {
-  /** Is there no search that Esc could end? */
-  readonly outermost: boolean;
-  /** Is the whole course shown? */
-  readonly all: boolean;
-  /** Does an assignment take the place of the core path? */
-  readonly assigned?: boolean;
-  /** Has the learner reached the end of a way? */
-  readonly hasEnd: boolean;
-  /** Is there a scene that `w` plays? */
+/** The values that the home screen's key bindings depend on. */
+export interface HomeKeyContext extends MoveKeyContext, SearchKeyContext, ContinueKeyContext {
+  /** Whether Esc has nothing to close, because no search is active. */
+  readonly isOutermost: boolean;
+  /** Whether the full course is listed. */
+  readonly showsAll: boolean;
+  /** Whether an assignment replaces the core path. */
+  readonly isAssigned?: boolean;
+  /** Whether the learner has finished the core path or the course. */
+  readonly hasFinishedPath: boolean;
+  /** Whether there is a scene for `w` to play. */
   readonly hasScene?: boolean;
-  /** Is a goal selected? */
-  readonly atGoal: boolean;
-  /** Is the first or the last part of the cluster selected? */
-  readonly firstPart: boolean;
-  readonly lastPart: boolean;
+  readonly isGoalSelected: boolean;
+  /** Whether the selection is in the first (or last) component. */
+  readonly atFirstComponent: boolean;
+  readonly atLastComponent: boolean;
 }
 
-const previousPart: KeyBinding<HomeState, HomeFacts> = {
+const previousComponentKey: KeyBinding<HomeState, HomeKeyContext> = {
   keys: ['left', 'h', 'shift+tab'],
   description: 'Previous component',
-  disabledReason: ({ firstPart }) => firstPart && 'This is the first component.',
+  disabledReason: ({ atFirstComponent }) => atFirstComponent && 'This is the first component.',
   isMovement: true,
-  press: (state, context) => actAtHome(state, context, { type: 'go-to-part', by: -1 }),
+  press: (state, context) => applyHomeAction(state, context, { type: 'go-to-part', by: -1 }),
 };
 
-const nextPart: KeyBinding<HomeState, HomeFacts> = {
+const nextComponentKey: KeyBinding<HomeState, HomeKeyContext> = {
   keys: ['right', 'l', 'tab'],
   description: 'Next component',
   footer: { rank: 6, label: 'component' },
-  pairedWith: previousPart,
-  disabledReason: ({ lastPart }) => lastPart && 'This is the last component.',
+  pairedWith: previousComponentKey,
+  disabledReason: ({ atLastComponent }) => atLastComponent && 'This is the last component.',
   isMovement: true,
-  press: (state, context) => actAtHome(state, context, { type: 'go-to-part', by: 1 }),
+  press: (state, context) => applyHomeAction(state, context, { type: 'go-to-part', by: 1 }),
 };
 
-export const homeKeys: readonly KeyBinding<HomeState, HomeFacts>[] = [
-  ...listKeys((state: HomeState, context, to) => actAtHome(state, context, { type: 'move', to })),
+export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
+  ...listKeys((state: HomeState, context, to) =>
+    applyHomeAction(state, context, { type: 'move', to }),
+  ),
   {
     keys: ['enter'],
     description: 'Open the selected lesson, exercise or goal',
@@ -70,8 +71,8 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeFacts>[] = [
     footer: { rank: 2, label: 'continue' },
     disabledReason: ifAllFinished,
     press: (state, context) => {
-      const end = showCompleted(state, context);
-      if (end) return end;
+      const completion = showCompleted(state, context);
+      if (completion) return completion;
       const item = nextItem(context.outline, context.progress)!;
       return { state, navigation: { to: 'item', item } };
     },
@@ -82,25 +83,25 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeFacts>[] = [
     footer: ({ hasScene }) => (hasScene ? { rank: 3, label: 'watch' } : null),
     disabledReason: ({ hasScene }) => !hasScene && "Select a ★ exercise that you've passed.",
     press: (state, context) => {
-      const screen = createSceneState(sceneAtHome(state, context)!.id, context);
+      const screen = createSceneState(findOfferedScene(state, context)!.id, context);
       return { state, navigation: { to: 'screen', screen } };
     },
   },
   {
     keys: ['a'],
     description: 'Switch between the core path and the full course with its goals',
-    footer: ({ all, hasEnd, assigned }) => ({
-      rank: hasEnd ? 4 : 2,
-      label: all ? (assigned ? 'assignment' : 'core path') : 'show all',
+    footer: ({ showsAll, hasFinishedPath, isAssigned }) => ({
+      rank: hasFinishedPath ? 4 : 2,
+      label: showsAll ? (isAssigned ? 'assignment' : 'core path') : 'show all',
     }),
-    press: switchList,
+    press: toggleFullCourse,
   },
   {
     keys: ['i'],
     description: "Show what you've built of this component",
     press: (state, context) => {
       const item = selectedEntry(state, context);
-      return showPart(
+      return openSummary(
         state,
         item && item.kind !== 'goal' ? componentOf(context.outline, item)?.id : null,
       );
@@ -109,13 +110,13 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeFacts>[] = [
   {
     keys: ['I'],
     description: "Show what you've built of the whole cluster",
-    footer: ({ hasEnd }) => (hasEnd ? { rank: 2, label: 'built' } : null),
-    press: (state) => showPart(state),
+    footer: ({ hasFinishedPath }) => (hasFinishedPath ? { rank: 2, label: 'built' } : null),
+    press: (state) => openSummary(state),
   },
   {
     keys: ['r'],
     description: 'List all goals (broken clusters to fix)',
-    footer: ({ atGoal }) => (atGoal ? { rank: 2, label: 'all goals' } : null),
+    footer: ({ isGoalSelected }) => (isGoalSelected ? { rank: 2, label: 'all goals' } : null),
     press: (state, context) => {
       const screen: GoalListState = { kind: 'goals', selected: firstUnreachedIndex(context) };
       return { state, navigation: { to: 'screen', screen } };
@@ -123,16 +124,16 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeFacts>[] = [
   },
   storyKey,
   clusterKey(8),
-  nextPart,
-  previousPart,
-  searchKey(actAtHome),
+  nextComponentKey,
+  previousComponentKey,
+  searchKey(applyHomeAction),
   findKey(7),
-  ...matchKeys(actAtHome),
+  ...matchKeys(applyHomeAction),
   languageKey,
   {
     ...backKey,
-    disabledReason: ({ outermost }) => outermost && 'This is the home screen. Press q to quit.',
-    press: (state, context) => actAtHome(state, context, { type: 'forget-search' }),
+    disabledReason: ({ isOutermost }) => isOutermost && 'This is the home screen. Press q to quit.',
+    press: (state, context) => applyHomeAction(state, context, { type: 'forget-search' }),
   },
   ...appKeys,
 ];
@@ -144,6 +145,6 @@ function openSelected(state: HomeState, context: ScreenContext): Outcome<HomeSta
   return item ? { state, navigation: { to: 'item', item } } : { state };
 }
 
-function showPart(state: HomeState, component: string | null = null): Outcome<HomeState> {
+function openSummary(state: HomeState, component: string | null = null): Outcome<HomeState> {
   return { state, navigation: { to: 'screen', screen: createPartState(component) } };
 }

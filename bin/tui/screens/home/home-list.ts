@@ -19,17 +19,19 @@ import { getAssignmentScores } from './assignment-lines.ts';
 import { homeLayout } from './home-layout.ts';
 import {
   type Entry,
-  entryStanding,
+  entryStatus,
   entryTitle,
+  getSections,
   isAllShown,
   listedGoals,
   type Section,
-  sectionsOf,
 } from './home-sections.ts';
 import { type HomeList, type HomeState, selectedIndex } from './home-state.ts';
-import { partNames } from './parts.ts';
+import { componentNames } from './parts.ts';
 
-/** Where every entry stands in the list. A section has a title line, and a line of air above it. */
+/**
+ * Computes the line of every list entry. Each section has a title line with a blank line above it.
+ */
 export function homeList(state: HomeState, context: ScreenContext): HomeList<Entry> {
   const { outline, size, spoken } = context;
   return layOutList(outline, listedGoals(state, context), size, spoken, isAllShown(state, context));
@@ -41,16 +43,16 @@ const layOutList = rememberLast(
     goals: ScreenContext['goals'],
     size: ScreenContext['size'],
     spoken: boolean,
-    all: boolean,
+    showsAll: boolean,
   ): HomeList<Entry> => {
     const items: HomeList<Entry>['items'][number][] = [];
     let line = 0;
-    for (const { title, entries } of sectionsOf({ outline, goals }, all)) {
+    for (const { title, entries } of getSections({ outline, goals }, showsAll)) {
       line += line === 0 ? 1 : 2;
       for (const item of entries) {
-        const words = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
+        const searchText = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
         const component = item.kind === 'goal' ? title : componentOf(outline, item)!.id;
-        items.push({ item, component, line, words });
+        items.push({ item, component, line, searchText });
         line += 1;
       }
     }
@@ -63,32 +65,37 @@ function listHeight(context: Pick<ScreenContext, 'size' | 'spoken'>): number {
   return shape === 'small' ? list.height : list.height - 2;
 }
 
-/** The selected entry itself. */
 export function selectedEntry(state: HomeState, context: ScreenContext): Entry | undefined {
   const list = homeList(state, context);
   return list.items[selectedIndex(state, list)]?.item;
 }
 
-/** What all rows of one picture have in common. */
-interface Rows {
-  readonly world: ScreenContext;
+/** The values that all rows of a frame share. */
+interface RowOptions {
+  readonly context: ScreenContext;
   readonly width: number;
-  readonly all: boolean;
+  readonly showsAll: boolean;
   readonly query: string;
   readonly selected: Entry | undefined;
 }
 
-/** The visible part of the list. */
+/** Renders the visible part of the list. */
 export function listLines(state: HomeState, context: ScreenContext, width: number): Line[] {
-  const all = isAllShown(state, context);
+  const showsAll = isAllShown(state, context);
   const query = state.search?.query ?? '';
-  const rows = { world: context, width, all, query, selected: selectedEntry(state, context) };
-  return sectionsOf({ ...context, goals: listedGoals(state, context) }, all)
+  const options = {
+    world: context,
+    width,
+    all: showsAll,
+    query,
+    selected: selectedEntry(state, context),
+  };
+  return getSections({ ...context, goals: listedGoals(state, context) }, showsAll)
     .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
-      sectionLine(section, rows),
+      sectionLine(section, options),
       ...section.entries.map((entry) =>
-        pickable(entryLine(entry, rows), 'row', `${entry.kind} ${entry.id}`, 'enter'),
+        pickable(entryLine(entry, options), 'row', `${entry.kind} ${entry.id}`, 'enter'),
       ),
     ])
     .slice(state.top, state.top + listHeight(context));
@@ -96,64 +103,69 @@ export function listLines(state: HomeState, context: ScreenContext, width: numbe
 
 function sectionLine(
   { title, entries, milestone }: Section,
-  { world: context, width, all }: Rows,
+  { context, width, showsAll }: RowOptions,
 ): Line {
   if (milestone && isMilestoneReached(milestone, context.progress))
     return spreadLine([span(title, 'heading')], [span('✓ reached', 'pass')], width);
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
-  const done = tasks.filter((task) => entryStanding(task, context) === 'done').length;
+  const done = tasks.filter((task) => entryStatus(task, context) === 'done').length;
   const count =
     tasks[0]?.kind === 'goal' ? formatReachedCount(context) : `${done} of ${tasks.length} built`;
-  const note = all && tasks.length > 0 ? [span(count, 'muted')] : [];
+  const note = showsAll && tasks.length > 0 ? [span(count, 'muted')] : [];
   return spreadLine([span(title, 'heading')], note, width);
 }
 
-function entryLine(entry: Entry, rows: Rows): Line {
-  const { selected, query, width } = rows;
+function entryLine(entry: Entry, options: RowOptions): Line {
+  const { selected, query, width } = options;
   const isSelected = selected?.kind === entry.kind && selected.id === entry.id;
   const title = [span(entryTitle(entry), ...(isSelected ? ['strong' as const] : []))];
   const left = [
     span(isSelected ? '▸ ' : '  ', 'accent'),
-    ...marksOf(entry, rows),
+    ...entryPrefix(entry, options),
     ...markMatches(title, query),
   ];
-  const note = [span(noteOf(entry, rows), 'muted')];
+  const note = [span(noteOf(entry, options), 'muted')];
   const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;
-  // Where room is short, the title comes first: the lines about the selected entry tell the rest.
-  const fitting = [[...left, ...partOf(entry, rows)], left].find(fits);
+  // If space is short, prefer the title, since the details pane shows the rest.
+  const fitting = [[...left, ...componentSuffix(entry, options)], left].find(fits);
   const row = fitting ? spreadLine(fitting, note, width) : cutLine(left, width);
   return isSelected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
-/** A narrower list keeps its room for the titles. */
-const roomyWidth = 56;
+/** Narrower lists leave out extras to make space for the titles. */
+const wideListWidth = 56;
 const kindWidth = 'exercise'.length;
 
-/** How far it is as a sign, and what it is as a word. Those who listen get only words. */
-function marksOf(entry: Entry, { world: context, all }: Rows): Line {
-  const standing = entryStanding(entry, context);
-  const isStarred = all && entry.heart;
+/** Renders an entry's status symbol and kind. Screen readers get words only. */
+function entryPrefix(entry: Entry, { context, showsAll }: RowOptions): Line {
+  const status = entryStatus(entry, context);
+  const isStarred = showsAll && entry.heart;
   if (context.spoken)
-    return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${statusLabel(standing)}: `)];
+    return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${statusLabel(status)}: `)];
   return [
-    ...(all ? [span(isStarred ? `${corePathSymbol.symbol} ` : '  ', corePathSymbol.style)] : []),
-    statusSymbol(standing),
+    ...(showsAll
+      ? [span(isStarred ? `${corePathSymbol.symbol} ` : '  ', corePathSymbol.style)]
+      : []),
+    statusSymbol(status),
     span(` ${entry.kind.padEnd(kindWidth)}  `, entry.kind === 'lesson' ? 'muted' : 'accent'),
   ];
 }
 
-/** The core path has no heading for each part of the cluster, so its exercises name theirs. */
-function partOf(entry: Entry, { all, width }: Rows): Line {
+/** Names an exercise's component. The core path needs this because it has no component headings. */
+function componentSuffix(entry: Entry, { showsAll, width }: RowOptions): Line {
   const name =
-    !all && width >= roomyWidth && entry.kind === 'exercise' && partNames[entry.exercise.component];
+    !showsAll &&
+    width >= wideListWidth &&
+    entry.kind === 'exercise' &&
+    componentNames[entry.exercise.component];
   return name ? [span(`  (${name})`, 'muted')] : [];
 }
 
-function noteOf(entry: Entry, { world: context, width }: Rows): string {
+function noteOf(entry: Entry, { context, width }: RowOptions): string {
   if (entry.kind === 'goal') return entry.goal.level;
   const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
   if (score) return scoreText(score);
-  if (entry.kind === 'lesson' || entryStanding(entry, context) === 'open')
-    return width >= roomyWidth ? `${minutesOf(entry)} min` : '';
+  if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')
+    return width >= wideListWidth ? `${minutesOf(entry)} min` : '';
   return standingText(entry.exercise, context.progress);
 }

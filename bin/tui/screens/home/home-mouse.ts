@@ -1,27 +1,31 @@
 import type { MouseHandlers } from '../screen.ts';
 import { homeList } from './home-list.ts';
-import { entryStanding } from './home-sections.ts';
+import { entryStatus } from './home-sections.ts';
 import type { HomeState } from './home-state.ts';
-import { actAtHome } from './home-ways.ts';
-import { partNames } from './parts.ts';
+import { applyHomeAction } from './home-ways.ts';
+import { componentNames } from './parts.ts';
 
-/** A click selects a row of the list, or what is next in a part of the map. */
+/** Clicking a row selects it. Clicking a component on the map selects its next unfinished item. */
 export const homeMouse: MouseHandlers<HomeState> = {
   onClick: {
     row: (state, context, name) => {
       const { items } = homeList(state, context);
       const { item } = items.find(({ item }) => `${item.kind} ${item.id}` === name)!;
-      return actAtHome(state, context, { type: 'select', item });
+      return applyHomeAction(state, context, { type: 'select', item });
     },
-    part: (state, context, part) => {
-      const own = homeList(state, context).items.filter(({ component }) => component === part);
-      const next = own.find(({ item }) => entryStanding(item, context) !== 'done') ?? own[0];
+    part: (state, context, componentId) => {
+      const componentItems = homeList(state, context).items.filter(
+        ({ component }) => component === componentId,
+      );
+      const next =
+        componentItems.find(({ item }) => entryStatus(item, context) !== 'done') ??
+        componentItems[0];
       if (!next)
         return {
           state,
-          message: `Nothing from ${partNames[part]} in this list. Press a to show all.`,
+          message: `Nothing from ${componentNames[componentId]} in this list. Press a to show all.`,
         };
-      return actAtHome(state, context, { type: 'select', item: next.item });
+      return applyHomeAction(state, context, { type: 'select', item: next.item });
     },
   },
 };

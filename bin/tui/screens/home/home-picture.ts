@@ -27,25 +27,25 @@ import { drawMap } from './cluster-map.ts';
 import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from './detail-lines.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
-import { isAllShown, shownWorld } from './home-sections.ts';
-import { type HomeState, matchesOf } from './home-state.ts';
-import { sceneAtHome } from './home-ways.ts';
+import { isAllShown, narrowToListed } from './home-sections.ts';
+import { findListMatches, type HomeState } from './home-state.ts';
+import { findOfferedScene } from './home-ways.ts';
 import { drawSmallMap } from './small-map.ts';
 
-/** How home looks. */
-export const homePicture: ScreenView<HomeState> = {
+/** Renders the home screen. */
+export const homeView: ScreenView<HomeState> = {
   header: drawHeader,
   status: drawStatus,
   body: drawBody,
 };
 
-/** The name of the course, how much of the learner's way is built, and how long the rest of it takes. */
+/** Renders the course name, the learner's progress and the estimated time left. */
 function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, Line] {
   const { size } = context;
-  const { name, reached, all, text, minutes } = measureWay(state, context);
+  const { name, reached, total, text, minutes } = measureProgress(state, context);
   const wide = isWide(size);
   const narrow = size.columns < 76;
-  const left = `  ${narrow ? '' : 'about '}${durationText(minutes)} left`;
+  const timeLeft = `  ${narrow ? '' : 'about '}${durationText(minutes)} left`;
   return [
     [
       span('my-cluster', 'title'),
@@ -53,141 +53,152 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
     ],
     [
       span(`${name}  `),
-      ...(context.spoken || narrow ? [] : [...bar(reached, all, wide ? 16 : 8), span('  ')]),
+      ...(context.spoken || narrow
+        ? []
+        : [...progressBar(reached, total, wide ? 16 : 8), span('  ')]),
       span(text),
-      span(minutes > 0 ? left : '', 'muted'),
+      span(minutes > 0 ? timeLeft : '', 'muted'),
     ],
   ];
 }
 
-/** An assignment is measured in points, the core path up to its next milestone, and the full course in parts built. */
-function measureWay(state: HomeState, context: ScreenContext) {
+/**
+ * Measures progress: in points for an assignment, up to the next milestone for the core path, and
+ * in parts built for the full course.
+ */
+function measureProgress(state: HomeState, context: ScreenContext) {
   const { outline, progress } = context;
   const scores = getAssignmentScores(context);
   if (scores) {
-    const { earned: reached, worth: all } = scores;
+    const { earned: reached, worth: total } = scores;
     return {
       name: 'assignment',
       reached,
-      all,
+      total,
       text: scoreText(scores),
       minutes: assignedMinutes(context),
     };
   }
-  const isShort = isOnShortWay(outline, progress) || !isAllShown(state, context);
-  const milestone = isShort && nextMilestone(outline, progress);
+  const isCorePath = isOnShortWay(outline, progress) || !isAllShown(state, context);
+  const milestone = isCorePath && nextMilestone(outline, progress);
   if (milestone) {
     const { number, items } = milestone;
     const done = items.filter((item) => isDone(item, progress)).length;
     return {
       name: `milestone ${number} of ${listMilestones(outline).length}`,
       reached: done,
-      all: items.length,
+      total: items.length,
       text: `${done} of ${items.length} done`,
       minutes: minutesLeft(items, progress),
     };
   }
-  const { built, parts, minutes } = countWay(outline, progress, isShort);
-  const name = isShort ? 'core path' : 'full course';
-  return { name, reached: built, all: parts, text: `${built} of ${parts} built`, minutes };
+  const { built, parts, minutes } = countWay(outline, progress, isCorePath);
+  const name = isCorePath ? 'core path' : 'full course';
+  return { name, reached: built, total: parts, text: `${built} of ${parts} built`, minutes };
 }
 
-function bar(passed: number, exercises: number, width: number): Line {
+function progressBar(passed: number, exercises: number, width: number): Line {
   const filled = exercises === 0 ? 0 : Math.floor((width * passed) / exercises);
   return [span('━'.repeat(filled), 'pass'), span('─'.repeat(width - filled), 'border')];
 }
 
-/** What the search is doing, else what is new, else an end that waits: it has no row in the list. Else the assignment, else a scene. */
+/**
+ * Renders the first of these that applies: the search, workspace notices, an unseen completion page
+ * (which has no row in the list), the assignment, or a new scene.
+ */
 function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;
-  if (search) return searchLine(search, matchesOf(search.query, homeList(state, context)).length);
+  if (search)
+    return searchLine(search, findListMatches(search.query, homeList(state, context)).length);
   if (context.news.length > 0) return [span(context.news.join(' '), 'note')];
-  const end =
+  const completionTitle =
     !isReadyToHandIn(context.outline, context.progress) && pendingCompletionTitle(context);
-  if (end) return [span(`Next: ${end} (press c)`, 'pass')];
+  if (completionTitle) return [span(`Next: ${completionTitle} (press c)`, 'pass')];
   const assignment = assignmentLine(context);
-  const scene = assignment.length === 0 && sceneAtHome(state, context);
+  const scene = assignment.length === 0 && findOfferedScene(state, context);
   return scene
     ? [span(`New scene: press w to watch "${scene.title}" in action.`, 'accent')]
     : assignment;
 }
 
-/** The map of the cluster, the list, a word about the selected item. */
+/** Renders the cluster map, the list and the selected item's details. */
 function drawBody(state: HomeState, context: ScreenContext): Line[] {
   const layout = homeLayout(context);
   const item = selectedEntry(state, context);
-  const part =
+  const component =
     item && item.kind !== 'goal' ? (componentOf(context.outline, item)?.id ?? null) : null;
   const small = layout.shape === 'small';
-  const width = layout.about.width - (small ? 2 : 4);
-  const about = item
-    ? (small ? shortDetailLines : detailLines)(item, shownWorld(state, context), width)
+  const width = layout.details.width - (small ? 2 : 4);
+  const details = item
+    ? (small ? shortDetailLines : detailLines)(item, narrowToListed(state, context), width)
     : [];
-  return placeParts(state, context, layout, part, about);
+  return arrangePanels(state, context, layout, component, details);
 }
 
-function placeParts(
+function arrangePanels(
   state: HomeState,
   context: ScreenContext,
   layout: HomeLayout,
-  part: string | null,
-  about: readonly Line[],
+  component: string | null,
+  details: readonly Line[],
 ): Line[] {
   const { map, list } = layout;
-  const shown = shownWorld(state, context);
+  const visibleContext = narrowToListed(state, context);
   if (layout.shape === 'small')
     return [
-      ...fillBlock(drawSmallMap(shown, part), map.width, map.height),
+      ...fillBlock(drawSmallMap(visibleContext, component), map.width, map.height),
       ...fillBlock(
         indentLines(listLines(state, context, list.width - 2), ' '),
         list.width,
         list.height,
       ),
       ...fillBlock(
-        indentLines([underList(state, context, list.width - 2), ...about], ' '),
-        layout.about.width,
-        layout.about.height,
+        indentLines([listBottomRule(state, context, list.width - 2), ...details], ' '),
+        layout.details.width,
+        layout.details.height,
       ),
     ];
   const cluster = panel({
     spoken: context.spoken,
     title: [span('Your cluster', 'strong')],
-    lines: drawMap(shown, part).map((row) => centerLine(row, map.width - panelBorder.columns)),
+    lines: drawMap(visibleContext, component).map((row) =>
+      centerLine(row, map.width - panelBorder.columns),
+    ),
     ...map,
   });
   const contents = panel({
     spoken: context.spoken,
     title: [span('Contents', 'strong')],
-    note: beyondList(state, context),
+    note: moreIndicator(state, context),
     below: legendOf(state, context),
     lines: listLines(state, context, list.width - 4),
     ...list,
     focused: true,
   });
-  const below = panel({
+  const detailsPanel = panel({
     spoken: context.spoken,
     title: [span('Selected', 'strong')],
     note: nextLine(context),
-    lines: about,
-    ...layout.about,
+    lines: details,
+    ...layout.details,
   });
   if (layout.shape === 'beside')
-    return joinHorizontally([...cluster, ...below], gap(list.height), contents);
-  return [...cluster, ...contents, ...below];
+    return joinHorizontally([...cluster, ...detailsPanel], gap(list.height), contents);
+  return [...cluster, ...contents, ...detailsPanel];
 }
 
-/** The line that ends the list where it has no border. */
-function underList(state: HomeState, context: ScreenContext, width: number): Line {
+/** Renders the rule that closes the list when it has no border. */
+function listBottomRule(state: HomeState, context: ScreenContext, width: number): Line {
   if (context.spoken) return [];
-  const words = [span('── ', 'border'), ...legendOf(state, context), span(' ')];
-  const end = beyondList(state, context);
+  const label = [span('── ', 'border'), ...legendOf(state, context), span(' ')];
+  const more = moreIndicator(state, context);
   const rule = '─'.repeat(
-    Math.max(0, width - lineWidth(words) - lineWidth(end) - (end.length > 0 ? 1 : 0)),
+    Math.max(0, width - lineWidth(label) - lineWidth(more) - (more.length > 0 ? 1 : 0)),
   );
-  return [...words, span(rule, 'border'), span(end.length > 0 ? ' ' : ''), ...end];
+  return [...label, span(rule, 'border'), span(more.length > 0 ? ' ' : ''), ...more];
 }
 
-/** Each mark that the list has. */
+/** Returns the legend for the symbols in the list. */
 function legendOf(state: HomeState, context: ScreenContext): Line {
   if (!isAllShown(state, context)) return legend;
   return [
@@ -197,7 +208,7 @@ function legendOf(state: HomeState, context: ScreenContext): Line {
   ];
 }
 
-function beyondList(state: HomeState, context: ScreenContext): Line {
+function moreIndicator(state: HomeState, context: ScreenContext): Line {
   const { length, height } = homeList(state, context);
   return state.top + height < length ? [span('▼ more', 'muted')] : [];
 }

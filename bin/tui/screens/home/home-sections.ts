@@ -13,52 +13,55 @@ import { rememberLast } from '../../text/remember-last.ts';
 import { firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';
 
-/** What a row of the list stands for. */
+/** A row in the home list. `heart` is whether it's on the core path. */
 export type Entry =
   | OutlineItem
   | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal };
 
-/** Rows below a heading. */
+/** A group of rows under a heading. */
 export interface Section {
   readonly title: string;
   readonly entries: readonly Entry[];
   readonly milestone?: Milestone;
 }
 
-/** Does home show the whole course? A search looks everywhere. */
+/** Returns whether the full course is listed, which it always is during a search. */
 export function isAllShown(
-  { all, search }: HomeState,
+  { showsAll: all, search }: HomeState,
   { outline, progress }: ScreenContext,
 ): boolean {
   return search !== null || (all ?? showsAll(outline, progress));
 }
 
-/** So many goals stand on the map. */
-const goalsOnMap = 3;
+/** The number of goals that the home screen lists. */
+const listedGoalCount = 3;
 
-/** The goals that home lists: the next ones. A search and an assignment choose from all. */
+/** Returns the next few goals, or all of them for a search or an assignment to filter. */
 export function listedGoals(state: HomeState, context: ScreenContext): readonly Goal[] {
   if (state.search || !isAllShown(state, context)) return context.goals;
   return goalsFrom(context.goals, firstUnreachedIndex(context));
 }
 
-const goalsFrom = rememberLast((goals: readonly Goal[], at: number) =>
-  goals.slice(0, at + goalsOnMap).slice(-goalsOnMap),
+const goalsFrom = rememberLast((goals: readonly Goal[], start: number) =>
+  goals.slice(0, start + listedGoalCount).slice(-listedGoalCount),
 );
 
-/** The assignment or the core path in its own order, or each component and then the goals. */
-export function sectionsOf(
+/**
+ * Returns the list's sections: the assignment or the core path in its own order, or else every
+ * component followed by the goals.
+ */
+export function getSections(
   { outline, goals }: Pick<ScreenContext, 'outline' | 'goals'>,
-  all: boolean,
+  includeAll: boolean,
 ): Section[] {
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
   const { assignment } = outline;
-  if (!all && assignment?.leads)
+  if (!includeAll && assignment?.leads)
     return [
       { title: makeVisible(assignment.title), entries: assignment.items },
       { title: words.goals, entries: entries.filter(({ id }) => assignment.goals?.includes(id)) },
     ].filter((section) => section.entries.length > 0);
-  if (!all) return corePathSections(outline);
+  if (!includeAll) return corePathSections(outline);
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
     ...(entries.length > 0 ? [{ title: 'Hands-on goals with kubectl', entries }] : []),
@@ -74,13 +77,16 @@ function corePathSections(outline: ScreenContext['outline']): Section[] {
   return sections.length > 0 ? sections : [{ title: 'The core path', entries: shortWay(outline) }];
 }
 
-/** The world with only those lessons and exercises that home shows, so that lamps and times count the same. */
-export function shownWorld(state: HomeState, context: ScreenContext): ScreenContext {
+/**
+ * Narrows the context to the listed lessons and exercises, so that the map and the time estimates
+ * match the list.
+ */
+export function narrowToListed(state: HomeState, context: ScreenContext): ScreenContext {
   if (isAllShown(state, context)) return context;
-  const shown = sectionsOf(context, false).flatMap(({ entries }) => entries);
+  const listed = getSections(context, false).flatMap(({ entries }) => entries);
   const components = context.outline.components.map((component) => ({
     ...component,
-    items: component.items.filter((item) => shown.includes(item)),
+    items: component.items.filter((item) => listed.includes(item)),
   }));
   return { ...context, outline: { components } };
 }
@@ -89,6 +95,6 @@ export function entryTitle(entry: Entry): string {
   return entry.kind === 'goal' ? entry.goal.title : titleOf(entry);
 }
 
-export function entryStanding(entry: Entry, { progress }: ScreenContext): ItemStatus {
+export function entryStatus(entry: Entry, { progress }: ScreenContext): ItemStatus {
   return entry.kind === 'goal' ? goalItemStatus(entry.goal, progress) : standingOf(entry, progress);
 }

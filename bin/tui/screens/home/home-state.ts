@@ -10,28 +10,34 @@ import {
   turnToMatch,
 } from '../../text/search.ts';
 
-/** Which lesson, exercise or goal. */
-type EntryName = ItemRef | { readonly kind: 'goal'; readonly id: string };
+/** Identifies a lesson, exercise or goal. */
+type EntryRef = ItemRef | { readonly kind: 'goal'; readonly id: string };
 
-/** The map of the cluster, and the list of the core path or of everything. */
+/**
+ * The state of the home screen, which shows the cluster map and lists the core path or the full
+ * course.
+ */
 export interface HomeState {
   readonly kind: 'home';
-  /** Was everything chosen, or the core path? Null where the progress decides. */
-  readonly all: boolean | null;
-  readonly selected: EntryName | null;
-  /** First line of the list that is visible. */
+  /**
+   * Whether the learner chose the full course over the core path. Null defers to the saved
+   * progress.
+   */
+  readonly showsAll: boolean | null;
+  readonly selected: EntryRef | null;
+  /** The first visible line of the list. */
   readonly top: number;
   readonly search: Search | null;
-  readonly searchedFrom: EntryName | null;
+  readonly searchedFrom: EntryRef | null;
 }
 
-/** The list laid out: which line each item stands on, and its words for the search. */
-export interface HomeList<Item extends EntryName = EntryName> {
+/** The laid-out list, with each item's line and searchable text. */
+export interface HomeList<Item extends EntryRef = EntryRef> {
   readonly items: readonly {
     readonly item: Item;
     readonly component: string;
     readonly line: number;
-    readonly words: string;
+    readonly searchText: string;
   }[];
   readonly length: number;
   readonly height: number;
@@ -40,22 +46,20 @@ export interface HomeList<Item extends EntryName = EntryName> {
 export type HomeAction =
   | { readonly type: 'move'; readonly to: Movement }
   | { readonly type: 'go-to-part'; readonly by: 1 | -1 }
-  | { readonly type: 'select'; readonly item: EntryName }
+  | { readonly type: 'select'; readonly item: EntryRef }
   | SearchAction;
 
-/** Home as it is when it opens. */
-export function createHomeState(selected: EntryName | null): HomeState {
-  return { kind: 'home', all: null, selected, top: 0, search: null, searchedFrom: null };
+export function createHomeState(selected: EntryRef | null): HomeState {
+  return { kind: 'home', showsAll: null, selected, top: 0, search: null, searchedFrom: null };
 }
 
-/** Home after an action. */
-export function updateHome(state: HomeState, action: HomeAction, list: HomeList): HomeState {
-  const at = selectedIndex(state, list);
+export function homeReducer(state: HomeState, action: HomeAction, list: HomeList): HomeState {
+  const current = selectedIndex(state, list);
   switch (action.type) {
     case 'move':
-      return selectAt(state, moveIndex(action.to, at, list), list);
+      return selectAt(state, moveIndex(action.to, current, list), list);
     case 'go-to-part':
-      return showPart(state, partIndex(at, action.by, list), list);
+      return scrollToComponent(state, adjacentComponentIndex(current, action.by, list), list);
     case 'select':
       return selectAt(state, indexOf(action.item, list), list);
     case 'start-search':
@@ -73,90 +77,101 @@ export function updateHome(state: HomeState, action: HomeAction, list: HomeList)
   }
 }
 
-/** Is the first or the last item selected, and of the parts the first or the last one? */
+/**
+ * Returns whether the selection is at the first or last item, and in the first or last component.
+ */
 export function homeEdges(state: HomeState, list: HomeList) {
-  const at = selectedIndex(state, list);
+  const current = selectedIndex(state, list);
   return {
-    atTop: at === 0,
-    atEnd: at === list.items.length - 1,
-    firstPart: partIndex(at, -1, list) === at,
-    lastPart: partIndex(at, 1, list) === at,
+    atTop: current === 0,
+    atEnd: current === list.items.length - 1,
+    atFirstComponent: adjacentComponentIndex(current, -1, list) === current,
+    atLastComponent: adjacentComponentIndex(current, 1, list) === current,
   };
 }
 
-/** Indexes of the items whose title or component holds the letters. */
-export function matchesOf(query: string, list: HomeList): number[] {
-  const wanted = foldForSearch(query);
-  if (!wanted) return [];
-  return list.items.flatMap(({ words }, index) => (words.includes(wanted) ? [index] : []));
+/** Returns the indexes of the items whose title, section or id contains the query. */
+export function findListMatches(query: string, list: HomeList): number[] {
+  const needle = foldForSearch(query);
+  if (!needle) return [];
+  return list.items.flatMap(({ searchText }, index) =>
+    searchText.includes(needle) ? [index] : [],
+  );
 }
 
-/** Place of the selected item among all items; the first when nothing is selected. */
+/** Returns the index of the selected item, or 0 if nothing is selected. */
 export function selectedIndex(state: HomeState, list: HomeList): number {
   return state.selected ? Math.max(0, indexOf(state.selected, list)) : 0;
 }
 
-/** Does the list have a row for it? */
-export function isListed(item: EntryName, list: HomeList): boolean {
+export function isListed(item: EntryRef, list: HomeList): boolean {
   return indexOf(item, list) >= 0;
 }
 
-function indexOf({ kind, id }: EntryName, list: HomeList): number {
+function indexOf({ kind, id }: EntryRef, list: HomeList): number {
   return list.items.findIndex(({ item }) => item.kind === kind && item.id === id);
 }
 
-function moveIndex(to: Movement, at: number, list: HomeList): number {
+function moveIndex(to: Movement, current: number, list: HomeList): number {
   if (to === 'top') return 0;
   if (to === 'bottom') return list.items.length - 1;
-  return at + stepsBy(to, list.height);
+  return current + stepsBy(to, list.height);
 }
 
-/** To the first item of the next part; backward, first to the beginning of this one. */
-function partIndex(at: number, by: 1 | -1, list: HomeList): number {
+/**
+ * Returns the first index of the next component. Going backward, stops at the start of the current
+ * component first.
+ */
+function adjacentComponentIndex(current: number, by: 1 | -1, list: HomeList): number {
   const { items } = list;
   const starts = items.flatMap(({ component }, index) =>
     items[index - 1]?.component === component ? [] : [index],
   );
   const found =
-    by === 1 ? starts.find((start) => start > at) : starts.findLast((start) => start < at);
-  return found ?? at;
+    by === 1
+      ? starts.find((start) => start > current)
+      : starts.findLast((start) => start < current);
+  return found ?? current;
 }
 
-/** Selects the first item of a part, and shows as much of the part as has room. */
-function showPart(state: HomeState, index: number, list: HomeList): HomeState {
+/** Selects a component's first item and scrolls to show as much of the component as fits. */
+function scrollToComponent(state: HomeState, index: number, list: HomeList): HomeState {
   const selected = selectAt(state, index, list);
   const line = list.items[index]?.line ?? 0;
-  const last = Math.max(0, list.length - list.height);
-  return { ...selected, top: Math.max(0, Math.min(line - 1, last)) };
+  const maxTop = Math.max(0, list.length - list.height);
+  return { ...selected, top: Math.max(0, Math.min(line - 1, maxTop)) };
 }
 
 function searchList(state: HomeState, query: string, list: HomeList): HomeState {
   const from = state.searchedFrom ? Math.max(0, indexOf(state.searchedFrom, list)) : 0;
-  const matches = matchesOf(query, list);
+  const matches = findListMatches(query, list);
   const search = changeQuery(query, matches, from);
   return { ...selectAt(state, matches[search.match] ?? from, list), search };
 }
 
 function goToMatch(state: HomeState, by: 1 | -1, list: HomeList): HomeState {
   if (!state.search) return state;
-  const matches = matchesOf(state.search.query, list);
+  const matches = findListMatches(state.search.query, list);
   const search = turnToMatch(state.search, matches.length, by);
   return { ...selectAt(state, matches[search.match] ?? selectedIndex(state, list), list), search };
 }
 
-function selectItem(state: HomeState, item: EntryName | null, list: HomeList): HomeState {
+function selectItem(state: HomeState, item: EntryRef | null, list: HomeList): HomeState {
   return item ? selectAt(state, indexOf(item, list), list) : state;
 }
 
-/** Selects an item and scrolls as little as shows it with a line of air, and the title of its component. */
+/**
+ * Selects an item, scrolling just enough to show it with one line of margin and its component's
+ * title.
+ */
 function selectAt(state: HomeState, index: number, list: HomeList): HomeState {
-  const at = Math.max(0, Math.min(index, list.items.length - 1));
-  const chosen = list.items[at];
+  const current = Math.max(0, Math.min(index, list.items.length - 1));
+  const chosen = list.items[current];
   if (!chosen) return state;
-  const first = list.items[at - 1]?.component !== chosen.component;
-  const highest = chosen.line - (first ? 2 : 1);
-  const lowest = chosen.line + 2 - list.height;
-  const top = Math.max(lowest, Math.min(state.top, highest));
+  const startsComponent = list.items[current - 1]?.component !== chosen.component;
+  const maxTop = chosen.line - (startsComponent ? 2 : 1);
+  const minTop = chosen.line + 2 - list.height;
+  const top = Math.max(minTop, Math.min(state.top, maxTop));
   return {
     ...state,
     selected: chosen.item,

@@ -4,22 +4,22 @@ import { hasPassed, lookUpExercise, nextItem, type ScreenContext } from '../../s
 import { firstUnreachedIndex } from '../goal/goal-state.ts';
 import { homeList } from './home-list.ts';
 import { isAllShown } from './home-sections.ts';
-import { type HomeAction, type HomeState, isListed, updateHome } from './home-state.ts';
+import { type HomeAction, type HomeState, homeReducer, isListed } from './home-state.ts';
 
-/** Home after an action. */
-export function actAtHome(
+/** Applies an action, and scrolls back to the selection if that changed which items are listed. */
+export function applyHomeAction(
   state: HomeState,
   context: ScreenContext,
   action: HomeAction,
 ): Outcome<HomeState> {
   const list = homeList(state, context);
-  const after = updateHome(state, action, list);
-  const isSameList = homeList(after, context) === list;
-  return { state: isSameList ? after : showSelection({ ...after, top: 0 }, context) };
+  const next = homeReducer(state, action, list);
+  const isSameList = homeList(next, context) === list;
+  return { state: isSameList ? next : revealSelection({ ...next, top: 0 }, context) };
 }
 
-/** Scrolls to what is selected. If the list does not have it, the next goal or item is selected instead. */
-export function showSelection(state: HomeState, context: ScreenContext): HomeState {
+/** Scrolls to the selection. If it's no longer listed, selects the next goal or item instead. */
+export function revealSelection(state: HomeState, context: ScreenContext): HomeState {
   const list = homeList(state, context);
   const goal =
     state.selected?.kind === 'goal' ? context.goals[firstUnreachedIndex(context)] : undefined;
@@ -30,11 +30,14 @@ export function showSelection(state: HomeState, context: ScreenContext): HomeSta
     nextItem(context.outline, context.progress),
     list.items[0]?.item,
   ].find((each) => each && isListed(each, list));
-  return item ? updateHome(state, { type: 'select', item }, list) : state;
+  return item ? homeReducer(state, { type: 'select', item }, list) : state;
 }
 
-/** The passed exercise whose scene the map offers: the selected one, else the one that was worked on last. */
-export function sceneAtHome(
+/**
+ * Returns the passed exercise whose scene `w` plays: the selected one, or else the one worked on
+ * last.
+ */
+export function findOfferedScene(
   { selected }: HomeState,
   { outline, progress }: ScreenContext,
 ): ExerciseItem['exercise'] | undefined {
@@ -43,11 +46,11 @@ export function sceneAtHome(
     .find((exercise) => exercise?.hasScene && hasPassed(progress, exercise.id));
 }
 
-/** From the core path to everything, or back. The choice is kept. */
-export function switchList(state: HomeState, context: ScreenContext): Outcome<HomeState> {
-  const all = !isAllShown(state, context);
+/** Switches between the core path and the full course, and saves the choice. */
+export function toggleFullCourse(state: HomeState, context: ScreenContext): Outcome<HomeState> {
+  const showsAll = !isAllShown(state, context);
   return {
-    state: showSelection({ ...state, all, search: null, top: 0 }, context),
-    effects: [{ effect: 'keep-shows-all', all }],
+    state: revealSelection({ ...state, showsAll, search: null, top: 0 }, context),
+    effects: [{ effect: 'keep-shows-all', showsAll }],
   };
 }

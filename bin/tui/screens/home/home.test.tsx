@@ -14,60 +14,57 @@ import { large, narrow, renderApp, small, type TestApp } from '../../testing/pla
 let app: TestApp;
 afterEach(() => app.unmount());
 
-const begun: FixtureFacts = { progress: begunProgress };
+const started: FixtureFacts = { progress: begunProgress };
 const folder = import.meta.dirname;
 
-it('home shows the cluster, everything there is to do, and what is selected', async () => {
-  app = renderApp(begun, large);
+it("shows the cluster map, the list and the selected item's details", async () => {
+  app = renderApp(started, large);
   expectGolden(folder, 'begun-120x40', await app.lastFrame());
 });
 
-it('in a small terminal the map is three lines', async () => {
-  app = renderApp(begun, small);
+it('reduces the map to three lines in a small terminal', async () => {
+  app = renderApp(started, small);
   expectGolden(folder, 'begun-80x24', await app.lastFrame());
 });
 
-it('in a narrow terminal the map counts instead of drawing lamps', async () => {
-  app = renderApp(begun, narrow);
+it('shows counts instead of status symbols in a narrow terminal', async () => {
+  app = renderApp(started, narrow);
   expectGolden(folder, 'begun-60x20', await app.lastFrame());
 });
 
-it('where only ASCII is known, lines, lamps and signs are drawn with it', async () => {
-  app = renderApp(begun, large, false, { LANG: 'C' });
+it('draws borders and symbols with ASCII in an ASCII-only terminal', async () => {
+  app = renderApp(started, large, false, { LANG: 'C' });
   expectGolden(folder, 'ascii-120x40', await app.lastFrame());
 });
 
 it.each([
   ['80x24', small],
   ['120x40', large],
-])(
-  'the maps have room for every exercise that is planned, and for the official tests, at %s',
-  async (name, size) => {
-    const passed = ['controllers/part-a', 'addons/part-a', 'addons/part-b', 'proxy/part-c'];
-    const progress = passed.reduce(
-      (before, exercise) =>
-        recordGrading(before, { exercise, status: 'passed', points: 100, maxPoints: 100 }, 0),
-      { ...noProgress, showsAll: true } as Progress,
-    );
-    const score = { passed: 371, all: 410 };
-    app = renderApp({ outline: fullOutline, progress, score }, size);
-    app.press('right', 'right', 'right');
-    expectGolden(folder, `full-${name}`, await app.lastFrame());
-  },
-);
+])('fits every planned exercise and the conformance score on the map at %s', async (name, size) => {
+  const passed = ['controllers/part-a', 'addons/part-a', 'addons/part-b', 'proxy/part-c'];
+  const progress = passed.reduce(
+    (before, exercise) =>
+      recordGrading(before, { exercise, status: 'passed', points: 100, maxPoints: 100 }, 0),
+    { ...noProgress, showsAll: true } as Progress,
+  );
+  const score = { passed: 371, all: 410 };
+  app = renderApp({ outline: fullOutline, progress, score }, size);
+  app.press('right', 'right', 'right');
+  expectGolden(folder, `full-${name}`, await app.lastFrame());
+});
 
-it('in a tall terminal the map stands above the list', async () => {
-  app = renderApp(begun, { columns: 90, rows: 50 });
+it('puts the map above the list in a tall terminal', async () => {
+  app = renderApp(started, { columns: 90, rows: 50 });
   expectGolden(folder, 'begun-90x50', await app.lastFrame());
 });
 
-it('before the first step every part of the cluster is a dotted outline', async () => {
+it('draws every component with a dotted border for a new learner', async () => {
   app = renderApp({}, large);
   app.press('esc');
   expectGolden(folder, 'new-120x40', await app.lastFrame());
 });
 
-it('without anything left on the core path, only the rest has a time', async () => {
+it('estimates the time for the full course once the core path is done', async () => {
   const progress = itemsOf(fixtureOutline)
     .filter(({ heart }) => heart)
     .reduce(
@@ -79,24 +76,24 @@ it('without anything left on the core path, only the rest has a time', async () 
     );
   app = renderApp({ progress }, small);
   expect(await app.lastFrame()).toMatch(/full course .* 5 of 24 built {2}about \d+ h left/);
-  // Through the last scene and the end of the core path.
+  // Skip the last scene and the core path's completion page.
   app.press('c', 'enter', 'enter');
   expect(await app.lastFrame()).toContain('What etcd is for');
 });
 
-it('a search selects the first match while it is typed', async () => {
-  app = renderApp(begun, small);
+it('selects the first match as the query is typed', async () => {
+  app = renderApp(started, small);
   app.press('/', ...'patch');
   expectGolden(folder, 'search-80x24', await app.lastFrame());
 });
 
-it('a screen reader hears sentences instead of a drawing', async () => {
-  app = renderApp(begun, large, true);
+it('replaces the diagram with sentences for screen readers', async () => {
+  app = renderApp(started, large, true);
   expectGolden(folder, 'spoken', await app.lastFrame());
 });
 
-it('the selection stays in sight while the terminal changes its size', async () => {
-  app = renderApp(begun, large);
+it('keeps the selection visible when the terminal is resized', async () => {
+  app = renderApp(started, large);
   app.press('a', 'G');
   app.resize(small);
   expect(await app.lastFrame()).toContain('▸   ○ goal      The ferry');
@@ -104,24 +101,24 @@ it('the selection stays in sight while the terminal changes its size', async () 
   expect(await app.lastFrame()).toContain('▸   ○ goal      The ferry');
 });
 
-it('arrows left and right go from part to part', async () => {
-  app = renderApp(begun, large);
+it('left and right move between components', async () => {
+  app = renderApp(started, large);
   app.press('a', 'g', 'right', 'right', 'right');
   expect(await app.lastFrame()).toContain('▸   ○ lesson    The only door');
   app.press('left');
   expect(await app.lastFrame()).toContain('▸   ● lesson    What etcd is for');
 });
 
-it('what is new stays in sight', async () => {
-  app = renderApp({ ...begun, added: ['etcd/lease.ts', 'etcd/watch.ts'] }, small);
-  const news = 'New in the course: 2 exercises, starting with etcd/lease.ts.';
-  expect(await app.lastFrame()).toContain(news);
+it('keeps showing the notice about new exercises', async () => {
+  app = renderApp({ ...started, added: ['etcd/lease.ts', 'etcd/watch.ts'] }, small);
+  const notice = 'New in the course: 2 exercises, starting with etcd/lease.ts.';
+  expect(await app.lastFrame()).toContain(notice);
   app.press('j', 'enter', 'esc');
-  expect(await app.lastFrame()).toContain(news);
+  expect(await app.lastFrame()).toContain(notice);
 });
 
-it('n without a search says how to start one', async () => {
-  app = renderApp(begun, small);
+it('n explains how to start a search when there is none', async () => {
+  app = renderApp(started, small);
   app.press('n');
   expect(await app.lastFrame()).toContain('No search yet. Press / to start one.');
 });

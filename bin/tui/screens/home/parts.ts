@@ -1,8 +1,8 @@
 import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
 import { type ItemStatus, itemsOf, type ScreenContext, standingOf } from '../../session/world.ts';
 
-/** The parts of the cluster that the maps show, with names that fit them. */
-export const partNames: Readonly<Record<string, string>> = {
+/** The components that the maps show, with names short enough to fit. */
+export const componentNames: Readonly<Record<string, string>> = {
   apiserver: 'kube-apiserver',
   etcd: 'etcd',
   scheduler: 'kube-scheduler',
@@ -12,12 +12,12 @@ export const partNames: Readonly<Record<string, string>> = {
   addons: 'add-ons',
 };
 
-/** How the maps tell what the cluster did right when it was checked last. */
-export function scoreText({ passed, all }: ConformanceScore): string {
+/** Formats the cluster's latest conformance test score. */
+export function formatConformanceScore({ passed, all }: ConformanceScore): string {
   return `${passed} of ${all} official tests`;
 }
 
-/** The exercises that build a part. */
+/** Returns a component's exercises. */
 export function exercisesIn(
   context: Pick<ScreenContext, 'outline'>,
   component: string,
@@ -28,12 +28,12 @@ export function exercisesIn(
   );
 }
 
-/** How far a part is built. */
-export function partStanding(
+/** Derives a component's status from its exercises. */
+export function componentStatus(
   exercises: readonly OutlineItem[],
   context: Pick<ScreenContext, 'progress'>,
 ): ItemStatus {
-  const standings = exercises.map((item) => standingOf(item, context.progress));
-  if (standings.length > 0 && standings.every((each) => each === 'done')) return 'done';
-  return standings.some((each) => each !== 'open') ? 'begun' : 'open';
+  const statuses = exercises.map((item) => standingOf(item, context.progress));
+  if (statuses.length > 0 && statuses.every((each) => each === 'done')) return 'done';
+  return statuses.some((each) => each !== 'open') ? 'begun' : 'open';
 }

@@ -17,9 +17,9 @@ import { large, renderApp, small, type TestApp } from '../../testing/play.tsx';
 let app: TestApp;
 afterEach(() => app.unmount());
 
-const offTheWay = 'What etcd is for';
+const nonCoreLesson = 'What etcd is for';
 
-it('at first the map has only the core path, in its own order, and each row names its kind', async () => {
+it("initially lists only the core path, in its own order, with each row's kind", async () => {
   app = renderApp({ progress: begunProgress }, { columns: 160, rows: 40 });
   const rows = [...(await app.lastFrame()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
@@ -27,7 +27,7 @@ it('at first the map has only the core path, in its own order, and each row name
   );
 });
 
-it('a shows everything, also at the next start, and the bar still counts the core path', async () => {
+it('a lists the full course and persists, while the progress bar still measures the core path', async () => {
   app = renderApp({ progress: begunProgress }, small);
   app.press('a');
   expectGolden(import.meta.dirname, 'all-80x24', await app.lastFrame());
@@ -35,19 +35,19 @@ it('a shows everything, also at the next start, and the bar still counts the cor
   expect(parseProgress(progressText(progress), '')).toMatchObject({ showsAll: true });
   app.unmount();
   app = renderApp({ progress }, large);
-  expect(await app.lastFrame()).toContain(offTheWay);
+  expect(await app.lastFrame()).toContain(nonCoreLesson);
   expect(await app.lastFrame()).toMatch(/core path .* 2 of 5 built/);
   app.press('G', 'a');
-  expect(await app.lastFrame()).not.toContain(offTheWay);
+  expect(await app.lastFrame()).not.toContain(nonCoreLesson);
   expect(await app.lastFrame()).toContain('▸ ○ lesson    Watching');
 });
 
-it('a learner who works off the core path sees and counts everything, and can choose the core path', async () => {
+it('lists and measures the full course after work outside the core path, and can switch back', async () => {
   app = renderApp({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
-  expect(await app.lastFrame()).toContain(offTheWay);
+  expect(await app.lastFrame()).toContain(nonCoreLesson);
   expect(await app.lastFrame()).toMatch(/full course .* 3 of 24 built/);
   app.press('a');
-  expect(await app.lastFrame()).not.toContain(offTheWay);
+  expect(await app.lastFrame()).not.toContain(nonCoreLesson);
 });
 
 it('groups the core path by milestone, and counts progress toward the next one', async () => {
@@ -59,21 +59,21 @@ it('groups the core path by milestone, and counts progress toward the next one',
     'controllers/replicaset',
   ].reduce((before, exercise) => recordGrading(before, { ...passed, exercise }, 0), noProgress);
   app = renderApp({ outline, progress }, large);
-  const picture = await app.lastFrame();
-  expect(picture).toMatch(/milestone 2 of 5 .* 1 of 4 done/);
-  expect(picture).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
-  expect(picture).not.toMatch(/Milestone 2: .*reached/);
+  const frame = await app.lastFrame();
+  expect(frame).toMatch(/milestone 2 of 5 .* 1 of 4 done/);
+  expect(frame).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
+  expect(frame).not.toMatch(/Milestone 2: .*reached/);
 });
 
-it('a search looks through everything, and the map is small again after it', async () => {
+it('searches the full course, and returns to the core path afterwards', async () => {
   app = renderApp({ progress: begunProgress }, large);
   app.press('/', ...'is for', 'enter');
-  expect(await app.lastFrame()).toContain(`▸   ● lesson    ${offTheWay}`);
+  expect(await app.lastFrame()).toContain(`▸   ● lesson    ${nonCoreLesson}`);
   app.press('esc');
-  expect(await app.lastFrame()).not.toContain(offTheWay);
+  expect(await app.lastFrame()).not.toContain(nonCoreLesson);
 });
 
-it('the goals are at the end of everything, and each opens with its task', async () => {
+it('lists the goals at the end of the full course, and opens one with its task', async () => {
   app = renderApp({ progress: markGoalReached(begunProgress, 'mill', 0) }, small);
   app.press('a', 'G');
   expectGolden(import.meta.dirname, 'goals-80x24', await app.lastFrame());

@@ -3,24 +3,37 @@ import { type Line, pickable, type Span, span } from '../../../../text/index.ts'
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
 import { type ScreenContext, standingOf } from '../../session/world.ts';
-import { exercisesIn, partNames, partStanding, scoreText } from './parts.ts';
+import { componentNames, componentStatus, exercisesIn, formatConformanceScore } from './parts.ts';
 
-/** Rows of the small map, and of its sentences. */
-export const smallMap = { rows: 4, spokenRows: 8 } as const;
+/** The height of the small map, and of its screen reader version. */
+export const smallMapSize = { rows: 4, screenReaderRows: 8 } as const;
 
-/** The same in four lines, for small terminals, each branch a list of clients of the apiserver; where it is narrow, without kubectl. In sentences, for those who listen. */
+/**
+ * Draws the cluster map in four lines for small terminals. Each branch lists clients of the
+ * apiserver, and kubectl is left out if the terminal is narrow. Screen readers get sentences
+ * instead.
+ */
 export function drawSmallMap(context: ScreenContext, selected: string | null): Line[] {
   if (context.spoken)
-    return [...Object.keys(partNames).flatMap((id) => spokenPart(id, context)), scoreLine(context)];
+    return [
+      ...Object.keys(componentNames).flatMap((id) => describeComponent(id, context)),
+      scoreLine(context),
+    ];
   const narrow = context.size.columns < 76;
-  const part = (id: string) => pickable(smallPart(id, context, selected, narrow), 'part', id);
+  const component = (id: string) =>
+    pickable(componentLabel(id, context, selected, narrow), 'part', id);
   const [client, first, last] = narrow
     ? [' ', '    ├── ', '    ╰── ']
     : [' kubectl ── ', '              ├── ', '              ╰── '];
   const list = (...ids: string[]) =>
-    ids.flatMap((id, index) => [span(index > 0 ? ' · ' : '', 'border'), ...part(id)]);
+    ids.flatMap((id, index) => [span(index > 0 ? ' · ' : '', 'border'), ...component(id)]);
   return [
-    [span(client, 'border'), ...part('apiserver'), span(' ── ', 'border'), ...part('etcd')],
+    [
+      span(client, 'border'),
+      ...component('apiserver'),
+      span(' ── ', 'border'),
+      ...component('etcd'),
+    ],
     [span(first, 'border'), ...list('scheduler', 'controllers')],
     [span(last, 'border'), ...list('kubelet', 'proxy', 'addons')],
     scoreLine(context),
@@ -28,46 +41,46 @@ export function drawSmallMap(context: ScreenContext, selected: string | null): L
 }
 
 function scoreLine({ conformanceScore }: ScreenContext): Line {
-  return conformanceScore ? [span(` ${scoreText(conformanceScore)}`, 'muted')] : [];
+  return conformanceScore ? [span(` ${formatConformanceScore(conformanceScore)}`, 'muted')] : [];
 }
 
-function spokenPart(id: string, context: ScreenContext): Line[] {
+function describeComponent(id: string, context: ScreenContext): Line[] {
   const exercises = exercisesIn(context, id);
   if (exercises.length === 0) return [];
-  const passed = passedOf(exercises, context);
-  return [[span(`${partNames[id]}: ${passed} of ${exercises.length} exercises passed.`)]];
+  const passed = countPassed(exercises, context);
+  return [[span(`${componentNames[id]}: ${passed} of ${exercises.length} exercises passed.`)]];
 }
 
-function smallPart(
+function componentLabel(
   id: string,
   context: ScreenContext,
   selected: string | null,
   narrow: boolean,
 ): Span[] {
   const exercises = exercisesIn(context, id);
-  const standing = partStanding(exercises, context);
-  const look: Meaning[] =
-    id === selected ? ['accent', 'strong'] : standing === 'open' ? ['muted'] : ['strong'];
-  const check = standing === 'done' ? '✓' : '';
+  const status = componentStatus(exercises, context);
+  const styles: Meaning[] =
+    id === selected ? ['accent', 'strong'] : status === 'open' ? ['muted'] : ['strong'];
+  const check = status === 'done' ? '✓' : '';
   return [
-    span(`${id === selected ? '▸' : ''}${partNames[id]}${check}`, ...look),
+    span(`${id === selected ? '▸' : ''}${componentNames[id]}${check}`, ...styles),
     span(exercises.length > 0 ? ' ' : ''),
-    ...(narrow ? [countOf(exercises, context)] : lampsOf(exercises, context)),
+    ...(narrow ? [passedCountLabel(exercises, context)] : exerciseStatuses(exercises, context)),
   ];
 }
 
-function lampsOf(exercises: readonly OutlineItem[], { progress }: ScreenContext): Span[] {
+function exerciseStatuses(exercises: readonly OutlineItem[], { progress }: ScreenContext): Span[] {
   return exercises.map((item) => statusSymbol(standingOf(item, progress)));
 }
 
-/** Where the lamps have no room. */
-function countOf(exercises: readonly OutlineItem[], context: ScreenContext): Span {
+/** Replaces the status symbols when they don't fit. */
+function passedCountLabel(exercises: readonly OutlineItem[], context: ScreenContext): Span {
   return span(
-    exercises.length > 0 ? `${passedOf(exercises, context)}/${exercises.length}` : '',
+    exercises.length > 0 ? `${countPassed(exercises, context)}/${exercises.length}` : '',
     'muted',
   );
 }
 
-function passedOf(exercises: readonly OutlineItem[], { progress }: ScreenContext): number {
+function countPassed(exercises: readonly OutlineItem[], { progress }: ScreenContext): number {
   return exercises.filter((item) => standingOf(item, progress) === 'done').length;
 }

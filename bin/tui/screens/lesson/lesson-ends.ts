@@ -4,20 +4,21 @@ import { clickable, line, span } from '../../../../text/index.ts';
 import type { Lesson } from '../../ports.ts';
 import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 
-/** The title above a lesson, and what it is about. */
-export function beginning(lesson: Lesson): Block[] {
-  const own = lesson.body.trimStart().startsWith('# ');
+/** Returns the title and summary blocks, unless the lesson's body has its own title. */
+export function introBlocks(lesson: Lesson): Block[] {
+  const hasOwnTitle = lesson.body.trimStart().startsWith('# ');
   const title: Block = { kind: 'heading', level: 1, text: line(lesson.title) };
-  // The notice is no block of its own: a stored position counts blocks, and holds for each language.
+  // The notice shares a block with the summary, because saved positions count blocks and must be
+  // valid in every language.
   const notice = lesson.wording ? [span(`${lesson.wording.notice}\n\n`, 'muted')] : [];
   const summary: Block = { kind: 'paragraph', text: [...notice, span(lesson.summary, 'emphasis')] };
-  return own ? [] : [title, summary];
+  return hasOwnTitle ? [] : [title, summary];
 }
 
 export const moreHeading: Block = { kind: 'heading', level: 2, text: line(moreTitle) };
 
-/** In its place while it is folded: what there is to read, and the key. */
-export function foldedMore(topics: readonly string[], { wording }: Lesson): Block[] {
+/** Returns the collapsed "More" section, which lists its topics and the key that expands it. */
+export function collapsedMoreBlocks(topics: readonly string[], { wording }: Lesson): Block[] {
   const text = [
     span('▸ ', 'accent'),
     span(topics.join(phrase(', ', wording)) + phrase('. ', wording)),
@@ -30,12 +31,15 @@ export function foldedMore(topics: readonly string[], { wording }: Lesson): Bloc
     : [moreHeading, { kind: 'paragraph', text: clickable(text, { key: 'm' }) }];
 }
 
-/** What can be looked up below every lesson: what changed since, and the sources. */
-export function lookUps(lesson: Lesson): Block[] {
-  return [...changes(lesson), ...sources(lesson)];
+/**
+ * Returns the reference sections at the end of a lesson: what has changed over time, and the
+ * sources.
+ */
+export function referenceBlocks(lesson: Lesson): Block[] {
+  return [...thenAndNowBlocks(lesson), ...sourceBlocks(lesson)];
 }
 
-function changes(lesson: Lesson): Block[] {
+function thenAndNowBlocks(lesson: Lesson): Block[] {
   if (lesson.outdated.length === 0) return [];
   const rows = lesson.outdated.map(({ was, now }) => [inlineMarkdown(was), inlineMarkdown(now)]);
   return [
@@ -49,7 +53,7 @@ function changes(lesson: Lesson): Block[] {
   ];
 }
 
-function sources(lesson: Lesson): Block[] {
+function sourceBlocks(lesson: Lesson): Block[] {
   if (lesson.sources.length === 0) return [];
   const items = lesson.sources.map(({ title, url }) => ({
     blocks: [
@@ -63,8 +67,11 @@ function link(title: string, url: string) {
   return { text: title, as: ['link' as const], href: url };
 }
 
-/** The lesson's exercise, which comes next. */
-export function exercisePointer(lesson: Lesson, context: Pick<ScreenContext, 'outline'>): Block[] {
+/** Returns the prompt that leads to the lesson's exercises. */
+export function exercisePromptBlocks(
+  lesson: Lesson,
+  context: Pick<ScreenContext, 'outline'>,
+): Block[] {
   const titles = exercisesOf(context.outline, lesson.id).map((exercise) => exercise.title);
   if (titles.length === 0) return [];
   const text = [

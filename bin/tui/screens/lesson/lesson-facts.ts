@@ -9,43 +9,41 @@ import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { lessonPage } from './lesson-page.ts';
-import { isAtEnd, type LessonState, questions, simulationsOf } from './lesson-state.ts';
+import { getQuestions, isAtEnd, type LessonState, simulationsOf } from './lesson-state.ts';
 import { answerTo } from './quiz-state.ts';
 import { termsInView } from './terms.ts';
 
-/** What the keys of a lesson and its quiz look at. */
-export interface LessonFacts
+/** The values that the key bindings of a lesson and its quiz depend on. */
+export interface LessonKeyContext
   extends MoveKeyContext,
     SearchKeyContext,
     StepKeyContext,
     PlayKeyContext {
-  /** Questions in the lesson, and terms on the visible part. */
-  readonly questions: number;
-  readonly terms: number;
-  /** Has the lesson an exercise? */
-  readonly exercise: boolean;
-  /** Was the question answered, was it answered rightly, and is it the last one? */
-  readonly answered: boolean;
-  readonly right: boolean;
-  readonly lastQuestion: boolean;
+  /** The number of questions in the lesson, and of glossary terms on screen. */
+  readonly questionCount: number;
+  readonly termCount: number;
+  readonly hasExercise: boolean;
+  /** These describe the focused question. */
+  readonly isAnswered: boolean;
+  readonly isCorrect: boolean;
+  readonly isLastQuestion: boolean;
 }
 
-/** The facts about a lesson as it is now. */
-export function lessonFacts(state: LessonState, context: ScreenContext): LessonFacts {
+export function getLessonKeyContext(state: LessonState, context: ScreenContext): LessonKeyContext {
   const page = lessonPage(state, context);
-  const question = questions(state)[state.quiz.at ?? -1];
+  const question = getQuestions(state)[state.quiz.at ?? -1];
   const answer = question && answerTo(question, state.quiz);
   return {
     ...edges(page, topOf(state.position, page)),
     ...getAdjacentSteps(state, context),
     done: isAtEnd(state, page),
     matches: state.search ? matchesIn(page.lines, state.search.query).length : null,
-    questions: page.questions.length,
-    terms: termsInView(page, state, context).length,
-    exercise: exercisesOf(context.outline, state.id).length > 0,
+    questionCount: page.questions.length,
+    termCount: termsInView(page, state, context).length,
+    hasExercise: exercisesOf(context.outline, state.id).length > 0,
     hasSimulation: simulationsOf(state).length > 0,
-    answered: answer !== undefined,
-    right: question && answer !== undefined ? question.choices[answer]!.correct : false,
-    lastQuestion: state.quiz.at === page.questions.length - 1,
+    isAnswered: answer !== undefined,
+    isCorrect: question && answer !== undefined ? question.choices[answer]!.correct : false,
+    isLastQuestion: state.quiz.at === page.questions.length - 1,
   };
 }

@@ -2,26 +2,26 @@ import { bodyRows, isWide } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/world.ts';
 
 /** Diagrams are drawn for this width, and longer lines are hard to read. */
-const measure = 76;
+const maxTextWidth = 76;
 
 export interface LessonLayout {
   readonly textWidth: number;
-  /** A command that is copied from one row runs for sure, so it can cover the outline. */
+  /** Commands may extend over the outline, because a command on one row is safe to copy. */
   readonly commandWidth: number;
   readonly margin: number;
-  /** Width of the outline beside the text; 0 when there is no room. */
+  /** The width of the outline next to the text, or 0 if it doesn't fit. */
   readonly outlineWidth: number;
   readonly height: number;
 }
 
-/** Columns between the text and its outline. */
+/** The columns between the text and the outline. */
 export const outlineGap = 4;
 
-/** Where the text of a lesson stands. */
+/** Computes the widths and margins of the lesson screen. */
 export function lessonLayout(context: Pick<ScreenContext, 'size' | 'spoken'>): LessonLayout {
   const { columns } = context.size;
   const height = bodyRows(context.size) - 1;
-  const textWidth = Math.min(measure, columns - 4);
+  const textWidth = Math.min(maxTextWidth, columns - 4);
   if (!isWide(context.size) || context.spoken)
     return {
       textWidth,

@@ -11,30 +11,39 @@ import type { Lesson, LessonBlock, Question } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
-import { beginning, exercisePointer, foldedMore, lookUps, moreHeading } from './lesson-ends.ts';
+import {
+  collapsedMoreBlocks,
+  exercisePromptBlocks,
+  introBlocks,
+  moreHeading,
+  referenceBlocks,
+} from './lesson-ends.ts';
 import { lessonLayout } from './lesson-layout.ts';
 import { type LessonState, showsMore } from './lesson-state.ts';
 import { drawQuestion } from './quiz-lines.ts';
 import { answerTo, type QuizState } from './quiz-state.ts';
 
-/** A lesson laid out: its lines, its sections, and where its questions stand. */
+/** A laid-out lesson, with the positions of its sections, questions and simulations. */
 export interface LessonPage extends Page {
   readonly sections: readonly { readonly title: string; readonly start: number }[];
-  /** First line of each question, and the line after its last. */
+  /** The line range of each question. `end` is exclusive. */
   readonly questions: readonly { readonly start: number; readonly end: number }[];
-  /** Simulations that can be played, each with the line after it. */
+  /** The embedded simulations, each with the line that follows it. */
   readonly simulations: readonly { readonly id: string; readonly end: number }[];
-  /** The line after the lesson's own text: only changes, sources and exercises follow. */
+  /** The first line after the main text. Only optional reading follows. */
   readonly bodyEnd: number;
 }
 
-/** One block of the page: typeset Markdown that stays, or a question that changes with its answers. */
+/** One block of the page: either static Markdown, or a question that changes as it's answered. */
 type Part = { readonly block: Block } | { readonly question: number };
 
-/** A text that is not there yet has no end that could be reached. */
-const notRead = Number.MAX_SAFE_INTEGER;
+/** The `bodyEnd` of a lesson that hasn't loaded, so that it can't count as read. */
+const unreachableEnd = Number.MAX_SAFE_INTEGER;
 
-/** Lays the lesson out for the terminal's width; each key asks for it several times. */
+/**
+ * Lays out the lesson for the terminal's width. Memoized, because each key press calls it several
+ * times.
+ */
 export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
   const { size, highlight, ticks, spoken, outline, cd, noShell } = context;
   const { lesson, quiz } = state;
@@ -56,7 +65,7 @@ const layOutLesson = rememberLast(
   (
     lesson: Lesson | null,
     quiz: QuizState,
-    more: boolean,
+    isMoreExpanded: boolean,
     size: ScreenContext['size'],
     highlight: ScreenContext['highlight'],
     ticks: boolean,
@@ -72,11 +81,11 @@ const layOutLesson = rememberLast(
         sections: [],
         questions: [],
         simulations: [],
-        bodyEnd: notRead,
+        bodyEnd: unreachableEnd,
       };
-    const { body, folded, unfolded } = partsOf(lesson, { outline });
-    const parts = [...body, ...(more ? unfolded : folded)];
-    const asked = questionsOf(lesson);
+    const { body, collapsed, expanded } = partsOf(lesson, { outline });
+    const parts = [...body, ...(isMoreExpanded ? expanded : collapsed)];
+    const questions = questionsOf(lesson);
     const setting = {
       width: textWidth,
       commandWidth,
@@ -89,49 +98,54 @@ const layOutLesson = rememberLast(
     };
     const blocks = parts.map((part) =>
       'block' in part
-        ? typesetOnce(part.block, setting)
-        : questionOnce(asked, part.question, quiz, textWidth),
+        ? typesetCached(part.block, setting)
+        : drawQuestionCached(questions, part.question, quiz, textWidth),
     );
     const page = pageOf(blocks, height);
     return {
       ...page,
       sections: sectionsOf(parts, page, lesson),
-      questions: questionPlaces(parts, page),
-      simulations: simulationPlaces(parts, page),
+      questions: questionRanges(parts, page),
+      simulations: simulationPositions(parts, page),
       bodyEnd: page.starts[body.length] ?? page.lines.length,
     };
   },
 );
 
-/** What everybody reads, and below it the section "More", folded and unfolded. */
+/** The main text, and the "More" section in its collapsed and expanded forms. */
 interface LessonParts {
   readonly body: readonly Part[];
-  readonly folded: readonly Part[];
-  readonly unfolded: readonly Part[];
+  readonly collapsed: readonly Part[];
+  readonly expanded: readonly Part[];
 }
 
 const partsByLesson = new WeakMap<Lesson, LessonParts>();
 
 function partsOf(lesson: Lesson, context: Pick<ScreenContext, 'outline'>): LessonParts {
-  const known = partsByLesson.get(lesson);
-  if (known) return known;
+  const cached = partsByLesson.get(lesson);
+  if (cached) return cached;
   let question = 0;
-  const written = lesson.blocks.flatMap((block): Part[] =>
+  const authored = lesson.blocks.flatMap((block): Part[] =>
     block.type === 'quiz'
       ? block.questions.map(() => ({ question: question++ }))
-      : lessonBlocks(titleSimulation(block, context)).map((each) => ({ block: each })),
+      : lessonBlocks(withSimulationTitle(block, context)).map((each) => ({ block: each })),
   );
-  const around = (blocks: readonly Block[]) => blocks.map((block) => ({ block }));
-  const at = written.findIndex(isMore);
-  const [main, own] = at < 0 ? [written, []] : [written.slice(0, at), written.slice(at + 1)];
-  const more = [...own, ...around(lookUps(lesson))];
-  const topics = more.flatMap((part) =>
+  const toParts = (blocks: readonly Block[]) => blocks.map((block) => ({ block }));
+  const moreIndex = authored.findIndex(isMore);
+  const [main, authoredMore] =
+    moreIndex < 0 ? [authored, []] : [authored.slice(0, moreIndex), authored.slice(moreIndex + 1)];
+  const moreParts = [...authoredMore, ...toParts(referenceBlocks(lesson))];
+  const topics = moreParts.flatMap((part) =>
     isHeading(part, 3) ? [phrase(plainText(part.block.text), lesson.wording)] : [],
   );
   const parts = {
-    body: [...around(beginning(lesson)), ...main, ...around(exercisePointer(lesson, context))],
-    folded: around(foldedMore(topics, lesson)),
-    unfolded: [...around([moreHeading]), ...more],
+    body: [
+      ...toParts(introBlocks(lesson)),
+      ...main,
+      ...toParts(exercisePromptBlocks(lesson, context)),
+    ],
+    folded: toParts(collapsedMoreBlocks(topics, lesson)),
+    unfolded: [...toParts([moreHeading]), ...moreParts],
   };
   partsByLesson.set(lesson, parts);
   return parts;
@@ -148,8 +162,8 @@ function isHeading(
   return 'block' in part && part.block.kind === 'heading' && part.block.level === level;
 }
 
-/** Where a simulation's own title is not known it goes by that of its exercise. */
-function titleSimulation(
+/** Falls back to the exercise's title for a simulation that has none. */
+function withSimulationTitle(
   block: Exclude<LessonBlock, { type: 'quiz' }>,
   { outline }: Pick<ScreenContext, 'outline'>,
 ) {
@@ -157,33 +171,33 @@ function titleSimulation(
   return { ...block, title: lookUpExercise(outline, block.name)?.title ?? block.name };
 }
 
-/** Blocks keep their lines until the width changes or the highlighter arrives. */
+/** Caches each block's lines until the width changes or the highlighter loads. */
 const typesetBlocks = new WeakMap<Block, { key: string; lines: Line[] }>();
 
-function typesetOnce(block: Block, setting: Setting): Line[] {
+function typesetCached(block: Block, setting: Setting): Line[] {
   const key = `${setting.width} ${setting.commandWidth} ${setting.wording?.language} ${setting.highlight ? 'colored' : ''}`;
-  const known = typesetBlocks.get(block);
-  if (known?.key === key) return known.lines;
+  const cached = typesetBlocks.get(block);
+  if (cached?.key === key) return cached.lines;
   const lines = typeset(block, setting);
   typesetBlocks.set(block, { key, lines });
   return lines;
 }
 
-/** A question keeps its lines until it is answered, entered or left. */
+/** Caches each question's lines until its answer or focus changes. */
 const typesetQuestions = new WeakMap<Question, { key: string; lines: Line[] }>();
 
-function questionOnce(
-  asked: readonly Question[],
+function drawQuestionCached(
+  questions: readonly Question[],
   index: number,
   quiz: QuizState,
   width: number,
 ): Line[] {
-  const question = asked[index]!;
+  const question = questions[index]!;
   const choice = quiz.at === index ? quiz.choice : '';
   const key = `${width} ${answerTo(question, quiz) ?? ''} ${choice} ${quiz.taken[question.id]}`;
-  const known = typesetQuestions.get(question);
-  if (known?.key === key) return known.lines;
-  const lines = drawQuestion(question, index, asked.length, quiz, width);
+  const cached = typesetQuestions.get(question);
+  if (cached?.key === key) return cached.lines;
+  const lines = drawQuestion(question, index, questions.length, quiz, width);
   typesetQuestions.set(question, { key, lines });
   return lines;
 }
@@ -200,7 +214,7 @@ function sectionsOf(
   );
 }
 
-function questionPlaces(parts: readonly Part[], page: Page): LessonPage['questions'] {
+function questionRanges(parts: readonly Part[], page: Page): LessonPage['questions'] {
   return parts.flatMap((part, index) =>
     'question' in part
       ? [{ start: page.starts[index]!, end: page.starts[index + 1] ?? page.lines.length }]
@@ -208,7 +222,7 @@ function questionPlaces(parts: readonly Part[], page: Page): LessonPage['questio
   );
 }
 
-function simulationPlaces(parts: readonly Part[], page: Page): LessonPage['simulations'] {
+function simulationPositions(parts: readonly Part[], page: Page): LessonPage['simulations'] {
   return parts.flatMap((part, index) =>
     'block' in part && part.block.kind === 'simulation'
       ? [{ id: part.block.id, end: page.starts[index + 1] ?? page.lines.length }]

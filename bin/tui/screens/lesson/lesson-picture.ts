@@ -27,18 +27,18 @@ import { completedLine } from '../part/completed.ts';
 import type { ScreenView } from '../screen.ts';
 import { type LessonLayout, lessonLayout, outlineGap } from './lesson-layout.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
-import { isAtEnd, type LessonState, questions } from './lesson-state.ts';
+import { getQuestions, isAtEnd, type LessonState } from './lesson-state.ts';
 import { rightAnswers } from './quiz-state.ts';
 import { termLines, termsInView } from './terms.ts';
 
-/** How a lesson looks: its text, and where there is room an outline beside it. */
-export const lessonPicture: ScreenView<LessonState> = {
+/** Renders a lesson's text, with an outline next to it if there is space. */
+export const lessonView: ScreenView<LessonState> = {
   header: drawHeader,
   status: drawStatus,
   body: drawBody,
 };
 
-/** Which lesson, and how far it is read. */
+/** Renders the lesson's title and reading progress. */
 function drawHeader(state: LessonState, context: ScreenContext): readonly [Line, Line] {
   const component = componentOf(context.outline, { kind: 'lesson', id: state.id });
   const page = lessonPage(state, context);
@@ -51,17 +51,17 @@ function drawHeader(state: LessonState, context: ScreenContext): readonly [Line,
   ];
 }
 
-/** What comes next, and what the search is doing. Only a search that is being typed has the line for itself. */
+/** Renders the next step and the search. While a query is being typed, it gets the whole line. */
 function drawStatus(state: LessonState, context: ScreenContext): Line {
   const page = lessonPage(state, context);
   const { search } = state;
-  const found = search ? searchLine(search, matchesIn(page.lines, search.query).length) : [];
+  const searchStatus = search ? searchLine(search, matchesIn(page.lines, search.query).length) : [];
   const next = completedLine(context) ?? (isAtEnd(state, page) ? nextStep(state, context) : []);
-  if (search?.typing || next.length === 0) return found;
-  return search ? [...next, span('   '), ...found] : next;
+  if (search?.typing || next.length === 0) return searchStatus;
+  return search ? [...next, span('   '), ...searchStatus] : next;
 }
 
-/** What comes behind this lesson, for a reader who has come to its end. */
+/** Names the next item, for a reader who has reached the end. */
 function nextStep(state: LessonState, context: ScreenContext): Line {
   const next = neighborOf(context, { kind: 'lesson', id: state.id }, 1);
   return next ? clickable([span(`Next: ${titleOf(next)} (press ])`, 'muted')], { key: ']' }) : [];
@@ -73,47 +73,47 @@ function drawBody(state: LessonState, context: ScreenContext): Line[] {
   const top = topOf(state.position, page);
   const query = state.search?.query ?? '';
   const rows = markLines(visibleLines(page, top), query);
-  const text = [[], ...withTerms(rows, state, page, context)];
+  const text = [[], ...withGlossaryPopup(rows, state, page, context)];
   const { outlineWidth, height } = layout;
   const outline = outlineWidth > 0 ? outlineLines(state, page, top, context, outlineWidth) : [];
   const margin = fillBlock([], layout.margin, height + 1);
   const lines = joinHorizontally(
     margin,
-    margin.map((_, row) => setBeside(text[row] ?? [], outline[row] ?? [], layout)),
+    margin.map((_, row) => joinWithOutline(text[row] ?? [], outline[row] ?? [], layout)),
   );
   return inPane(lines, 'text');
 }
 
-/** A row of the text with one of the outline; a wide command covers the outline. */
-function setBeside(
+/** Joins a text row with an outline row. A wide command covers the outline. */
+function joinWithOutline(
   row: Line,
-  beside: Line,
+  outlineRow: Line,
   { textWidth, commandWidth, outlineWidth }: LessonLayout,
 ): Line {
   if (lineWidth(row) > textWidth || outlineWidth === 0) return fillLine(row, commandWidth);
-  return [...fillLine(row, textWidth + outlineGap), ...fillLine(beside, outlineWidth)];
+  return [...fillLine(row, textWidth + outlineGap), ...fillLine(outlineRow, outlineWidth)];
 }
 
-/** The explained terms cover the end of the visible text. */
-function withTerms(
+/** Draws the glossary popup over the bottom of the visible text, if it's open. */
+function withGlossaryPopup(
   rows: readonly Line[],
   state: LessonState,
   page: LessonPage,
   context: ScreenContext,
 ): readonly Line[] {
-  if (!state.terms) return rows;
+  if (!state.termsPopup) return rows;
   const { textWidth, height } = lessonLayout(context);
   const lines = termLines(termsInView(page, state, context), textWidth - 4);
-  const box = panel({
+  const popup = panel({
     spoken: context.spoken,
-    title: [span(state.terms === true ? 'Terms on screen' : 'Glossary', 'strong')],
+    title: [span(state.termsPopup === true ? 'Terms on screen' : 'Glossary', 'strong')],
     lines,
     width: textWidth,
     height: Math.min(lines.length + 2, height),
     focused: true,
   });
-  const kept = Array.from({ length: height - box.length }, (_, row) => rows[row] ?? []);
-  return [...kept, ...box];
+  const uncovered = Array.from({ length: height - popup.length }, (_, row) => rows[row] ?? []);
+  return [...uncovered, ...popup];
 }
 
 function outlineLines(
@@ -123,8 +123,9 @@ function outlineLines(
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const eye = percent(page, top) === 100 ? page.lines.length : top + Math.floor(page.height / 3);
-  const here = page.sections.findLastIndex((section) => section.start <= eye);
+  const readingLine =
+    percent(page, top) === 100 ? page.lines.length : top + Math.floor(page.height / 3);
+  const currentSection = page.sections.findLastIndex((section) => section.start <= readingLine);
   return [
     [],
     [span('In this lesson', 'muted')],
@@ -132,7 +133,7 @@ function outlineLines(
     ...page.sections.map((section, index) =>
       pickable(
         fillLine(
-          index === here
+          index === currentSection
             ? [span('▸ ', 'accent'), span(section.title, 'strong')]
             : [span('  '), span(section.title, 'muted')],
           width,
@@ -147,10 +148,15 @@ function outlineLines(
 }
 
 function quizLines(state: LessonState): Line[] {
-  const all = questions(state);
-  if (all.length === 0) return [];
-  const right = rightAnswers(all, state.quiz);
-  return [[], [span('Quiz', 'muted')], [], [span(`  ${right} of ${all.length} correct`)]];
+  const allQuestions = getQuestions(state);
+  if (allQuestions.length === 0) return [];
+  const correct = rightAnswers(allQuestions, state.quiz);
+  return [
+    [],
+    [span('Quiz', 'muted')],
+    [],
+    [span(`  ${correct} of ${allQuestions.length} correct`)],
+  ];
 }
 
 function exerciseLines(state: LessonState, context: ScreenContext): Line[] {

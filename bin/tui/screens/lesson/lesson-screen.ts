@@ -2,47 +2,52 @@ import { searchKeymap } from '../../input/search-keys.ts';
 import { lessonProgress, type ScreenContext } from '../../session/world.ts';
 import { seekWords } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
-import { type LessonFacts, lessonFacts } from './lesson-facts.ts';
+import { getLessonKeyContext, type LessonKeyContext } from './lesson-facts.ts';
 import { lessonKeys, termsKeys } from './lesson-keys.ts';
 import { lessonMouse } from './lesson-mouse.ts';
 import { lessonPage } from './lesson-page.ts';
-import { lessonPicture } from './lesson-picture.ts';
+import { lessonView } from './lesson-picture.ts';
 import { createLessonState, type LessonState } from './lesson-state.ts';
-import { actInLesson } from './lesson-ways.ts';
+import { applyLessonAction } from './lesson-ways.ts';
 import { quizKeys } from './quiz-keys.ts';
 
 type LessonMode = 'lesson' | 'quiz' | 'terms' | 'search';
 
-/** A lesson: its text, the quiz in it, the terms that it explains. */
-export const lessonScreen: Screen<LessonState, LessonFacts, LessonMode> = {
+/** Shows a lesson, with its quiz and glossary terms. */
+export const lessonScreen: Screen<LessonState, LessonKeyContext, LessonMode> = {
   kind: 'lesson',
   modes: {
     lesson: { title: 'Lesson', keys: lessonKeys },
     quiz: { title: 'Quiz', keys: quizKeys },
     terms: { title: 'Terms', keys: termsKeys },
-    search: searchKeymap(actInLesson, ({ search }) => search?.query),
+    search: searchKeymap(applyLessonAction, ({ search }) => search?.query),
   },
-  mode: ({ search, terms, quiz }) => {
+  mode: ({ search, termsPopup, quiz }) => {
     if (search?.typing) return 'search';
-    if (terms) return 'terms';
+    if (termsPopup) return 'terms';
     return quiz.at === null ? 'lesson' : 'quiz';
   },
-  keyContext: lessonFacts,
+  keyContext: getLessonKeyContext,
   open: (id, { progress }) => createLessonState(id, lessonProgress(progress, id)),
   initialEffects: ({ id }) => [{ effect: 'read-lesson', id }],
-  scrollToText: (state, seek, context) => showSoughtWords({ ...state, seek }, context),
-  acceptsAction: ({ id }, event) => event.type === 'lesson-read' && event.lesson.id === id,
+  scrollToText: (state, pendingSearch, context) =>
+    applyPendingSearch({ ...state, pendingSearch }, context),
+  acceptsAction: ({ id }, action) => action.type === 'lesson-read' && action.lesson.id === id,
   reducers: {
-    'lesson-read': (state, { lesson }, context) => showSoughtWords({ ...state, lesson }, context),
+    'lesson-read': (state, { lesson }, context) =>
+      applyPendingSearch({ ...state, lesson }, context),
   },
   foreground: ({ kind, id }) => ({ item: { kind, id }, place: { screen: kind, id } }),
-  view: lessonPicture,
+  view: lessonView,
   mouse: lessonMouse,
 };
 
-/** A lesson that was opened for some words shows them, once it is read. */
-function showSoughtWords(state: LessonState, context: ScreenContext): LessonState {
-  if (!state.lesson || state.seek === null) return state;
-  const whole = { ...state, more: true };
-  return { ...seekWords(whole, state.seek, lessonPage(whole, context)), seek: null };
+/** Scrolls to the search text that the lesson was opened with, once it has loaded. */
+function applyPendingSearch(state: LessonState, context: ScreenContext): LessonState {
+  if (!state.lesson || state.pendingSearch === null) return state;
+  const expanded = { ...state, isMoreExpanded: true };
+  return {
+    ...seekWords(expanded, state.pendingSearch, lessonPage(expanded, context)),
+    pendingSearch: null,
+  };
 }

@@ -10,19 +10,21 @@ import {
 } from '../../text/page-search.ts';
 import { type QuizAction, type QuizState, resumeQuiz, updateQuiz } from './quiz-state.ts';
 
-/** A lesson that is open. */
+/** The state of the lesson screen. */
 export interface LessonState extends Reading {
   readonly kind: 'lesson';
   readonly id: string;
-  /** Null until its text is read. */
+  /** Null until the lesson has loaded. */
   readonly lesson: Lesson | null;
-  /** Words to open the text at, until it is read. */
-  readonly seek: string | null;
+  /** Text to scroll to once the lesson has loaded. */
+  readonly pendingSearch: string | null;
   readonly quiz: QuizState;
-  /** Are the terms in view explained? After a click on one, it is that term. */
-  readonly terms: boolean | string;
-  /** Is what stands under "More" unfolded? */
-  readonly more: boolean;
+  /**
+   * The glossary popup: false if it's closed, true for all terms on screen, or the one term that
+   * was clicked.
+   */
+  readonly termsPopup: boolean | string;
+  readonly isMoreExpanded: boolean;
 }
 
 export type LessonAction =
@@ -32,7 +34,6 @@ export type LessonAction =
   | { readonly type: 'fold-more' }
   | { readonly type: 'quiz'; readonly quiz: QuizAction };
 
-/** A lesson as it is when it opens. */
 export function createLessonState(id: string, progress: LessonProgress): LessonState {
   const { position } = progress;
   return {
@@ -40,20 +41,20 @@ export function createLessonState(id: string, progress: LessonProgress): LessonS
     id,
     lesson: null,
     ...startReading(position),
-    seek: null,
+    pendingSearch: null,
     quiz: resumeQuiz(progress),
-    terms: false,
-    more: false,
+    termsPopup: false,
+    isMoreExpanded: false,
   };
 }
 
-/** Is the section "More" unfolded? A search looks everywhere. */
-export function showsMore({ more, search }: LessonState): boolean {
-  return more || search !== null;
+/** Returns whether the "More" section is expanded, which it always is during a search. */
+export function showsMore({ isMoreExpanded, search }: LessonState): boolean {
+  return isMoreExpanded || search !== null;
 }
 
-/** The lesson after an action. `page` is the text as it is laid out now. */
-export function updateLesson(state: LessonState, action: LessonAction, page: Page): LessonState {
+/** Applies an action. `page` is the lesson's current layout. */
+export function lessonReducer(state: LessonState, action: LessonAction, page: Page): LessonState {
   const top = topOf(state.position, page);
   const showLine = (line: number): LessonState => ({
     ...state,
@@ -65,25 +66,25 @@ export function updateLesson(state: LessonState, action: LessonAction, page: Pag
     case 'show-line':
       return showLine(action.line);
     case 'fold-more':
-      return { ...state, more: !showsMore(state), search: null };
+      return { ...state, isMoreExpanded: !showsMore(state), search: null };
     case 'quiz':
-      return { ...state, quiz: updateQuiz(state.quiz, action.quiz, questions(state)) };
+      return { ...state, quiz: updateQuiz(state.quiz, action.quiz, getQuestions(state)) };
     default:
       return updateSearch(state, action, page);
   }
 }
 
-/** All questions of the lesson, in order. */
-export function questions(state: LessonState): Question[] {
+/** Returns the lesson's questions in order. */
+export function getQuestions(state: LessonState): Question[] {
   return state.lesson ? questionsOf(state.lesson) : [];
 }
 
-/** The ids of the lesson's simulations, also of those under a "More" that is folded. */
+/** Returns the ids of the lesson's simulations, including those in a collapsed "More" section. */
 export function simulationsOf({ lesson }: LessonState): string[] {
   return lesson?.blocks.flatMap((block) => (block.type === 'simulation' ? [block.name] : [])) ?? [];
 }
 
-/** Has the reader come to line `bodyEnd`, below which there is only what can be looked up? */
+/** Returns whether the reader has reached `bodyEnd`, the end of the main text. */
 export function isAtEnd(
   { position }: Pick<LessonState, 'position'>,
   page: Page & { readonly bodyEnd: number },
@@ -91,8 +92,11 @@ export function isAtEnd(
   return topOf(position, page) + page.height >= page.bodyEnd;
 }
 
-/** What is to be kept after the reader has moved: the place and, at line `bodyEnd`, where only sources follow, that the lesson was read. */
-export function askToKeep(
+/**
+ * Returns the effects that save the reading position, and that mark the lesson as read once the
+ * main text is finished.
+ */
+export function getSaveEffects(
   state: LessonState,
   page: Page & { readonly bodyEnd: number },
   wasRead: boolean,

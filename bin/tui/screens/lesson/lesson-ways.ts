@@ -1,29 +1,34 @@
 import type { Navigation, Outcome } from '../../session/outcome.ts';
 import { isRead, type ScreenContext } from '../../session/world.ts';
 import { lessonPage } from './lesson-page.ts';
-import { askToKeep, type LessonAction, type LessonState, updateLesson } from './lesson-state.ts';
+import {
+  getSaveEffects,
+  type LessonAction,
+  type LessonState,
+  lessonReducer,
+} from './lesson-state.ts';
 
-/** The lesson after an action; where the reader has moved, the place is kept. */
-export function actInLesson(
+/** Applies an action, and saves the reading position if it changed. */
+export function applyLessonAction(
   state: LessonState,
   context: ScreenContext,
   action: LessonAction,
 ): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const after = updateLesson(state, action, page);
-  if (after.position === state.position) return { state: after };
-  return { state: after, effects: askToKeep(after, page, isRead(context.progress, state.id)) };
+  const next = lessonReducer(state, action, page);
+  if (next.position === state.position) return { state: next };
+  return { state: next, effects: getSaveEffects(next, page, isRead(context.progress, state.id)) };
 }
 
-/** Unfolds the section "More" and goes there, or folds it. */
-export function foldMore(state: LessonState, context: ScreenContext): Outcome<LessonState> {
-  const folded = actInLesson(state, context, { type: 'fold-more' });
-  if (!folded.state.more) return folded;
-  const line = lessonPage(folded.state, context).bodyEnd;
-  return actInLesson(folded.state, context, { type: 'show-line', line });
+/** Expands the "More" section and scrolls to it, or collapses it. */
+export function toggleMore(state: LessonState, context: ScreenContext): Outcome<LessonState> {
+  const toggled = applyLessonAction(state, context, { type: 'fold-more' });
+  if (!toggled.state.isMoreExpanded) return toggled;
+  const line = lessonPage(toggled.state, context).bodyEnd;
+  return applyLessonAction(toggled.state, context, { type: 'show-line', line });
 }
 
-/** Leaves the lesson; the place is kept. */
+/** Saves the reading position and navigates away. */
 export function leaveLesson(state: LessonState, navigation: Navigation): Outcome<LessonState> {
   return {
     state,
@@ -33,15 +38,15 @@ export function leaveLesson(state: LessonState, navigation: Navigation): Outcome
 }
 
 /**
- * A lesson counts as read when the reader has moved to its end, or goes on from it with ] or x.
- * That its end is in view is not enough: in a large terminal it is as soon as the lesson opens.
+ * Leaves the lesson with `]` or `x` and marks it as read, just as scrolling to its end does. Having
+ * the end in view isn't enough, because a large terminal may show it immediately.
  */
-export function goOn(
+export function finishLesson(
   state: LessonState,
-  go: Navigation,
+  navigation: Navigation,
   context: ScreenContext,
 ): Outcome<LessonState> {
-  const leaving = leaveLesson(state, go);
+  const leaving = leaveLesson(state, navigation);
   if (isRead(context.progress, state.id)) return leaving;
   return { ...leaving, effects: [...leaving.effects!, { effect: 'keep-read', lesson: state.id }] };
 }

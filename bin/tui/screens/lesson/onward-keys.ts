@@ -10,24 +10,24 @@ import type { Outcome } from '../../session/outcome.ts';
 import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
-import type { LessonFacts } from './lesson-facts.ts';
+import type { LessonKeyContext } from './lesson-facts.ts';
 import { lessonPage } from './lesson-page.ts';
 import { type LessonState, simulationsOf } from './lesson-state.ts';
-import { goOn, leaveLesson } from './lesson-ways.ts';
+import { finishLesson, leaveLesson } from './lesson-ways.ts';
 
 /** The keys that lead on from a lesson, from its text and from its questions. */
-export const onwardKeys: readonly KeyBinding<LessonState, LessonFacts>[] = [
+export const onwardKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = [
   {
     keys: ['x'],
     description: "Open the lesson's exercise",
     footer: { rank: 3, label: 'exercise' },
-    disabledReason: ({ exercise }) => !exercise && 'This lesson has no exercise.',
+    disabledReason: ({ hasExercise }) => !hasExercise && 'This lesson has no exercise.',
     press: (state, context) => {
       const { id } = exercisesOf(context.outline, state.id)[0]!;
-      return goOn(state, { to: 'item', item: { kind: 'exercise', id } }, context);
+      return finishLesson(state, { to: 'item', item: { kind: 'exercise', id } }, context);
     },
   },
-  nextStepKey(goOn),
+  nextStepKey(finishLesson),
   playKey(playSimulation),
   clusterKey(10, leaveLesson),
   findKey(9, leaveLesson),

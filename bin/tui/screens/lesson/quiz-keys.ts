@@ -3,19 +3,19 @@ import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
-import type { LessonFacts } from './lesson-facts.ts';
+import type { LessonKeyContext } from './lesson-facts.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
-import { isAtEnd, type LessonState, questions, updateLesson } from './lesson-state.ts';
-import { actInLesson } from './lesson-ways.ts';
+import { getQuestions, isAtEnd, type LessonState, lessonReducer } from './lesson-state.ts';
+import { applyLessonAction } from './lesson-ways.ts';
 import { onwardKeys } from './onward-keys.ts';
 import { answerTo, isRight, type QuizAction } from './quiz-state.ts';
 
-type QuizKey = KeyBinding<LessonState, LessonFacts>;
+type QuizKey = KeyBinding<LessonState, LessonKeyContext>;
 
 export const previousQuestionKey: QuizKey = {
   keys: ['shift+tab'],
   description: 'Previous question',
-  disabledReason: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
+  disabledReason: ({ questionCount }) => questionCount === 0 && 'This lesson has no quiz.',
   press: (state, context) => goToQuestion(state, context, -1),
 };
 
@@ -25,7 +25,7 @@ const digits = ['1', '2', '3', '4', '5', '6'];
 export const answerInViewKey: QuizKey = {
   keys: digits,
   description: 'Answer the question on screen by number',
-  disabledReason: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
+  disabledReason: ({ questionCount }) => questionCount === 0 && 'This lesson has no quiz.',
   press: answerInView,
 };
 
@@ -41,7 +41,10 @@ export const quizKeys: readonly QuizKey[] = [
   {
     keys: ['tab'],
     description: 'Next question, or back to the text after the last one',
-    footer: ({ lastQuestion }) => ({ rank: 3, label: lastQuestion ? 'continue' : 'next question' }),
+    footer: ({ isLastQuestion }) => ({
+      rank: 3,
+      label: isLastQuestion ? 'continue' : 'next question',
+    }),
     press: (state, context) => goToQuestion(state, context, 1),
   },
   previousQuestionKey,
@@ -57,7 +60,7 @@ export const quizKeys: readonly QuizKey[] = [
   {
     keys: digits,
     description: 'Answer by number',
-    disabledReason: (facts) => facts.right && isAnswered(facts),
+    disabledReason: (facts) => facts.isCorrect && isAnswered(facts),
     press: answerByDigit,
   },
   {
@@ -71,20 +74,20 @@ export const quizKeys: readonly QuizKey[] = [
     keys: ['r'],
     description: 'Try this question again',
     // Who is right need not try again, but may.
-    footer: ({ right }) => (right ? null : { rank: 2, label: 'try again' }),
-    disabledReason: ({ answered }) => !answered && "You haven't answered this question yet.",
+    footer: ({ isCorrect }) => (isCorrect ? null : { rank: 2, label: 'try again' }),
+    disabledReason: ({ isAnswered }) => !isAnswered && "You haven't answered this question yet.",
     press: (state, context) => actInQuiz(state, context, { type: 'try-again' }),
   },
   ...onwardKeys,
   {
     ...backKey,
     press: (state, context) =>
-      actInLesson(state, context, { type: 'quiz', quiz: { type: 'leave-quiz' } }),
+      applyLessonAction(state, context, { type: 'quiz', quiz: { type: 'leave-quiz' } }),
   },
   ...appKeys,
 ];
 
-function isAnswered({ answered }: LessonFacts): DisabledReason {
+function isAnswered({ isAnswered: answered }: LessonKeyContext): DisabledReason {
   return answered && 'Already answered. Press r to try again, or Tab to continue.';
 }
 
@@ -103,8 +106,8 @@ export function goToQuestion(
 
 /** The first question that is not answered rightly: in view or below, but at the end of the lesson the first of all. */
 function chooseQuestion(state: LessonState, page: LessonPage): number {
-  const all = questions(state).map((_, at) => at);
-  const open = all.filter((at) => !isRight(questions(state)[at]!, state.quiz));
+  const all = getQuestions(state).map((_, at) => at);
+  const open = all.filter((at) => !isRight(getQuestions(state)[at]!, state.quiz));
   const top = topOf(state.position, page);
   const ahead = isAtEnd(state, page) ? all : all.filter((at) => page.questions[at]!.end > top);
   return ahead.find((at) => open.includes(at)) ?? open[0] ?? ahead[0] ?? 0;
@@ -113,8 +116,8 @@ function chooseQuestion(state: LessonState, page: LessonPage): number {
 /** After the last question the text goes on below it. */
 function goPastQuestions(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const left = updateLesson(state, { type: 'quiz', quiz: { type: 'leave-quiz' } }, page);
-  return actInLesson(left, context, { type: 'show-line', line: page.questions.at(-1)!.end });
+  const left = lessonReducer(state, { type: 'quiz', quiz: { type: 'leave-quiz' } }, page);
+  return applyLessonAction(left, context, { type: 'show-line', line: page.questions.at(-1)!.end });
 }
 
 function actInQuiz(
@@ -122,7 +125,7 @@ function actInQuiz(
   context: ScreenContext,
   quiz: QuizAction,
 ): Outcome<LessonState> {
-  const after = updateLesson(state, { type: 'quiz', quiz }, lessonPage(state, context));
+  const after = lessonReducer(state, { type: 'quiz', quiz }, lessonPage(state, context));
   return scrollToQuestion(after, context);
 }
 
@@ -131,7 +134,7 @@ function answerByDigit(
   context: ScreenContext,
   digit: string,
 ): Outcome<LessonState> {
-  const { length } = questions(state)[state.quiz.at!]!.choices;
+  const { length } = getQuestions(state)[state.quiz.at!]!.choices;
   const choice = Number(digit) - 1;
   if (choice >= length) return { state, message: `Choose a number from 1 to ${length}.` };
   return answerQuestion(actInQuiz(state, context, { type: 'choose', choice }).state, context);
@@ -146,7 +149,7 @@ function answerInView(
   const page = lessonPage(state, context);
   const top = topOf(state.position, page);
   const [at, ...others] = page.questions.flatMap(({ start, end }, at) =>
-    start >= top && end <= top + page.height && !isRight(questions(state)[at]!, state.quiz)
+    start >= top && end <= top + page.height && !isRight(getQuestions(state)[at]!, state.quiz)
       ? [at]
       : [],
   );
@@ -162,7 +165,7 @@ function answerInView(
 /** Keeps the answer as well. */
 function answerQuestion(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const after = actInQuiz(state, context, { type: 'answer' });
-  const { id } = questions(state)[state.quiz.at!]!;
+  const { id } = getQuestions(state)[state.quiz.at!]!;
   const choice = after.state.quiz.answers[id];
   if (choice === undefined) return after;
   const kept = { effect: 'keep-answer', lesson: state.id, question: id, choice } as const;
@@ -174,11 +177,11 @@ function scrollToQuestion(state: LessonState, context: ScreenContext): Outcome<L
   const page = lessonPage(state, context);
   const { start, end } = page.questions[state.quiz.at ?? 0] ?? { start: 0, end: 0 };
   const top = topOf(state.position, page);
-  const question = questions(state)[state.quiz.at ?? -1];
+  const question = getQuestions(state)[state.quiz.at ?? -1];
   // Of a question that is much taller than the screen the choices come first.
   const answered =
     question && answerTo(question, state.quiz) !== undefined && end - start <= page.height + 3;
   const lowest = Math.max(0, answered ? end - page.height : Math.min(start, end - page.height));
   const line = start < top && !answered ? start - 1 : Math.max(Math.min(top, start - 1), lowest);
-  return actInLesson(state, context, { type: 'show-line', line });
+  return applyLessonAction(state, context, { type: 'show-line', line });
 }

@@ -12,8 +12,8 @@ export interface Term {
 /** The terms that stand in the visible part of a lesson, each once, as far as the glossary knows them; or the one that was clicked. */
 export function termsInView(page: Page, state: LessonState, context: ScreenContext): Term[] {
   const words =
-    typeof state.terms === 'string'
-      ? [state.terms]
+    typeof state.termsPopup === 'string'
+      ? [state.termsPopup]
       : visibleLines(page, topOf(state.position, page)).flatMap(termsOf);
   return [...new Set(words)].flatMap((word) => {
     const definition = context.definition(word);

@@ -25,7 +25,7 @@ import {
   totals,
 } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
-import { bigMap, drawMap } from '../home/cluster-map.ts';
+import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
 import { ownLines, shareLines, waysOnLines } from './end-blocks.ts';
 import type { PartState } from './part-state.ts';
@@ -45,7 +45,7 @@ export function partPage(state: PartState, context: ScreenContext): Page {
   if (isEndPage(state, context)) return pageOf(endBlocks(state.figures, context), height);
   const width = partWidth(context);
   const items = itemsIn(component, context);
-  const map = height >= bigMap.rows + 16 && !context.spoken ? drawMap : drawSmallMap;
+  const map = height >= largeMapSize.rows + 16 && !context.spoken ? drawMap : drawSmallMap;
   return pageOf(
     [
       withoutEnd(map(context, component)).map((row) => cutLine(row, context.size.columns - 2)),

@@ -61,15 +61,15 @@ export function compactGroupSummaries(
       text: hasRegressed ? ` ${messages.passedBefore}` : '',
     };
   });
-  const passed = summaries.findIndex(({ status }) => status !== 'passed');
-  if (passed < 1) return summaries;
+  const passedCount = summaries.findIndex(({ status }) => status !== 'passed');
+  if (passedCount < 1) return summaries;
   const steps = options.steps.findIndex(({ state }) => state !== 'works');
-  const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passed);
+  const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passedCount);
   const text =
     steps > 0 && offersScene(options)
       ? ` ${messages.keyPrompt(sceneWords.soFar, options.isTyping)}`
       : '';
-  return [{ ...summaries[0]!, title, text }, ...summaries.slice(passed)];
+  return [{ ...summaries[0]!, title, text }, ...summaries.slice(passedCount)];
 }
 
 /** Summarizes each group, using the most detailed format that fits for all of them. */
@@ -122,8 +122,8 @@ const formats: readonly ((stats: GroupStats) => string)[] = [
   (stats) => waitingText(stats, 7) ?? testsText(stats),
 ];
 
-function testsText({ passed, total }: GroupStats): string {
-  return `  ${`${passed}/${total}`.padStart(5)}`;
+function testsText({ passed: passedCount, total }: GroupStats): string {
+  return `  ${`${passedCount}/${total}`.padStart(5)}`;
 }
 
 function pointsText({ points }: GroupStats): string {
