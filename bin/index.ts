@@ -28,7 +28,7 @@ export type {
 } from './tui/ports.ts';
 export { describeVerdict, findNextStep, getScreenReaderLines } from './tui/screen-queries.ts';
 export { type SearchResult, searchDocuments } from './tui/screens/find/search-documents.ts';
-export { moreHeading, referenceBlocks } from './tui/screens/lesson/lesson-ends.ts';
+export { moreHeading, referenceBlocks } from './tui/screens/lesson/generated-blocks.ts';
 export {
   type AnswerKey,
   isExplained,

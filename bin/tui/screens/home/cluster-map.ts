@@ -16,7 +16,12 @@ import {
   standingOf,
 } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
-import { componentNames, componentStatus, exercisesIn, formatConformanceScore } from './parts.ts';
+import {
+  componentNames,
+  componentStatus,
+  exercisesIn,
+  formatConformanceScore,
+} from './map-components.ts';
 
 /** The size of the large map. */
 export const largeMapSize = { columns: 64, rows: 15 } as const;

@@ -15,9 +15,9 @@ import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goa
 import { showCompleted } from '../part/completed.ts';
 import { createPartState } from '../part/part-state.ts';
 import { createSceneState } from '../scene/scene-state.ts';
+import { applyHomeAction, findOfferedScene, toggleFullCourse } from './home-actions.ts';
 import { selectedEntry } from './home-list.ts';
 import type { HomeState } from './home-state.ts';
-import { applyHomeAction, findOfferedScene, toggleFullCourse } from './home-ways.ts';
 
 /** The values that the home screen's key bindings depend on. */
 export interface HomeKeyContext extends MoveKeyContext, SearchKeyContext, ContinueKeyContext {

@@ -27,7 +27,7 @@ import {
   type Section,
 } from './home-sections.ts';
 import { type HomeList, type HomeState, selectedIndex } from './home-state.ts';
-import { componentNames } from './parts.ts';
+import { componentNames } from './map-components.ts';
 
 /**
  * Computes the line of every list entry. Each section has a title line with a blank line above it.

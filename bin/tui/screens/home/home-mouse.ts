@@ -1,9 +1,9 @@
 import type { MouseHandlers } from '../screen.ts';
+import { applyHomeAction } from './home-actions.ts';
 import { homeList } from './home-list.ts';
 import { entryStatus } from './home-sections.ts';
 import type { HomeState } from './home-state.ts';
-import { applyHomeAction } from './home-ways.ts';
-import { componentNames } from './parts.ts';
+import { componentNames } from './map-components.ts';
 
 /** Clicking a row selects it. Clicking a component on the map selects its next unfinished item. */
 export const homeMouse: MouseHandlers<HomeState> = {

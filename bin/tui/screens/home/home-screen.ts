@@ -3,13 +3,13 @@ import { findEnding } from '../../../built/built.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
 import { nextItem, type ScreenContext } from '../../session/world.ts';
 import type { ForegroundOptions, Screen } from '../screen.ts';
+import { applyHomeAction, findOfferedScene, revealSelection } from './home-actions.ts';
 import { type HomeKeyContext, homeKeys } from './home-keys.ts';
 import { homeList } from './home-list.ts';
 import { homeMouse } from './home-mouse.ts';
-import { homeView } from './home-picture.ts';
 import { isAllShown } from './home-sections.ts';
 import { findListMatches, type HomeState, homeEdges } from './home-state.ts';
-import { applyHomeAction, findOfferedScene, revealSelection } from './home-ways.ts';
+import { homeView } from './home-view.ts';
 
 /** Shows the map of the cluster and the list of lessons, exercises and goals. */
 export const homeScreen: Screen<HomeState, HomeKeyContext, 'home' | 'search'> = {

@@ -3,7 +3,12 @@ import { type Line, pickable, type Span, span } from '../../../../text/index.ts'
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
 import { type ScreenContext, standingOf } from '../../session/world.ts';
-import { componentNames, componentStatus, exercisesIn, formatConformanceScore } from './parts.ts';
+import {
+  componentNames,
+  componentStatus,
+  exercisesIn,
+  formatConformanceScore,
+} from './map-components.ts';
 
 /** The height of the small map, and of its screen reader version. */
 export const smallMapSize = { rows: 4, screenReaderRows: 8 } as const;

@@ -2,9 +2,9 @@ import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
-import type { LessonKeyContext } from './lesson-facts.ts';
+import { applyLessonAction, leaveLesson, toggleMore } from './lesson-actions.ts';
+import type { LessonKeyContext } from './lesson-key-context.ts';
 import type { LessonState } from './lesson-state.ts';
-import { applyLessonAction, leaveLesson, toggleMore } from './lesson-ways.ts';
 import { onwardKeys } from './onward-keys.ts';
 import { answerInViewKey, goToQuestion, previousQuestionKey } from './quiz-keys.ts';
 

@@ -1,9 +1,9 @@
 import { topOf } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
+import { applyLessonAction, leaveLesson } from './lesson-actions.ts';
 import { lessonPage } from './lesson-page.ts';
 import type { LessonState } from './lesson-state.ts';
-import { applyLessonAction, leaveLesson } from './lesson-ways.ts';
 
 /** Mouse handlers for the lesson screen. */
 export const lessonMouse: MouseHandlers<LessonState> = {

@@ -17,7 +17,7 @@ import {
   introBlocks,
   moreHeading,
   referenceBlocks,
-} from './lesson-ends.ts';
+} from './generated-blocks.ts';
 import { lessonLayout } from './lesson-layout.ts';
 import { type LessonState, showsMore } from './lesson-state.ts';
 import { drawQuestion } from './quiz-lines.ts';

@@ -2,13 +2,13 @@ import { searchKeymap } from '../../input/search-keys.ts';
 import { lessonProgress, type ScreenContext } from '../../session/world.ts';
 import { seekWords } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
-import { getLessonKeyContext, type LessonKeyContext } from './lesson-facts.ts';
+import { applyLessonAction } from './lesson-actions.ts';
+import { getLessonKeyContext, type LessonKeyContext } from './lesson-key-context.ts';
 import { lessonKeys, termsKeys } from './lesson-keys.ts';
 import { lessonMouse } from './lesson-mouse.ts';
 import { lessonPage } from './lesson-page.ts';
-import { lessonView } from './lesson-picture.ts';
 import { createLessonState, type LessonState } from './lesson-state.ts';
-import { applyLessonAction } from './lesson-ways.ts';
+import { lessonView } from './lesson-view.ts';
 import { quizKeys } from './quiz-keys.ts';
 
 type LessonMode = 'lesson' | 'quiz' | 'terms' | 'search';

@@ -10,10 +10,10 @@ import type { Outcome } from '../../session/outcome.ts';
 import { exercisesOf, type ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
-import type { LessonKeyContext } from './lesson-facts.ts';
+import { finishLesson, leaveLesson } from './lesson-actions.ts';
+import type { LessonKeyContext } from './lesson-key-context.ts';
 import { lessonPage } from './lesson-page.ts';
 import { type LessonState, simulationsOf } from './lesson-state.ts';
-import { finishLesson, leaveLesson } from './lesson-ways.ts';
 
 /** The keys that lead on from a lesson, from its text and from its questions. */
 export const onwardKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = [

@@ -3,10 +3,10 @@ import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
-import type { LessonKeyContext } from './lesson-facts.ts';
+import { applyLessonAction } from './lesson-actions.ts';
+import type { LessonKeyContext } from './lesson-key-context.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState, lessonReducer } from './lesson-state.ts';
-import { applyLessonAction } from './lesson-ways.ts';
 import { onwardKeys } from './onward-keys.ts';
 import { answerTo, isRight, type QuizAction } from './quiz-state.ts';
 

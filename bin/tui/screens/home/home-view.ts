@@ -25,11 +25,11 @@ import type { ScreenView } from '../screen.ts';
 import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';
 import { detailLines, nextLine, pendingCompletionTitle, shortDetailLines } from './detail-lines.ts';
+import { findOfferedScene } from './home-actions.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
 import { isAllShown, narrowToListed } from './home-sections.ts';
 import { findListMatches, type HomeState } from './home-state.ts';
-import { findOfferedScene } from './home-ways.ts';
 import { drawSmallMap } from './small-map.ts';
 
 /** Renders the home screen. */
