@@ -18,7 +18,7 @@ export interface Core {
 
 /** The made-up machine of a node. */
 export interface Machine {
-  carryOut(orders: readonly MachineCommand[]): void;
+  execute(orders: readonly MachineCommand[]): void;
   takeEvents(): MachineEvent[];
   /** The ids of the containers that run, and what each uses. Without them nobody measures anything. */
   readonly running?: readonly string[];
@@ -136,7 +136,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
       turns,
     });
     for (const [node, orders] of Object.entries(output.commands))
-      this.machines[node]!.carryOut(orders);
+      this.machines[node]!.execute(orders);
     for (const { id, text } of output.chunks)
       this.#streams.set(id, (this.#streams.get(id) ?? '') + text);
     this.faults.push(...output.failures);

@@ -1,4 +1,4 @@
-import { hasProgram, openFolders, walledFolders } from '../runtime/images/has-program.ts';
+import { hasProgram, hostSearchPath, isolatedSearchPath } from '../runtime/images/has-program.ts';
 import { formatInstallCommand } from '../runtime/images/install-command.ts';
 import type { ConformanceArea, ConformanceCheck } from './conformance-check.ts';
 
@@ -13,7 +13,7 @@ export interface Computer {
 
 /** This computer, for a cluster that has started with or without walls. */
 export function thisComputer(hasWalls: boolean): Computer {
-  const folders = hasWalls ? walledFolders() : openFolders();
+  const folders = hasWalls ? isolatedSearchPath() : hostSearchPath();
   return { hasWalls, hasProgram: (name) => hasProgram(name, folders) };
 }
 

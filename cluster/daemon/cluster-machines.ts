@@ -90,7 +90,7 @@ export class ClusterMachines {
         network: this.#network,
         logs: own,
       });
-      machine.onNews = () => core().hear(node, machine.takeEvents());
+      machine.onEvents = () => core().hear(node, machine.takeEvents());
       this.#machines.set(node, machine);
     }
   }
@@ -138,7 +138,7 @@ export class ClusterMachines {
   }
 
   carryOut(orders: CoreOutput['commands']): void {
-    for (const [node, list] of Object.entries(orders)) this.#machines.get(node)?.carryOut(list);
+    for (const [node, list] of Object.entries(orders)) this.#machines.get(node)?.execute(list);
   }
 
   /** What the containers of each node use now. */

@@ -23,7 +23,7 @@ describe('a cluster of references', () => {
   it('runs the Pods of a Deployment, and tells in Events what was done', () => {
     const test = new TestCluster(parts);
     test.deploy('web', 2);
-    expect(test.pass(15)).toEqual([]);
+    expect(test.advance(15)).toEqual([]);
     expect(test.pods.map(({ status }) => status?.phase)).toEqual(['Running', 'Running']);
     const told = test.you
       .list('events')
@@ -69,7 +69,7 @@ describe('a cluster of references', () => {
   it('a dry run is judged and answered, and nothing is written', () => {
     const test = new TestCluster(parts);
     test.deploy('web', 1);
-    test.pass(5);
+    test.advance(5);
     const dry = test.cluster.clientOf('you', { dryRun: true });
     const { resourceVersion } = test.you.list('deployments').metadata;
     const web = test.you.get('deployments', 'default', 'web');
@@ -89,7 +89,7 @@ describe('a cluster of references', () => {
     const test = new TestCluster(parts);
     test.deploy('web', 1);
     test.deploy('db', 1);
-    test.pass(10);
+    test.advance(10);
     const find = (options: ListOptions) =>
       test.you.list('pods', 'default', options).items.map(({ metadata }) => metadata.labels?.app);
     expect(find({ labelSelector: 'app in (web)', fieldSelector: 'spec.nodeName=node-1' })).toEqual([
@@ -141,7 +141,7 @@ it('a component that throws does not end the others’ turns, and is named', () 
   const test = new TestCluster({ ...parts, 'proxy/endpointslice-controller': broken });
   test.deploy('web', 1);
   test.you.create('services', { metadata: { name: 'web' }, spec: { ports: [{ port: 80 }] } });
-  const failures = test.pass(15);
+  const failures = test.advance(15);
   expect(test.pods.map(({ status }) => status?.phase)).toEqual(['Running']);
   expect(new Set(failures.map(({ component, error }) => `${component}: ${error}`))).toEqual(
     new Set(['endpointslice controller: TypeError: pods is not iterable']),

@@ -3,23 +3,22 @@ import { join } from 'node:path';
 import type { RunningCluster } from '../daemon/running-cluster.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
 
-/** What a real kube-apiserver starts with. */
-export interface ApiserverSettings {
-  /** Where its keys go. */
+export interface ApiserverOptions {
+  /** The directory for its keys. */
   readonly folder: string;
   readonly port: number;
   readonly certificates: Certificates;
   readonly cluster: Pick<RunningCluster, 'etcd' | 'etcdFiles'>;
 }
 
-/** Writes the keys of a real kube-apiserver, and gives its arguments. */
-export function prepareApiserver(settings: ApiserverSettings): string[] {
+/** Writes the keys for a real kube-apiserver and returns its command-line arguments. */
+export function prepareApiserver(options: ApiserverOptions): string[] {
   const flags = {
-    ...describeEtcd(settings.cluster),
-    ...writeKeys(settings),
+    ...getEtcdFlags(options.cluster),
+    ...writeKeys(options),
     'bind-address': '127.0.0.1',
-    'secure-port': settings.port,
-    // It takes an address on loopback only if it need not publish it as an endpoint.
+    'secure-port': options.port,
+    // A loopback address is only accepted if it isn't published as an endpoint.
     'advertise-address': '127.0.0.1',
     'endpoint-reconciler-type': 'none',
     'anonymous-auth': false,
@@ -31,19 +30,19 @@ export function prepareApiserver(settings: ApiserverSettings): string[] {
   return Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
 }
 
-function describeEtcd({ etcd, etcdFiles }: ApiserverSettings['cluster']) {
+function getEtcdFlags({ etcd, etcdFiles }: ApiserverOptions['cluster']) {
   return {
     'etcd-servers': etcd.join(','),
     'etcd-cafile': etcdFiles.authority,
     'etcd-certfile': etcdFiles.client.certificate,
     'etcd-keyfile': etcdFiles.client.key,
     'etcd-prefix': '/real',
-    // The course's cluster compacts the history that both share.
+    // Both apiservers share one etcd, and the course's cluster already compacts it.
     'etcd-compaction-interval': 0,
   };
 }
 
-function writeKeys({ folder, certificates }: ApiserverSettings) {
+function writeKeys({ folder, certificates }: ApiserverOptions) {
   const { authority, server, serviceAccounts } = certificates;
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const write = (name: string, text: string): string => {

@@ -10,54 +10,57 @@ import { type Certificates, makeCertificates } from '../servers/certificates/cer
 import { writeKubeconfig } from '../servers/certificates/kubeconfig.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
-import { type ApiserverSettings, prepareApiserver } from './prepare-apiserver.ts';
+import { type ApiserverOptions, prepareApiserver } from './prepare-apiserver.ts';
 import { TiedProcess } from './tied-process.ts';
 
-/** A real kube-apiserver that is ready. It ends with this process. */
+/** A real kube-apiserver that's ready to serve. It exits along with this process. */
 export interface RealApiserver {
   readonly port: number;
   readonly kubeconfig: string;
   readonly log: string;
-  /** Rejects with a MachineFault when the program ends. */
+  /** Rejects with a MachineFault when the apiserver exits. */
   watch(): Promise<never>;
 }
 
-/** How its admin reaches it. */
+/** The admin's connection details. Saved in `access.json`. */
 interface Access {
   readonly port: number;
   readonly certificates: Pick<Certificates, 'authority' | 'admin'>;
 }
 
-const patienceMs = 180_000;
-const pauseMs = 250;
+const readyTimeoutMs = 180_000;
+const pollIntervalMs = 250;
 
-/** Starts `program` on the etcd of a workspace's cluster, with new keys. Throws MachineFault. */
+/**
+ * Starts the kube-apiserver `binary` with new keys, on the etcd of a workspace's cluster. Throws
+ * MachineFault.
+ */
 export async function startRealApiserver(
   root: string,
-  cluster: ApiserverSettings['cluster'],
-  program: string,
+  cluster: ApiserverOptions['cluster'],
+  binary: string,
 ): Promise<RealApiserver> {
   const { path, realKubeconfig: kubeconfig } = new ClusterFolder(root);
   const folder = join(path, 'real-apiserver');
-  const [note, log] = [join(folder, 'access.json'), join(folder, 'log')];
-  await refuseSecond(readJson(note) as Access | undefined, kubeconfig);
+  const [accessFile, log] = [join(folder, 'access.json'), join(folder, 'log')];
+  await requireNotRunning(readJson(accessFile) as Access | undefined, kubeconfig);
   const access = { port: await findFreePort(), certificates: makeCertificates(Date.now()) };
-  const child = new TiedProcess(program, prepareApiserver({ ...access, folder, cluster }), log);
-  replaceFile(note, JSON.stringify(access));
-  if (!(await becomesReady(child, access))) {
+  const child = new TiedProcess(binary, prepareApiserver({ ...access, folder, cluster }), log);
+  replaceFile(accessFile, JSON.stringify(access));
+  if (!(await waitUntilReady(child, access))) {
     await child.stop();
-    throw explainEnd("didn't become ready", log);
+    throw apiserverError("didn't become ready", log);
   }
   replaceFile(kubeconfig, writeKubeconfig({ ...access, name: 'real' }));
-  const watch = () => child.ended.then(() => Promise.reject(explainEnd('exited', log)));
+  const watch = () => child.ended.then(() => Promise.reject(apiserverError('exited', log)));
   return { port: access.port, kubeconfig, log, watch };
 }
 
-/** A second one would replace the keys of the first. */
-async function refuseSecond(earlier: Access | undefined, kubeconfig: string): Promise<void> {
-  if (!earlier || (await askReadiness(earlier)) === undefined) return;
+/** A second instance would overwrite the first one's keys. */
+async function requireNotRunning(previous: Access | undefined, kubeconfig: string): Promise<void> {
+  if (!previous || (await getReadyzStatus(previous)) === undefined) return;
   throw new MachineFault(
-    `The real kube-apiserver is already running for this workspace, on port ${earlier.port}.`,
+    `The real kube-apiserver is already running for this workspace, on port ${previous.port}.`,
     `Press Ctrl+C in its terminal to stop it, or connect to it with this kubeconfig: ${kubeconfig}`,
   );
 }
@@ -70,16 +73,22 @@ async function findFreePort(): Promise<number> {
   return port;
 }
 
-async function becomesReady(child: TiedProcess, access: Access): Promise<boolean> {
-  for (const end = Date.now() + patienceMs; Date.now() < end; await wait(pauseMs)) {
+async function waitUntilReady(child: TiedProcess, access: Access): Promise<boolean> {
+  for (
+    const deadline = Date.now() + readyTimeoutMs;
+    Date.now() < deadline;
+    await wait(pollIntervalMs)
+  ) {
     if (child.hasEnded) return false;
-    if ((await askReadiness(access)) === 200) return true;
+    if ((await getReadyzStatus(access)) === 200) return true;
   }
   return false;
 }
 
-/** The code of `/readyz`; undefined if the server with these certificates does not answer. */
-function askReadiness({ port, certificates }: Access): Promise<number | undefined> {
+/**
+ * Returns the status code of `/readyz`, or undefined if no server with these certificates responds.
+ */
+function getReadyzStatus({ port, certificates }: Access): Promise<number | undefined> {
   const { authority: ca, admin } = certificates;
   const options = { ca, cert: admin.certificate, key: admin.key, agent: false };
   return new Promise((resolve) => {
@@ -90,10 +99,10 @@ function askReadiness({ port, certificates }: Access): Promise<number | undefine
   });
 }
 
-function explainEnd(what: string, log: string): MachineFault {
+function apiserverError(problem: string, log: string): MachineFault {
   const lines = readFileSync(log, 'utf8').trimEnd().split('\n').slice(-3).join('\n');
   return new MachineFault(
-    `The real kube-apiserver ${what}.${lines && ` Its log ends with:\n${lines}`}`,
+    `The real kube-apiserver ${problem}.${lines && ` Its log ends with:\n${lines}`}`,
     `The full log is in ${log}\nTo check your etcd, run: npx course cluster status`,
   );
 }

@@ -1,13 +1,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 
-/** Kills the program when descriptor 3 closes. The system closes it also if we are killed and can do nothing more. */
+/**
+ * Kills the program when file descriptor 3 closes. The OS closes it even if this process is killed
+ * and can't clean up.
+ */
 const script = `"$@" 3<&- & program=$!
 { read -r _ <&3; kill -9 $program; } & guard=$!
 wait $program 2>/dev/null; code=$?
 kill $guard 2>/dev/null; exit $code`;
 
-/** A program that cannot outlive this process. It prints into the file `log`. */
+/** A child process that can't outlive this one. Its output goes to the file `log`. */
 export class TiedProcess {
   readonly #child: ChildProcess;
   readonly ended: Promise<void>;
@@ -16,7 +19,7 @@ export class TiedProcess {
   constructor(program: string, args: readonly string[], log: string) {
     const output = openSync(log, 'w', 0o600);
     this.#child = spawn('/bin/sh', ['-c', script, 'sh', program, ...args], {
-      // Without the user's variables, so that it asks no proxy.
+      // Omit the user's environment, so that the program doesn't use a proxy.
       env: { PATH: process.env.PATH },
       stdio: ['ignore', output, output, 'pipe'],
       detached: true,

@@ -4,13 +4,16 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-// For a fresh build.
+// Imported so that the build is up to date.
 import '../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { listDescendants } from '../../grader/sandbox/process-tree.ts';
 import { inBothWorlds } from './testing/both-worlds.ts';
 
-/** In the course, which the program looks for, but not in its package, which another test may be listing. */
+/**
+ * This has to be inside the course root, which the daemon searches for, but outside the packaged
+ * files, which another test may be listing.
+ */
 const daemon = join(courseRoot, 'tmp', `doomed-daemon-${process.pid}.mjs`);
 beforeAll(() =>
   build({
@@ -25,17 +28,20 @@ beforeAll(() =>
 );
 afterAll(() => rmSync(daemon));
 
-inBothWorlds((walls) => {
-  it.skipIf(process.platform !== 'linux')('a daemon that is killed leaves no process', async () => {
-    const child = spawn(process.execPath, [daemon, String(walls)], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    const [folder] = await once(child.stdout, 'data');
-    const processes = listDescendants(child.pid!);
-    expect(processes.length).toBeGreaterThan(3);
-    child.kill('SIGKILL');
-    const left = () => processes.filter((pid) => existsSync(`/proc/${pid}`));
-    await expect.poll(left).toEqual([]);
-    rmSync(String(folder).trim(), { recursive: true });
-  });
+inBothWorlds((isolated) => {
+  it.skipIf(process.platform !== 'linux')(
+    'leaves no processes behind when the daemon is killed',
+    async () => {
+      const child = spawn(process.execPath, [daemon, String(isolated)], {
+        stdio: ['ignore', 'pipe', 'inherit'],
+      });
+      const [folder] = await once(child.stdout, 'data');
+      const processes = listDescendants(child.pid!);
+      expect(processes.length).toBeGreaterThan(3);
+      child.kill('SIGKILL');
+      const survivors = () => processes.filter((pid) => existsSync(`/proc/${pid}`));
+      await expect.poll(survivors).toEqual([]);
+      rmSync(String(folder).trim(), { recursive: true });
+    },
+  );
 });

@@ -24,62 +24,69 @@ import { runProbe } from './probe/run-probe.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
 import { openCommand } from './terminal/open-command.ts';
 
-/** What a machine is made with. */
 export interface MachineOptions {
-  /** Its node's name. */
+  /** The name of the machine's node. */
   readonly node: string;
-  /** All its files lie below this folder, in one with the node's name. What an earlier machine left there is removed. */
+  /**
+   * The machine stores its files in a subdirectory named after the node, and first removes anything
+   * left there.
+   */
   readonly folder: string;
-  /** The network of the cluster, one for all its machines. */
+  /** The Pod network, shared by all of the cluster's machines. */
   readonly network: PodNetwork;
-  /** By which others reach it. */
+  /** The node's IP address. */
   readonly address?: string;
-  /** False: plain processes, as on a computer without bubblewrap. */
-  readonly walls?: boolean;
-  /** Where the logs lie; by default below `folder`, and gone with the machine. */
+  /** If false, Pods run as ordinary processes, as they do on a host without bubblewrap. */
+  readonly isolated?: boolean;
+  /** Where logs are stored. By default they're under `folder` and are deleted with the machine. */
   readonly logs?: LogFolder;
-  /** What `hostPath` and persistent volumes show of this computer: one folder for all machines. Absent: nothing. */
+  /**
+   * The host directory that backs `hostPath` and persistent volumes, shared by all machines.
+   * Without it, they expose nothing of the host.
+   */
   readonly disk?: string;
-  /** The size of all logs together, about. */
+  /** The approximate size limit for all logs combined. */
   readonly logBytes?: number;
 }
 
-/** Opens a machine whose Pods are processes of this computer. */
+/** Creates a machine that runs Pods as processes on this host. */
 export function openMachine(options: MachineOptions): Machine {
   return new LocalMachine(options);
 }
 
-/** One file of a log is never larger than this. */
-const largestPart = 5_000_000;
-/** So often it looks whether a container uses more memory than it can have. */
-const memoryWatchMs = 500;
+const maxLogFileBytes = 5_000_000;
+/** How often containers are checked against their memory limits. */
+const memoryCheckIntervalMs = 500;
 
 class LocalMachine implements Machine {
-  onNews = (): void => {};
+  onEvents = (): void => {};
   readonly #address: string | undefined;
   readonly #folder: string;
-  readonly #walls: boolean;
+  readonly #isolated: boolean;
   readonly #network: PodNetwork;
   readonly #logs: LogFolder;
   readonly #disk: Disk | undefined;
   readonly #logBytes: number;
   readonly #program = builtFile('pod.cjs');
   readonly #pods = new Map<string, LocalPod>();
-  /** The sandboxes that did not start, by the uid of their Pod. */
-  readonly #failed = new Map<string, Order<'run-sandbox'>>();
-  readonly #watch = setInterval(() => this.#endGreedy(), memoryWatchMs).unref();
-  #news: MachineEvent[] = [];
+  /** Sandboxes that failed to start, by Pod UID. */
+  readonly #failedSandboxes = new Map<string, CommandOf<'run-sandbox'>>();
+  readonly #memoryTimer = setInterval(
+    () => this.#enforceMemoryLimits(),
+    memoryCheckIntervalMs,
+  ).unref();
+  #events: MachineEvent[] = [];
 
   constructor(options: MachineOptions) {
     const {
       node,
       folder,
       network,
-      walls = findIsolation().isAvailable,
+      isolated = findIsolation().isAvailable,
       logBytes = 100_000_000,
     } = options;
     this.#folder = join(folder, node);
-    this.#walls = walls;
+    this.#isolated = isolated;
     this.#address = options.address;
     this.#network = network;
     this.#logBytes = logBytes;
@@ -90,35 +97,37 @@ class LocalMachine implements Machine {
       options.disk === undefined ? undefined : { folder: options.disk, logs: this.#logs.path };
   }
 
-  carryOut(orders: readonly MachineCommand[]): void {
-    for (const order of orders)
+  execute(commands: readonly MachineCommand[]): void {
+    for (const command of commands)
       try {
-        this.#carryOut(order);
+        this.#executeOne(command);
       } catch (error) {
-        // The disk is full, say. Then a container does not start, and the kubelet tries it again.
-        if (order.do === 'run-sandbox') this.#failed.set(order.pod.uid, order);
-        if (order.do === 'start-container') this.#tellNoStart(order.id, (error as Error).message);
+        // This can happen when the disk is full, for example. The container fails to start, and the
+        // kubelet retries.
+        if (command.do === 'run-sandbox') this.#failedSandboxes.set(command.pod.uid, command);
+        if (command.do === 'start-container')
+          this.#emitStartError(command.id, (error as Error).message);
       }
   }
 
   takeEvents(): MachineEvent[] {
-    const news = this.#news;
-    this.#news = [];
-    return news;
+    const events = this.#events;
+    this.#events = [];
+    return events;
   }
 
-  async readLog({ at, previous, ...wish }: LogConnection): Promise<Readable> {
+  async readLog({ at, previous, ...logOptions }: LogConnection): Promise<Readable> {
     const run = this.#pods.get(at.uid)?.getRuns(at.container)[previous ? 1 : 0];
-    // The words of a kubelet.
+    // Matches the kubelet's message.
     if (!run)
       throw new Error(
         `${previous ? 'previous terminated ' : ''}container "${at.container}" in pod "${at.pod}" not found`,
       );
-    return readLog(run.log, wish);
+    return readLog(run.log, logOptions);
   }
 
   async openTerminal(connection: TerminalConnection): Promise<TerminalProcess> {
-    const { pod, run } = this.#find(connection.at);
+    const { pod, run } = this.#findContainer(connection.at);
     if (connection.to === 'attach') return attachToContainer(run, run.running!);
     return openCommand(pod.process, run, connection);
   }
@@ -134,23 +143,24 @@ class LocalMachine implements Machine {
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#watch);
+    clearInterval(this.#memoryTimer);
     await Promise.all(Array.from(this.#pods.keys(), (uid) => this.#removePod(uid)));
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  #carryOut(order: MachineCommand): void {
-    if (order.do === 'run-sandbox') this.#runSandbox(order);
-    else if (order.do === 'start-container') this.#startContainer(order);
-    else if (order.do === 'refresh-files') this.#refreshFiles(order);
-    else if (order.do === 'stop-container') this.#run(order.id)?.stop(order.gracePeriodSeconds);
-    else if (order.do === 'stop-sandbox') this.#stopSandbox(order.sandbox);
-    else if (order.do === 'remove-pod') this.#removePod(order.uid);
-    else this.#probe(order);
+  #executeOne(command: MachineCommand): void {
+    if (command.do === 'run-sandbox') this.#runSandbox(command);
+    else if (command.do === 'start-container') this.#startContainer(command);
+    else if (command.do === 'refresh-files') this.#refreshFiles(command);
+    else if (command.do === 'stop-container')
+      this.#getRun(command.id)?.stop(command.gracePeriodSeconds);
+    else if (command.do === 'stop-sandbox') this.#stopSandbox(command.sandbox);
+    else if (command.do === 'remove-pod') this.#removePod(command.uid);
+    else this.#probe(command);
   }
 
-  #runSandbox({ sandbox, pod, ip, ...config }: Omit<Order<'run-sandbox'>, 'do'>): void {
-    const before = this.#pods.get(pod.uid);
+  #runSandbox({ sandbox, pod, ip, ...config }: Omit<CommandOf<'run-sandbox'>, 'do'>): void {
+    const previous = this.#pods.get(pod.uid);
     const home = join(this.#folder, 'pods', pod.uid);
     const { hostname = pod.name } = config;
     const disk = config.disk && this.#disk;
@@ -160,7 +170,7 @@ class LocalMachine implements Machine {
       ip,
       config,
       program: this.#program,
-      environment: this.#walls
+      environment: this.#isolated
         ? createIsolatedEnvironment(hostname, disk)
         : createHostEnvironment(
             hostname,
@@ -168,46 +178,46 @@ class LocalMachine implements Machine {
             this.#program,
           ),
       logs: this.#logs,
-      maxLogFileBytes: () => this.#partBytes(),
-      onConnection: (door, stream) => this.#network.handleConnection(pod.uid, door, stream),
-      onDatagrams: (door, socket) => this.#network.handleDatagrams(pod.uid, door, socket),
-      emit: (news) => this.#tell(news),
+      maxLogFileBytes: () => this.#getLogFileLimit(),
+      onConnection: (endpoint, stream) => this.#network.handleConnection(pod.uid, endpoint, stream),
+      onDatagrams: (endpoint, socket) => this.#network.handleDatagrams(pod.uid, endpoint, socket),
+      emit: (event) => this.#emit(event),
     });
-    if (before) {
-      next.adoptRuns(before);
-      before.stop();
+    if (previous) {
+      next.adoptRuns(previous);
+      previous.stop();
     }
     this.#pods.set(pod.uid, next);
-    this.#network.join(toNetworkPod(next, this.#walls, this.#address));
+    this.#network.join(toNetworkPod(next, this.#isolated, this.#address));
   }
 
-  #startContainer(order: Order<'start-container'>): void {
-    const failed = this.#failed.get(order.pod.uid);
+  #startContainer(command: CommandOf<'start-container'>): void {
+    const failed = this.#failedSandboxes.get(command.pod.uid);
     if (failed) this.#runSandbox(failed);
-    this.#failed.delete(order.pod.uid);
-    const before = this.#pods.get(order.pod.uid);
-    // Somebody in the Pod has killed its sandbox: containers can start in a new one.
-    if (before && !before.process.isAlive)
-      this.#runSandbox({ ...order, ip: before.ip, ...before.config });
-    const pod = this.#pods.get(order.pod.uid);
+    this.#failedSandboxes.delete(command.pod.uid);
+    const previous = this.#pods.get(command.pod.uid);
+    // Something inside the Pod killed its sandbox, so start a new one for the container.
+    if (previous && !previous.process.isAlive)
+      this.#runSandbox({ ...command, ip: previous.ip, ...previous.config });
+    const pod = this.#pods.get(command.pod.uid);
     if (pod) {
-      pod.start(order);
-      this.#network.join(toNetworkPod(pod, this.#walls, this.#address));
+      pod.start(command);
+      this.#network.join(toNetworkPod(pod, this.#isolated, this.#address));
       return;
     }
-    this.#tellNoStart(order.id, `the Pod's sandbox ${order.sandbox} isn't running`);
+    this.#emitStartError(command.id, `the Pod's sandbox ${command.sandbox} isn't running`);
   }
 
-  #refreshFiles({ id, files, folders }: Order<'refresh-files'>): void {
+  #refreshFiles({ id, files, folders }: CommandOf<'refresh-files'>): void {
     for (const pod of this.#pods.values()) {
       const run = pod.runs.find((each) => each.id === id);
       if (run) pod.refreshFiles(run.container.name, { files, ...(folders && { folders }) });
     }
   }
 
-  #tellNoStart(id: string, message: string): void {
+  #emitStartError(id: string, message: string): void {
     const ended = { news: 'ended', id, at: clusterNow(), exitCode: 128 } as const;
-    this.#tell({ ...ended, reason: 'StartError', message });
+    this.#emit({ ...ended, reason: 'StartError', message });
   }
 
   #stopSandbox(sandbox: string): void {
@@ -218,7 +228,7 @@ class LocalMachine implements Machine {
   }
 
   async #removePod(uid: string): Promise<void> {
-    this.#failed.delete(uid);
+    this.#failedSandboxes.delete(uid);
     const pod = this.#pods.get(uid);
     if (!pod) return;
     this.#pods.delete(uid);
@@ -228,40 +238,40 @@ class LocalMachine implements Machine {
     rmSync(join(this.#folder, 'pods', uid), { recursive: true, force: true });
   }
 
-  async #probe({ question, container, probe, ports }: Order<'probe'>): Promise<void> {
-    const answer = { news: 'answered', question } as const;
+  async #probe({ question, container, probe, ports }: CommandOf<'probe'>): Promise<void> {
+    const result = { news: 'answered', question } as const;
     try {
       const { pod, run } = this.#findRun(container);
       const dialOther = (address: string, port: number) =>
         this.#network.dial(pod.identity.uid, address, port);
       await runProbe({ pod: pod.process, ip: pod.ip, run, ports, dialOther }, probe);
-      this.#tell({ ...answer, result: 'success', message: '' });
+      this.#emit({ ...result, result: 'success', message: '' });
     } catch (error) {
-      this.#tell({ ...answer, result: 'failure', message: (error as Error).message });
+      this.#emit({ ...result, result: 'failure', message: (error as Error).message });
     }
   }
 
-  /** Looks for containers with more memory than their limit, and ends them as the kernel would. */
-  #endGreedy(): void {
+  /** Kills containers that exceed their memory limit, as the kernel's OOM killer would. */
+  #enforceMemoryLimits(): void {
     const limited = [...this.#pods.values()].filter(({ runs }) =>
       runs.some((run) => run.running && run.memoryLimit < Infinity),
     );
     if (limited.length === 0) return;
     for (const [id, { memoryBytes }] of measurePods(limited)) {
-      const run = this.#run(id);
+      const run = this.#getRun(id);
       if (run && memoryBytes > run.memoryLimit) run.kill('OOMKilled');
     }
   }
 
-  #partBytes(): number {
+  #getLogFileLimit(): number {
     const logs = [...this.#pods.values()].reduce((sum, { runs }) => sum + runs.length, 0);
-    return Math.min(largestPart, this.#logBytes / (2 * logs));
+    return Math.min(maxLogFileBytes, this.#logBytes / (2 * logs));
   }
 
-  #find({ uid, container }: ContainerPlace): { pod: LocalPod; run: ContainerRun } {
+  #findContainer({ uid, container }: ContainerPlace): { pod: LocalPod; run: ContainerRun } {
     const pod = this.#pods.get(uid);
     const run = pod?.getRuns(container)[0];
-    // The words of a kubelet.
+    // Matches the kubelet's message.
     if (!pod || !run?.running) throw new Error(`container not found ("${container}")`);
     return { pod, run };
   }
@@ -272,14 +282,14 @@ class LocalMachine implements Machine {
     throw new Error("the container isn't running");
   }
 
-  #run(id: string): ContainerRun | undefined {
+  #getRun(id: string): ContainerRun | undefined {
     return [...this.#pods.values()].flatMap(({ runs }) => runs).find((run) => run.id === id);
   }
 
-  #tell(news: MachineEvent): void {
-    this.#news.push(news);
-    this.onNews();
+  #emit(event: MachineEvent): void {
+    this.#events.push(event);
+    this.onEvents();
   }
 }
 
-type Order<Do extends MachineCommand['do']> = Extract<MachineCommand, { do: Do }>;
+type CommandOf<Type extends MachineCommand['do']> = Extract<MachineCommand, { do: Type }>;

@@ -2,41 +2,50 @@ import type { Duplex, Readable, Writable } from 'node:stream';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
 import type { LogConnection, TerminalConnection } from '../kubernetes/http/pod-connection.ts';
 
-/** A machine of the cluster: its Pods are processes of this computer. */
+/** Runs the containers of one node as processes on this host. */
 export interface Machine {
-  /** Begins to do what the kubelet wants, in order. Never throws: what fails comes as news. */
-  carryOut(orders: readonly MachineCommand[]): void;
-  /** What happened since the last call. */
+  /**
+   * Starts executing the kubelet's commands, in order. Never throws: failures are reported as
+   * events.
+   */
+  execute(commands: readonly MachineCommand[]): void;
+  /** Returns and clears the events since the last call. */
   takeEvents(): MachineEvent[];
-  /** Called when there is news to take. */
-  onNews: () => void;
-  /** A container's log, as it was printed; ends at once unless it is followed. */
+  /** Called when new events are available. */
+  onEvents: () => void;
+  /** Streams a container's log. The stream ends at the end of the log, unless `follow` is set. */
   readLog(connection: LogConnection): Promise<Readable>;
-  /** Runs a command in a container, or joins it. Rejects, in the words of a runtime, when there is no such container or program. */
+  /**
+   * Runs a command in a container, or attaches to it. Rejects with a runtime-style message if the
+   * container or the executable doesn't exist.
+   */
   openTerminal(connection: TerminalConnection): Promise<TerminalProcess>;
-  /** Connects with a port of a Pod. Rejects when nobody listens there. */
+  /** Connects to a Pod's port. Rejects if nothing is listening on it. */
   dialPort(uid: string, port: number): Promise<Duplex>;
-  /** What the containers use, by their ids. */
+  /** Returns the resource usage of each container, by id. */
   usage(): Promise<ReadonlyMap<string, Usage>>;
-  /** Ends every process and removes every file of it. */
+  /** Kills all of the machine's processes and removes its files. */
   close(): Promise<void>;
 }
 
-/** What a container uses. */
+/** A container's resource usage. */
 export interface Usage {
-  /** Since its start. */
+  /** Cumulative since the container started. */
   readonly cpuSeconds: number;
   readonly memoryBytes: number;
 }
 
-/** A command that runs in a container. */
+/** A command running in a container. */
 export interface TerminalProcess {
   readonly stdin: Writable;
   readonly stdout: Readable;
-  /** Silent when there is a terminal: both come on `stdout` then. */
+  /** Unused with a TTY, where all output goes to `stdout`. */
   readonly stderr: Readable;
   resize(columns: number, rows: number): void;
-  /** Known when `stdout` and `stderr` have been read to their ends. Rejects if they were closed before that. */
+  /**
+   * Resolves once `stdout` and `stderr` have been fully read. Rejects if they're closed before
+   * that.
+   */
   readonly exitCode: Promise<number>;
   kill(): void;
 }

@@ -15,19 +15,19 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('a Pod starts and answers', async () => {
+it('starts a Pod that responds', async () => {
   expect(await tryPod(folder)).toBeUndefined();
 });
 
-it('when an upgrade has removed Node, a Pod says what to do', async () => {
+it('explains what to do if an upgrade has removed the Node.js executable', async () => {
   process.execPath = join(folder, 'node');
   expect(await tryPod(folder)).toMatch(
     /^The Node\.js executable .*\/node no longer exists.*cluster up$/,
   );
 });
 
-withWalls('behind walls', () => {
-  it('a Node with libraries of its own gets them, and its own path, in each container', async () => {
+withWalls('with isolation', () => {
+  it('mounts the Node.js executable and its private shared libraries into each container', async () => {
     const library = join(folder, 'lib', 'libnode.so.137');
     const sharedObjects = [
       'linux-vdso.so.1',

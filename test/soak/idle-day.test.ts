@@ -17,7 +17,7 @@ it('a cluster that idles for a day holds no more than after its first hour', asy
   test.deploy('web', 3);
   const passHours = (hours: number) => {
     for (let hour = 0; hour < hours; hour++) {
-      expect(test.pass(3600, 5000)).toEqual([]);
+      expect(test.advance(3600, 5000)).toEqual([]);
       test.cluster.takeWrites();
     }
   };

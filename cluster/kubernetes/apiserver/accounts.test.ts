@@ -15,7 +15,7 @@ beforeAll(async () => {
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);
   api = new TestApi(test);
-  test.pass(1);
+  test.advance(1);
 });
 
 const type = 'kubernetes.io/service-account-token';
@@ -24,7 +24,7 @@ const annotations = { 'kubernetes.io/service-account.name': 'robot' };
 it('a Secret for a ServiceAccount gets a token, with which one comes in', () => {
   test.you.create('serviceaccounts', { metadata: { name: 'robot' } });
   test.you.create('secrets', { metadata: { name: 'robot-token', annotations }, type });
-  test.pass(1);
+  test.advance(1);
   const { data = {} } = test.you.get('secrets', 'default', 'robot-token');
   const read = (key: string) => utf8(fromBase64(data[key]!));
   expect([read('namespace'), read('ca.crt')]).toEqual(['default', testAccess.serverAuthority]);
@@ -36,13 +36,13 @@ it('a Secret for a ServiceAccount gets a token, with which one comes in', () => 
 
 it('a Secret for an account that does not exist is removed', () => {
   test.you.create('secrets', { metadata: { name: 'robot-token', annotations }, type });
-  test.pass(1);
+  test.advance(1);
   expect(() => test.you.get('secrets', 'default', 'robot-token')).toThrow('not found');
 });
 
 it('a Pod cannot be somebody who does not exist', () => {
   const create = () =>
-    api.ask('POST', '/api/v1/namespaces/default/pods', {
+    api.request('POST', '/api/v1/namespaces/default/pods', {
       metadata: { name: 'web' },
       spec: { serviceAccountName: 'robot', containers: [{ name: 'web', image: 'web' }] },
     });
@@ -50,6 +50,6 @@ it('a Pod cannot be somebody who does not exist', () => {
     'pods "web" is forbidden: error looking up service account default/robot: serviceaccount "robot" not found',
   );
   test.you.create('serviceaccounts', { metadata: { name: 'robot' } });
-  test.pass(1);
+  test.advance(1);
   expect(create().code).toBe(201);
 });

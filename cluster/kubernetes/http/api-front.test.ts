@@ -48,7 +48,7 @@ describe('the apiserver over HTTP', () => {
 
   it('deletes as the query says where nothing is sent along', () => {
     runPod('slow', 'a');
-    test.pass(5);
+    test.advance(5);
     expect(read('DELETE', `${pods}/slow`).metadata.deletionGracePeriodSeconds).toBe(30);
     expect(ask('DELETE', `${pods}/slow?gracePeriodSeconds=0`).status).toBe(200);
     expect(ask('GET', `${pods}/slow`).status).toBe(404);
@@ -93,7 +93,7 @@ describe('the apiserver over HTTP', () => {
         .map((url) => ask('GET', url).status);
     expect(find()).toEqual([200, 200, 200, 200]);
     for (const url of urls) expect(ask('DELETE', url).status).toBe(200);
-    test.pass(11);
+    test.advance(11);
     expect(find()).toEqual([200, 200, 200, 200]);
   });
 
@@ -170,7 +170,7 @@ describe('the apiserver over HTTP', () => {
         const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: role };
         const subjects = [{ kind: 'User', name: role, apiGroup: roleRef.apiGroup }];
         test.you.create('rolebindings', { metadata: { generateName: 'to-' }, roleRef, subjects });
-        test.pass(1);
+        test.advance(1);
         const resourceAttributes = { namespace: 'default', verb, group, resource, subresource };
         const review = { spec: { user: role, resourceAttributes } };
         const url = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
@@ -365,7 +365,7 @@ describe('the apiserver over HTTP', () => {
   describe('leads to a container', () => {
     beforeEach(() => {
       runPod('one', 'main', 'side');
-      test.pass(5);
+      test.advance(5);
     });
 
     it('for its log', () => {
@@ -410,7 +410,7 @@ describe('the apiserver over HTTP', () => {
 
   it('lets no more Pods go than their budget allows', () => {
     test.deploy('web', 2);
-    test.pass(15);
+    test.advance(15);
     const spec = { minAvailable: 1, selector: { matchLabels: { app: 'web' } } };
     const budgets = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
     send('POST', budgets, {

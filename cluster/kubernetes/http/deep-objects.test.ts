@@ -9,7 +9,7 @@ let api: TestApi;
 
 beforeAll(async () => {
   api = new TestApi(new TestCluster(await loadReferences(), testAccess));
-  api.define('widgets.a.example.com');
+  api.createCrd('widgets.a.example.com');
 });
 
 function nest(levels: number): unknown {
@@ -30,30 +30,32 @@ it('an object can be 900 levels deep, and costs little more than its size', () =
   const cost = (levels: number) => {
     const before = process.cpuUsage();
     for (let i = 0; i < 5; i++)
-      expect(api.ask('POST', url, widget(`w-${++made}`, levels)).code).toBe(201);
+      expect(api.request('POST', url, widget(`w-${++made}`, levels)).code).toBe(201);
     return process.cpuUsage(before).user;
   };
   cost(100);
   // Each path to a field is longer than the one before: to look at all of each made it 300 times as long.
   expect(cost(900) / cost(100)).toBeLessThan(60);
   const label = { metadata: { labels: { a: 'b' } } };
-  expect(api.ask('PATCH', `${url}/w-${made}`, label).code).toBe(200);
-  expect(api.ask('PUT', `${url}/w-${made}`, api.ask('GET', `${url}/w-${made}`)).code).toBe(200);
+  expect(api.request('PATCH', `${url}/w-${made}`, label).code).toBe(200);
+  expect(api.request('PUT', `${url}/w-${made}`, api.request('GET', `${url}/w-${made}`)).code).toBe(
+    200,
+  );
 });
 
 it('one that is too deep is refused, however it comes', () => {
   const tooDeep = 'exceeded max depth: objects can be nested 1000 levels deep here';
   const refused = { code: 400, message: expect.stringContaining(tooDeep) };
-  expect(api.ask('POST', url, widget('deep', 1500))).toMatchObject(refused);
-  api.ask('POST', url, widget('grows', 2));
+  expect(api.request('POST', url, widget('deep', 1500))).toMatchObject(refused);
+  api.request('POST', url, widget('grows', 2));
   const grow = `${url}/grows`;
-  expect(api.ask('PATCH', grow, { spec: nest(1500) })).toMatchObject(refused);
+  expect(api.request('PATCH', grow, { spec: nest(1500) })).toMatchObject(refused);
   // Each copy goes to the deepest place.
   const doubling = Array.from({ length: 11 }, (_, i) => {
     return { op: 'copy', from: '/spec', path: `/spec${'/a'.repeat(2 ** (i + 1))}` };
   });
   expect(
-    api.ask('PATCH', grow, doubling, { contentType: 'application/json-patch+json' }),
+    api.request('PATCH', grow, doubling, { contentType: 'application/json-patch+json' }),
   ).toMatchObject({
     code: 422,
     message: expect.stringContaining(tooDeep),

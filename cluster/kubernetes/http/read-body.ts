@@ -21,8 +21,8 @@ export function readBody({ request, door }: ApiCall): ReadBody {
   if (!door.loadYaml || /^\s*\{/.test(body))
     return { contentType: 'application/json', body, repeated: [] };
   try {
-    const { value, repeated } = door.loadYaml().read(utf8(toBytes(body)));
-    return { contentType: 'application/json', body: writeAscii(value), repeated };
+    const { value, duplicateKeys } = door.loadYaml().read(utf8(toBytes(body)));
+    return { contentType: 'application/json', body: writeAscii(value), repeated: duplicateKeys };
   } catch (error) {
     throw badRequest(`error decoding YAML: ${(error as Error).message}`);
   }

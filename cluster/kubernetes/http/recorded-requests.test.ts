@@ -55,7 +55,7 @@ describe('what clients ask is answered as it was when it was recorded', () => {
   beforeAll(() => {
     test = new TestCluster(parts, testAccess);
     test.deploy('web', 2);
-    test.pass(10);
+    test.advance(10);
     front = createFrontWithMetrics(test);
   });
 
@@ -76,7 +76,7 @@ describe('what clients ask is answered as it was when it was recorded', () => {
     const answer = front.answer({ method, url: fill(url), headers, body: fill(body) });
     answer.stream?.stop();
     revision = /"resourceVersion":"(\d+)"/.exec(answer.body)?.[1] ?? revision;
-    test.pass(2);
+    test.advance(2);
     return answer;
   }
 

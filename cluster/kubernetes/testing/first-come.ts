@@ -1,12 +1,12 @@
 import type { FlowDecision, FlowLimits, FlowRequest } from 'course/kit';
 
-/** The peer of `apiserver/flow-control`: one queue without a limit, in the order of arrival. */
+/** A baseline to compare `apiserver/flow-control` against: a single unbounded FIFO queue. */
 export class FlowControl {
   readonly #queue: number[] = [];
-  #free: number;
+  #freeSeats: number;
 
   constructor({ seats }: FlowLimits) {
-    this.#free = seats;
+    this.#freeSeats = seats;
   }
 
   arrive({ id }: FlowRequest): FlowDecision[] {
@@ -15,13 +15,13 @@ export class FlowControl {
   }
 
   finish(): FlowDecision[] {
-    this.#free++;
+    this.#freeSeats++;
     return this.#dispatch();
   }
 
   #dispatch(): FlowDecision[] {
-    const started = this.#queue.splice(0, this.#free);
-    this.#free -= started.length;
+    const started = this.#queue.splice(0, this.#freeSeats);
+    this.#freeSeats -= started.length;
     return started.map((id) => ({ id, do: 'start' }));
   }
 }

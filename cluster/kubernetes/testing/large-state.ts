@@ -1,6 +1,9 @@
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
 
-/** What a cluster has left behind that holds so many small ConfigMaps in the namespace `default`, and nothing else. */
+/**
+ * Builds the saved etcd state of a cluster that contains only `count` small ConfigMaps in the
+ * `default` namespace.
+ */
 export function largeState(count: number): SavedLines {
   const lines = Array.from({ length: count }, (_, i) => {
     const name = `c${String(i).padStart(6, '0')}`;

@@ -4,10 +4,13 @@ import { ApiFront } from '../http/api-front.ts';
 import type { WebAnswer } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 
-/** What a test reads of an answer: its status, and the fields of the object in it. */
-export type Answered = Unstructured & { readonly code: number; readonly message?: string };
+/** A response's JSON body, with the HTTP status as `code`. */
+export type TestResponse = Unstructured & { readonly code: number; readonly message?: string };
 
-/** Calls the apiserver of a TestCluster as `you`, and no time passes. A whole cluster is asked through ClusterClient. */
+/**
+ * Calls a TestCluster's apiserver as the admin user `you`, without advancing time. To test against
+ * a running cluster, use ClusterClient.
+ */
 export class TestApi {
   readonly #front: ApiFront;
   #warnings = '';
@@ -16,29 +19,36 @@ export class TestApi {
     this.#front = new ApiFront(cluster.apiserver);
   }
 
-  ask(method: string, url: string, body?: SendOptions['body'], options?: SendOptions): Answered {
-    const answer = this.#send(method, url, { body, ...options });
-    return { ...JSON.parse(answer.body), code: answer.status };
+  request(
+    method: string,
+    url: string,
+    body?: SendOptions['body'],
+    options?: SendOptions,
+  ): TestResponse {
+    const response = this.#send(method, url, { body, ...options });
+    return { ...JSON.parse(response.body), code: response.status };
   }
 
-  /** Opens a watch, and gives what tells the events since the last call. */
+  /** Opens a watch and returns a function that drains its new events. */
   watch(url: string, options?: SendOptions): () => WatchEvent[] {
     const { stream, status, body } = this.#send('GET', url, options);
     if (!stream) throw new Error(`${status} ${body}`);
     return () => (stream.read().match(/[^\n]+/g) ?? []).map((line) => JSON.parse(line));
   }
 
-  /** What clients print as `Warning:` after a request. */
-  warningsOf(ask: () => unknown): string {
-    ask();
+  /** Runs a request and returns its `Warning` header. */
+  warningsOf(sendRequest: () => unknown): string {
+    sendRequest();
     return this.#warnings;
   }
 
-  /** Defines a resource. `more` goes into its spec, `version` into its only version. */
-  define(name: string, more: Defining = {}): Answered {
-    const { version, names, kind = 'Widget', schema = anyFields, ...spec } = more;
+  /**
+   * Creates a CRD. Extra options go into its spec, and `version` is merged into its only version.
+   */
+  createCrd(name: string, options: CrdOptions = {}): TestResponse {
+    const { version, names, kind = 'Widget', schema = openSchema, ...spec } = options;
     const [plural = '', ...group] = name.split('.');
-    return this.ask('POST', definitionsPath, {
+    return this.request('POST', crdsPath, {
       apiVersion: 'apiextensions.k8s.io/v1',
       kind: 'CustomResourceDefinition',
       metadata: { name },
@@ -61,13 +71,13 @@ export class TestApi {
   }
 
   #send(method: string, url: string, options?: SendOptions): WebAnswer {
-    const answer = this.#front.answer(writeRequest(method, url, { token: 'you', ...options }));
-    this.#warnings = answer.headers.warning ?? '';
-    return answer;
+    const response = this.#front.answer(writeRequest(method, url, { token: 'you', ...options }));
+    this.#warnings = response.headers.warning ?? '';
+    return response;
   }
 }
 
-interface Defining {
+interface CrdOptions {
   readonly kind?: string;
   readonly names?: object;
   readonly schema?: object;
@@ -75,7 +85,6 @@ interface Defining {
   readonly [field: string]: unknown;
 }
 
-const anyFields = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+const openSchema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 
-/** Where definitions are. */
-export const definitionsPath = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+export const crdsPath = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';

@@ -9,20 +9,20 @@ import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts } from '../parts.ts';
 
-const people = {
+const users = {
   you: { name: 'you', groups: ['system:masters'] },
   guest: { name: 'guest', groups: [] },
 };
 
-/** With it, etcd keeps its keys in regions, as that of a live cluster does. */
-const nothingSaved: SavedLines = { snapshot: [], log: [] };
+/** Passing saved state makes etcd store its keys in regions, as it does in a live cluster. */
+const emptyState: SavedLines = { snapshot: [], log: [] };
 
-/** A whole cluster with one node, on a clock that is moved by hand. */
+/** A complete single-node cluster with a manual clock. `you` is an admin's client. */
 export class TestCluster {
   readonly clock: ManualClock = manualClock();
   readonly cluster: Cluster;
   readonly you: Client;
-  /** That of the node: containers end in it when the test says so. */
+  /** The node's container runtime. Containers exit only when the test tells them to. */
   readonly runtime: FakeRuntime;
   readonly #keepsLog: boolean;
 
@@ -35,13 +35,13 @@ export class TestCluster {
       parts,
       clock,
       seed: 1,
-      people,
+      people: users,
       bindings: [],
       newUid,
       loadExpressions: () => expressions,
       ...(access && { access }),
       ...(metrics && { metrics }),
-      saved: saved ?? nothingSaved,
+      saved: saved ?? emptyState,
     });
     this.you = this.cluster.clientOf('you');
     this.runtime = new FakeRuntime(clock);
@@ -65,18 +65,18 @@ export class TestCluster {
     this.cluster.join([kubelet, new KubeProxy(parts['proxy/service-proxy'], node, caches)]);
   }
 
-  /** Lets time pass, with a round after so many milliseconds each. Gives all failures. */
-  pass(seconds: number, paceMs = 1000): Failure[] {
+  /** Advances time, running every component once per `intervalMs`. Returns all failures. */
+  advance(seconds: number, intervalMs = 1000): Failure[] {
     const failures: Failure[] = [];
     for (const end = this.clock.now() + seconds * 1000; this.clock.now() < end; ) {
       failures.push(...this.cluster.round());
-      this.clock.advance(paceMs);
+      this.clock.advance(intervalMs);
       if (!this.#keepsLog) this.cluster.etcd.takeLog();
     }
     return failures;
   }
 
-  /** Creates a Deployment of nginx. */
+  /** Creates an nginx Deployment. */
   deploy(name: string, replicas: number): void {
     const labels = { app: name };
     const template = {

@@ -4,45 +4,48 @@ import type { ApiFront } from '../http/api-front.ts';
 import type { AnswerStream, WebRequest } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 
-const paceMs = 50;
+const tickMs = 50;
 
-/** A cluster that real clients reach over HTTP on a free port of this machine. Its time passes by itself. */
+/**
+ * Serves a test cluster to real clients over HTTP on a free local port. Its clock advances
+ * automatically.
+ */
 export class TestServer {
   readonly url: string;
   readonly #server: Server;
-  readonly #ticking: NodeJS.Timeout;
+  readonly #ticker: NodeJS.Timeout;
 
-  private constructor(server: Server, ticking: NodeJS.Timeout) {
+  private constructor(server: Server, ticker: NodeJS.Timeout) {
     this.#server = server;
-    this.#ticking = ticking;
+    this.#ticker = ticker;
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
   static async open(
     { cluster, clock }: TestCluster,
     front: ApiFront,
-    note: (request: WebRequest, status: number) => void = () => {},
+    onRequest: (request: WebRequest, status: number) => void = () => {},
   ): Promise<TestServer> {
     const server = createServer(async (incoming, response) => {
       const request = await readRequest(incoming);
-      const answer = front.answer(request);
-      note(request, answer.status);
-      response.writeHead(answer.status, answer.headers);
-      if (!answer.stream) return response.end(answer.body);
-      response.write(answer.body);
+      const result = front.answer(request);
+      onRequest(request, result.status);
+      response.writeHead(result.status, result.headers);
+      if (!result.stream) return response.end(result.body);
+      response.write(result.body);
       response.flushHeaders();
-      passOn(answer.stream, response);
+      pipeStream(result.stream, response);
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const ticking = setInterval(() => {
-      clock.advance(paceMs);
+    const ticker = setInterval(() => {
+      clock.advance(tickMs);
       cluster.round();
-    }, paceMs);
-    return new TestServer(server, ticking);
+    }, tickMs);
+    return new TestServer(server, ticker);
   }
 
   close(): void {
-    clearInterval(this.#ticking);
+    clearInterval(this.#ticker);
     this.#server.closeAllConnections();
     this.#server.close();
   }
@@ -52,19 +55,19 @@ async function readRequest(incoming: IncomingMessage): Promise<WebRequest> {
   const chunks: Buffer[] = [];
   for await (const chunk of incoming) chunks.push(chunk);
   const { method = '', url = '' } = incoming;
-  // kubectl sends no token over plain HTTP.
+  // kubectl doesn't send a token over plain HTTP.
   const headers = { authorization: ['Bearer you'], ...incoming.headersDistinct };
   return { method, url, headers, body: Buffer.concat(chunks).toString('latin1') };
 }
 
-function passOn(stream: AnswerStream, response: ServerResponse): void {
-  const reading = setInterval(() => {
+function pipeStream(stream: AnswerStream, response: ServerResponse): void {
+  const poller = setInterval(() => {
     const text = stream.read();
     if (text) response.write(text);
     if (stream.ended()) response.end();
-  }, paceMs);
+  }, tickMs);
   response.on('close', () => {
-    clearInterval(reading);
+    clearInterval(poller);
     stream.stop();
   });
 }

@@ -20,27 +20,31 @@ import type { ClusterParts } from '../parts.ts';
 const namespace = { metadata: { name: 'default' } } as Stored<Namespace>;
 const lifecycle = { defaultTolerations: (own = []) => own } as unknown;
 
-/** What a registry would store of an object; throws ApiError. `old` is what is there, `others` what else the server has. */
-export function writeObject<R extends ResourceName>(
+/**
+ * Runs an object through defaulting, admission and validation, and returns what a registry would
+ * store. Throws ApiError if it's rejected. `old` is the stored version, and `others` provides the
+ * server's other objects.
+ */
+export function simulateWrite<R extends ResourceName>(
   resource: R,
   object: ResourceTypes[R],
   old?: ResourceTypes[R],
   others: Client = new SmallServer(manualClock()),
 ): ResourceTypes[R] {
-  const strategy = strategyAmong(others, resource);
+  const strategy = createStrategy(others, resource);
   const before = old as Stored<Unstructured> | undefined;
-  const filled = strategy.default!(object as Unstructured);
-  const admitted = strategy.admit!(filled, before);
+  const defaulted = strategy.default!(object as Unstructured);
+  const admitted = strategy.admit!(defaulted, before);
   const errors = strategy.validate!(admitted, before);
   const { name = '' } = admitted.metadata ?? {};
   if (errors.length > 0) throw invalid(apiResources[resource], name, errors);
   return admitted as unknown as ResourceTypes[R];
 }
 
-/** Why a registry would not take an object: the text behind `is invalid:`, or `taken`. */
-export function refusalOf<R extends ResourceName>(...args: Parameters<typeof writeObject<R>>) {
+/** Returns the validation message after `is invalid:`, or `taken` if the object is accepted. */
+export function rejectionOf<R extends ResourceName>(...args: Parameters<typeof simulateWrite<R>>) {
   try {
-    writeObject(...args);
+    simulateWrite(...args);
   } catch (error) {
     if (error instanceof ApiError) return error.message.replace(/^.*? is invalid: /, '');
     throw error;
@@ -48,17 +52,20 @@ export function refusalOf<R extends ResourceName>(...args: Parameters<typeof wri
   return 'taken';
 }
 
-/** What is invalid in an object that is stored already, so that admission has no say; throws ApiError if it cannot be decoded. */
+/**
+ * Validates an object that's already stored, so admission is skipped. Throws ApiError if it can't
+ * be decoded.
+ */
 export function findErrors(resource: ResourceName, object: Unstructured): readonly FieldError[] {
   const strategy =
-    strategies.get(resource) ?? strategyAmong(new SmallServer(manualClock()), resource);
+    strategies.get(resource) ?? createStrategy(new SmallServer(manualClock()), resource);
   strategies.set(resource, strategy);
   return strategy.validate!(strategy.default!(object), undefined);
 }
 
 const strategies = new Map<ResourceName, ResourceStrategy>();
 
-function strategyAmong(others: Client, resource: ResourceName): ResourceStrategy {
+function createStrategy(others: Client, resource: ResourceName): ResourceStrategy {
   return strategyOf(resource, {
     lifecycle: lifecycle as ClusterParts['controllers/node-lifecycle'],
     registries: () => others,

@@ -1,7 +1,10 @@
 import type { DocumentOptions, SchemaOptions, Tags } from 'yaml';
 
-/** As Go's programs read YAML: `yes` is true and 0644 is a number, but 12:30 and 2026-12-21 are texts. */
-export const dialect: DocumentOptions & SchemaOptions = {
+/**
+ * Parser options that match Go's YAML library: `yes` is true and 0644 is a number, but 12:30 and
+ * 2026-12-21 are strings.
+ */
+export const goYamlOptions: DocumentOptions & SchemaOptions = {
   version: '1.1',
   customTags: (tags: Tags) =>
     tags.filter(

@@ -1,4 +1,7 @@
-/** In YAML, a CR alone ends a line, too. The package `yaml` does not know that, and would read all after a comment as part of it. */
-export function unifyLineEnds(text: string): string {
+/**
+ * Converts all line endings to LF. In YAML a lone CR also ends a line, but the `yaml` package
+ * misses that and would treat everything after a comment as part of it.
+ */
+export function normalizeLineEndings(text: string): string {
   return text.replace(/\r\n?/g, '\n');
 }

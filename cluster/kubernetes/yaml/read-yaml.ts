@@ -1,29 +1,29 @@
 import { isMap, isScalar, LineCounter, parseDocument, visit } from 'yaml';
-import { dialect } from './dialect.ts';
-import { unifyLineEnds } from './line-ends.ts';
+import { goYamlOptions } from './dialect.ts';
+import { normalizeLineEndings } from './line-ends.ts';
 
-/** A YAML text as JSON has it. */
-export interface ReadYaml {
+/** A YAML document converted to JSON values. */
+export interface ParsedYaml {
   readonly value: unknown;
-  /** Fields that stand in an object more than once: `line 9: key "foo" already set in map`. */
-  readonly repeated: readonly string[];
+  /** One message per duplicate key, such as `line 9: key "foo" already set in map`. */
+  readonly duplicateKeys: readonly string[];
 }
 
-/** Reads the YAML that clients send. It is loaded when the first of them does. */
+/** Parses YAML request bodies. It's loaded lazily, when the first one arrives. */
 export interface YamlReader {
-  /** Throws Error that names the line. */
-  read(text: string): ReadYaml;
+  /** Throws an error that includes the line number. */
+  read(text: string): ParsedYaml;
 }
 
 export const yaml: YamlReader = {
   read(text) {
     const lineCounter = new LineCounter();
-    const options = { ...dialect, lineCounter, uniqueKeys: false, prettyErrors: false };
-    const document = parseDocument(unifyLineEnds(text), options);
-    const lineOf = (place: number) => `line ${lineCounter.linePos(place).line}`;
+    const options = { ...goYamlOptions, lineCounter, uniqueKeys: false, prettyErrors: false };
+    const document = parseDocument(normalizeLineEndings(text), options);
+    const lineOf = (offset: number) => `line ${lineCounter.linePos(offset).line}`;
     const [error] = document.errors;
     if (error) throw new Error(`yaml: ${lineOf(error.pos[0])}: ${error.message}`);
-    const repeated: string[] = [];
+    const duplicateKeys: string[] = [];
     visit(document, {
       Map(_, map) {
         const names = new Set<unknown>();
@@ -31,13 +31,13 @@ export const yaml: YamlReader = {
           for (const { key } of map.items) {
             if (!isScalar(key)) continue;
             if (names.has(key.value))
-              repeated.push(
+              duplicateKeys.push(
                 `${lineOf(key.range?.[0] ?? 0)}: key ${JSON.stringify(key.value)} already set in map`,
               );
             names.add(key.value);
           }
       },
     });
-    return { value: document.toJS(), repeated };
+    return { value: document.toJS(), duplicateKeys };
   },
 };

@@ -3,16 +3,19 @@ import type { Image } from './image.ts';
 import { versionsUpTo } from './tags.ts';
 import { apachePage, nginxPage } from './web-servers.ts';
 
-/** What the init containers of Bitnami's charts load. */
+/** The shell library that the init containers in Bitnami's charts load. */
 const library = {
   '/opt/bitnami/scripts/libfs.sh': 'is_dir_empty() { [ -z "$(ls -A "$1" 2> /dev/null)" ]; }\n',
 };
 
-/** Bitnami's web servers have other ports and folders than the official ones, and their charts rely on that. */
+/**
+ * Bitnami's web servers use different ports and directories than the official images, and its
+ * charts rely on that.
+ */
 export const bitnamiImages: readonly Image[] = [
   {
     names: ['bitnami/nginx'],
-    says: 'nginx, serving /app on port 8080.',
+    description: 'nginx, serving /app on port 8080.',
     runs: {
       site: 'nginx',
       layout: 'bitnami',
@@ -24,13 +27,16 @@ export const bitnamiImages: readonly Image[] = [
   },
   {
     names: ['bitnami/apache'],
-    says: 'httpd, serving /app on port 8080.',
+    description: 'httpd, serving /app on port 8080.',
     runs: { site: 'bitnamiApache', ports: [8080], portSettings: ['APACHE_HTTP_PORT_NUMBER'] },
     files: { ...library, '/app/index.html': apachePage },
   },
 ];
 
-/** A path of Bitnami's real image that a container relies on and the supplied image lacks: a script, or a folder for settings. */
+/**
+ * Finds a script or config directory that a container expects from Bitnami's real image, but that
+ * the built-in one lacks.
+ */
 export function findMissingPath(
   { command = [], args = [], volumeMounts = [] }: Partial<Container>,
   image: Image,

@@ -10,18 +10,18 @@ it.each([
   ['openssl', /^openssl: not found\. .* install openssl\n$/],
   ['ps', /^ps: not found\. .* install procps/],
   ['ping', /^ping: not found\. .* nc -zv NAME PORT\n$/],
-])('%s says what to do where this computer lacks it', (name, advice) => {
+])('prints advice if the host lacks %s', (name, advice) => {
   const { text } = filesWithout(name).find(({ path }) => path === `/opt/image/${name}`)!;
   const { stderr, status } = spawnSync('sh', ['-c', text], { encoding: 'utf8' });
   expect(stderr).toMatch(advice);
   expect(status).toBe(127);
 });
 
-it('a program that this computer has gets no advice', () => {
+it('adds no advice script for an installed program', () => {
   expect(filesWithout().filter(({ path }) => !path.startsWith('/first/'))).toEqual([]);
 });
 
-it('a Mac installs with Homebrew', () => {
+it('suggests Homebrew on macOS and apt on Linux', () => {
   const packages = { apt: 'dnsutils', brew: 'bind' };
   expect(formatInstallCommand(packages, 'darwin')).toBe('brew install bind');
   expect(formatInstallCommand(packages, 'linux')).toBe('sudo apt install dnsutils');

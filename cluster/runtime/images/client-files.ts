@@ -5,7 +5,7 @@ import type { Packages } from './install-command.ts';
 
 const bind: Packages = { apt: 'dnsutils', brew: 'bind' };
 
-/** The programs for networks that all images bring along, and the packages with the real ones. */
+/** The network clients that every image includes, and the packages that provide the real ones. */
 export const clientPackages = {
   curl: { apt: 'curl', brew: 'curl' },
   dig: bind,
@@ -19,17 +19,20 @@ export const clientPackages = {
 
 export type ClientName = keyof typeof clientPackages;
 
-/** Our clients in a folder of a container, and a script with advice in place of each program that this computer lacks. */
+/**
+ * Returns launcher scripts for our network clients in `folder`, plus a script that prints advice
+ * for each program that the host lacks.
+ */
 export function clientFiles(
   folder: string,
   client: readonly string[],
-  has: (program: string) => boolean,
+  isInstalled: (program: string) => boolean,
 ): MountedFile[] {
   return [
     ...Object.keys(clientPackages).map((name) =>
       scriptFile(`${folder}/${name}`, execLine([...client, name])),
     ),
-    ...Object.entries(explainMissingPrograms(has)).map(([name, advice]) =>
+    ...Object.entries(explainMissingPrograms(isInstalled)).map(([name, advice]) =>
       scriptFile(`${imageFolder}/${name}`, `echo "${name}: not found. ${advice}" >&2\nexit 127`),
     ),
   ];

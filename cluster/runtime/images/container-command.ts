@@ -3,44 +3,54 @@ import type { Container } from 'course/kit';
 import { expandVariables } from './expand-variables.ts';
 import type { Image } from './image.ts';
 
-/** What a container runs: its own command and arguments, where it names them, in place of the image's. */
+/** Returns a container's command line. Its `command` and `args` override the image's defaults. */
 export function containerCommand(
   { command = [], args = [] }: Container,
   image: Image,
-  /** The command line of the image's program, if we supply it. */
-  supplied: readonly string[],
+  /** The command line of our built-in program for the image, if there is one. */
+  builtInCommand: readonly string[],
   env: Readonly<Record<string, string>>,
 ): string[] {
-  const own = commandOf(image, supplied, replacesServer(args));
-  const given = [...command, ...args].map((word) => expandVariables(word, env));
-  // People name it as the real image does, which has it in its root folder.
-  if (given[0]?.replace(/^\//, '') === image.runs) return [...supplied, ...given.slice(1)];
-  if (namesProgram(given, image)) return [...supplied, ...given.slice(1)];
-  if (command.length > 0) return findScripts(given, image);
-  return [...own.entrypoint, ...(args.length > 0 ? given : own.args)];
+  const defaults = commandOf(image, builtInCommand, replacesServer(args));
+  const expanded = [...command, ...args].map((word) => expandVariables(word, env));
+  // Manifests use the real image's path, where the program is in the root directory.
+  if (expanded[0]?.replace(/^\//, '') === image.runs)
+    return [...builtInCommand, ...expanded.slice(1)];
+  if (startsImageProgram(expanded, image)) return [...builtInCommand, ...expanded.slice(1)];
+  if (command.length > 0) return relocateScripts(expanded, image);
+  return [...defaults.entrypoint, ...(args.length > 0 ? expanded : defaults.args)];
 }
 
-/** Whether a command line starts the image's own program: `./podinfo --port=80`. */
-export function namesProgram([first = '']: readonly string[], { commands = [] }: Image): boolean {
+/** Returns whether a command line starts the image's own program, as in `./podinfo --port=80`. */
+export function startsImageProgram(
+  [first = '']: readonly string[],
+  { commands = [] }: Image,
+): boolean {
   return commands.includes(basename(first));
 }
 
-/** Lets the text of `sh -c` find the image's scripts without walls too, where they are below `$POD_FILES`. */
-function findScripts(words: readonly string[], { files = {} }: Image): string[] {
+/**
+ * Rewrites script paths in an `sh -c` string so that they also work without isolation, where the
+ * image's files are under `$POD_FILES`.
+ */
+function relocateScripts(words: readonly string[], { files = {} }: Image): string[] {
   const scripts = Object.keys(files).filter((path) => path.endsWith('.sh'));
-  const move = (path: string) => (scripts.includes(path) ? `"\${POD_FILES-}"${path}` : path);
+  const relocate = (path: string) => (scripts.includes(path) ? `"\${POD_FILES-}"${path}` : path);
   return words.map((word, i) =>
-    /^-[a-z]*c$/.test(words[i - 1] ?? '') ? word.replace(/(?<=^|\s)\/[\w./-]+/g, move) : word,
+    /^-[a-z]*c$/.test(words[i - 1] ?? '') ? word.replace(/(?<=^|\s)\/[\w./-]+/g, relocate) : word,
   );
 }
 
-function commandOf({ runs }: Image, supplied: readonly string[], isReplaced: boolean) {
+function commandOf({ runs }: Image, builtInCommand: readonly string[], isReplaced: boolean) {
   if (typeof runs === 'object' && !('site' in runs)) return runs;
-  // The real agnhost has an entrypoint, which its arguments do not replace.
-  return { entrypoint: isReplaced && runs !== 'agnhost' ? [] : supplied, args: [] };
+  // The real agnhost has an entrypoint, so arguments don't replace it.
+  return { entrypoint: isReplaced && runs !== 'agnhost' ? [] : builtInCommand, args: [] };
 }
 
-/** Whether arguments are a command that runs in place of the image's program: `env`, but not `--port=80`. */
+/**
+ * Returns whether the arguments are a command that replaces the image's program, such as `env`,
+ * rather than flags such as `--port=80`.
+ */
 export function replacesServer(args: readonly string[] = []): boolean {
   return args.length > 0 && !args[0]!.startsWith('-');
 }

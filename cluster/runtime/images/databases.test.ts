@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { TestMachine } from '../testing/test-machine.ts';
 
-/** Stands for a database: listens at the last port that it is told, and answers with its arguments. */
+/**
+ * A fake database that listens on the last port in its arguments and responds with those arguments.
+ */
 const server = `
 const told = [process.env.PGDATA ?? '', ...process.argv.slice(2)].join(' ');
 const port = [...told.matchAll(/port[ =](\\d+)/g)].at(-1)[1];
@@ -12,7 +14,7 @@ require('node:net').createServer((caller) => caller.resume().end(told)).listen(N
 let test: TestMachine;
 let programs: string;
 beforeEach(() => {
-  test = new TestMachine({ walls: false });
+  test = new TestMachine({ isolated: false });
   programs = join(test.folder, 'programs');
   mkdirSync(programs);
   writeFileSync(join(programs, 'server.cjs'), server);
@@ -31,7 +33,7 @@ function install(name: string, script: string): void {
   writeFileSync(join(programs, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 }
 
-describe('without walls', () => {
+describe('without isolation', () => {
   const env = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD'].map((name) => ({ name, value: 'x' }));
 
   it.each([
@@ -40,15 +42,18 @@ describe('without walls', () => {
     [{ image: 'redis', command: ['redis-server', '/r.conf'] }, 6379, /ROOM\/r\.conf --bind 127\./],
     [{ image: 'postgres' }, 5432, /^ROOM\/var\/lib\/.*addresses=127\.0\.0\.1 .*directories= /],
     [{ image: 'mysql' }, 3306, /=ROOM\/var\/lib\/mysql --bind-address=127\.0\.0\.1 .*=mysql\.sock/],
-  ])('two of %j listen on loopback, in their own folders', async (container, port, wanted) => {
-    for (const uid of [test.run({ ...container, env }), test.run({ ...container, env })]) {
-      const room = join(test.folder, 'node-1/pods', uid, 'rooms/app');
-      const told = await test.get(uid, port);
-      expect(told.replaceAll(room, 'ROOM')).toMatch(wanted);
-    }
-  });
+  ])(
+    'runs two instances of %j on loopback, each in its own directory',
+    async (container, port, expected) => {
+      for (const uid of [test.run({ ...container, env }), test.run({ ...container, env })]) {
+        const rootfs = join(test.folder, 'node-1/pods', uid, 'rooms/app');
+        const response = await test.get(uid, port);
+        expect(response.replaceAll(rootfs, 'ROOM')).toMatch(expected);
+      }
+    },
+  );
 
-  it('a container prints, also where the computer has no mkfifo', async () => {
+  it("captures a container's output even if the host has no mkfifo", async () => {
     symlinkSync('/bin/sh', join(programs, 'sh'));
     vi.stubEnv('PATH', programs);
     const uid = test.run({ args: ['sh', '-c', 'echo out; echo err >&2'] });

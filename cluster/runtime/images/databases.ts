@@ -1,7 +1,10 @@
 import type { Image } from './image.ts';
 import { versionsUpTo } from './tags.ts';
 
-/** Makes a database on the first start, as the official image does it, and serves it. */
+/**
+ * Initializes the database on the first start, as the official image does, and then runs the
+ * server.
+ */
 const startPostgres = `
 set -e
 [ -n "$POD_FILES" ] || for each in /usr/lib/postgresql/*/bin; do PATH="$each:$PATH"; done
@@ -42,24 +45,27 @@ if [ ! -d "$data/mysql" ]; then
 fi
 exec mysqld --no-defaults --datadir="$data" --socket=/tmp/mysql.sock --pid-file=/tmp/mysql.pid --bind-address='*' "$@"`;
 
-/** Without walls: the port of 127.0.0.1 at which the Pod has this one. A client must never reach the computer's own database. */
-const leased = (port: number): string =>
+/**
+ * Without isolation, looks up the 127.0.0.1 port that this Pod port is mapped to. A client must
+ * never reach the host's own database.
+ */
+const lookUpLeasedPort = (port: number): string =>
   `port=$(cat "$POD_FILES/../../${port}.port" 2> /dev/null || echo 1)`;
 
-/** In all three servers, a later argument wins over an earlier one, and over the file with the settings. */
+/** In all three servers, later arguments override earlier ones and the config file. */
 const redisShims = {
   'redis-server': `
 case "$1" in -v|--version|-h|--help) exec "$real" "$@";; /*) file="$POD_FILES$1"; shift; set -- "$file" "$@";; esac
 mkdir -p "$POD_FILES/data"
 exec "$real" "$@" --bind 127.0.0.1 --port "$(lease_port 6379)" --dir "$POD_FILES/data" --pidfile '' --logfile ''`,
-  'redis-cli': `${leased(6379)}; exec "$real" -p "$port" "$@"`,
+  'redis-cli': `${lookUpLeasedPort(6379)}; exec "$real" -p "$port" "$@"`,
 };
 
-const postgresClient = `${leased(5432)}
+const postgresClient = `${lookUpLeasedPort(5432)}
 PGHOST="\${PGHOST:-127.0.0.1}" PGPORT="$port" PGPASSWORD="\${PGPASSWORD:-$POSTGRES_PASSWORD}" exec "$real" "$@"`;
 
 const postgresShims = {
-  // On macOS, it does not start without a locale.
+  // On macOS, postgres doesn't start without a locale.
   postgres: `
 case "$1" in -V|--version|--help|--single) exec "$real" "$@";; esac
 LC_ALL="\${LC_ALL:-C}" exec "$real" "$@" -c listen_addresses=127.0.0.1 -c port="$(lease_port 5432)" -c unix_socket_directories= -c dynamic_shared_memory_type=mmap`,
@@ -68,10 +74,10 @@ LC_ALL="\${LC_ALL:-C}" exec "$real" "$@" -c listen_addresses=127.0.0.1 -c port="
   ),
 };
 
-const mysqlClient = `${leased(3306)}; exec "$real" --no-defaults --host=127.0.0.1 --port="$port" "$@"`;
+const mysqlClient = `${lookUpLeasedPort(3306)}; exec "$real" --no-defaults --host=127.0.0.1 --port="$port" "$@"`;
 
 const mysqlShims = {
-  // The socket lies with the data. Its whole path would be too long.
+  // The socket path is relative to the data directory, because the absolute path would be too long.
   mysqld: `
 case "$1" in -V|--version) exec "$real" "$@";; --no-defaults) shift;; esac
 exec "$real" --no-defaults "$@" --datadir="$POD_FILES/var/lib/mysql" --bind-address=127.0.0.1 --port="$(lease_port 3306)" --socket=mysql.sock --pid-file="$POD_FILES/tmp/mysql.pid" --loose-mysqlx=OFF`,
@@ -80,11 +86,11 @@ exec "$real" --no-defaults "$@" --datadir="$POD_FILES/var/lib/mysql" --bind-addr
   ),
 };
 
-/** Databases that tutorials want. Each is the program that this computer has. */
+/** Database images that tutorials use. Each one runs the server that's installed on the host. */
 export const databases: readonly Image[] = [
   {
     names: ['redis', 'valkey'],
-    says: "This computer's redis-server, on port 6379.",
+    description: "This computer's redis-server, on port 6379.",
     runs: {
       entrypoint: [
         'sh',
@@ -101,7 +107,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['gb-redis-follower'],
-    says: 'The same, for the guestbook tutorial. It replicates the redis-leader Service.',
+    description: 'The same, for the guestbook tutorial. It replicates the redis-leader Service.',
     runs: {
       entrypoint: [],
       args: ['sh', '-c', 'exec redis-server --protected-mode no --replicaof redis-leader 6379'],
@@ -112,7 +118,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['postgres'],
-    says: "This computer's postgres, on port 5432.",
+    description: "This computer's postgres, on port 5432.",
     runs: {
       entrypoint: ['sh', '-c', startPostgres, 'postgres'],
       args: [],
@@ -125,7 +131,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['mysql', 'mariadb'],
-    says: "This computer's mysqld, on port 3306.",
+    description: "This computer's mysqld, on port 3306.",
     runs: {
       entrypoint: ['sh', '-c', startMysql, 'mysqld'],
       args: [],

@@ -1,6 +1,6 @@
 import type { Image } from './image.ts';
 
-/** What the probes of podinfo's chart run. */
+/** The command that the probes in podinfo's chart run. */
 const podcli = `case "$1 $2" in
   'check http') curl -fsS -o /dev/null "$3";;
   'check tcp') nc -z "\${3%:*}" "\${3##*:}";;
@@ -8,11 +8,11 @@ const podcli = `case "$1 $2" in
 esac || exit 1
 echo 'check succeed'`;
 
-/** Small programs with which books, courses and demonstrations begin. */
+/** Demo apps that books, courses and talks commonly start with. */
 export const demoImages: readonly Image[] = [
   {
     names: ['hello-world'],
-    says: 'Prints a greeting and exits.',
+    description: 'Prints a greeting and exits.',
     runs: {
       entrypoint: [
         'echo',
@@ -24,7 +24,8 @@ export const demoImages: readonly Image[] = [
   {
     names: ['kuard', 'kuard-amd64'],
     commands: ['kuard'],
-    says: 'The demo app from "Kubernetes: Up and Running", on port 8080: /healthy and /ready.',
+    description:
+      'The demo app from "Kubernetes: Up and Running", on port 8080: /healthy and /ready.',
     runs: {
       site: 'pages',
       pages: {
@@ -37,12 +38,12 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['kubia'],
-    says: 'The demo app from "Kubernetes in Action", on port 8080.',
+    description: 'The demo app from "Kubernetes in Action", on port 8080.',
     runs: { site: 'pages', pages: "You've hit $(HOSTNAME)\n", ports: [8080] },
   },
   {
     names: ['kiada'],
-    says: 'The demo app from its second edition, on port 8080.',
+    description: 'The demo app from its second edition, on port 8080.',
     runs: {
       site: 'pages',
       pages: 'Kiada version $(TAG). Request processed by "$(HOSTNAME)".\n',
@@ -51,7 +52,7 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['k8sbook', 'getting-started-k8s'],
-    says: 'The demo page from "The Kubernetes Book", on port 8080.',
+    description: 'The demo page from "The Kubernetes Book", on port 8080.',
     runs: {
       site: 'pages',
       pages: '<!doctype html>\n<title>K8s rocks!</title>\n<h1>Kubernetes Rocks!</h1>\n',
@@ -60,14 +61,15 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['podinfo'],
-    says: 'Serves details about its Pod on port 9898: /, /version, /healthz, /readyz, /env and more.',
+    description:
+      'Serves details about its Pod on port 9898: /, /version, /healthz, /readyz, /env and more.',
     runs: { site: 'podinfo', ports: [9898], portSettings: ['port', 'port-metrics'] },
     commands: ['podinfo'],
     scripts: { podcli },
   },
   {
     names: ['hello-kubernetes'],
-    says: "Serves a page with its Pod's name on port 8080.",
+    description: "Serves a page with its Pod's name on port 8080.",
     runs: {
       site: 'pages',
       pages:

@@ -1,10 +1,10 @@
 import type { Image } from './image.ts';
 
-/** Images that collections of exercises use, such as those for the exams CKA and CKAD. */
+/** Images used by popular exercise collections, such as those for the CKA and CKAD exams. */
 export const exerciseImages: readonly Image[] = [
   {
     names: ['simpleapp'],
-    says: "Responds with a greeting and its Pod's name, on port 8080.",
+    description: "Responds with a greeting and its Pod's name, on port 8080.",
     runs: {
       site: 'pages',
       pages: 'Hello world from $(HOSTNAME) and version 2.0\n',
@@ -13,7 +13,7 @@ export const exerciseImages: readonly Image[] = [
   },
   {
     names: ['nodejs-hello-world'],
-    says: 'Responds with "Hello World" on port 3000.',
+    description: 'Responds with "Hello World" on port 3000.',
     runs: {
       site: 'pages',
       pages: 'Hello World\n',
@@ -23,34 +23,34 @@ export const exerciseImages: readonly Image[] = [
   },
   {
     names: ['http-echo'],
-    says: 'Responds with its -text argument on port 5678.',
+    description: 'Responds with its -text argument on port 5678.',
     runs: { site: 'told', ports: [5678], portSettings: ['listen'] },
     commands: ['http-echo'],
   },
   {
     names: ['whoami'],
-    says: "Responds with its Pod's name and address and the request, on port 80.",
+    description: "Responds with its Pod's name and address and the request, on port 80.",
     runs: { site: 'whoami', ports: [80], portSettings: ['port'] },
     commands: ['whoami'],
   },
   {
     names: ['webapp-color'],
-    says: 'Serves a page in the color set by APP_COLOR or --color, on port 8080.',
+    description: 'Serves a page in the color set by APP_COLOR or --color, on port 8080.',
     runs: { site: 'color', ports: [8080] },
   },
   {
     names: ['netshoot', 'network-multitool', 'dnsutils', 'jessie-dnsutils', 'ch03-sleep'],
-    says: "A shell with this computer's network tools.",
+    description: "A shell with this computer's network tools.",
     runs: { entrypoint: [], args: ['sh', '-c', 'while :; do sleep 3600; done'] },
   },
   {
     names: ['node'],
-    says: "This computer's node.",
+    description: "This computer's node.",
     runs: { entrypoint: [], args: ['node'] },
   },
   {
     names: ['kubectl'],
-    says: "This computer's kubectl, authenticated as its Pod's ServiceAccount.",
+    description: "This computer's kubectl, authenticated as its Pod's ServiceAccount.",
     runs: {
       entrypoint: ['kubectl'],
       args: ['--help'],

@@ -6,32 +6,41 @@ import type { Image } from './image.ts';
 import { images } from './images.ts';
 import { formatInstallCommand } from './install-command.ts';
 
-/** The supplied image of this name. Registry and folders seldom matter: `registry.k8s.io/echoserver:1.10` is `echoserver`. */
+/**
+ * Finds the built-in image for a reference. The registry and path are usually ignored, so
+ * `registry.k8s.io/echoserver:1.10` matches `echoserver`.
+ */
 export function findImage(reference: string): Image | undefined {
   const name = imageName(reference);
-  const named = (wanted: string) => images.find(({ names }) => names.includes(wanted));
-  return named(`${publisherOf(reference)}/${name}`) ?? named(name);
+  const findByName = (candidate: string) => images.find(({ names }) => names.includes(candidate));
+  return findByName(`${publisherOf(reference)}/${name}`) ?? findByName(name);
 }
 
-/** The folder before an image's name. Bitnami has several, such as `bitnamilegacy`. */
+/**
+ * Returns the path segment before an image's name. Bitnami's variants, such as `bitnamilegacy`, all
+ * map to `bitnami`.
+ */
 function publisherOf(reference: string): string {
   return (reference.split('/').at(-2) ?? '').replace(/^bitnami.+/, 'bitnami');
 }
 
-/** A runtime's message about a start that failed, with the reason if the real image can have the program that is missing. */
+/** Adds an explanation to a start error if the missing executable might exist in the real image. */
 export function explainStartError(message: string, reference: string): string {
-  const isExplained = message.startsWith('exec: ') && !findImage(reference)?.isPlain;
-  return isExplained ? `${message}. ${explainSupplied(reference)}` : message;
+  const needsExplanation = message.startsWith('exec: ') && !findImage(reference)?.isShellOnly;
+  return needsExplanation ? `${message}. ${explainSubstitute(reference)}` : message;
 }
 
-function explainSupplied(reference: string): string {
+function explainSubstitute(reference: string): string {
   return `This cluster doesn't pull "${reference}". It runs a small substitute from the course instead, without the real image's scripts and programs.`;
 }
 
-/** Why a container cannot have its image; undefined if it can. `has` says whether this computer has a program. */
+/**
+ * Explains why a container's image is unavailable, or returns undefined if it's available.
+ * `isInstalled` checks whether the host has a program.
+ */
 export function explainMissingImage(
   reference: string,
-  has: (program: string) => boolean,
+  isInstalled: (program: string) => boolean,
   container: Partial<Container> = {},
 ): string | undefined {
   const image = findImage(reference);
@@ -44,9 +53,9 @@ export function explainMissingImage(
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
   const path = publisherOf(reference) === 'bitnami' && findMissingPath(container, image);
   if (path)
-    return `this container can't run here because it needs ${path}. ${explainSupplied(reference)} Use a manifest for the official ${imageName(reference)} image instead.`;
+    return `this container can't run here because it needs ${path}. ${explainSubstitute(reference)} Use a manifest for the official ${imageName(reference)} image instead.`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
-  if (needs && !has(needs.program))
+  if (needs && !isInstalled(needs.program))
     return `the image "${reference}" needs ${needs.program}, which isn't installed on this computer. Install it, for example with: ${formatInstallCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;
   return undefined;
 }

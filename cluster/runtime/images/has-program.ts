@@ -9,35 +9,41 @@ const systemFolders = [
   '/sbin',
   '/bin',
 ];
-/** Debian and Homebrew keep the programs of each version of PostgreSQL apart. */
+/** Debian and Homebrew install each PostgreSQL version in its own directory. */
 const [debianVersions, homebrewVersions] = [
   '/usr/lib/postgresql',
   ['/opt/homebrew/opt', '/usr/local/opt'],
 ];
 
-/** Where containers behind walls find the programs of this computer. */
-export function walledFolders(): string[] {
+/** Returns the directories in which isolated containers find host programs. */
+export function isolatedSearchPath(): string[] {
   return [...systemFolders, ...listVersions(debianVersions, '')];
 }
 
-/** Where containers without walls find them: they see all that the person has installed. */
-export function openFolders(): string[] {
-  const own = (process.env.PATH ?? '').split(':').filter((each) => each.startsWith('/'));
+/**
+ * Returns the search path for containers without isolation, which see everything that the user has
+ * installed.
+ */
+export function hostSearchPath(): string[] {
+  const userPath = (process.env.PATH ?? '').split(':').filter((each) => each.startsWith('/'));
   const versions = homebrewVersions.flatMap((folder) => listVersions(folder, 'postgresql'));
-  return [...new Set([...own, '/opt/homebrew/bin', ...walledFolders(), ...versions])];
+  return [...new Set([...userPath, '/opt/homebrew/bin', ...isolatedSearchPath(), ...versions])];
 }
 
-/** The path of a program in the first of these folders that has it. */
+/** Returns a program's path in the first directory that contains it. */
 export function locateProgram(name: string, folders: readonly string[]): string | undefined {
   return folders.map((folder) => join(folder, name)).find(canRun);
 }
 
-/** Says whether containers find a program on this computer. */
-export function hasProgram(name: string, folders: readonly string[] = walledFolders()): boolean {
+/** Returns whether containers can find a program on the host. */
+export function hasProgram(
+  name: string,
+  folders: readonly string[] = isolatedSearchPath(),
+): boolean {
   return locateProgram(name, folders) !== undefined;
 }
 
-/** Whether this user can run the file. */
+/** Returns whether the current user can execute a file. */
 export function canRun(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);

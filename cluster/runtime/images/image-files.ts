@@ -3,12 +3,15 @@ import { quoteWord } from '../../../platform/index.ts';
 import { nameVariable } from '../shim/web/agnhost-ports.ts';
 import type { Image } from './image.ts';
 
-/** Programs of images are found here, at the end of the path. */
+/** The directory for an image's programs. It comes last in PATH. */
 export const imageFolder = '/opt/image';
 
-/** What a container finds of its image. People run the program by its name, too: `nginx -g 'daemon off;'`. */
-export function imageFiles(image: Image, supplied: readonly string[]): MountedFile[] {
-  const command = execLine(supplied);
+/**
+ * Returns the files that an image adds to a container. They include launchers, because manifests
+ * also run the program by name, as in `nginx -g 'daemon off;'`.
+ */
+export function imageFiles(image: Image, builtInCommand: readonly string[]): MountedFile[] {
+  const command = execLine(builtInCommand);
   const files = [
     ...Object.entries(image.files ?? {}).map(([path, text]) => ({ path, text })),
     ...Object.entries(image.programs ?? {}).map(([name, real]) =>
@@ -22,21 +25,25 @@ export function imageFiles(image: Image, supplied: readonly string[]): MountedFi
     ),
   ];
   if (typeof image.runs === 'string') {
-    // Its image has it twice, for tests of what a container runs.
-    const again = scriptFile(`/${image.runs}-2`, `export ${nameVariable}="$0"\n${command}`);
-    const own = scriptFile(`${image.runs === 'agnhost' ? '' : imageFolder}/${image.runs}`, command);
-    return [...files, own, ...(image.runs === 'agnhost' ? [again] : [])];
+    // The real agnhost image has a second copy, which tests use to check which command a container
+    // ran.
+    const secondCopy = scriptFile(`/${image.runs}-2`, `export ${nameVariable}="$0"\n${command}`);
+    const launcher = scriptFile(
+      `${image.runs === 'agnhost' ? '' : imageFolder}/${image.runs}`,
+      command,
+    );
+    return [...files, launcher, ...(image.runs === 'agnhost' ? [secondCopy] : [])];
   }
   if (!('site' in image.runs) || image.runs.site !== 'nginx') return files;
   return [...files, scriptFile(`${imageFolder}/nginx`, command)];
 }
 
-/** A shell script in a container. */
+/** Creates an executable shell script for a container. */
 export function scriptFile(path: string, text: string): MountedFile {
   return { path, text: `#!/bin/sh\n${text}\n`, mode: 0o755 };
 }
 
-/** The line of a script that runs a command with the script's arguments. */
+/** Returns a shell line that execs a command with the script's arguments. */
 export function execLine(words: readonly string[]): string {
   return `exec ${words.map(quoteWord).join(' ')} "$@"`;
 }

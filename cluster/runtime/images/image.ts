@@ -3,53 +3,68 @@ import type { Pages } from '../shim/web/pages-site.ts';
 import type { SiteName } from '../shim/web/serve-web.ts';
 import type { HasTag } from './tags.ts';
 
-/** An image: the name of a supplied program. */
+/**
+ * A built-in image. The cluster never pulls real images, and runs a substitute program under each
+ * well-known name instead.
+ */
 export interface Image {
-  /** A name with a publisher, such as `bitnami/nginx`, wins over the name alone. */
+  /** A name with a publisher, such as `bitnami/nginx`, takes precedence over the bare name. */
   readonly names: readonly string[];
   /** One line for the docs and for `status`. */
-  readonly says: string;
+  readonly description: string;
   readonly runs: ImageProgram;
-  /** Absent: it has every tag, which is only its version. */
+  /** By default every tag exists, and only sets the reported version. */
   readonly hasTag?: HasTag;
-  /** What it brings along, by path. A container can change it. */
+  /** The image's files, by path. A container can modify them. */
   readonly files?: Readonly<Record<string, string>>;
-  /** The names of its program in the real image, by which a container's `command` starts it, in any folder. */
+  /**
+   * The program's names in the real image. A container's `command` can start it by any of them, in
+   * any directory.
+   */
   readonly commands?: readonly string[];
-  /** More programs that it brings along, as shell scripts, by name. */
+  /** Additional programs, as shell scripts by name. */
   readonly scripts?: Readonly<Record<string, string>>;
-  /** Other names of this computer's programs, which may lack them: `python` is `python3`. */
+  /** Aliases for host programs, which the host may lack. For example, `python` runs `python3`. */
   readonly programs?: Readonly<Record<string, string>>;
-  /** Scripts that keep programs of this computer in the Pod's folder and on loopback, where Pods have no walls. By program. */
+  /**
+   * Wrapper scripts, by program name, that confine host programs to the Pod's directory and to
+   * loopback when Pods aren't isolated.
+   */
   readonly shims?: Readonly<Record<string, string>>;
-  /** The real image has only a shell and its tools, and no program of its own. */
-  readonly isPlain?: true;
-  /** As whom it runs if the Pod does not say it. Absent: root. */
+  /** True if the real image has only a shell and its tools, and no application. */
+  readonly isShellOnly?: true;
+  /** The user ID to run as if the Pod doesn't set one. Defaults to root. */
   readonly user?: number;
 }
 
-/** What an image runs: a supplied web server, another program of ours, or a command of this computer. */
+/** What an image runs: a built-in web server, another built-in program or a command on the host. */
 export type ImageProgram =
   | {
       readonly site: SiteName;
-      /** Absent: those that the container names, else 80 and 8080. */
+      /** Defaults to the container's ports, or else to 80 and 8080. */
       readonly ports?: readonly number[];
-      /** The flags or variables that name ports: `-listen=:8080`. The first replaces `ports`, and the others add one each. */
+      /**
+       * The flags or environment variables that set ports, as in `-listen=:8080`. The first
+       * replaces `ports`, and each of the others adds a port.
+       */
       readonly portSettings?: readonly string[];
-      /** Where nginx has its settings. Absent: as in the official image. */
+      /** Where nginx's configuration is. Defaults to the official image's layout. */
       readonly layout?: LayoutName;
-      /** The first line of its log. */
+      /** The first line that the server logs. */
       readonly greeting?: string;
-      /** What the site `pages` says. */
+      /** The responses of the `pages` site. */
       readonly pages?: Pages;
-      /** Where it finds the certificate with which it speaks HTTPS on port 443. */
+      /** The location of the certificate for serving HTTPS on port 443. */
       readonly identity?: string;
     }
-  | SuppliedTool
+  | BuiltInTool
   | {
       readonly entrypoint: readonly string[];
       readonly args: readonly string[];
-      /** The program that this computer needs for it, and the package that brings it: Debian's, and Homebrew's if it differs. */
+      /**
+       * The program that must be installed on the host, its Debian package, and its Homebrew
+       * package if that differs.
+       */
       readonly needs?: {
         readonly program: string;
         readonly package: string;
@@ -58,5 +73,5 @@ export type ImageProgram =
       readonly ports?: readonly number[];
     };
 
-/** A program of ours that does what its arguments say. */
-export type SuppliedTool = 'agnhost' | 'stress';
+/** A built-in program that's controlled by its arguments. */
+export type BuiltInTool = 'agnhost' | 'stress';

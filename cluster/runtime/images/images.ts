@@ -7,76 +7,77 @@ import type { Image, ImageProgram } from './image.ts';
 import { versionsUpTo } from './tags.ts';
 import { webServers } from './web-servers.ts';
 
-/** The supplied images. */
+/** All built-in images. */
 export const images: readonly Image[] = [
   {
     names: ['web', 'hello'],
-    says: "A web server that responds with its Pod's name, on ports 80 and 8080.",
+    description: "A web server that responds with its Pod's name, on ports 80 and 8080.",
     runs: { site: 'course' },
   },
   ...webServers,
   ...bitnamiImages,
   {
     names: ['echoserver', 'echo-server', 'goproxy'],
-    says: 'Echoes the request, on port 8080.',
+    description: 'Echoes the request, on port 8080.',
     runs: { site: 'echo', ports: [8080] },
   },
   {
     names: ['ealen/echo-server'],
-    says: 'Echoes the request, on port 80.',
+    description: 'Echoes the request, on port 80.',
     runs: { site: 'echo', ports: [80], portSettings: ['PORT'] },
   },
   {
     names: ['hello-app'],
     commands: ['hello-app'],
-    says: 'Responds with a greeting and its version, on port 8080.',
+    description: 'Responds with a greeting and its version, on port 8080.',
     runs: { site: 'hello', ports: [8080] },
   },
   {
     names: ['node-hello'],
-    says: 'Responds with "Hello Kubernetes!" on port 8080.',
+    description: 'Responds with "Hello Kubernetes!" on port 8080.',
     runs: { site: 'pages', pages: 'Hello Kubernetes!', ports: [8080] },
   },
   {
     names: ['hello-go-gke'],
-    says: 'The backend from the frontend and backend tutorial, on port 80.',
+    description: 'The backend from the frontend and backend tutorial, on port 80.',
     runs: { site: 'pages', pages: '{"message":"Hello"}\n', ports: [80] },
   },
   {
     names: ['hello-frontend'],
-    says: 'The frontend from the same tutorial, on port 80.',
+    description: 'The frontend from the same tutorial, on port 80.',
     runs: { site: 'front', ports: [80] },
   },
   {
     names: ['serve_hostname'],
-    says: "Responds with just its Pod's name, on port 9376.",
+    description: "Responds with just its Pod's name, on port 9376.",
     runs: { site: 'hostname', ports: [9376] },
   },
   {
     names: ['kubernetes-bootcamp'],
-    says: 'Reports which Pod it runs in, on port 8080.',
+    description: 'Reports which Pod it runs in, on port 8080.',
     runs: { site: 'bootcamp', ports: [8080] },
     hasTag: (tag) => ['v1', 'v2', 'latest'].includes(tag),
   },
   {
     names: ['hpa-example'],
-    says: 'Spends 20 ms of work on each response, on port 80.',
+    description: 'Spends 20 ms of work on each response, on port 80.',
     runs: { site: 'working', ports: [80] },
   },
   {
     names: ['gb-frontend'],
-    says: "The guestbook tutorial's web page, on port 80. It needs redis.",
+    description: "The guestbook tutorial's web page, on port 80. It needs redis.",
     runs: { site: 'guestbook', ports: [80] },
   },
   {
     names: ['agnhost'],
-    says: 'The helper used in the Kubernetes documentation: netexec, liveness, serve-hostname and more.',
+    description:
+      'The helper used in the Kubernetes documentation: netexec, liveness, serve-hostname and more.',
     runs: 'agnhost',
     hasTag: versionsUpTo([2, 99]),
   },
   {
     names: ['stress'],
-    says: 'Uses as much CPU and memory as its arguments specify.',
+    description: 'Uses as much CPU and memory as its arguments specify.',
     runs: 'stress',
   },
   {
@@ -84,19 +85,19 @@ export const images: readonly Image[] = [
       ...['busybox', 'busyboxplus', 'alpine', 'debian', 'ubuntu', 'bash'],
       ...['fedora', 'centos', 'rockylinux', 'amazonlinux'],
     ],
-    says: "A shell with this computer's tools, read-only.",
+    description: "A shell with this computer's tools, read-only.",
     runs: { entrypoint: [], args: ['sh'] },
-    isPlain: true,
-    // That of busybox asks once, and GNU's twenty times.
+    isShellOnly: true,
+    // BusyBox's wget tries once, whereas GNU's tries twenty times.
     files: { '/etc/wgetrc': 'tries = 1\n' },
   },
   ...exerciseImages,
   ...demoImages,
   {
     names: ['curl'],
-    says: 'Runs curl, or another program that you name.',
+    description: 'Runs curl, or another program that you name.',
     runs: {
-      // As the real one does it: what is no program is for curl.
+      // As in the real image, arguments that don't start with a command are passed to curl.
       entrypoint: [
         'sh',
         '-c',
@@ -108,7 +109,7 @@ export const images: readonly Image[] = [
   },
   {
     names: ['perl'],
-    says: "This computer's perl.",
+    description: "This computer's perl.",
     runs: {
       entrypoint: [],
       args: ['perl', '-de0'],
@@ -118,7 +119,7 @@ export const images: readonly Image[] = [
   },
   {
     names: ['python'],
-    says: "This computer's python3.",
+    description: "This computer's python3.",
     runs: {
       entrypoint: [],
       args: ['python3'],
@@ -129,29 +130,29 @@ export const images: readonly Image[] = [
   ...databases,
   {
     names: ['nonewprivs'],
-    says: 'Prints the user it runs as.',
+    description: 'Prints the user it runs as.',
     runs: shell('echo "Effective uid: $(id -u)"'),
   },
   {
     names: ['pause'],
-    says: 'Does nothing until it is stopped.',
+    description: 'Does nothing until it is stopped.',
     runs: shell('trap "exit 0" TERM INT; while :; do sleep 3600 & wait; done'),
   },
   {
     names: ['fluentd'],
-    says: "Reads its node's logs from /var/log/pods and discards them.",
+    description: "Reads its node's logs from /var/log/pods and discards them.",
     runs: shell(
       'trap "exit 0" TERM INT; echo "I read the logs in /var/log/pods."; while :; do cat "$POD_FILES"/var/log/pods/*/*/*.log > /dev/null 2>&1; sleep 30 & wait; done',
     ),
   },
   {
     names: ['crash'],
-    says: 'Exits with code 1 after a second.',
+    description: 'Exits with code 1 after a second.',
     runs: shell('echo "I will crash in a second."; sleep 1; echo "I crash." >&2; exit 1'),
   },
   {
     names: ['hang'],
-    says: 'Ignores SIGTERM, so it only stops when it is killed.',
+    description: 'Ignores SIGTERM, so it only stops when it is killed.',
     runs: shell(
       'trap "echo I ignore SIGTERM." TERM; echo "I hang."; while :; do sleep 3600 & wait; done',
     ),

@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import { findAgnhostPort, listAgnhostUdpPorts, parseFlags } from '../shim/web/agnhost-ports.ts';
-import { namesProgram, replacesServer } from './container-command.ts';
+import { replacesServer, startsImageProgram } from './container-command.ts';
 import { findImage } from './find-image.ts';
 import type { Image } from './image.ts';
 
@@ -33,7 +33,7 @@ export function runsBuiltInServer(container: Container): boolean {
   const runs = image?.runs;
   if (runs === 'agnhost') return findAgnhostPort(getAgnhostArgs(container)) !== undefined;
   const { command, args } = container;
-  if (image && namesProgram(command ?? args ?? [], image)) return true;
+  if (image && startsImageProgram(command ?? args ?? [], image)) return true;
   const isServer = typeof runs === 'object' && 'site' in runs;
   return isServer && command === undefined && !replacesServer(args);
 }

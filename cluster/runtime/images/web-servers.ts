@@ -21,7 +21,7 @@ const apacheFiles = { '/usr/local/apache2/htdocs/index.html': apachePage };
 export const webServers: readonly Image[] = [
   {
     names: ['nginx', 'nginx-slim'],
-    says: 'A web server that serves /usr/share/nginx/html on port 80.',
+    description: 'A web server that serves /usr/share/nginx/html on port 80.',
     runs: { site: 'nginx', ports: [80] },
     hasTag: versionsUpTo([1, 39]),
     files: nginxFiles,
@@ -29,20 +29,20 @@ export const webServers: readonly Image[] = [
   ...['nautilus', 'kitten'].map(
     (name): Image => ({
       names: [name],
-      says: 'Reports which picture it would show, at /data.json on port 80.',
+      description: 'Reports which picture it would show, at /data.json on port 80.',
       runs: { site: 'nginx', ports: [80] },
       files: { '/usr/share/nginx/html/data.json': `{"image": "${name}.jpg"}\n` },
     }),
   ),
   {
     names: ['nginxhttps'],
-    says: 'The same, with HTTPS on port 443 and the certificate in /etc/nginx/ssl.',
+    description: 'The same, with HTTPS on port 443 and the certificate in /etc/nginx/ssl.',
     runs: { site: 'nginx', ports: [80, 443], identity: '/etc/nginx/ssl' },
     files: nginxFiles,
   },
   {
     names: ['httpd'],
-    says: 'A web server that serves /usr/local/apache2/htdocs on port 80.',
+    description: 'A web server that serves /usr/local/apache2/htdocs on port 80.',
     runs: { site: 'apache', ports: [80] },
     commands: ['httpd-foreground'],
     hasTag: versionsUpTo([2, 5]),
@@ -50,13 +50,13 @@ export const webServers: readonly Image[] = [
   },
   {
     names: ['nginx-unprivileged'],
-    says: 'The same as nginx, on port 8080.',
+    description: 'The same as nginx, on port 8080.',
     runs: { site: 'nginx', ports: [8080] },
     files: nginxFiles,
   },
   {
     names: ['apache'],
-    says: 'The same as httpd, on port 8080.',
+    description: 'The same as httpd, on port 8080.',
     runs: { site: 'apache', ports: [8080] },
     files: apacheFiles,
   },

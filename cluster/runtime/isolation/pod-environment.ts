@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import type { EnvVar } from 'course/kit';
 import type { MountedFile } from '#small-cluster';
 import { createFilterScripts } from '../images/filter-scripts.ts';
-import { hasProgram, openFolders } from '../images/has-program.ts';
-import type { Image, SuppliedTool } from '../images/image.ts';
+import { hasProgram, hostSearchPath } from '../images/has-program.ts';
+import type { BuiltInTool, Image } from '../images/image.ts';
 import { imageFolder } from '../images/image-files.ts';
 import { createWrapperScripts, wrapperFolder } from '../images/wrapper-scripts.ts';
 import type { PodLayout } from '../shim/rootfs/pod-layout.ts';
@@ -48,7 +48,7 @@ export interface PodEnvironment {
   getEnv(container: string, containerEnv: readonly EnvVar[]): Record<string, string>;
   /** Builds the command line of a built-in program, which listens on the Pod's own addresses. */
   getBuiltInCommand(
-    program: 'web' | 'client' | SuppliedTool,
+    program: 'web' | 'client' | BuiltInTool,
     options: BuiltInOptions,
     context: ContainerContext,
   ): string[];
@@ -92,16 +92,16 @@ export function createHostEnvironment(
       system: null,
     }),
     clientFolder: wrapperFolder,
-    hasProgram: (name) => hasProgram(name, openFolders()),
+    hasProgram: (name) => hasProgram(name, hostSearchPath()),
     createWrappers: (image) =>
       createWrapperScripts(
         image,
-        openFolders(),
+        hostSearchPath(),
         buildNodeCommand(findNodeExecutable(), program, 'lease-port', {}),
       ),
     getEnv: (container, containerEnv) => {
       const folder = join(home, 'rooms', container);
-      const { PATH = openFolders().join(':'), ...otherEnv } = toEnvRecord(containerEnv);
+      const { PATH = hostSearchPath().join(':'), ...otherEnv } = toEnvRecord(containerEnv);
       return {
         HOSTNAME: hostname,
         HOME: folder,

@@ -11,7 +11,7 @@ afterEach(() => machine.close());
 
 inBothWorlds((isolated) => {
   it("gives a command its environment, its mounted files and the Pod's shared volume", async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const root = isolated ? '' : '$POD_FILES';
     const env = [{ name: 'WORD', value: 'hello' }];
     const uid = machine.run(
@@ -37,7 +37,7 @@ inBothWorlds((isolated) => {
   });
 
   it('rejects a subPath that escapes its volume through a symlink', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const data = isolated ? '/data' : '$POD_FILES/data';
     const links = 'ln -s / out; mkdir in; ln -s in ok; ln -s nowhere lost; ln -s .. up';
     const script = `cd ${data}; ${links}`;
@@ -61,7 +61,7 @@ inBothWorlds((isolated) => {
   });
 
   it('mounts a file inside a volume', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const data = isolated ? '/data' : '$POD_FILES/data';
     const uid = machine.run(
       { command: ['sh', '-c', `cat ${data}/conf/a; echo b > ${data}/b; ls ${data}`] },
@@ -72,7 +72,7 @@ inBothWorlds((isolated) => {
   });
 
   it('discards files written outside of volumes when a container restarts', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const root = isolated ? '' : '$POD_FILES';
     const command = ['sh', '-c', `ls ${root}/tmp; echo a > ${root}/tmp/mine`];
     const uid = machine.run({ command });
@@ -83,7 +83,7 @@ inBothWorlds((isolated) => {
   });
 
   it('keeps the log of the previous run', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const uid = machine.run({ command: ['echo', 'first'] });
     await machine.hear('ended');
     machine.start(uid, { command: ['echo', 'second'] }, { restartCount: 1 });
@@ -93,7 +93,7 @@ inBothWorlds((isolated) => {
   });
 
   it('OOM-kills a container that exceeds its memory limit', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const script = 'x=$(head -c 60000000 /dev/zero | tr "\\0" x); sleep 20';
     const uid = machine.run({
       command: ['sh', '-c', script],
@@ -106,7 +106,7 @@ inBothWorlds((isolated) => {
   });
 
   it("reports a container's CPU and memory usage", async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const uid = machine.run({ image: 'web' });
     await machine.get(uid, 8080);
     const used = (await machine.machine.usage()).get(`${uid}-0`)!;
@@ -115,7 +115,7 @@ inBothWorlds((isolated) => {
   });
 
   it('reads the termination message from its file, or falls back to the log', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const file = isolated ? '/dev/termination-log' : '$POD_FILES/dev/termination-log';
     const uid = machine.run({ command: ['sh', '-c', `echo bye > ${file}; exit 3`] });
     expect(await machine.hear('ended', `${uid}-0`)).toMatchObject({
@@ -131,7 +131,7 @@ inBothWorlds((isolated) => {
 
   it('enforces the hostPath type, creating the path for the OrCreate types', async () => {
     const disk = mkdtempSync(join(tmpdir(), 'disk-'));
-    machine = new TestMachine({ walls: isolated, disk });
+    machine = new TestMachine({ isolated, disk });
     const run = (type: string, path: string) => {
       const demands = [{ volume: 'data', path, type }];
       const shared = { '/data': `/host${path}` };
@@ -150,7 +150,7 @@ inBothWorlds((isolated) => {
 
   it('keeps hostPath data for the next Pod', async () => {
     const disk = mkdtempSync(join(tmpdir(), 'disk-'));
-    machine = new TestMachine({ walls: isolated, disk });
+    machine = new TestMachine({ isolated, disk });
     const data = isolated ? '/data' : '$POD_FILES/data';
     const shared = { '/data': '/host/mnt/data' };
     const run = async (script: string, overrides: object = {}) => {
@@ -223,7 +223,7 @@ withWalls('with isolation', () => {
     );
     await machine.hear('started');
     const files = [file('a', 'new\n')];
-    machine.machine.carryOut([{ do: 'refresh-files', id: `${uid}-0`, files, folders }]);
+    machine.machine.execute([{ do: 'refresh-files', id: `${uid}-0`, files, folders }]);
     await machine.hear('ended');
     expect(await machine.log(uid)).toBe('new\nkept\na\nalone\n');
   });

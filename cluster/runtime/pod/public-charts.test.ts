@@ -5,7 +5,7 @@ import { TestMachine } from '../testing/test-machine.ts';
 inBothWorlds((isolated) => {
   let machine: TestMachine;
   beforeEach(() => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
   });
   afterEach(() => machine.close());
 

@@ -17,7 +17,7 @@ async function probeContainer(
   await machine.hear('started', `${uid}-0`);
   const probeId = `question-${++probeCount}`;
   const ports = [{ name: 'http', containerPort: 8080 }];
-  machine.machine.carryOut([
+  machine.machine.execute([
     { do: 'probe', question: probeId, container: `${uid}-0`, type: 'readiness', probe, ports },
   ]);
   for (;;) {
@@ -31,7 +31,7 @@ async function probeContainer(
 
 inBothWorlds((isolated) => {
   it('runs HTTP, TCP, exec and gRPC probes against a web server', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const uid = machine.run({ image: 'web', ports: [{ name: 'http', containerPort: 8080 }] });
     await machine.get(uid, 8080);
     expect(await probeContainer(uid, { httpGet: { path: '/healthz', port: 'http' } })).toBe(
@@ -54,7 +54,7 @@ inBothWorlds((isolated) => {
   });
 
   it('probes another Pod when `host` is set', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const [uid, other] = [machine.run({ command: ['sleep', '60'] }), machine.run({ image: 'web' })];
     await machine.get(other, 8080);
     const host = '127.244.1.2';
@@ -68,7 +68,7 @@ inBothWorlds((isolated) => {
   });
 
   it("reports a server's health over gRPC", async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const args = ['grpc-health-checking', '--service=shop'];
     const uid = machine.run({ image: 'agnhost', args });
     await machine.get(uid, 8080);
@@ -84,7 +84,7 @@ inBothWorlds((isolated) => {
   });
 
   it('fails on an error status or a closed port', async () => {
-    machine = new TestMachine({ walls: isolated });
+    machine = new TestMachine({ isolated });
     const uid = machine.run({ image: 'web', ports: [{ containerPort: 8080 }] });
     await machine.get(uid, 8080);
     expect(await probeContainer(uid, { httpGet: { path: '/status/503', port: 8080 } })).toBe(

@@ -18,9 +18,9 @@ function open(
   return computer.machine.openTerminal({ to: 'exec', at, command, ...streams, ...more });
 }
 
-inBothWorlds((walls) => {
+inBothWorlds((isolated) => {
   it('a command in a container reads, prints and ends with its own exit code', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ image: 'pause', env: [{ name: 'COLOR', value: 'blue' }] });
     await computer.hear('started');
     const terminal = await open(uid, ['sh', '-c', 'cat; echo $COLOR; echo oops >&2; exit 7']);
@@ -30,7 +30,7 @@ inBothWorlds((walls) => {
   });
 
   it('many short commands at once all give what they print', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ image: 'pause' });
     await computer.hear('started');
     const run = async (_: unknown, index: number) => {
@@ -43,23 +43,23 @@ inBothWorlds((walls) => {
   });
 
   it('tar packs and unpacks, as kubectl cp wants it', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ image: 'pause' });
     await computer.hear('started');
     const pack = await open(uid, ['sh', '-c', 'mkdir -p d; echo x > d/f; tar cf - --owner=1234 d']);
     pack.stdin.end();
-    const unpack = await open(uid, ['tar', '-xmf', '-', '-C', walls ? '/tmp' : 'tmp']);
+    const unpack = await open(uid, ['tar', '-xmf', '-', '-C', isolated ? '/tmp' : 'tmp']);
     unpack.stdout.resume();
     pack.stdout.pipe(unpack.stdin);
     const [, error] = await Promise.all([pack.exitCode, text(unpack.stderr)]);
     expect([error, await unpack.exitCode]).toEqual(['', 0]);
-    const show = await open(uid, ['cat', walls ? '/tmp/d/f' : 'tmp/d/f'], { stdin: false });
+    const show = await open(uid, ['cat', isolated ? '/tmp/d/f' : 'tmp/d/f'], { stdin: false });
     show.stderr.resume();
     expect(await text(show.stdout)).toBe('x\n');
   });
 
   it('a shell has a terminal whose window has the size that it is given', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ image: 'pause' });
     await computer.hear('started');
     const terminal = await open(uid, ['sh'], { tty: true });
@@ -85,7 +85,7 @@ inBothWorlds((walls) => {
   });
 
   it('a shell knows the size that is told before its terminal is there', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ image: 'pause' });
     await computer.hear('started');
     // stty sets the rows first, and then the columns.
@@ -97,7 +97,7 @@ inBothWorlds((walls) => {
   });
 
   it('who joins a container speaks with its own command', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ command: ['sh'], stdin: true, stdinOnce: true });
     await computer.hear('started');
     const joined = await open(uid, [], { to: 'attach' });
@@ -109,7 +109,7 @@ inBothWorlds((walls) => {
   });
 
   it('who joins an input that stays open leaves at the end of their own', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ command: ['sh'], stdin: true });
     await computer.hear('started');
     for (const name of ['ann', 'bob']) {
@@ -122,13 +122,13 @@ inBothWorlds((walls) => {
   });
 
   it('no such program, no such container: both are told at once', async () => {
-    computer = new TestMachine({ walls });
+    computer = new TestMachine({ isolated });
     const uid = computer.run({ image: 'pause' });
     await computer.hear('started');
     await expect(open(uid, ['nano-pico'])).rejects.toThrow(
       'exec: "nano-pico": executable file not found in $PATH',
     );
-    computer.machine.carryOut([{ do: 'remove-pod', uid }]);
+    computer.machine.execute([{ do: 'remove-pod', uid }]);
     await expect(open(uid, ['true'])).rejects.toThrow('container not found ("app")');
   });
 });

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { TestMachine } from './test-machine.ts';
 
-const computer = new TestMachine({ walls: process.argv[2] === 'true' });
+const computer = new TestMachine({ isolated: process.argv[2] === 'true' });
 const server = computer.run({ image: 'web' });
 const deaf = computer.run({ image: 'hang' });
 await computer.get(server, 8080);

@@ -41,7 +41,7 @@ export class TestMachine {
     const uid = `pod-${++this.#pods}`;
     const pod = { namespace: 'default', name: `web-${this.#pods}`, uid };
     const ip = `127.244.1.${this.#pods}`;
-    this.machine.carryOut([{ do: 'run-sandbox', sandbox: `sandbox-${uid}`, pod, ip, ...wishes }]);
+    this.machine.execute([{ do: 'run-sandbox', sandbox: `sandbox-${uid}`, pod, ip, ...wishes }]);
     this.start(uid, container, more);
     return uid;
   }
@@ -51,7 +51,7 @@ export class TestMachine {
     const pod = { namespace: 'default', name: uid.replace('pod', 'web'), uid };
     const restartCount = more.restartCount ?? 0;
     const name = container.name ?? 'app';
-    this.machine.carryOut([
+    this.machine.execute([
       {
         do: 'start-container',
         id: `${uid}-${restartCount}`,
@@ -78,7 +78,7 @@ export class TestMachine {
       );
       if (found) return found as Extract<MachineEvent, { news: Kind }>;
       await new Promise<void>((resolve) => {
-        this.machine.onNews = resolve;
+        this.machine.onEvents = resolve;
       });
     }
   }

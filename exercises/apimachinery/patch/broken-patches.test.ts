@@ -18,7 +18,7 @@ it.each(Object.entries(brokenMerges))(
     const merges: MergePatches = { mergePatch: merge, strategicMergePatch: merge };
     const cluster = new TestCluster({ ...parts, 'apiserver/patch': merges });
     cluster.deploy('web', 2);
-    cluster.pass(15);
+    cluster.advance(15);
     expect(cluster.pods.map(({ status }) => status?.phase)).toEqual(['Running', 'Running']);
     const patch = { metadata: { labels: { a: '1' } } };
     expect(() =>

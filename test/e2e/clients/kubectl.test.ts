@@ -42,7 +42,7 @@ describe.each(releases)('kubectl %s', async (release) => {
   beforeAll(async () => {
     const test = new TestCluster(await loadReferences(), testAccess);
     test.deploy('web', 2);
-    test.pass(10);
+    test.advance(10);
     const front = createFrontWithMetrics(test);
     server = await TestServer.open(test, front, ({ method, url, headers, body }, status) => {
       const [[accept = ''] = [], [type = ''] = []] = [headers.accept, headers['content-type']];

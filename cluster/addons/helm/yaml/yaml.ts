@@ -1,6 +1,6 @@
 import { parseAllDocuments, stringify } from 'yaml';
-import { dialect } from '../../../kubernetes/yaml/dialect.ts';
-import { unifyLineEnds } from '../../../kubernetes/yaml/line-ends.ts';
+import { goYamlOptions } from '../../../kubernetes/yaml/dialect.ts';
+import { normalizeLineEndings } from '../../../kubernetes/yaml/line-ends.ts';
 import { HelmError } from '../helm-error.ts';
 
 /** A YAML text that makes no sense. The message names file and line. */
@@ -10,8 +10,8 @@ export class YamlError extends HelmError {
 
 /** All documents of a file, without empty ones. Throws YamlError, with this `fix`. */
 export function readYaml(file: string, written: string, fix = 'Fix that line.'): unknown[] {
-  const text = unifyLineEnds(written);
-  return parseAllDocuments(text, dialect).flatMap((document) => {
+  const text = normalizeLineEndings(written);
+  return parseAllDocuments(text, goYamlOptions).flatMap((document) => {
     const [error] = document.errors;
     if (error) {
       const line = error.linePos?.[0].line ?? 1;
@@ -34,5 +34,5 @@ export function writeYaml(value: unknown): string {
     sortMapEntries: true,
     aliasDuplicateObjects: false,
   };
-  return stringify(value ?? null, { ...dialect, ...layout }).trimEnd();
+  return stringify(value ?? null, { ...goYamlOptions, ...layout }).trimEnd();
 }

@@ -3,7 +3,7 @@ import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { type Answered, TestApi } from '../../testing/test-api.ts';
+import { TestApi, type TestResponse } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 let parts: ClusterParts;
@@ -17,7 +17,7 @@ beforeAll(async () => {
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);
   api = new TestApi(test);
-  test.pass(1);
+  test.advance(1);
 });
 
 const podsUrl = '/api/v1/namespaces/default/pods';
@@ -73,7 +73,7 @@ describe('LimitRange admission', () => {
       min: { storage: '1Gi' },
     });
     const createClaim = (storage: string) =>
-      api.ask('POST', '/api/v1/namespaces/default/persistentvolumeclaims', {
+      api.request('POST', '/api/v1/namespaces/default/persistentvolumeclaims', {
         metadata: { name: `of-${storage.toLowerCase()}` },
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
       });
@@ -90,7 +90,7 @@ describe('ResourceQuota admission', () => {
   it('reports usage and rejects a Pod that exceeds the quota', () => {
     createQuota({ 'requests.memory': '1Gi', 'limits.memory': '2Gi' });
     expect(createPod('one', podResources).code).toBe(201);
-    test.pass(3);
+    test.advance(3);
     expect(test.you.get('resourcequotas', 'default', 'quota').status).toEqual({
       hard: { 'limits.memory': '2Gi', 'requests.memory': '1Gi' },
       used: { 'limits.memory': '800Mi', 'requests.memory': '600Mi' },
@@ -122,7 +122,7 @@ describe('ResourceQuota admission', () => {
   it('applies to the Pods of a Deployment', () => {
     createQuota({ pods: '2' });
     test.deploy('web', 3);
-    test.pass(10);
+    test.advance(10);
     expect(test.pods).toHaveLength(2);
     const { items } = test.you.list('events');
     expect(items.find(({ reason }) => reason === 'FailedCreate')?.message).toContain(
@@ -132,17 +132,17 @@ describe('ResourceQuota admission', () => {
 
   it("doesn't charge quota for a dry run", () => {
     createQuota({ pods: '1' });
-    expect(api.ask('POST', `${podsUrl}?dryRun=All`, buildPod('one')).code).toBe(201);
+    expect(api.request('POST', `${podsUrl}?dryRun=All`, buildPod('one')).code).toBe(201);
     expect(createPod('one').code).toBe(201);
-    expect(api.ask('POST', `${podsUrl}?dryRun=All`, buildPod('two')).code).toBe(403);
+    expect(api.request('POST', `${podsUrl}?dryRun=All`, buildPod('two')).code).toBe(403);
   });
 });
 
 describe('the very next request is subject to', () => {
   it('the labels of a new namespace', () => {
     const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
-    api.ask('POST', '/api/v1/namespaces', { metadata: { name: 'new', labels } });
-    const response = api.ask('POST', '/api/v1/namespaces/new/pods', buildPod('web'));
+    api.request('POST', '/api/v1/namespaces', { metadata: { name: 'new', labels } });
+    const response = api.request('POST', '/api/v1/namespaces/new/pods', buildPod('web'));
     expect(response.message).toContain('violates PodSecurity "restricted:latest"');
   });
 
@@ -160,7 +160,7 @@ describe('the very next request is subject to', () => {
   });
 });
 
-type CreatedPod = Answered & {
+type CreatedPod = TestResponse & {
   readonly spec: { readonly containers: readonly { readonly resources?: object }[] };
 };
 
@@ -169,12 +169,12 @@ function createLimitRange(item: object): void {
     metadata: { name: 'limits' },
     spec: { limits: [item as never] },
   });
-  test.pass(1);
+  test.advance(1);
 }
 
 function createQuota(hard: Readonly<Record<string, string>>): void {
   test.you.create('resourcequotas', { metadata: { name: 'quota' }, spec: { hard } });
-  test.pass(1);
+  test.advance(1);
 }
 
 function buildPod(name: string, resources?: object): Unstructured {
@@ -182,6 +182,6 @@ function buildPod(name: string, resources?: object): Unstructured {
   return { metadata: { name }, spec: { containers: [container] } } as Unstructured;
 }
 
-function createPod(name: string, resources?: object): Answered {
-  return api.ask('POST', podsUrl, buildPod(name, resources));
+function createPod(name: string, resources?: object): TestResponse {
+  return api.request('POST', podsUrl, buildPod(name, resources));
 }

@@ -48,7 +48,7 @@ describe('a user who can only write roles and bindings', () => {
     test.you.create('clusterroles', { metadata: { name }, rules });
     const roleRef = { apiGroup, kind: 'ClusterRole', name };
     test.you.create('clusterrolebindings', { metadata: { name }, roleRef, subjects: [guest] });
-    test.pass(1);
+    test.advance(1);
   }
 
   function send(method: string, url: string, object: object, type = 'application/json') {
@@ -107,7 +107,7 @@ describe('a user who can only write roles and bindings', () => {
   it('can grant their own permissions, but only in the namespace where they have them', () => {
     test.you.create('roles', { metadata: { name: 'looks' }, rules: [podRule('get')] });
     test.you.create('rolebindings', binding('looks', 'Role', 'looks'));
-    test.pass(1);
+    test.advance(1);
     expect(send('POST', `${namespaceUrl}/roles`, role('copy', podRule('get'))).status).toBe(201);
     expect(
       send('POST', `${namespaceUrl}/rolebindings`, binding('copy', 'Role', 'looks')).status,
@@ -154,7 +154,7 @@ describe('a user who can only write roles and bindings', () => {
     test.you.create('clusterroles', manifest);
     expect(send('PUT', `${url}/all`, role('all')).status).toBe(403);
     test.you.create('clusterrolebindings', binding('admin', 'ClusterRole', 'cluster-admin'));
-    test.pass(1);
+    test.advance(1);
     expect(send('PUT', `${url}/all`, role('all')).status).toBe(200);
   });
 
@@ -164,7 +164,7 @@ describe('a user who can only write roles and bindings', () => {
       message: `roles.${apiGroup} "ghost" not found`,
     });
     test.you.create('clusterrolebindings', binding('lost', 'ClusterRole', 'lost'));
-    test.pass(1);
+    test.advance(1);
     expect(send('POST', `${namespaceUrl}/roles`, role('a', podRule('get'))).message).toMatch(
       /Verbs:\["get"\]\}; resolution errors: \[clusterroles\.rbac\.authorization\.k8s\.io "lost" not found\]$/,
     );

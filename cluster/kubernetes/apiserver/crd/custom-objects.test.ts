@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
-import { definitionsPath, TestApi } from '../../testing/test-api.ts';
+import { crdsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
@@ -29,28 +29,32 @@ const widget = (fields: object, name = 'a') => ({
 
 describe('the status of a custom object', () => {
   it('is only written through the status subresource, and is validated by the schema', () => {
-    api.define('widgets.a.example.com', { schema, version: { subresources: { status: {} } } });
-    const created = api.ask('POST', url, widget({ status: { size: 3 } }));
+    api.createCrd('widgets.a.example.com', { schema, version: { subresources: { status: {} } } });
+    const created = api.request('POST', url, widget({ status: { size: 3 } }));
     expect(created.code).toBe(201);
     expect(created).not.toHaveProperty('status');
-    const changed = api.ask('PATCH', `${url}/a/status`, { status: { size: 2 } });
+    const changed = api.request('PATCH', `${url}/a/status`, { status: { size: 2 } });
     expect(changed).toMatchObject({ code: 200, status: { size: 2 } });
-    const put = api.ask('PUT', `${url}/a`, { ...changed, status: { size: 9 }, spec: { size: 1 } });
+    const put = api.request('PUT', `${url}/a`, {
+      ...changed,
+      status: { size: 9 },
+      spec: { size: 1 },
+    });
     expect(put).toMatchObject({ code: 200, status: { size: 2 }, spec: { size: 1 } });
-    expect(api.ask('PATCH', `${url}/a/status`, { status: { size: 'x' } }).code).toBe(422);
+    expect(api.request('PATCH', `${url}/a/status`, { status: { size: 'x' } }).code).toBe(422);
   });
 
   it('is an ordinary field if the CRD has no status subresource', () => {
-    api.define('widgets.a.example.com', { schema });
-    expect(api.ask('POST', url, widget({}, 'b')).code).toBe(201);
-    const created = api.ask('POST', url, widget({ status: { size: 3 } }));
+    api.createCrd('widgets.a.example.com', { schema });
+    expect(api.request('POST', url, widget({}, 'b')).code).toBe(201);
+    const created = api.request('POST', url, widget({ status: { size: 3 } }));
     expect(created).toMatchObject({ code: 201, status: { size: 3 } });
-    expect(api.ask('PATCH', `${url}/a`, { status: { size: 4 } })).toMatchObject({
+    expect(api.request('PATCH', `${url}/a`, { status: { size: 4 } })).toMatchObject({
       code: 200,
       status: { size: 4 },
     });
-    expect(api.ask('GET', `${url}/a`)).toMatchObject({ status: { size: 4 } });
-    expect(api.ask('GET', `${url}/a/status`).code).toBe(404);
+    expect(api.request('GET', `${url}/a`)).toMatchObject({ status: { size: 4 } });
+    expect(api.request('GET', `${url}/a/status`).code).toBe(404);
   });
 });
 
@@ -63,18 +67,19 @@ describe('the scale subresource of a custom object', () => {
 
   it('reads and writes the paths that the CRD specifies', () => {
     const version = { subresources: { status: {}, scale } };
-    api.define('widgets.a.example.com', { version });
-    api.ask('POST', url, widget({ spec: { size: 2, color: 'red' } }));
-    api.ask('PATCH', `${url}/a/status`, { status: { size: 1, selector: 'app=a' } });
-    expect(api.ask('GET', `${url}/a/scale`)).toMatchObject({
+    api.createCrd('widgets.a.example.com', { version });
+    api.request('POST', url, widget({ spec: { size: 2, color: 'red' } }));
+    api.request('PATCH', `${url}/a/status`, { status: { size: 1, selector: 'app=a' } });
+    expect(api.request('GET', `${url}/a/scale`)).toMatchObject({
       kind: 'Scale',
       apiVersion: 'autoscaling/v1',
       spec: { replicas: 2 },
       status: { replicas: 1, selector: 'app=a' },
     });
-    const patch = (replicas: number) => api.ask('PATCH', `${url}/a/scale`, { spec: { replicas } });
+    const patch = (replicas: number) =>
+      api.request('PATCH', `${url}/a/scale`, { spec: { replicas } });
     expect(patch(5)).toMatchObject({ code: 200, spec: { replicas: 5 } });
-    expect(api.ask('GET', `${url}/a`)).toMatchObject({ spec: { size: 5, color: 'red' } });
+    expect(api.request('GET', `${url}/a`)).toMatchObject({ spec: { size: 5, color: 'red' } });
     expect(patch(-1).message).toContain(
       '.spec.size: Invalid value: -1: should be a non-negative integer',
     );
@@ -84,15 +89,16 @@ describe('the scale subresource of a custom object', () => {
     const invalidVersion = {
       subresources: { scale: { ...scale, specReplicasPath: '.status.size' } },
     };
-    expect(api.define('widgets.a.example.com', { version: invalidVersion }).message).toContain(
+    expect(api.createCrd('widgets.a.example.com', { version: invalidVersion }).message).toContain(
       'scale.specReplicasPath: Invalid value: ".status.size": should be a json path under .spec',
     );
-    expect(api.ask('GET', `${definitionsPath}/widgets.a.example.com`).code).toBe(404);
+    expect(api.request('GET', `${crdsPath}/widgets.a.example.com`).code).toBe(404);
   });
 });
 
 it('a CRD with Webhook conversion must configure the webhook', () => {
-  const define = (conversion: object) => api.define('b.a.example.com', { kind: 'B', conversion });
+  const define = (conversion: object) =>
+    api.createCrd('b.a.example.com', { kind: 'B', conversion });
   expect(define({ strategy: 'Webhook' })).toMatchObject({
     code: 422,
     message: expect.stringContaining('required when strategy is set to Webhook'),
@@ -103,30 +109,32 @@ it('a CRD with Webhook conversion must configure the webhook', () => {
 });
 
 it('server-side apply rejects unknown fields even with fieldValidation=Ignore', () => {
-  api.define('widgets.a.example.com', { schema });
+  api.createCrd('widgets.a.example.com', { schema });
   const applyUrl = `${url}/a?fieldManager=test&fieldValidation=Ignore`;
   const contentType = 'application/apply-patch+yaml';
   expect(
-    api.ask('PATCH', applyUrl, widget({ spec: { size: 1, color: 'red' } }), { contentType }),
+    api.request('PATCH', applyUrl, widget({ spec: { size: 1, color: 'red' } }), { contentType }),
   ).toMatchObject({
     code: 500,
     message:
       'failed to create typed patch object (default/a; a.example.com/v1, Kind=Widget): .spec.color: field not declared in schema',
   });
-  expect(api.ask('PATCH', applyUrl, widget({ spec: { size: 1 } }), { contentType }).code).toBe(201);
+  expect(api.request('PATCH', applyUrl, widget({ spec: { size: 1 } }), { contentType }).code).toBe(
+    201,
+  );
 });
 
 it("field selectors work on a CRD's selectableFields", () => {
   const selectableFields = [{ jsonPath: '.spec.color' }];
   const spec = { type: 'object', properties: { color: { type: 'string' } } };
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
-  api.define('widgets.a.example.com', { version: { selectableFields, schema } });
+  api.createCrd('widgets.a.example.com', { version: { selectableFields, schema } });
   for (const [name, color] of [
     ['a', 'red'],
     ['b', 'blue'],
   ] as const)
-    api.ask('POST', url, widget({ spec: { color } }, name));
-  const select = (field: string) => api.ask('GET', `${url}?fieldSelector=${field}%3Dblue`);
+    api.request('POST', url, widget({ spec: { color } }, name));
+  const select = (field: string) => api.request('GET', `${url}?fieldSelector=${field}%3Dblue`);
   expect(select('spec.color').items).toMatchObject([{ metadata: { name: 'b' } }]);
   expect(select('spec.size')).toMatchObject({
     code: 400,
@@ -159,13 +167,13 @@ it.each<[string, object]>([
 ])("rejects a CRD that can't be decoded: %s", (message, fields) => {
   const { spec, ...rest } = fields as { spec?: string };
   const response = spec
-    ? api.ask('POST', definitionsPath, {
+    ? api.request('POST', crdsPath, {
         apiVersion: 'apiextensions.k8s.io/v1',
         kind: 'CustomResourceDefinition',
         metadata: { name: 'x.y.z' },
         spec,
       })
-    : api.define('widgets.a.example.com', rest);
+    : api.createCrd('widgets.a.example.com', rest);
   expect(response).toMatchObject({ code: 400, message: expect.stringContaining(message) });
 });
 
@@ -176,19 +184,19 @@ it('prunes and warns about deeply nested unknown fields in a CRD', () => {
     return { type: 'object', properties: { list: { type: 'array', items }, map } };
   };
   const schema = buildSchema({ patern: 'x' });
-  expect(api.warningsOf(() => api.define('widgets.a.example.com', { schema }))).toContain(
+  expect(api.warningsOf(() => api.createCrd('widgets.a.example.com', { schema }))).toContain(
     'unknown field \\"spec.versions[0].schema.openAPIV3Schema.properties.list.items.patern\\"',
   );
-  expect(api.ask('GET', `${definitionsPath}/widgets.a.example.com`)).toMatchObject({
+  expect(api.request('GET', `${crdsPath}/widgets.a.example.com`)).toMatchObject({
     spec: { versions: [{ schema: { openAPIV3Schema: buildSchema({}) } }] },
   });
 });
 
 it('a CRD accepts a strategic merge patch', () => {
-  api.define('widgets.a.example.com');
+  api.createCrd('widgets.a.example.com');
   const patch = { spec: { names: { shortNames: ['wi'] } } };
   const contentType = 'application/strategic-merge-patch+json';
-  const url = `${definitionsPath}/widgets.a.example.com`;
+  const url = `${crdsPath}/widgets.a.example.com`;
   const names = { plural: 'widgets', shortNames: ['wi'] };
-  expect(api.ask('PATCH', url, patch, { contentType })).toMatchObject({ spec: { names } });
+  expect(api.request('PATCH', url, patch, { contentType })).toMatchObject({ spec: { names } });
 });

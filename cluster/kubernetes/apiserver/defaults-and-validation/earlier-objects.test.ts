@@ -30,7 +30,7 @@ function writeEntry(object: Stored, i: number): string {
 async function open() {
   const saved = { snapshot: [], log: stored.map(writeEntry) };
   const test = new TestCluster(await loadReferences(), testAccess, undefined, saved);
-  expect(test.pass(3)).toEqual([]);
+  expect(test.advance(3)).toEqual([]);
   return { test, api: new TestApi(test) };
 }
 
@@ -49,38 +49,41 @@ describe('an object that was stored and is invalid now', () => {
     async (kind) => {
       const { test, api } = await open();
       const url = `${collectionOf(kind)}/old`;
-      const { code, ...object } = api.ask('GET', url);
+      const { code, ...object } = api.request('GET', url);
       expect(code).toBe(200);
       expect(
-        api.ask('POST', collectionOf(kind), { ...object, metadata: { name: 'new' } }).code,
+        api.request('POST', collectionOf(kind), { ...object, metadata: { name: 'new' } }).code,
       ).toBe(422);
-      expect(api.ask('PUT', url, object)).toMatchObject({ code: 200 });
+      expect(api.request('PUT', url, object)).toMatchObject({ code: 200 });
       const metadata = { labels: { seen: 'yes' } };
-      expect(api.ask('PATCH', url, { metadata }, merging)).toMatchObject({ code: 200, metadata });
-      expect(api.ask('DELETE', `${url}?propagationPolicy=Foreground`).code).toBe(200);
-      expect(test.pass(10)).toEqual([]);
-      expect(api.ask('GET', url).code).toBe(404);
+      expect(api.request('PATCH', url, { metadata }, merging)).toMatchObject({
+        code: 200,
+        metadata,
+      });
+      expect(api.request('DELETE', `${url}?propagationPolicy=Foreground`).code).toBe(200);
+      expect(test.advance(10)).toEqual([]);
+      expect(api.request('GET', url).code).toBe(404);
     },
   );
 
   it('can be scaled, gets Pods from its template, and can be mended', async () => {
     const { test, api } = await open();
     const url = `${collectionOf('Deployment')}/old`;
-    expect(api.ask('PATCH', `${url}/scale`, { spec: { replicas: 2 } }, merging).code).toBe(200);
-    expect(test.pass(5)).toEqual([]);
+    expect(api.request('PATCH', `${url}/scale`, { spec: { replicas: 2 } }, merging).code).toBe(200);
+    expect(test.advance(5)).toEqual([]);
     const names = test.pods.map(({ metadata }) => metadata.name);
     expect(names).toHaveLength(2);
     expect(names).toContain('old-3078b247c1-4xf8v');
     const mended = { spec: { template: { spec: { affinity: null } } } };
-    expect(api.ask('PATCH', url, mended, merging).code).toBe(200);
-    expect(test.pass(60)).toEqual([]);
-    expect(api.ask('GET', url)).toMatchObject({ status: { replicas: 2, readyReplicas: 2 } });
+    expect(api.request('PATCH', url, mended, merging).code).toBe(200);
+    expect(test.advance(60)).toEqual([]);
+    expect(api.request('GET', url)).toMatchObject({ status: { replicas: 2, readyReplicas: 2 } });
   });
 
   it('cannot get another fault', async () => {
     const { api } = await open();
     const patch = { spec: { minReadySeconds: -1 } };
-    expect(api.ask('PATCH', `${collectionOf('Deployment')}/old`, patch, merging).message).toBe(
+    expect(api.request('PATCH', `${collectionOf('Deployment')}/old`, patch, merging).message).toBe(
       'Deployment.apps "old" is invalid: spec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0',
     );
   });
@@ -93,32 +96,32 @@ describe('a namespace that was stored with a finalizer in its metadata', () => {
     'has it in its spec alone, and waits for its contents: %s',
     async (name) => {
       const { test, api } = await open();
-      if (name === 'shop') expect(api.ask('DELETE', urlOf(name)).code).toBe(200);
-      expect(test.pass(5)).toEqual([]);
-      const { metadata, ...rest } = api.ask('GET', urlOf(name));
+      if (name === 'shop') expect(api.request('DELETE', urlOf(name)).code).toBe(200);
+      expect(test.advance(5)).toEqual([]);
+      const { metadata, ...rest } = api.request('GET', urlOf(name));
       expect(metadata).not.toHaveProperty('finalizers');
       expect(rest).toMatchObject({
         spec: { finalizers: ['kubernetes'] },
         status: { phase: 'Terminating' },
       });
-      api.ask(
+      api.request(
         'PATCH',
         `${urlOf(name)}/configmaps/kept`,
         { metadata: { finalizers: null } },
         merging,
       );
-      expect(test.pass(5)).toEqual([]);
-      expect(api.ask('GET', urlOf(name)).code).toBe(404);
+      expect(test.advance(5)).toEqual([]);
+      expect(api.request('GET', urlOf(name)).code).toBe(404);
     },
   );
 
   it.each(['leaving', 'held'])('goes at `finalize`, and by no other change: %s', async (name) => {
     const { api } = await open();
     const spec = { finalizers: [] };
-    api.ask('PATCH', urlOf(name), { metadata: { finalizers: null }, spec }, merging);
-    const { code, ...namespace } = api.ask('GET', urlOf(name));
+    api.request('PATCH', urlOf(name), { metadata: { finalizers: null }, spec }, merging);
+    const { code, ...namespace } = api.request('GET', urlOf(name));
     expect(code).toBe(200);
-    expect(api.ask('PUT', `${urlOf(name)}/finalize`, { ...namespace, spec }).code).toBe(200);
-    expect(api.ask('GET', urlOf(name)).code).toBe(404);
+    expect(api.request('PUT', `${urlOf(name)}/finalize`, { ...namespace, spec }).code).toBe(200);
+    expect(api.request('GET', urlOf(name)).code).toBe(404);
   });
 });

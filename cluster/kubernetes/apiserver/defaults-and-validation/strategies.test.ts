@@ -1,6 +1,6 @@
 import type { EndpointSlice, ResourceName } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { refusalOf, writeObject } from '../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../testing/written.ts';
 
 const metadata = { name: 'web' };
 const storage = { resources: { requests: { storage: '1Gi' } } };
@@ -39,37 +39,37 @@ describe('objects of other resources', () => {
     ['nodes', { spec: { taints: [{ key: 'disk', effect: 'NoSchedule' }] } }],
     ['events', { involvedObject: { kind: 'Pod', name: 'web' } }],
   ])('are taken, and stay as they are when they are written again: %s', (resource, object) => {
-    const once = writeObject(resource, { metadata, ...object } as object);
-    expect(writeObject(resource, once, once)).toEqual(once);
+    const once = simulateWrite(resource, { metadata, ...object } as object);
+    expect(simulateWrite(resource, once, once)).toEqual(once);
   });
 
   it('changes are counted only where somebody follows them, as `kubectl get -o yaml` shows it', () => {
     const generationOf = (resource: ResourceName) =>
-      writeObject(resource, { metadata: { ...metadata, generation: 1 } }).metadata?.generation;
+      simulateWrite(resource, { metadata: { ...metadata, generation: 1 } }).metadata?.generation;
     const counted = (['configmaps', 'csinodes', 'networkpolicies'] as const).map(generationOf);
     expect(counted).toEqual([undefined, undefined, 1]);
   });
 
   it('a Secret keeps plain text as base64', () => {
-    const { data } = writeObject('secrets', { metadata, stringData: { password: 'secret' } });
+    const { data } = simulateWrite('secrets', { metadata, stringData: { password: 'secret' } });
     expect(data).toEqual({ password: 'c2VjcmV0' });
   });
 
   it('what a StorageClass, a driver and an attachment leave out is filled in', () => {
-    expect(writeObject('storageclasses', { metadata, provisioner: 'a' })).toMatchObject({
+    expect(simulateWrite('storageclasses', { metadata, provisioner: 'a' })).toMatchObject({
       reclaimPolicy: 'Delete',
       volumeBindingMode: 'Immediate',
     });
-    const { spec } = writeObject('csidrivers', { metadata, spec: { podInfoOnMount: true } });
+    const { spec } = simulateWrite('csidrivers', { metadata, spec: { podInfoOnMount: true } });
     expect(spec).toMatchObject({ podInfoOnMount: true, volumeLifecycleModes: ['Persistent'] });
     const attachment = { attacher: 'a', nodeName: 'b', source: { persistentVolumeName: 'c' } };
-    const { status } = writeObject('volumeattachments', { metadata, spec: attachment });
+    const { status } = simulateWrite('volumeattachments', { metadata, spec: attachment });
     expect(status).toEqual({ attached: false });
   });
 
   it('a port of an EndpointSlice has a name, if only an empty one: kubectl describe needs it', () => {
     const slice = { metadata, addressType: 'IPv4', endpoints: [], ports: [{ name: '', port: 80 }] };
-    const { ports } = writeObject('endpointslices', slice) as EndpointSlice;
+    const { ports } = simulateWrite('endpointslices', slice) as EndpointSlice;
     expect(ports).toEqual([{ name: '', protocol: 'TCP', port: 80 }]);
   });
 
@@ -107,7 +107,7 @@ describe('objects of other resources', () => {
     ],
     ['nodes', 'metadata.taints[0].effect: Required value', { spec: { taints: [{ key: 'disk' }] } }],
   ])('are refused for what makes no sense: %s, %s', (resource, why, object) => {
-    expect(refusalOf(resource, { metadata, ...object } as object)).toContain(why);
+    expect(rejectionOf(resource, { metadata, ...object } as object)).toContain(why);
   });
 
   it.each<[ResourceName, object]>([
@@ -141,23 +141,23 @@ describe('objects of other resources', () => {
   ])('can be changed if they were stored with a mistake: %s', (resource, object) => {
     const stored = { metadata, ...object } as object;
     const labelled = { ...stored, metadata: { ...metadata, labels: { a: 'b' } } };
-    expect(refusalOf(resource, stored)).not.toBe('taken');
-    expect(refusalOf(resource, labelled, stored)).toBe('taken');
+    expect(rejectionOf(resource, stored)).not.toBe('taken');
+    expect(rejectionOf(resource, labelled, stored)).toBe('taken');
   });
 
   it('a binding stays with its role', () => {
-    const old = writeObject('rolebindings', {
+    const old = simulateWrite('rolebindings', {
       metadata,
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', ...role },
     });
     const other = { ...old, roleRef: { ...old.roleRef, name: 'edit' } };
-    expect(refusalOf('rolebindings', other, old)).toMatch(/^roleRef: .* cannot change roleRef$/);
+    expect(rejectionOf('rolebindings', other, old)).toMatch(/^roleRef: .* cannot change roleRef$/);
   });
 
   it('are put right even if nobody has decoded them', () => {
     const object = { metadata: { ...metadata, labels: null }, data: { a: '1' }, other: 1 };
-    expect(writeObject('configmaps', object as object)).toEqual({ metadata, data: { a: '1' } });
-    expect(refusalOf('configmaps', { metadata, data: { a: 1 } } as object)).toBe(
+    expect(simulateWrite('configmaps', object as object)).toEqual({ metadata, data: { a: '1' } });
+    expect(rejectionOf('configmaps', { metadata, data: { a: 1 } } as object)).toBe(
       'json: cannot unmarshal number into Go struct field ConfigMap.data of type string',
     );
   });

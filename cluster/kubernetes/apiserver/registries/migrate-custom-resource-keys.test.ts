@@ -3,7 +3,7 @@ import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
-import { definitionsPath, TestApi } from '../../testing/test-api.ts';
+import { crdsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 /**
@@ -25,7 +25,7 @@ it('moves objects from the first release to their own groups without changing th
       '/apis/b.example.com/v1/widgets',
       '/apis/serving.example.dev/v1/services',
       '/api/v1/namespaces/default/services',
-    ].map((path) => api.ask('GET', path).items as Stored<Unstructured>[]);
+    ].map((path) => api.request('GET', path).items as Stored<Unstructured>[]);
   const lists = listAll();
   expect(lists).toMatchObject([
     [{ metadata: { name: 'one', finalizers: ['example.com/hold'] }, spec: { from: 'a' } }],
@@ -40,7 +40,7 @@ it('moves objects from the first release to their own groups without changing th
   const [widget] = lists[0]!;
   const { resourceVersion: _, ...metadata } = widget!.metadata;
   expect({ ...widget, metadata }).toEqual(written);
-  cluster.pass(5);
+  cluster.advance(5);
   expect(listAll()).toEqual(lists);
 });
 
@@ -52,9 +52,9 @@ it('deletes a CRD from the first release that has a string where a list belongs'
   const saved = { snapshot: [], log: malformedLog };
   const cluster = new TestCluster(await loadReferences(), testAccess, undefined, saved);
   const api = new TestApi(cluster);
-  const url = `${definitionsPath}/widgets.b.example.com`;
-  expect(api.ask('GET', url)).toMatchObject({ spec: { names: { shortNames: 'wi' } } });
-  expect(api.ask('DELETE', url).code).toBe(200);
-  expect(cluster.pass(5)).toEqual([]);
-  expect(api.ask('GET', url).code).toBe(404);
+  const url = `${crdsPath}/widgets.b.example.com`;
+  expect(api.request('GET', url)).toMatchObject({ spec: { names: { shortNames: 'wi' } } });
+  expect(api.request('DELETE', url).code).toBe(200);
+  expect(cluster.advance(5)).toEqual([]);
+  expect(api.request('GET', url).code).toBe(404);
 });

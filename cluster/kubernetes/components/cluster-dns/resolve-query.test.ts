@@ -15,7 +15,7 @@ beforeAll(() => {
   create('alias', { type: 'ExternalName', externalName: `web.${domain}` });
   create('outside', { type: 'ExternalName', externalName: 'example.com' });
   create('circle', { type: 'ExternalName', externalName: `circle.${domain}` });
-  testCluster.pass(3);
+  testCluster.advance(3);
 });
 
 const web = { name: `web.${domain}`, type: 'A', data: '10.96.0.7' };

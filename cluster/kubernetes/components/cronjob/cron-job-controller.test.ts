@@ -80,7 +80,7 @@ describe('CronJobController', async () => {
     });
     const finishAllJobs = () => {
       for (const { metadata } of cluster.pods) cluster.runtime.exit(metadata.uid, 'a', 0);
-      cluster.pass(5);
+      cluster.advance(5);
     };
     const jobs = () => cluster.you.list('jobs').items;
     const eventReasons = () =>
@@ -94,7 +94,7 @@ describe('CronJobController', async () => {
   it('starts a Job every minute and keeps the last three successful ones', () => {
     const { cluster, finishAllJobs, jobs } = setUp({});
     for (let minute = 0; minute < 5; minute++) {
-      cluster.pass(55);
+      cluster.advance(55);
       finishAllJobs();
     }
     expect(jobs()).toHaveLength(3);
@@ -109,7 +109,7 @@ describe('CronJobController', async () => {
     ['Replace', 1],
   ])('applies concurrencyPolicy %s to long-running Jobs', (concurrencyPolicy, count) => {
     const { cluster, jobs } = setUp({ concurrencyPolicy });
-    cluster.pass(190);
+    cluster.advance(190);
     expect(jobs()).toHaveLength(count);
   });
 
@@ -121,9 +121,9 @@ describe('CronJobController', async () => {
     'starts only one Job for the schedule %s after a pause of %i hours',
     (schedule, hours, seconds) => {
       const { cluster, jobs, eventReasons } = setUp({ schedule });
-      cluster.pass(1);
+      cluster.advance(1);
       cluster.clock.advance(hours * 3_600_000);
-      cluster.pass(15);
+      cluster.advance(15);
       expect(jobs()).toHaveLength(1);
       const { lastScheduleTime } = cluster.you.get('cronjobs', 'default', 'hello').status!;
       expect(cluster.clock.now() - parseTime(lastScheduleTime!)).toBeLessThan(seconds * 1000);
@@ -133,16 +133,16 @@ describe('CronJobController', async () => {
 
   it("starts the current minute's Job after a pause, despite a starting deadline", () => {
     const { cluster, jobs, eventReasons } = setUp({ startingDeadlineSeconds: 90 });
-    cluster.pass(1);
+    cluster.advance(1);
     cluster.clock.advance(14 * 3_600_000);
-    cluster.pass(15);
+    cluster.advance(15);
     expect(jobs()).toHaveLength(1);
     expect(eventReasons()).toEqual(['SuccessfulCreate']);
   });
 
   it('records Events when Jobs are created, complete, are deleted or go missing', () => {
     const { cluster, finishAllJobs, jobs, eventReasons } = setUp({ successfulJobsHistoryLimit: 0 });
-    cluster.pass(65);
+    cluster.advance(65);
     finishAllJobs();
     const [created, completed, deleted] = [
       'SuccessfulCreate',
@@ -150,9 +150,9 @@ describe('CronJobController', async () => {
       'SuccessfulDelete',
     ];
     expect(eventReasons()).toEqual([created, completed, deleted]);
-    cluster.pass(60);
+    cluster.advance(60);
     cluster.you.delete('jobs', 'default', jobs()[0]!.metadata.name);
-    cluster.pass(5);
+    cluster.advance(5);
     expect(eventReasons().slice(3)).toEqual([created, 'MissingJob']);
   });
 
@@ -160,15 +160,15 @@ describe('CronJobController', async () => {
     const { cluster, eventReasons } = setUp({});
     const spec = { hard: { 'count/jobs.batch': '0' } };
     cluster.you.create('resourcequotas', { metadata: { name: 'none' }, spec });
-    cluster.pass(70);
+    cluster.advance(70);
     expect(new Set(eventReasons())).toEqual(new Set(['FailedCreate']));
   });
 
   it("evaluates the schedule in the CronJob's time zone", () => {
     const { cluster, jobs } = setUp({ schedule: '0 * * * *', timeZone: 'Asia/Kathmandu' });
-    cluster.pass(1);
+    cluster.advance(1);
     cluster.clock.advance(3_600_000);
-    cluster.pass(15);
+    cluster.advance(15);
     expect(Object.values(jobs()[0]!.metadata.annotations!)).toEqual([
       expect.stringMatching(/:00:00\+05:45$/),
     ]);
@@ -176,7 +176,7 @@ describe('CronJobController', async () => {
 
   it('creates no Jobs while the CronJob is suspended', () => {
     const { cluster, jobs } = setUp({ suspend: true });
-    cluster.pass(130);
+    cluster.advance(130);
     expect(jobs()).toEqual([]);
   });
 });

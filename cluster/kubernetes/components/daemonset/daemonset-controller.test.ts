@@ -11,7 +11,7 @@ beforeAll(async () => {
 beforeEach(() => {
   cluster = new TestCluster(parts);
   addNode('node-2', { disk: 'fast' });
-  cluster.pass(3);
+  cluster.advance(3);
 });
 
 /** Adds a node without a kubelet, so its Pods are scheduled but never start. */
@@ -27,7 +27,7 @@ function createDaemonSet(pod: object = {}): void {
   const template = { metadata: { labels }, spec };
   const daemonSetSpec = { selector: { matchLabels: labels }, template };
   cluster.you.create('daemonsets', { metadata: { name: 'agent' }, spec: daemonSetSpec });
-  cluster.pass(5);
+  cluster.advance(5);
 }
 
 const podNodeNames = () => cluster.pods.map(({ spec }) => spec?.nodeName).sort();
@@ -38,7 +38,7 @@ it('runs one Pod on each node, including nodes added later', () => {
   expect(podNodeNames()).toEqual(['node-1', 'node-2']);
   expect(status()).toMatchObject({ desiredNumberScheduled: 2, numberReady: 1 });
   addNode('node-3');
-  cluster.pass(5);
+  cluster.advance(5);
   expect(podNodeNames()).toEqual(['node-1', 'node-2', 'node-3']);
 });
 
@@ -59,7 +59,7 @@ it('keeps an existing Pod on a NoSchedule taint and deletes it on NoExecute', ()
   const taint = (effect: string) => {
     const patch = { spec: { taints: [{ key: 'gpu', effect }] } };
     cluster.you.patch('nodes', '', 'node-1', { type: 'merge', patch });
-    cluster.pass(40);
+    cluster.advance(40);
   };
   taint('NoSchedule');
   expect(podNodeNames()).toEqual(['node-1', 'node-2']);
@@ -71,7 +71,7 @@ it('keeps an existing Pod on a NoSchedule taint and deletes it on NoExecute', ()
 it('deletes the Pods of a deleted node', () => {
   createDaemonSet();
   cluster.you.delete('nodes', '', 'node-2');
-  cluster.pass(5);
+  cluster.advance(5);
   const remaining = cluster.pods.filter(({ metadata }) => !metadata.deletionTimestamp);
   expect(remaining.map(({ spec }) => spec?.nodeName)).toEqual(['node-1']);
 });
@@ -89,7 +89,7 @@ it('replaces a failed Pod immediately, then backs off on further failures on tha
       cluster.pods.length === 0 ||
       cluster.pods.some(({ metadata }) => metadata.name === old)
     ) {
-      cluster.pass(1);
+      cluster.advance(1);
       seconds += 1;
     }
     return seconds;
@@ -104,7 +104,7 @@ it('rolls out a new template', () => {
   const containers = [{ name: 'a', image: 'busybox:2' }];
   const patch = { spec: { template: { spec: { containers } } } };
   cluster.you.patch('daemonsets', 'default', 'agent', { type: 'strategic', patch });
-  cluster.pass(60);
+  cluster.advance(60);
   expect(cluster.pods.map(({ spec }) => spec?.containers[0]?.image)).toEqual(['busybox:2']);
   expect(status()).toMatchObject({ updatedNumberScheduled: 1, numberAvailable: 1 });
 });
@@ -117,7 +117,7 @@ it('removes only the first old Pod in an update if the new Pods are rejected', (
   cluster.you.updateStatus('pods', { ...other!, status: { phase: 'Running', conditions } });
   const patch = { spec: { template: { spec: { priorityClassName: 'missing' } } } };
   cluster.you.patch('daemonsets', 'default', 'agent', { type: 'merge', patch });
-  cluster.pass(20);
+  cluster.advance(20);
   const remaining = cluster.pods.filter(({ metadata }) => !metadata.deletionTimestamp);
   expect(remaining.map(({ spec }) => spec?.nodeName)).toEqual(['node-2']);
 });
@@ -139,7 +139,7 @@ it('records a FailedCreate Event when a Pod is rejected', () => {
     metadata: { name: 'none' },
     spec: { hard: { pods: '0' } },
   });
-  cluster.pass(5);
+  cluster.advance(5);
   createDaemonSet();
   const [event] = cluster.you
     .list('events')
@@ -153,7 +153,7 @@ it('adopts orphaned revisions and Pods when the DaemonSet is recreated', () => {
   const names = () => cluster.pods.map(({ metadata }) => metadata.name).sort();
   const before = names();
   cluster.you.delete('daemonsets', 'default', 'agent', { propagationPolicy: 'Orphan' });
-  cluster.pass(5);
+  cluster.advance(5);
   createDaemonSet();
   expect(status()).toMatchObject({ currentNumberScheduled: 2, updatedNumberScheduled: 2 });
   expect(names()).toEqual(before);

@@ -11,10 +11,10 @@ it('reports how many disruptions a budget allows', () => {
   const budget = { metadata: { name: 'web' }, spec: { minAvailable: '50%', selector } };
   cluster.you.create('poddisruptionbudgets', budget);
   const status = () => cluster.you.get('poddisruptionbudgets', 'default', 'web').status;
-  cluster.pass(3);
+  cluster.advance(3);
   expect(status()).toMatchObject({ expectedPods: 0, disruptionsAllowed: 0 });
   cluster.deploy('web', 3);
-  cluster.pass(10);
+  cluster.advance(10);
   expect(status()).toMatchObject({
     expectedPods: 3,
     currentHealthy: 3,
@@ -30,7 +30,7 @@ it("keeps an evicted Pod in disruptedPods until it's gone or two minutes have pa
   const budget = { metadata: { name: 'web' }, spec: { minAvailable: 1, selector } };
   cluster.you.create('poddisruptionbudgets', budget);
   cluster.deploy('web', 1);
-  cluster.pass(10);
+  cluster.advance(10);
   const getBudget = () => cluster.you.get('poddisruptionbudgets', 'default', 'web');
   const time = formatTime(cluster.clock.now());
   const { name } = cluster.pods[0]!.metadata;
@@ -39,8 +39,8 @@ it("keeps an evicted Pod in disruptedPods until it's gone or two minutes have pa
     ...getBudget(),
     status: { ...getBudget().status!, disruptedPods },
   });
-  cluster.pass(5);
+  cluster.advance(5);
   expect(getBudget().status?.disruptedPods).toEqual({ [name]: time });
-  cluster.pass(130);
+  cluster.advance(130);
   expect(getBudget().status?.disruptedPods).toBeUndefined();
 });

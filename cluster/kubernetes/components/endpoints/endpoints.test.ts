@@ -10,11 +10,11 @@ it("keeps a Service's legacy Endpoints object up to date", () => {
   const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
   cluster.you.create('services', { metadata: { name: 'web' }, spec });
   const subsets = () => cluster.you.get('endpoints', 'default', 'web').subsets;
-  cluster.pass(10);
+  cluster.advance(10);
   expect(subsets()).toMatchObject([{ ports: [{ port: 80, protocol: 'TCP' }] }]);
   expect(subsets()![0]!.addresses).toHaveLength(2);
   const { resourceVersion } = cluster.you.get('endpoints', 'default', 'web').metadata;
-  cluster.pass(20);
+  cluster.advance(20);
   expect(cluster.you.get('endpoints', 'default', 'web').metadata.resourceVersion).toBe(
     resourceVersion,
   );
@@ -22,9 +22,9 @@ it("keeps a Service's legacy Endpoints object up to date", () => {
     type: 'merge',
     patch: { spec: { replicas: 0 } },
   });
-  cluster.pass(60);
+  cluster.advance(60);
   expect(subsets()).toEqual([]);
   cluster.you.delete('services', 'default', 'web');
-  cluster.pass(3);
+  cluster.advance(3);
   expect(cluster.you.list('endpoints').items).toEqual([]);
 });

@@ -12,7 +12,7 @@ beforeAll(async () => {
 beforeEach(() => {
   cluster = new TestCluster(parts);
   cluster.deploy('web', 2);
-  cluster.pass(10);
+  cluster.advance(10);
 });
 
 const listNames = (resource: ResourceName) =>
@@ -24,20 +24,20 @@ describe('when a Deployment is deleted', () => {
   it('deletes its ReplicaSet and Pods too', () => {
     deleteDeployment('Background');
     expect(listNames('deployments')).toEqual([]);
-    expect(cluster.pass(40)).toEqual([]);
+    expect(cluster.advance(40)).toEqual([]);
     expect([...listNames('replicasets'), ...listNames('pods')]).toEqual([]);
   });
 
   it('keeps it until its dependents are gone with foreground deletion', () => {
     deleteDeployment('Foreground');
-    cluster.pass(1);
+    cluster.advance(1);
     const { metadata } = cluster.you.get('deployments', 'default', 'web');
     expect(metadata).toMatchObject({ finalizers: ['foregroundDeletion'] });
     expect(listNames('pods')).toHaveLength(2);
     const seen = new Set<string>();
     for (let second = 0; second < 60 && listNames('deployments').length > 0; second++) {
       seen.add(`${listNames('replicasets').length} ${listNames('pods').length}`);
-      expect(cluster.pass(1)).toEqual([]);
+      expect(cluster.advance(1)).toEqual([]);
     }
     expect(seen).toContain('1 2');
     expect([
@@ -56,7 +56,7 @@ describe('when a Deployment is deleted', () => {
 
   it('keeps its dependents and removes their owner references with the Orphan policy', () => {
     deleteDeployment('Orphan');
-    expect(cluster.pass(40)).toEqual([]);
+    expect(cluster.advance(40)).toEqual([]);
     expect(listNames('deployments')).toEqual([]);
     expect(listNames('pods')).toHaveLength(2);
     const [set] = cluster.you.list('replicasets', 'default').items;
@@ -79,13 +79,13 @@ describe('an object with owners', () => {
   it('is kept until its last owner is deleted', () => {
     const ownerReferences = [createOwner('a'), createOwner('b')];
     cluster.you.create('secrets', { metadata: { name: 'owned', ownerReferences } });
-    cluster.pass(2);
+    cluster.advance(2);
     cluster.you.delete('configmaps', 'default', 'a');
-    cluster.pass(2);
+    cluster.advance(2);
     const { metadata } = cluster.you.get('secrets', 'default', 'owned');
     expect(metadata.ownerReferences).toEqual([ownerReferences[1]]);
     cluster.you.delete('configmaps', 'default', 'b');
-    cluster.pass(2);
+    cluster.advance(2);
     expect(listNames('secrets')).toEqual([]);
   });
 
@@ -93,14 +93,14 @@ describe('an object with owners', () => {
     const { name } = createOwner('a');
     const ownerReferences = [ownerReference(name, 'somebody-else')];
     cluster.you.create('secrets', { metadata: { name: 'owned', ownerReferences } });
-    cluster.pass(2);
+    cluster.advance(2);
     expect(listNames('secrets')).toEqual([]);
   });
 
   it("is kept if its owner's kind is unknown", () => {
     const cup = { apiVersion: 'example.com/v1', kind: 'Cup', name: 'cup', uid: '1' };
     cluster.you.create('secrets', { metadata: { name: 'owned', ownerReferences: [cup] } });
-    cluster.pass(2);
+    cluster.advance(2);
     expect(listNames('secrets')).toEqual(['owned']);
   });
 });

@@ -46,21 +46,21 @@ const replicas = () => cluster.you.get('deployments', 'default', 'web').spec?.re
 
 it('scales a Deployment up within a minute and down after five minutes', () => {
   load = 1000;
-  cluster.pass(60);
+  cluster.advance(60);
   expect([replicas(), cluster.pods.length]).toEqual([4, 4]);
   load = 10;
-  cluster.pass(240);
+  cluster.advance(240);
   expect(replicas()).toBe(4);
-  cluster.pass(120);
+  cluster.advance(120);
   expect(replicas()).toBe(1);
 });
 
 it("syncs every 15 seconds and isn't triggered by its own status writes", () => {
   load = 100_000;
-  cluster.pass(33);
+  cluster.advance(33);
   const autoscaler = () => cluster.you.get('horizontalpodautoscalers', 'default', 'web');
   const before = autoscaler().metadata.resourceVersion;
-  cluster.pass(12);
+  cluster.advance(12);
   expect(autoscaler().metadata.resourceVersion).toBe(before);
 });
 
@@ -77,7 +77,7 @@ it.each([
     const patch = { spec: { metrics } };
     cluster.you.patch('horizontalpodautoscalers', 'default', 'web', { type: 'merge', patch });
     load = 1000;
-    cluster.pass(60);
+    cluster.advance(60);
     const { status } = cluster.you.get('horizontalpodautoscalers', 'default', 'web');
     expect([replicas(), status?.currentMetrics?.[0]?.type]).toEqual([expectedReplicas, type]);
   },
@@ -89,7 +89,7 @@ it('leaves a workload that was scaled to 0 alone', () => {
     patch: { spec: { replicas: 0 } },
   });
   load = 1000;
-  cluster.pass(60);
+  cluster.advance(60);
   expect(replicas()).toBe(0);
 });
 
@@ -102,6 +102,6 @@ it("scales a ReplicationController using only its own Pods' metrics", () => {
   cluster.you.patch('horizontalpodautoscalers', 'default', 'web', { type: 'merge', patch });
   cluster.deploy('other', 1);
   load = 1000;
-  cluster.pass(20);
+  cluster.advance(20);
   expect(cluster.you.get('replicationcontrollers', 'default', 'web').spec?.replicas).toBe(2);
 });

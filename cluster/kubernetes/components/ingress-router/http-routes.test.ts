@@ -18,7 +18,7 @@ beforeEach(() => {
     };
     const annotations = { 'api-approved.kubernetes.io': 'unapproved' };
     const versions = [{ name: 'v1', served: true, storage: true, schema }];
-    api.ask('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+    api.request('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
       apiVersion: 'apiextensions.k8s.io/v1',
       kind: 'CustomResourceDefinition',
       metadata: { name: `${plural}.${group}`, annotations },
@@ -31,7 +31,7 @@ beforeEach(() => {
 
 function create(kind: string, namespace: string, name: string, spec: unknown): void {
   const url = `/apis/${apiVersion}/namespaces/${namespace}/${kind.toLowerCase()}s`;
-  expect(api.ask('POST', url, { apiVersion, kind, metadata: { name }, spec }).code).toBe(201);
+  expect(api.request('POST', url, { apiVersion, kind, metadata: { name }, spec }).code).toBe(201);
 }
 
 function createGateway(namespace = 'default', listener = {}, gatewayClassName = 'course'): void {

@@ -23,12 +23,12 @@ const queryRouter = (host: string, path = '/cart?size=7') =>
 
 it("assigns the default class and the router's address to a new Ingress", () => {
   testCluster.you.create('ingresses', shopIngress('web', { number: 80 }));
-  testCluster.pass(2);
+  testCluster.advance(2);
   const { spec, status } = testCluster.you.get('ingresses', 'default', 'shop');
   expect(spec?.ingressClassName).toBe('course');
   expect(status).toEqual({ loadBalancer: { ingress: [{ ip: '127.0.0.1' }] } });
   testCluster.you.delete('ingressclasses', '', 'course');
-  testCluster.pass(2);
+  testCluster.advance(2);
   expect(
     testCluster.you.get('ingresses', 'default', 'shop').status?.loadBalancer?.ingress ?? [],
   ).toEqual([]);

@@ -17,7 +17,7 @@ function createJob(spec: Partial<Job['spec']> = {}): void {
   const containers = [{ name: 'sum', image: 'busybox' }];
   const template = { spec: { restartPolicy: 'Never', containers } };
   cluster.you.create('jobs', { metadata: { name: 'sum' }, spec: { template, ...spec } });
-  cluster.pass(5);
+  cluster.advance(5);
 }
 
 const job = () => cluster.you.get('jobs', 'default', 'sum');
@@ -27,7 +27,7 @@ const conditions = () => job().status?.conditions?.map(({ type, reason }) => [ty
 /** Makes a Pod's only container exit. */
 function exitPod(pod: Stored<Pod>, exitCode: number): void {
   cluster.runtime.exit(pod.metadata.uid, 'sum', exitCode);
-  cluster.pass(3);
+  cluster.advance(3);
 }
 
 it("runs a Job's Pod once", () => {
@@ -40,7 +40,7 @@ it("runs a Job's Pod once", () => {
     ['SuccessCriteriaMet', 'CompletionsReached'],
     ['Complete', 'CompletionsReached'],
   ]);
-  cluster.pass(60);
+  cluster.advance(60);
   expect(cluster.pods).toHaveLength(1);
 });
 
@@ -64,7 +64,7 @@ it('backs off after a failure and gives up at the backoff limit', () => {
   createJob({ backoffLimit: 1 });
   exitPod(running()[0]!, 1);
   expect(running()).toEqual([]);
-  cluster.pass(10);
+  cluster.advance(10);
   expect(running()).toHaveLength(1);
   exitPod(running()[0]!, 1);
   expect(conditions()).toEqual([
@@ -75,9 +75,9 @@ it('backs off after a failure and gives up at the backoff limit', () => {
 
 it('fails a Job at its deadline and deletes it when its TTL expires', () => {
   createJob({ activeDeadlineSeconds: 20, ttlSecondsAfterFinished: 60 });
-  cluster.pass(30);
+  cluster.advance(30);
   expect(conditions()?.[1]).toEqual(['Failed', 'DeadlineExceeded']);
-  cluster.pass(120);
+  cluster.advance(120);
   expect([cluster.you.list('jobs').items, cluster.pods]).toEqual([[], []]);
 });
 
@@ -88,14 +88,14 @@ it("creates no Pods for a suspended Job until it's resumed", () => {
     type: 'merge',
     patch: { spec: { suspend: false } },
   });
-  cluster.pass(3);
+  cluster.advance(3);
   expect(running()).toHaveLength(1);
 });
 
 it('counts a deleted Pod as failed and lets it be removed', () => {
   createJob();
   cluster.you.delete('pods', 'default', running()[0]!.metadata.name);
-  cluster.pass(60);
+  cluster.advance(60);
   expect(job().status).toMatchObject({ active: 1, failed: 1 });
   expect(cluster.pods).toHaveLength(1);
 });
@@ -104,7 +104,7 @@ describe("the tracking finalizer doesn't keep Pods around after their Job is del
   const deleteJob = (propagationPolicy: string) => {
     createJob({ completions: 2, parallelism: 2 });
     cluster.you.delete('jobs', 'default', 'sum', { propagationPolicy });
-    cluster.pass(60);
+    cluster.advance(60);
     expect(cluster.you.list('jobs').items).toEqual([]);
   };
 
@@ -117,7 +117,7 @@ describe("the tracking finalizer doesn't keep Pods around after their Job is del
     deleteJob('Orphan');
     expect(running()).toHaveLength(2);
     for (const { metadata } of running()) cluster.you.delete('pods', 'default', metadata.name);
-    cluster.pass(60);
+    cluster.advance(60);
     expect(cluster.pods).toEqual([]);
   });
 });
@@ -134,7 +134,7 @@ it('completes each index of an Indexed Job once, retrying failed ones', () => {
   });
   exitPod(podWithIndex('0'), 1);
   exitPod(podWithIndex('1'), 0);
-  cluster.pass(30);
+  cluster.advance(30);
   expect(running().map(index).sort()).toEqual(['0', '2']);
   for (const each of ['0', '2', '3']) exitPod(podWithIndex(each), 0);
   expect(job().status).toMatchObject({ succeeded: 4, failed: 1, completedIndexes: '0-3' });
@@ -145,7 +145,7 @@ it('adopts an orphaned Pod and releases one whose labels no longer match', () =>
   const { name } = running()[0]!.metadata;
   const patchMetadata = (metadata: object) => {
     cluster.you.patch('pods', 'default', name, { type: 'merge', patch: { metadata } });
-    cluster.pass(5);
+    cluster.advance(5);
     return cluster.you.get('pods', 'default', name).metadata;
   };
   expect(patchMetadata({ ownerReferences: null })).toMatchObject({
@@ -174,7 +174,7 @@ describe('with a podFailurePolicy', () => {
   it("doesn't count a failure that an Ignore rule matches", () => {
     createJobWithPolicy('Ignore');
     exitPod(running()[0]!, 42);
-    cluster.pass(30);
+    cluster.advance(30);
     expect(running()).toHaveLength(1);
     exitPod(running()[0]!, 1);
     expect(conditions()?.at(-1)).toEqual(['Failed', 'BackoffLimitExceeded']);
@@ -196,7 +196,7 @@ describe.each([
     createJob({ ...policy, template: { spec } });
     const { name } = cluster.pods[0]!.metadata;
     cluster.you.delete('pods', 'default', name);
-    cluster.pass(15);
+    cluster.advance(15);
     expect(cluster.pods.map(({ metadata }) => metadata.name)).not.toContain(name);
     expect(job().status).toMatchObject({ failed: 1, active: 1, terminating: 0 });
   });
@@ -208,10 +208,10 @@ it('reruns an index whose Pod succeeded after it was deleted and counted as fail
   const holdPatch = { metadata: { finalizers: [...finalizers, 'example.com/hold'] } };
   cluster.you.patch('pods', 'default', name, { type: 'merge', patch: holdPatch });
   cluster.you.delete('pods', 'default', name);
-  cluster.pass(3);
+  cluster.advance(3);
   const pod = cluster.you.get('pods', 'default', name);
   cluster.you.updateStatus('pods', { ...pod, status: { ...pod.status, phase: 'Succeeded' } });
-  cluster.pass(15);
+  cluster.advance(15);
   expect(running().map(({ spec }) => spec?.hostname)).toEqual(['sum-0']);
   expect(job().status?.completedIndexes).toBeUndefined();
 });
@@ -222,7 +222,7 @@ it('removes the finalizer from a Pod that loses its owner while terminating', ()
   cluster.you.delete('pods', 'default', name);
   const patch = { metadata: { ownerReferences: null } };
   cluster.you.patch('pods', 'default', name, { type: 'merge', patch });
-  cluster.pass(40);
+  cluster.advance(40);
   expect(cluster.pods.map(({ metadata }) => metadata.name)).not.toContain(name);
 });
 

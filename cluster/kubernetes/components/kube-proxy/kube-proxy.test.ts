@@ -12,7 +12,7 @@ it('ignores a Service that is labeled for another proxy', async () => {
   const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
   const { spec: created } = testCluster.you.create('services', { metadata: { name: 'web' }, spec });
   const isRedirected = () => {
-    testCluster.pass(5);
+    testCluster.advance(5);
     caches.poll('all');
     proxy.turn();
     const addresses = { source: '10.244.1.9', destination: created!.clusterIP! };

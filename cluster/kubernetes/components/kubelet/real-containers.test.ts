@@ -50,7 +50,7 @@ async function startCluster() {
     for (let second = 0; second < seconds; second++) {
       runtime.handleEvents(machine.takeEvents());
       expect(cluster.round()).toEqual([]);
-      machine.carryOut(runtime.takeCommands());
+      machine.execute(runtime.takeCommands());
       clock.advance(1000);
     }
   };

@@ -12,18 +12,18 @@ it("keeps a deleted namespace in the Terminating phase until it's empty", () => 
   const cluster = new TestCluster(parts);
   const { you } = cluster;
   you.create('namespaces', { metadata: { name: 'shop' } });
-  cluster.pass(1);
+  cluster.advance(1);
   you.create('configmaps', { metadata: { name: 'a', namespace: 'shop' } });
   const spec = { containers: [{ name: 'a', image: 'nginx' }] };
   you.create('pods', { metadata: { name: 'web', namespace: 'shop' }, spec });
-  cluster.pass(10);
+  cluster.advance(10);
   you.delete('namespaces', '', 'shop');
-  cluster.pass(1);
+  cluster.advance(1);
   expect(you.get('namespaces', '', 'shop').status?.phase).toBe('Terminating');
   expect(() => you.create('configmaps', { metadata: { name: 'b', namespace: 'shop' } })).toThrow(
     'because it is being terminated',
   );
-  expect(cluster.pass(60)).toEqual([]);
+  expect(cluster.advance(60)).toEqual([]);
   expect(you.list('namespaces').items.map(({ metadata }) => metadata.name)).not.toContain('shop');
   expect([...you.list('pods', 'shop').items, ...you.list('configmaps', 'shop').items]).toEqual([]);
 });
@@ -32,15 +32,15 @@ it('deletes Pods before other objects and reports what the namespace is waiting 
   const cluster = new TestCluster(parts);
   const { you } = cluster;
   you.create('namespaces', { metadata: { name: 'shop' } });
-  cluster.pass(1);
+  cluster.advance(1);
   const inShop = { namespace: 'shop' };
   you.create('configmaps', { metadata: { name: 'a', ...inShop } });
   const spec = { containers: [{ name: 'a', image: 'nginx' }] };
   const finalizers = ['example.com/wait'];
   you.create('pods', { metadata: { name: 'web', finalizers, ...inShop }, spec });
-  cluster.pass(5);
+  cluster.advance(5);
   you.delete('namespaces', '', 'shop');
-  cluster.pass(60);
+  cluster.advance(60);
   expect(you.get('configmaps', 'shop', 'a').metadata.deletionTimestamp).toBeUndefined();
   const { conditions = [] } = you.get('namespaces', '', 'shop').status ?? {};
   expect(conditions.flatMap(({ status, message }) => (status === 'True' ? message : []))).toEqual([
@@ -48,7 +48,7 @@ it('deletes Pods before other objects and reports what the namespace is waiting 
     'Some content in the namespace has finalizers remaining: example.com/wait in 1 resource instances',
   ]);
   you.patch('pods', 'shop', 'web', { type: 'merge', patch: { metadata: { finalizers: [] } } });
-  expect(cluster.pass(5)).toEqual([]);
+  expect(cluster.advance(5)).toEqual([]);
   expect(you.list('namespaces').items.map(({ metadata }) => metadata.name)).not.toContain('shop');
 });
 
@@ -58,13 +58,13 @@ it('cleans up objects left behind by a namespace that was removed too early', ()
   cluster.you.create('configmaps', { metadata: { name: 'a', namespace: 'shop' } });
   const spec = { containers: [{ name: 'a', image: 'nginx' }] };
   cluster.you.create('pods', { metadata: { name: 'web', namespace: 'shop' }, spec });
-  cluster.pass(0.5, 100);
+  cluster.advance(0.5, 100);
   cluster.you.patch('namespaces', '', 'shop', {
     type: 'merge',
     patch: { spec: { finalizers: [] } },
   });
   cluster.you.delete('namespaces', '', 'shop');
-  cluster.pass(40);
+  cluster.advance(40);
   expect(cluster.you.list('configmaps', 'shop').items).toEqual([]);
 });
 

@@ -4,16 +4,16 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 it('deletes Pods on a missing node after a delay, including terminating ones', async () => {
   const cluster = new TestCluster(await loadReferences());
-  cluster.pass(3);
+  cluster.advance(3);
   const containers = [{ name: 'main', image: 'web' }];
   for (const [name, nodeName] of Object.entries({ lost: 'gone', given: 'gone', here: 'node-1' }))
     cluster.you.create('pods', { metadata: { name }, spec: { containers, nodeName } });
-  cluster.pass(2);
+  cluster.advance(2);
   cluster.you.delete('pods', 'default', 'given');
-  cluster.pass(30);
+  cluster.advance(30);
   const names = () => cluster.pods.map(({ metadata }) => metadata.name).sort();
   expect(names()).toEqual(['given', 'here', 'lost']);
-  cluster.pass(15);
+  cluster.advance(15);
   expect(names()).toEqual(['here']);
 });
 
@@ -25,7 +25,7 @@ it.each([
   'force-deletes terminating Pods only on an out-of-service node (Ready: $ready, taint: $key)',
   async ({ ready, key, left }) => {
     const cluster = new TestCluster(await loadReferences());
-    cluster.pass(3);
+    cluster.advance(3);
     const node = cluster.you.create('nodes', { metadata: { name: 'moon' } });
     const conditions = [{ type: 'Ready', status: ready }];
     cluster.you.updateStatus('nodes', { ...node, status: { conditions } });
@@ -33,12 +33,12 @@ it.each([
     for (const name of ['early', 'kept', 'late'])
       cluster.you.create('pods', { metadata: { name }, spec });
     cluster.you.delete('pods', 'default', 'early');
-    cluster.pass(2);
+    cluster.advance(2);
     const taints = [{ key, effect: 'NoSchedule' as const }];
     cluster.you.update('nodes', { ...cluster.you.get('nodes', '', 'moon')!, spec: { taints } });
-    cluster.pass(2);
+    cluster.advance(2);
     cluster.you.delete('pods', 'default', 'late');
-    cluster.pass(2);
+    cluster.advance(2);
     expect(cluster.pods.map(({ metadata }) => metadata.name).sort()).toEqual(left);
   },
 );

@@ -22,10 +22,10 @@ it('keeps a deleted claim until its Pod is gone, and a deleted volume until its 
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
   const spec = { containers: [{ name: 'web', image: 'nginx' }], volumes };
   you.create('pods', { metadata: { name: 'web' }, spec });
-  cluster.pass(5);
+  cluster.advance(5);
   you.delete('persistentvolumes', '', 'disk');
   you.delete('persistentvolumeclaims', 'default', 'data');
-  cluster.pass(5);
+  cluster.advance(5);
   const remainingFinalizers = () =>
     (['persistentvolumeclaims', 'persistentvolumes'] as const).flatMap((resource) =>
       you.list(resource).items.flatMap(({ metadata }) => metadata.finalizers),
@@ -35,6 +35,6 @@ it('keeps a deleted claim until its Pod is gone, and a deleted volume until its 
     'kubernetes.io/pv-protection',
   ]);
   you.delete('pods', 'default', 'web');
-  cluster.pass(60);
+  cluster.advance(60);
   expect(remainingFinalizers()).toEqual([]);
 });

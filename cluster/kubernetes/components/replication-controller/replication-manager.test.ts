@@ -11,13 +11,13 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   cluster = new TestCluster(parts, testAccess);
-  cluster.pass(1);
+  cluster.advance(1);
   const containers = [{ name: 'web', image: 'web' }];
   cluster.you.create('replicationcontrollers', {
     metadata: { name: 'web' },
     spec: { replicas: 2, template: { metadata: { labels: { app: 'web' } }, spec: { containers } } },
   });
-  cluster.pass(5);
+  cluster.advance(5);
 });
 
 const owner = () => cluster.you.get('replicationcontrollers', 'default', 'web');
@@ -33,19 +33,19 @@ it('maintains the desired number of Pods', () => {
     status: { replicas: 2, readyReplicas: 2, fullyLabeledReplicas: 2 },
   });
   cluster.you.delete('pods', 'default', ownedPodNames()[0]!);
-  cluster.pass(40);
+  cluster.advance(40);
   expect(ownedPodNames()).toHaveLength(2);
   cluster.you.update('replicationcontrollers', {
     ...owner(),
     spec: { ...owner().spec, replicas: 1 },
   });
-  cluster.pass(40);
+  cluster.advance(40);
   expect(ownedPodNames()).toHaveLength(1);
 });
 
 it('leaves the Pods running when deleted with the Orphan policy', () => {
   cluster.you.delete('replicationcontrollers', 'default', 'web', { propagationPolicy: 'Orphan' });
-  cluster.pass(5);
+  cluster.advance(5);
   expect(cluster.you.list('replicationcontrollers').items).toEqual([]);
   expect([cluster.pods.length, ownedPodNames()]).toEqual([2, []]);
 });
@@ -54,7 +54,7 @@ it('releases a relabeled Pod and creates a replacement', () => {
   const [name = ''] = ownedPodNames();
   const patch = { metadata: { labels: { app: 'other' } } };
   cluster.you.patch('pods', 'default', name, { type: 'merge', patch });
-  cluster.pass(5);
+  cluster.advance(5);
   expect(ownedPodNames()).toHaveLength(2);
   expect(ownedPodNames()).not.toContain(name);
   expect(cluster.pods).toHaveLength(3);
@@ -65,31 +65,31 @@ it('sets ReplicaFailure once while Pods are rejected, and clears it afterwards',
     metadata: { name: 'two' },
     spec: { hard: { pods: '2' } },
   });
-  cluster.pass(5);
+  cluster.advance(5);
   cluster.you.update('replicationcontrollers', {
     ...owner(),
     spec: { ...owner().spec, replicas: 3 },
   });
-  cluster.pass(10);
+  cluster.advance(10);
   const { status, metadata } = owner();
   const [condition] = status!.conditions!;
   expect(condition).toMatchObject({ type: 'ReplicaFailure', reason: 'FailedCreate' });
   expect(condition!.lastTransitionTime).toBeDefined();
-  cluster.pass(60);
+  cluster.advance(60);
   expect(owner().metadata.resourceVersion).toBe(metadata.resourceVersion);
   cluster.you.update('replicationcontrollers', {
     ...owner(),
     spec: { ...owner().spec, replicas: 2 },
   });
-  cluster.pass(5);
+  cluster.advance(5);
   expect(owner().status!.conditions).toEqual([]);
 });
 
 it('counts Pods as available after minReadySeconds', () => {
   const spec = { ...owner().spec, minReadySeconds: 60 };
   cluster.you.update('replicationcontrollers', { ...owner(), spec });
-  cluster.pass(5);
+  cluster.advance(5);
   expect(owner().status).toMatchObject({ readyReplicas: 2, availableReplicas: 0 });
-  cluster.pass(120);
+  cluster.advance(120);
   expect(owner().status).toMatchObject({ readyReplicas: 2, availableReplicas: 2 });
 });

@@ -11,10 +11,10 @@ it('annotates a Deployment with its revision and each ReplicaSet with its change
     const spec = { template: { spec: { containers: [{ name: 'nginx', image }] } } };
     const patch = { metadata: { annotations: { [causeAnnotation]: cause } }, spec };
     cluster.you.patch('deployments', 'default', 'web', { type: 'strategic', patch });
-    cluster.pass(30);
+    cluster.advance(30);
   };
   cluster.deploy('web', 1);
-  cluster.pass(10);
+  cluster.advance(10);
   updateImage('nginx:2', 'two');
   updateImage('nginx:3', 'three');
   const causes = cluster.you.list('replicasets').items.map(({ metadata }) => {

@@ -18,22 +18,22 @@ beforeEach(() => {
     ['high', 500],
   ] as const)
     cluster.you.create('priorityclasses', { metadata: { name }, value });
-  cluster.pass(2);
+  cluster.advance(2);
 });
 
 describe('on a full node', () => {
   it('preempts for a higher-priority Pod and reserves the space until the victim is gone', () => {
     deploy('usual', 1, '3');
-    cluster.pass(5);
+    cluster.advance(5);
     expect(listNodeNames('usual')).toEqual(['node-1']);
     createPod('shop', '2', 'urgent');
-    cluster.pass(1);
+    cluster.advance(1);
     const [victim] = listPods('usual').filter(({ metadata }) => metadata.deletionTimestamp);
     expect(victim?.status?.conditions).toContainEqual(
       expect.objectContaining({ type: 'DisruptionTarget', reason: 'PreemptionByScheduler' }),
     );
     expect(getPod('shop').status?.nominatedNodeName).toBe('node-1');
-    cluster.pass(60);
+    cluster.advance(60);
     expect(
       getPod('shop').spec?.nodeName,
       "the Deployment's replacement Pod must not take the space",
@@ -52,11 +52,11 @@ describe('on a full node', () => {
     const spec = { value: 2000, preemptionPolicy: 'Never' };
     cluster.you.create('priorityclasses', { metadata: { name: 'patient' }, ...spec });
     createPod('first', '3', 'high');
-    cluster.pass(5);
+    cluster.advance(5);
     createPod('equal', '2', 'high');
     createPod('patient', '2', 'patient');
     createPod('giant', '5', 'urgent');
-    cluster.pass(60);
+    cluster.advance(60);
     expect(getPod('first').metadata.deletionTimestamp).toBeUndefined();
     expect(cluster.pods.map(({ spec }) => spec?.nodeName).filter(Boolean)).toEqual(['node-1']);
   });
@@ -69,9 +69,9 @@ describe('on a full node', () => {
     });
     createPod('guarded', '1500m');
     createPod('free', '1500m', 'high');
-    cluster.pass(5);
+    cluster.advance(5);
     createPod('shop', '2', 'urgent');
-    cluster.pass(60);
+    cluster.advance(60);
     expect(cluster.pods.map(({ metadata }) => metadata.name).sort()).toEqual(['guarded', 'shop']);
   });
 });

@@ -19,7 +19,7 @@ beforeEach(() => {
       volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
     },
   });
-  cluster.pass(3);
+  cluster.advance(3);
 });
 
 it('schedules a Pod once its claim is bound, and reports the reason until then', () => {
@@ -65,7 +65,7 @@ function createClaim(): void {
   const resources = { requests: { storage: '1Gi' } };
   const spec = { accessModes, resources, storageClassName: 'manual' };
   cluster.you.create('persistentvolumeclaims', { metadata: { name: 'data' }, spec });
-  cluster.pass(3);
+  cluster.advance(3);
 }
 
 /** Creates a volume that only this node can access. */
@@ -81,7 +81,7 @@ function createLocalVolume(node: string): void {
       nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [requirement] }] } },
     },
   });
-  cluster.pass(5);
+  cluster.advance(5);
 }
 
 /** Returns the Pod's node name and the message of its PodScheduled condition. */

@@ -18,7 +18,7 @@ const accessModes = ['ReadWriteOnce'];
 function createClaim(storageClassName?: string): void {
   const spec = { accessModes, resources: { requests: { storage: '3Gi' } }, storageClassName };
   cluster.you.create('persistentvolumeclaims', { metadata: { name: 'data' }, spec });
-  cluster.pass(3);
+  cluster.advance(3);
 }
 
 function createVolume(name: string, storage: string): void {
@@ -38,7 +38,7 @@ it('binds a claim to the smallest available volume that fits, and releases it wh
   createVolume('small', '1Gi');
   createClaim('manual');
   createVolume('right', '5Gi');
-  cluster.pass(3);
+  cluster.advance(3);
   expect(phases()).toEqual([
     ['large', 'Bound'],
     ['right', 'Available'],
@@ -46,7 +46,7 @@ it('binds a claim to the smallest available volume that fits, and releases it wh
   ]);
   expect(getClaim()).toMatchObject({ spec: { volumeName: 'large' }, status: { phase: 'Bound' } });
   cluster.you.delete('persistentvolumeclaims', 'default', 'data');
-  cluster.pass(3);
+  cluster.advance(3);
   expect(phases()[0]).toEqual(['large', 'Released']);
   createClaim('manual');
   expect(getClaim().spec?.volumeName).toBe('right');
@@ -59,14 +59,14 @@ it('provisions a volume of the default class for a claim without one, and delete
     metadata: { name: 'standard', annotations: { [defaultClass]: 'true' } },
     provisioner: 'rancher.io/local-path',
   });
-  cluster.pass(3);
+  cluster.advance(3);
   expect(getClaim()).toMatchObject({
     spec: { storageClassName: 'standard' },
     status: { capacity: { storage: '3Gi' } },
   });
   expect(phases()).toEqual([[`pvc-${getClaim().metadata.uid}`, 'Bound']]);
   cluster.you.delete('persistentvolumeclaims', 'default', 'data');
-  cluster.pass(3);
+  cluster.advance(3);
   expect(phases()).toEqual([]);
 });
 
@@ -84,6 +84,6 @@ it("leaves a claim pending until a volume is created if its provisioner isn't ru
     }),
   );
   createVolume('right', '5Gi');
-  cluster.pass(3);
+  cluster.advance(3);
   expect(getClaim().status?.phase).toBe('Bound');
 });

@@ -9,14 +9,14 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { definitionsPath, TestApi } from '../../testing/test-api.ts';
+import { crdsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 type Operator = ClusterParts['controllers/operator']['WebsiteOperator'];
 type OperatorOptions = ConstructorParameters<Operator>[0];
 
 const websitesPath = '/apis/course.example/v1/namespaces/shop/websites';
-const crdPath = `${definitionsPath}/websites.course.example`;
+const crdPath = `${crdsPath}/websites.course.example`;
 const childResources: readonly ResourceName[] = ['configmaps', 'deployments', 'services', 'pods'];
 
 let references: ClusterParts;
@@ -34,12 +34,12 @@ function startCluster(design?: new (options: OperatorOptions) => Controller): vo
 }
 
 function createWebsite(finalizers: string[] = []): void {
-  expect(api.ask('POST', definitionsPath, websiteDefinition).code).toBe(201);
+  expect(api.request('POST', crdsPath, websiteDefinition).code).toBe(201);
   const site = { apiVersion: 'course.example/v1', kind: 'Website', spec: { html: 'Hello' } };
   expect(
-    api.ask('POST', websitesPath, { ...site, metadata: { name: 'menu', finalizers } }).code,
+    api.request('POST', websitesPath, { ...site, metadata: { name: 'menu', finalizers } }).code,
   ).toBe(201);
-  expect(testCluster.pass(10)).toEqual([]);
+  expect(testCluster.advance(10)).toEqual([]);
 }
 
 function listChildren(): string[] {
@@ -85,9 +85,9 @@ describe.each([
     startCluster(design);
     createWebsite();
     expect(listChildren()).toEqual(created);
-    api.ask('DELETE', url);
-    expect(testCluster.pass(60)).toEqual([]);
-    expect([api.ask('GET', url).code, listChildren()]).toEqual([404, []]);
+    api.request('DELETE', url);
+    expect(testCluster.advance(60)).toEqual([]);
+    expect([api.request('GET', url).code, listChildren()]).toEqual([404, []]);
   });
 });
 
@@ -101,13 +101,13 @@ it('runs the operator only while its CRD exists', () => {
       }
     },
   );
-  testCluster.pass(3);
+  testCluster.advance(3);
   expect(syncs).toBe(0);
   createWebsite();
-  api.ask('DELETE', crdPath);
-  testCluster.pass(15);
+  api.request('DELETE', crdPath);
+  testCluster.advance(15);
   syncs = 0;
-  testCluster.pass(60);
+  testCluster.advance(60);
   expect([syncs, listChildren()]).toEqual([0, []]);
   createWebsite();
   expect(listChildren()).toEqual(['configmaps']);
@@ -116,28 +116,28 @@ it('runs the operator only while its CRD exists', () => {
 it("keeps the finalizer of an operator that hasn't synced yet", () => {
   startCluster(PollingOperator);
   createWebsite(['course.example/slow']);
-  api.ask('DELETE', `${websitesPath}/menu`);
-  testCluster.pass(30);
-  expect(api.ask('GET', `${websitesPath}/menu`).code).toBe(200);
+  api.request('DELETE', `${websitesPath}/menu`);
+  testCluster.advance(30);
+  expect(api.request('GET', `${websitesPath}/menu`).code).toBe(200);
 });
 
 it("removes an earlier operator's finalizer after a delay, but keeps a third-party one", () => {
   startCluster();
   createWebsite(['course.example/earlier', 'backup.example/keep']);
-  const readFinalizers = () => api.ask('GET', `${websitesPath}/menu`).metadata?.finalizers;
-  api.ask('DELETE', `${websitesPath}/menu`);
-  testCluster.pass(5);
+  const readFinalizers = () => api.request('GET', `${websitesPath}/menu`).metadata?.finalizers;
+  api.request('DELETE', `${websitesPath}/menu`);
+  testCluster.advance(5);
   expect(readFinalizers()).toEqual(['course.example/earlier', 'backup.example/keep']);
-  testCluster.pass(10);
+  testCluster.advance(10);
   expect(readFinalizers()).toEqual(['backup.example/keep']);
 });
 
 it('ignores a different kind with the same resource name', () => {
   startCluster();
-  api.define('websites.course.example', { kind: 'Site' });
+  api.createCrd('websites.course.example', { kind: 'Site' });
   const site = { apiVersion: 'course.example/v1', kind: 'Site', metadata: { name: 'menu' } };
-  expect(api.ask('POST', websitesPath, site).code).toBe(201);
-  expect([testCluster.pass(3), listChildren()]).toEqual([[], []]);
+  expect(api.request('POST', websitesPath, site).code).toBe(201);
+  expect([testCluster.advance(3), listChildren()]).toEqual([[], []]);
 });
 
 it("doesn't let the operator read Secrets, create Pods or delete Websites", () => {
@@ -178,11 +178,11 @@ it("records the user's and the operator's writes for the live screen", () => {
 
 it("doesn't record a no-op update, even for a cluster-scoped kind", () => {
   startCluster();
-  api.define('widgets.example.com', { scope: 'Cluster' });
+  api.createCrd('widgets.example.com', { scope: 'Cluster' });
   const widgets = '/apis/example.com/v1/widgets';
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'one' } };
-  const { code, ...stored } = api.ask('POST', widgets, widget);
-  expect([code, api.ask('PUT', `${widgets}/one`, stored).code]).toEqual([201, 200]);
+  const { code, ...stored } = api.request('POST', widgets, widget);
+  expect([code, api.request('PUT', `${widgets}/one`, stored).code]).toEqual([201, 200]);
   const writes = testCluster.cluster.takeWrites().filter(({ key }) => key === 'one');
   expect(writes.map(({ verb }) => verb)).toEqual(['create']);
 });

@@ -16,7 +16,7 @@ beforeEach(() => {
   test.you.create('configmaps', { metadata: { name: 'a', labels: { own: '' } } });
 });
 
-const exists = (url: string) => api.ask('GET', url).code === 200;
+const exists = (url: string) => api.request('GET', url).code === 200;
 
 /** Encodes a length-delimited protobuf field. */
 const field = (number: number, value: string) =>
@@ -36,7 +36,7 @@ describe.each([
   { form: 'protobuf', toRequest: (_: object, protobuf: string) => encode(protobuf) },
 ])('DeleteOptions sent as $form', ({ toRequest }) => {
   it('deletes the object when the options are empty', () => {
-    expect(api.ask('DELETE', `${configMaps}/a`, ...toRequest({}, ''))).toMatchObject({
+    expect(api.request('DELETE', `${configMaps}/a`, ...toRequest({}, ''))).toMatchObject({
       status: 'Success',
     });
     expect(exists(`${configMaps}/a`)).toBe(false);
@@ -44,25 +44,27 @@ describe.each([
 
   it('deletes nothing in a dry run, for an object or a collection', () => {
     const dryRun = toRequest({ dryRun: ['All'] }, field(5, 'All'));
-    expect(api.ask('DELETE', `${configMaps}/a`, ...dryRun)).toMatchObject({ status: 'Success' });
-    expect(api.ask('DELETE', configMaps, ...dryRun).items).toHaveLength(2);
+    expect(api.request('DELETE', `${configMaps}/a`, ...dryRun)).toMatchObject({
+      status: 'Success',
+    });
+    expect(api.request('DELETE', configMaps, ...dryRun).items).toHaveLength(2);
     expect(exists(`${configMaps}/a`)).toBe(true);
   });
 
   it('enforces a UID precondition', () => {
-    const { uid } = api.ask('GET', `${configMaps}/a`).metadata!;
+    const { uid } = api.request('GET', `${configMaps}/a`).metadata!;
     const withUid = (expectedUid: string) =>
       toRequest({ preconditions: { uid: expectedUid } }, field(2, field(1, expectedUid)));
-    expect(api.ask('DELETE', `${configMaps}/a`, ...withUid('another')).code).toBe(409);
-    expect(api.ask('DELETE', `${configMaps}/a`, ...withUid(uid!)).code).toBe(200);
+    expect(api.request('DELETE', `${configMaps}/a`, ...withUid('another')).code).toBe(409);
+    expect(api.request('DELETE', `${configMaps}/a`, ...withUid(uid!)).code).toBe(200);
   });
 
   it('keeps dependents with the Orphan policy', () => {
     test.deploy('web', 1);
-    test.pass(5);
+    test.advance(5);
     const orphan = toRequest({ propagationPolicy: 'Orphan' }, field(4, 'Orphan'));
-    api.ask('DELETE', '/apis/apps/v1/namespaces/default/deployments/web', ...orphan);
-    test.pass(5);
+    api.request('DELETE', '/apis/apps/v1/namespaces/default/deployments/web', ...orphan);
+    test.advance(5);
     expect(test.you.list('deployments').items).toEqual([]);
     expect(test.you.list('replicasets').items).toHaveLength(1);
   });
@@ -70,15 +72,15 @@ describe.each([
   it('applies a zero grace period to a collection of Pods', () => {
     const spec = { containers: [{ name: 'main', image: 'busybox' }] };
     for (const name of ['one', 'two']) test.you.create('pods', { metadata: { name }, spec });
-    test.pass(5);
+    test.advance(5);
     const immediately = toRequest({ gracePeriodSeconds: 0 }, '\u{8}\0');
-    expect(api.ask('DELETE', `${base}/pods`, ...immediately).code).toBe(200);
+    expect(api.request('DELETE', `${base}/pods`, ...immediately).code).toBe(200);
     expect(test.pods).toEqual([]);
   });
 });
 
 it('rejects conflicting or unsupported DeleteOptions', () => {
-  const errorFor = (body: object) => api.ask('DELETE', `${configMaps}/a`, body).message;
+  const errorFor = (body: object) => api.request('DELETE', `${configMaps}/a`, body).message;
   expect(errorFor({ propagationPolicy: 'Later' })).toBe(
     'DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Later": supported values: "Foreground", "Background", "Orphan", "nil"',
   );
@@ -94,7 +96,7 @@ it('keeps the Pod after a dry-run eviction', () => {
   test.you.create('pods', { metadata: { name: 'one' }, spec });
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'one' } };
   const body = { ...eviction, deleteOptions: { dryRun: ['All'] } };
-  expect(api.ask('POST', `${base}/pods/one/eviction`, body).code).toBe(201);
+  expect(api.request('POST', `${base}/pods/one/eviction`, body).code).toBe(201);
   expect(exists(`${base}/pods/one`)).toBe(true);
 });
 
@@ -106,9 +108,9 @@ it("orphans a ReplicationController's Pods by default, but deletes a ReplicaSet'
   const spec = { replicas: 1, selector: { app: 'old' }, template };
   test.you.create('replicationcontrollers', { metadata: { name: 'old' }, spec });
   test.deploy('new', 1);
-  test.pass(5);
-  api.ask('DELETE', `${base}/replicationcontrollers/old`);
-  api.ask('DELETE', '/apis/apps/v1/namespaces/default/deployments/new');
-  test.pass(60);
+  test.advance(5);
+  api.request('DELETE', `${base}/replicationcontrollers/old`);
+  api.request('DELETE', '/apis/apps/v1/namespaces/default/deployments/new');
+  test.advance(60);
   expect(test.pods.map(({ metadata }) => metadata.labels?.app)).toEqual(['old']);
 });

@@ -37,7 +37,7 @@ const formatEvent = (event: WatchEvent) => {
 
 describe('a streaming list', () => {
   it('sends the existing objects, then an end bookmark, then live events', () => {
-    const { resourceVersion } = api.ask('GET', configMaps).metadata!;
+    const { resourceVersion } = api.request('GET', configMaps).metadata!;
     const next = api.watch(
       `${configMaps}?${streamingQuery}&fieldSelector=metadata.name!=kube-root-ca.crt`,
     );
@@ -84,11 +84,11 @@ describe('a streaming list', () => {
       spec: { group, scope: 'Cluster', names, versions },
     };
     const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-    expect(api.ask('POST', crds, crd).code).toBe(201);
+    expect(api.request('POST', crds, crd).code).toBe(201);
     const shops = `/apis/${apiVersion}/shops`;
     const next = api.watch(`${shops}?${streamingQuery}`);
     expect(next()).toMatchObject([{ type: 'BOOKMARK', object: { kind: 'Shop', apiVersion } }]);
-    api.ask('POST', shops, { apiVersion, kind: 'Shop', metadata: { name: 'one' } });
+    api.request('POST', shops, { apiVersion, kind: 'Shop', metadata: { name: 'one' } });
     expect(next().map(formatEvent)).toEqual(['ADDED one']);
   });
 
@@ -149,7 +149,7 @@ describe('invalid list and watch options', () => {
     ['resourceVersionMatch=Old&resourceVersion=1', 422, 'Unsupported value: "Old"'],
     ['resourceVersion=99999', 504, 'Too large resource version: 99999, current: '],
   ])('rejects %s', (query, code, message) => {
-    const response = api.ask('GET', `${configMaps}?${query}`);
+    const response = api.request('GET', `${configMaps}?${query}`);
     expect(response).toMatchObject({ kind: 'Status', code });
     expect(response.message).toContain(message);
   });
@@ -157,7 +157,7 @@ describe('invalid list and watch options', () => {
   it('rejects an invalid includeObject before the watch starts', () => {
     const accept = 'application/json;as=Table;g=meta.k8s.io;v=v1';
     expect(
-      api.ask('GET', `${configMaps}?watch=true&includeObject=All`, undefined, { accept }),
+      api.request('GET', `${configMaps}?watch=true&includeObject=All`, undefined, { accept }),
     ).toMatchObject({
       code: 400,
       message: 'invalid includeObject value: "All"',

@@ -14,7 +14,7 @@ it.each(['pods/one/binding', 'bindings'])(
     test.you.create('pods', { metadata: { name: 'one' }, spec });
     const binding = { metadata: { name: 'one' }, target: { kind: 'Node', name: 'node-1' } };
     const url = `/api/v1/namespaces/default/${path}`;
-    expect(new TestApi(test).ask('POST', url, binding)).toMatchObject({ code: 201 });
+    expect(new TestApi(test).request('POST', url, binding)).toMatchObject({ code: 201 });
     expect(test.pods[0]?.spec?.nodeName).toBe('node-1');
   },
 );

@@ -24,7 +24,7 @@ export class FakeMachine {
     this.#clock = clock;
   }
 
-  carryOut(commands: readonly MachineCommand[]): void {
+  execute(commands: readonly MachineCommand[]): void {
     this.commands.push(...commands);
     this.#pending.push(...commands);
   }

@@ -39,7 +39,7 @@ class TestNode {
       this.runtime.handleEvents(this.machine.takeEvents());
       const reports = this.kubelet.work(this.cluster.server.list('pods').items);
       postReports(this.cluster.server, reports);
-      this.machine.carryOut(this.runtime.takeCommands());
+      this.machine.execute(this.runtime.takeCommands());
       const apiEvents = reports.flatMap(({ events }) => events.flatMap((event) => event.apiEvents));
       return apiEvents.map(({ reason, message }) => `${reason}: ${message}`);
     }).flat();

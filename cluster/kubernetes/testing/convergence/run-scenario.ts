@@ -9,7 +9,10 @@ import type { TimedMachine } from './timed-machine.ts';
 
 /** Long scenarios reach rare states. In short ones, later actions are less likely to hide a bug. */
 const actionCounts = [10, 15, 25, 60];
-/** The steps between two actions, in seconds. Most actions interrupt the previous one. The longest pause gets a node declared lost. */
+/**
+ * The time steps between two actions, in seconds. Most actions interrupt the previous one. The
+ * longest pause is enough for a node to be declared lost.
+ */
 const pauses = [
   [],
   [],
@@ -27,7 +30,10 @@ const timeoutSeconds = 1800;
 const pollSeconds = 50;
 const stepSeconds = 10;
 
-/** Disturbs a new cluster at random, lifts the faults and deletes the namespaces. Throws unless the cluster converges both times. */
+/**
+ * Disrupts a new cluster at random, reverts the faults and then deletes the namespaces. Throws
+ * unless the cluster converges after each of the last two steps.
+ */
 export async function runScenario(
   client: ClusterClient<SimulatedBackend<TimedMachine>>,
   seed: number,
@@ -37,15 +43,15 @@ export async function runScenario(
   // A scenario with few kinds of workloads hits each of them more often. Consecutive seeds cover all kinds.
   const kinds = Object.keys(workloadSpecs) as Workload[];
   // Jobs come up most often, because only their Pods have finalizers.
-  const second = chance.pick(['jobs', chance.pick(kinds)]);
-  const chaos = new Chaos(session, chance, [kinds[seed % kinds.length]!, second]);
+  const secondKind = chance.pick(['jobs', chance.pick(kinds)]);
+  const chaos = new Chaos(session, chance, [kinds[seed % kinds.length]!, secondKind]);
   try {
     await chaos.setUp();
-    for (let left = chance.pick(actionCounts); left > 0; left--) {
+    for (let remaining = chance.pick(actionCounts); remaining > 0; remaining--) {
       await chaos.act();
       for (const seconds of chance.pick(pauses)) await session.step(seconds);
     }
-    // A later action often frees a stuck Pod by accident. Nothing comes after these deletions.
+    // A later action often frees a stuck Pod by accident, so these deletions come last.
     for (const pod of await session.list('pods'))
       if (chance.pick([true, false])) await session.delete('pods', pod);
     session.note('LIFT ALL FAULTS');
@@ -65,15 +71,15 @@ async function waitForConvergence(session: Session): Promise<void> {
   for (let waited = 0; waited < timeoutSeconds; waited += pollSeconds) {
     for (let step = 0; step < pollSeconds / stepSeconds; step++) await session.step(stepSeconds);
     await releaseDeletedClaims(session);
-    const [fault] = session.backend.faults;
-    if (fault) throw new Error(`${fault.component} crashed: ${fault.error}`);
+    const [failure] = session.backend.faults;
+    if (failure) throw new Error(`${failure.component} crashed: ${failure.error}`);
     violations = await findViolations(session);
     if (violations.length === 0) return;
   }
   throw new Error([`After ${timeoutSeconds} seconds:`, ...violations].join('\n'));
 }
 
-/** As in Kubernetes, a deleted claim stays until somebody deletes the Pod that uses it. */
+/** As in Kubernetes, a deleted claim remains until the Pod that uses it is deleted. */
 async function releaseDeletedClaims(session: Session): Promise<void> {
   for (const { metadata } of await session.list('persistentvolumeclaims')) {
     const pod = { namespace: metadata.namespace, name: metadata.name.replace(/^data-/, '') };

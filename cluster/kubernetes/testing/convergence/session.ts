@@ -27,13 +27,13 @@ export class Session {
     this.log.push(`${String(seconds).padStart(5)}s ${action}`);
   }
 
-  /** Gives every component a turn, and then lets time pass. */
+  /** Runs every component once, then advances the clock. */
   async step(seconds: number): Promise<void> {
     await this.backend.exchange([], 'all');
     this.backend.standStill(seconds);
   }
 
-  /** Lists the objects of all namespaces. */
+  /** Lists objects across all namespaces. */
   async list(resource: ResourceName): Promise<Json[]> {
     return (await this.#client.get(urlOf(resource))).items;
   }

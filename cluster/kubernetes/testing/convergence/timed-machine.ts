@@ -18,19 +18,20 @@ export class TimedMachine extends FakeMachine {
     this.#clock = clock;
   }
 
-  override carryOut(orders: readonly MachineCommand[]): void {
-    for (const order of orders) if (!this.#scheduleExit(order)) super.carryOut([order]);
+  override execute(commands: readonly MachineCommand[]): void {
+    for (const command of commands) if (!this.#scheduleExit(command)) super.execute([command]);
   }
 
   override takeEvents(): MachineEvent[] {
     this.#measure();
-    const news = super.takeEvents();
-    if (this.isStalled) return news;
+    const events = super.takeEvents();
+    if (this.isStalled) return events;
     for (const id of this.running) {
       const exit = this.#exits.get(id);
-      if (exit && exit.at <= this.#clock.now()) news.push(this.end(id, exit.code ?? this.exitCode));
+      if (exit && exit.at <= this.#clock.now())
+        events.push(this.end(id, exit.code ?? this.exitCode));
     }
-    return news;
+    return events;
   }
 
   /** Reports memory usage only every 15 seconds, as a real node does. */
@@ -40,24 +41,27 @@ export class TimedMachine extends FakeMachine {
     this.memoryBytes = isDue ? 50 * 2 ** 20 : 0;
   }
 
-  /** Returns true if the scheduled exit replaces the order. */
-  #scheduleExit(order: MachineCommand): boolean {
+  /**
+   * Schedules the container exits that a command causes. Returns true if the command needs no
+   * further handling.
+   */
+  #scheduleExit(command: MachineCommand): boolean {
     const exitIn = (id: string, seconds: number, code?: number) =>
       this.#exits.set(id, {
         at: this.#clock.now() + seconds * 1000,
         ...(code !== undefined && { code }),
       });
-    if (order.do === 'start-container' && order.container.command?.[0] === 'sleep')
-      exitIn(order.id, Number(order.container.command[1]));
-    if (order.do === 'remove-pod')
+    if (command.do === 'start-container' && command.container.command?.[0] === 'sleep')
+      exitIn(command.id, Number(command.container.command[1]));
+    if (command.do === 'remove-pod')
       for (const { id, pod } of this.commandsOfType('start-container'))
-        if (pod.uid === order.uid) exitIn(id, 0, 137);
-    if (order.do !== 'stop-container') return false;
+        if (pod.uid === command.uid) exitIn(id, 0, 137);
+    if (command.do !== 'stop-container') return false;
     const [signalHandling] =
-      this.commandsOfType('start-container').find(({ id }) => id === order.id)?.container.args ??
+      this.commandsOfType('start-container').find(({ id }) => id === command.id)?.container.args ??
       [];
-    if (signalHandling === 'ignore-sigterm') exitIn(order.id, order.gracePeriodSeconds, 137);
-    if (signalHandling === 'trap-sigterm') exitIn(order.id, 2, 0);
+    if (signalHandling === 'ignore-sigterm') exitIn(command.id, command.gracePeriodSeconds, 137);
+    if (signalHandling === 'trap-sigterm') exitIn(command.id, 2, 0);
     return signalHandling !== undefined;
   }
 }

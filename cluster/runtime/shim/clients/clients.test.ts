@@ -103,7 +103,7 @@ inBothWorlds((isolated) => {
       answerStream: (stream) => void answerStream(stream, resolveName),
     });
     network.setServices([{ name: 'web', namespace: 'default', address, ports: [80, 81] }]);
-    harness = new TestMachine({ network, walls: isolated });
+    harness = new TestMachine({ network, isolated });
     const node = isolated ? 'node' : process.execPath;
     const ports = [{ containerPort: 80 }];
     const uid = harness.run({ image: 'node', command: [node, '-e', server], ports });

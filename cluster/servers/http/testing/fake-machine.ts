@@ -7,7 +7,7 @@ import type { Machine, TerminalProcess } from '../../../runtime/machine.ts';
 
 /** A machine with one container, which runs `cat`: commands are plain processes of this computer, ports are its ports. */
 export class FakeMachine implements Machine {
-  onNews = () => {};
+  onEvents = () => {};
   /** What is written here is the container's log. */
   readonly log = new PassThrough();
   readonly logRequests: LogConnection[] = [];
@@ -15,7 +15,7 @@ export class FakeMachine implements Machine {
   /** The processes of commands that clients have left. */
   readonly killed: number[] = [];
 
-  carryOut(): void {}
+  execute(): void {}
   takeEvents = () => [];
   usage = async () => new Map();
   close = async () => {};

@@ -22,15 +22,15 @@ const podsUrl = '/api/v1/namespaces/default/pods';
 
 /** Sets Pod Security labels on the default namespace and returns the response's warnings. */
 function labelNamespace(labels: Readonly<Record<string, string>>): string {
-  test.pass(1);
+  test.advance(1);
   const entries = Object.entries(labels).map(([key, value]) => [
     `pod-security.kubernetes.io/${key}`,
     value,
   ]);
   const patch = { metadata: { labels: Object.fromEntries(entries) } };
   const url = '/api/v1/namespaces/default';
-  const warnings = api.warningsOf(() => api.ask('PATCH', url, patch));
-  test.pass(1);
+  const warnings = api.warningsOf(() => api.request('PATCH', url, patch));
+  test.advance(1);
   return warnings;
 }
 
@@ -39,7 +39,7 @@ const container = { name: 'nginx', image: 'nginx' };
 it('restricted rejects a Pod without a hardened security context', () => {
   labelNamespace({ enforce: 'restricted' });
   const pod = { metadata: { name: 'web' }, spec: { containers: [container] } };
-  expect(api.ask('POST', podsUrl, pod).message).toBe(
+  expect(api.request('POST', podsUrl, pod).message).toBe(
     'pods "web" is forbidden: violates PodSecurity "restricted:latest": ' +
       'allowPrivilegeEscalation != false (container "nginx" must set securityContext.allowPrivilegeEscalation=false), ' +
       'unrestricted capabilities (container "nginx" must set securityContext.capabilities.drop=["ALL"]), ' +
@@ -53,7 +53,7 @@ it('restricted rejects a Pod without a hardened security context', () => {
     seccompProfile: { type: 'RuntimeDefault' },
   };
   const hardened = { ...pod, spec: { containers: [{ ...container, securityContext }] } };
-  expect(api.ask('POST', podsUrl, hardened).code).toBe(201);
+  expect(api.request('POST', podsUrl, hardened).code).toBe(201);
 });
 
 it('baseline rejects host namespaces, hostPath volumes and privileged containers', () => {
@@ -63,12 +63,12 @@ it('baseline rejects host namespaces, hostPath volumes and privileged containers
     containers: [{ ...container, securityContext: { privileged: true } }],
     volumes: [{ name: 'root', hostPath: { path: '/' } }],
   };
-  expect(api.ask('POST', podsUrl, { metadata: { name: 'root' }, spec }).message).toBe(
+  expect(api.request('POST', podsUrl, { metadata: { name: 'root' }, spec }).message).toBe(
     'pods "root" is forbidden: violates PodSecurity "baseline:v1.32": host namespaces (hostNetwork=true), ' +
       'hostPath volumes (volume "root"), privileged (container "nginx" must not set securityContext.privileged=true)',
   );
   const ordinary = { metadata: { name: 'usual' }, spec: { containers: [container] } };
-  expect(api.ask('POST', podsUrl, ordinary).code).toBe(201);
+  expect(api.request('POST', podsUrl, ordinary).code).toBe(201);
 });
 
 it('warns about existing Pods and new Deployments that violate the level', () => {
@@ -89,7 +89,7 @@ it('warns about existing Pods and new Deployments that violate the level', () =>
     spec: { selector: { matchLabels: { app: 'x' } }, template },
   };
   const warnings = api.warningsOf(() =>
-    api.ask('POST', '/apis/apps/v1/namespaces/default/deployments', deployment),
+    api.request('POST', '/apis/apps/v1/namespaces/default/deployments', deployment),
   );
   expect(warnings).toContain(
     '299 - "would violate PodSecurity \\"baseline:latest\\": host namespaces (hostIPC=true)"',

@@ -25,7 +25,7 @@ beforeEach(() => {
   front = new ApiFront(test.cluster.apiserver);
   webhookCalls = [];
   webhookResponses = {};
-  test.pass(1);
+  test.advance(1);
 });
 
 const configMapsUrl = '/api/v1/namespaces/default/configmaps';
@@ -79,7 +79,7 @@ describe('admission webhooks', () => {
       'https://localhost/first',
       'https://localhost/second',
     ]);
-    test.pass(2);
+    test.advance(2);
     const { name, uid, creationTimestamp } = JSON.parse(pendingCalls[0]!.body).request.object
       .metadata;
     const { body } = attempt('POST', configMapsUrl, object, pendingCalls.map(respond)).result;
@@ -90,7 +90,7 @@ describe('admission webhooks', () => {
     registerWebhook('validatingwebhookconfigurations', 'all', 'pods/*');
     test.deploy('web', 1);
     for (let second = 0; second < 30; second++) {
-      test.pass(1);
+      test.advance(1);
       const { calls } = test.cluster.apiserver;
       for (const call of calls.takeQueuedCalls()) calls.cacheResponse(respond(call));
     }
@@ -109,7 +109,7 @@ describe('admission webhooks', () => {
     const { items } = test.you.list('validatingwebhookconfigurations');
     const webhooks = items[0]!.webhooks!.map((each) => ({ ...each, failurePolicy: 'Ignore' }));
     test.you.update('validatingwebhookconfigurations', { ...items[0]!, webhooks });
-    test.pass(1);
+    test.advance(1);
     expect(send('POST', configMapsUrl, { metadata: { name: 'one' } }).status).toBe(201);
   });
 
@@ -122,7 +122,7 @@ describe('admission webhooks', () => {
     };
     test.deploy('web', 2);
     for (let second = 0; second < 10; second++) {
-      test.pass(1);
+      test.advance(1);
       const { calls } = test.cluster.apiserver;
       for (const call of calls.takeQueuedCalls()) calls.cacheResponse(respond(call));
     }
@@ -153,7 +153,7 @@ function registerWebhook(
       },
     ],
   } as never);
-  test.pass(1);
+  test.advance(1);
 }
 
 function attempt(method: string, url: string, object?: object, responses: ExternalResponse[] = []) {

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../../client/fake-access.ts';
 import { loadReferences } from '../../../../client/load-references.ts';
-import { definitionsPath, TestApi } from '../../../testing/test-api.ts';
+import { crdsPath, TestApi } from '../../../testing/test-api.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 const widgetsUrl = '/apis/a.example.com/v1/namespaces/default/widgets';
-const crdUrl = `${definitionsPath}/widgets.a.example.com`;
+const crdUrl = `${crdsPath}/widgets.a.example.com`;
 
 let test: TestCluster;
 let api: TestApi;
@@ -17,7 +17,7 @@ beforeEach(() => {
 
 const widget = (metadata: object) => ({ apiVersion: 'a.example.com/v1', kind: 'Widget', metadata });
 const conditionsOf = (name: string) => {
-  const { status } = api.ask('GET', `${definitionsPath}/${name}`) as {
+  const { status } = api.request('GET', `${crdsPath}/${name}`) as {
     status?: { conditions: { type: string; status: string; reason: string; message: string }[] };
   };
   return status?.conditions.map(({ type, status: conditionStatus, reason, message }) => [
@@ -36,8 +36,8 @@ describe('CRD names', () => {
 
   it('may be the same in different groups', () => {
     const names = { shortNames: ['wi'] };
-    api.define('widgets.a.example.com', { names });
-    api.define('widgets.b.example.com', { names });
+    api.createCrd('widgets.a.example.com', { names });
+    api.createCrd('widgets.b.example.com', { names });
     expect(conditionsOf('widgets.a.example.com')).toEqual(accepted);
     expect(conditionsOf('widgets.b.example.com')).toEqual(accepted);
   });
@@ -47,66 +47,68 @@ describe('CRD names', () => {
     [{ kind: 'Gadget', shortNames: ['wi'] }, 'ShortNamesConflict', '"wi"'],
     [{ kind: 'Gadget', singular: 'widget' }, 'SingularConflict', '"widget"'],
   ])('conflict within a group until the other CRD is deleted: %j', (names, reason, name) => {
-    api.define('widgets.a.example.com', { names: { shortNames: ['wi'] } });
-    api.define('gadgets.a.example.com', { names });
+    api.createCrd('widgets.a.example.com', { names: { shortNames: ['wi'] } });
+    api.createCrd('gadgets.a.example.com', { names });
     const message = `${name} is already in use`;
     expect(conditionsOf('gadgets.a.example.com')).toEqual([
       ['NamesAccepted', 'False', reason, message],
       ['Established', 'False', 'NotAccepted', 'not all names are accepted'],
     ]);
     const gadgets = '/apis/a.example.com/v1/gadgets';
-    expect(api.ask('GET', gadgets).code).toBe(404);
-    api.ask('DELETE', crdUrl);
-    test.pass(3);
+    expect(api.request('GET', gadgets).code).toBe(404);
+    api.request('DELETE', crdUrl);
+    test.advance(3);
     expect(conditionsOf('gadgets.a.example.com')).toEqual(accepted);
-    expect(api.ask('GET', gadgets).code).toBe(200);
+    expect(api.request('GET', gadgets).code).toBe(200);
   });
 });
 
 describe('deleting a CRD', () => {
   beforeEach(() => {
-    api.define('widgets.a.example.com');
-    api.ask('POST', widgetsUrl, widget({ name: 'old' }));
+    api.createCrd('widgets.a.example.com');
+    api.request('POST', widgetsUrl, widget({ name: 'old' }));
   });
 
   it("deletes its objects, which don't reappear when the CRD is recreated", () => {
-    api.ask('DELETE', crdUrl);
-    test.pass(2);
-    expect(api.ask('GET', crdUrl).code).toBe(404);
-    api.define('widgets.a.example.com');
-    expect(api.ask('GET', widgetsUrl).items).toEqual([]);
+    api.request('DELETE', crdUrl);
+    test.advance(2);
+    expect(api.request('GET', crdUrl).code).toBe(404);
+    api.createCrd('widgets.a.example.com');
+    expect(api.request('GET', widgetsUrl).items).toEqual([]);
   });
 
   it('waits for objects with finalizers and rejects new objects', () => {
-    api.ask('POST', widgetsUrl, widget({ name: 'held', finalizers: ['example.com/hold'] }));
-    api.ask('DELETE', crdUrl);
-    test.pass(5);
+    api.request('POST', widgetsUrl, widget({ name: 'held', finalizers: ['example.com/hold'] }));
+    api.request('DELETE', crdUrl);
+    test.advance(5);
     expect(conditionsOf('widgets.a.example.com')?.at(-1)).toEqual([
       'Terminating',
       'True',
       'InstanceDeletionInProgress',
       'CustomResource deletion is in progress',
     ]);
-    expect(api.ask('GET', widgetsUrl).items).toMatchObject([{ metadata: { name: 'held' } }]);
-    expect(api.ask('POST', widgetsUrl, widget({ name: 'new' }))).toMatchObject({
+    expect(api.request('GET', widgetsUrl).items).toMatchObject([{ metadata: { name: 'held' } }]);
+    expect(api.request('POST', widgetsUrl, widget({ name: 'new' }))).toMatchObject({
       code: 403,
       message:
         'widgets.a.example.com "new" is forbidden: create not allowed while custom resource definition is terminating',
     });
-    expect(api.define('widgets.a.example.com').code).toBe(409);
+    expect(api.createCrd('widgets.a.example.com').code).toBe(409);
     const removeFinalizers = { metadata: { finalizers: null } };
-    api.ask('PATCH', `${widgetsUrl}/held`, removeFinalizers);
-    test.pass(2);
-    expect(api.ask('GET', crdUrl).code).toBe(404);
+    api.request('PATCH', `${widgetsUrl}/held`, removeFinalizers);
+    test.advance(2);
+    expect(api.request('GET', crdUrl).code).toBe(404);
   });
 
   it('allows it to be recreated with a different scope', () => {
-    api.ask('DELETE', crdUrl);
-    test.pass(2);
-    api.define('widgets.a.example.com', { scope: 'Cluster' });
+    api.request('DELETE', crdUrl);
+    test.advance(2);
+    api.createCrd('widgets.a.example.com', { scope: 'Cluster' });
     const url = '/apis/a.example.com/v1/widgets';
-    expect(api.ask('POST', url, widget({ name: 'wide' })).metadata).not.toHaveProperty('namespace');
-    expect(api.ask('GET', `${url}/wide`).code).toBe(200);
+    expect(api.request('POST', url, widget({ name: 'wide' })).metadata).not.toHaveProperty(
+      'namespace',
+    );
+    expect(api.request('GET', `${url}/wide`).code).toBe(200);
   });
 });
 
@@ -127,22 +129,22 @@ describe('CRD versions', () => {
     `/apis/a.example.com/${version}/namespaces/default/widgets${name && `/${name}`}`;
 
   beforeEach(() => {
-    api.define('widgets.a.example.com', { versions: versions('v1beta1') });
+    api.createCrd('widgets.a.example.com', { versions: versions('v1beta1') });
   });
 
   it('serve the same objects, each with its own apiVersion and defaults', () => {
-    api.ask('POST', urlOf('v1beta1'), {
+    api.request('POST', urlOf('v1beta1'), {
       ...widget({ name: 'a' }),
       apiVersion: 'a.example.com/v1beta1',
     });
-    expect(api.ask('GET', urlOf('v1', 'a'))).toMatchObject({
+    expect(api.request('GET', urlOf('v1', 'a'))).toMatchObject({
       apiVersion: 'a.example.com/v1',
       size: 3,
     });
-    const old = api.ask('GET', urlOf('v1beta1', 'a'));
+    const old = api.request('GET', urlOf('v1beta1', 'a'));
     expect(old.apiVersion).toBe('a.example.com/v1beta1');
     expect(old).not.toHaveProperty('size');
-    expect(api.ask('GET', urlOf('v1'))).toMatchObject({
+    expect(api.request('GET', urlOf('v1'))).toMatchObject({
       apiVersion: 'a.example.com/v1',
       kind: 'WidgetList',
       items: [{ apiVersion: 'a.example.com/v1' }],
@@ -151,30 +153,30 @@ describe('CRD versions', () => {
 
   it('have their own validation rules', () => {
     const big = { ...widget({ name: 'big' }), size: 12 };
-    expect(api.ask('POST', urlOf('v1'), big).code).toBe(422);
+    expect(api.request('POST', urlOf('v1'), big).code).toBe(422);
     const beta = { ...big, apiVersion: 'a.example.com/v1beta1' };
-    expect(api.ask('POST', urlOf('v1beta1'), beta).code).toBe(201);
+    expect(api.request('POST', urlOf('v1beta1'), beta).code).toBe(201);
     // An object with an existing violation can still be updated in other fields.
     const label = { metadata: { labels: { a: 'b' } } };
-    const patch = (change: object) => api.ask('PATCH', urlOf('v1', 'big'), change).code;
+    const patch = (change: object) => api.request('PATCH', urlOf('v1', 'big'), change).code;
     expect([patch(label), patch({ size: 13 }), patch({ size: 5 })]).toEqual([200, 422, 200]);
   });
 
   it('keep old objects readable after the storage version changes', () => {
-    api.ask('POST', urlOf('v1'), widget({ name: 'a' }));
+    api.request('POST', urlOf('v1'), widget({ name: 'a' }));
     const change = { spec: { versions: versions('v1') } };
-    const changed = api.ask('PATCH', crdUrl, change);
+    const changed = api.request('PATCH', crdUrl, change);
     expect(changed).toMatchObject({ code: 200, status: { storedVersions: ['v1beta1', 'v1'] } });
-    expect(api.ask('GET', urlOf('v1', 'a')).apiVersion).toBe('a.example.com/v1');
-    expect(api.ask('GET', urlOf('v1beta1', 'a')).apiVersion).toBe('a.example.com/v1beta1');
+    expect(api.request('GET', urlOf('v1', 'a')).apiVersion).toBe('a.example.com/v1');
+    expect(api.request('GET', urlOf('v1beta1', 'a')).apiVersion).toBe('a.example.com/v1beta1');
     const withoutBeta = { spec: { versions: versions('v1').slice(1) } };
-    expect(api.ask('PATCH', crdUrl, withoutBeta).message).toContain(
+    expect(api.request('PATCH', crdUrl, withoutBeta).message).toContain(
       'status.storedVersions[0]: Invalid value: "v1beta1": missing from spec.versions; v1beta1 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v1beta1 and removes v1beta1 from status.storedVersions',
     );
   });
 
   it('are listed in discovery with the most stable one first', () => {
-    expect(api.ask('GET', '/apis/a.example.com')).toMatchObject({
+    expect(api.request('GET', '/apis/a.example.com')).toMatchObject({
       preferredVersion: { version: 'v1' },
       versions: [{ version: 'v1' }, { version: 'v1beta1' }],
     });
@@ -183,43 +185,43 @@ describe('CRD versions', () => {
 
 describe('custom objects', () => {
   it('are deleted with their namespace', () => {
-    api.define('widgets.a.example.com');
+    api.createCrd('widgets.a.example.com');
     test.you.create('namespaces', { metadata: { name: 'shop' } });
-    test.pass(1);
+    test.advance(1);
     const shopUrl = widgetsUrl.replace('default', 'shop');
-    api.ask('POST', shopUrl, widget({ name: 'a', finalizers: ['example.com/hold'] }));
-    api.ask('POST', shopUrl, widget({ name: 'b' }));
+    api.request('POST', shopUrl, widget({ name: 'a', finalizers: ['example.com/hold'] }));
+    api.request('POST', shopUrl, widget({ name: 'b' }));
     test.you.delete('namespaces', '', 'shop');
-    test.pass(3);
-    expect(api.ask('GET', shopUrl).items).toMatchObject([{ metadata: { name: 'a' } }]);
+    test.advance(3);
+    expect(api.request('GET', shopUrl).items).toMatchObject([{ metadata: { name: 'a' } }]);
     expect(test.you.get('namespaces', '', 'shop').status?.phase).toBe('Terminating');
     const removeFinalizers = { metadata: { finalizers: null } };
-    api.ask('PATCH', `${shopUrl}/a`, removeFinalizers);
-    expect(test.pass(5)).toEqual([]);
-    expect(api.ask('GET', shopUrl).items).toEqual([]);
+    api.request('PATCH', `${shopUrl}/a`, removeFinalizers);
+    expect(test.advance(5)).toEqual([]);
+    expect(api.request('GET', shopUrl).items).toEqual([]);
     expect(test.you.list('namespaces').items.map(({ metadata }) => metadata.name)).not.toContain(
       'shop',
     );
   });
 
   it('keep nested objects in lists when unknown fields are preserved', () => {
-    api.define('widgets.a.example.com');
+    api.createCrd('widgets.a.example.com');
     const rows = [{ a: [{ b: 1 }] }, { a: [[{ c: 2 }]] }];
-    const created = api.ask('POST', widgetsUrl, { ...widget({ name: 'a' }), rows });
+    const created = api.request('POST', widgetsUrl, { ...widget({ name: 'a' }), rows });
     expect(created).toMatchObject({ code: 201, rows });
   });
 
   it('are rejected if their name is invalid', () => {
-    api.define('widgets.a.example.com');
+    api.createCrd('widgets.a.example.com');
     for (const name of ['a/b', '../pods/x', 'Big', '..'])
-      expect(api.ask('POST', widgetsUrl, widget({ name })).code, name).toBe(422);
+      expect(api.request('POST', widgetsUrl, widget({ name })).code, name).toBe(422);
   });
 });
 
 describe('garbage collection with custom owners', () => {
   const ownedBy = (
     kind: string,
-    { metadata }: ReturnType<TestApi['ask']>,
+    { metadata }: ReturnType<TestApi['request']>,
     group = 'a.example.com',
   ) => ({
     ownerReferences: [
@@ -230,10 +232,10 @@ describe('garbage collection with custom owners', () => {
     test.you.list('configmaps', 'default').items.map(({ metadata }) => metadata.name);
 
   beforeEach(() => {
-    api.define('widgets.a.example.com');
-    test.pass(1);
-    const owner = api.ask('POST', widgetsUrl, widget({ name: 'owner' }));
-    const child = api.ask(
+    api.createCrd('widgets.a.example.com');
+    test.advance(1);
+    const owner = api.request('POST', widgetsUrl, widget({ name: 'owner' }));
+    const child = api.request(
       'POST',
       widgetsUrl,
       widget({ name: 'child', ...ownedBy('Widget', owner) }),
@@ -241,30 +243,30 @@ describe('garbage collection with custom owners', () => {
     test.you.create('configmaps', {
       metadata: { name: 'grandchild', ...ownedBy('Widget', child) } as never,
     });
-    test.pass(2);
+    test.advance(2);
     expect(configMaps()).toContain('grandchild');
   });
 
   it('deletes the dependents of a deleted custom object', () => {
-    api.ask('DELETE', `${widgetsUrl}/owner`);
-    expect(test.pass(5)).toEqual([]);
-    expect(api.ask('GET', widgetsUrl).items).toEqual([]);
+    api.request('DELETE', `${widgetsUrl}/owner`);
+    expect(test.advance(5)).toEqual([]);
+    expect(api.request('GET', widgetsUrl).items).toEqual([]);
     expect(configMaps()).not.toContain('grandchild');
   });
 
   it("deletes the dependents when the owner's CRD is deleted", () => {
-    api.ask('DELETE', crdUrl);
-    expect(test.pass(5)).toEqual([]);
+    api.request('DELETE', crdUrl);
+    expect(test.advance(5)).toEqual([]);
     expect(configMaps()).not.toContain('grandchild');
   });
 
   it('supports Orphan and Foreground propagation', () => {
-    api.ask('DELETE', `${widgetsUrl}/child`, { propagationPolicy: 'Orphan' });
-    test.pass(5);
+    api.request('DELETE', `${widgetsUrl}/child`, { propagationPolicy: 'Orphan' });
+    test.advance(5);
     expect(configMaps()).toContain('grandchild');
-    expect(api.ask('GET', widgetsUrl).items).toHaveLength(1);
-    api.ask('DELETE', `${widgetsUrl}/owner`, { propagationPolicy: 'Foreground' });
-    test.pass(5);
-    expect(api.ask('GET', widgetsUrl).items).toEqual([]);
+    expect(api.request('GET', widgetsUrl).items).toHaveLength(1);
+    api.request('DELETE', `${widgetsUrl}/owner`, { propagationPolicy: 'Foreground' });
+    test.advance(5);
+    expect(api.request('GET', widgetsUrl).items).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../../client/fake-access.ts';
 import { loadReferences } from '../../../../client/load-references.ts';
-import { definitionsPath, TestApi } from '../../../testing/test-api.ts';
+import { crdsPath, TestApi } from '../../../testing/test-api.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
@@ -18,18 +18,18 @@ const pathOf = (group: string, plural = 'widgets') =>
 
 function create(group: string, name: string, kind = 'Widget', plural = 'widgets') {
   const object = { apiVersion: `${group}/v1`, kind, metadata: { name }, from: group };
-  return api.ask('POST', pathOf(group, plural), object);
+  return api.request('POST', pathOf(group, plural), object);
 }
 
 const namesIn = (path: string): (string | undefined)[] => {
-  const { items } = api.ask('GET', path) as { items?: { metadata: { name: string } }[] };
+  const { items } = api.request('GET', path) as { items?: { metadata: { name: string } }[] };
   return (items ?? []).map(({ metadata }) => metadata.name);
 };
 
 describe('two resources with the same plural in different groups', () => {
   beforeEach(() => {
     for (const group of ['a.example.com', 'b.example.com']) {
-      expect(api.define(`widgets.${group}`).code).toBe(201);
+      expect(api.createCrd(`widgets.${group}`).code).toBe(201);
       expect(create(group, 'same').code).toBe(201);
     }
   });
@@ -38,7 +38,7 @@ describe('two resources with the same plural in different groups', () => {
     create('a.example.com', 'only-a');
     expect(namesIn(pathOf('a.example.com'))).toEqual(['only-a', 'same']);
     expect(namesIn(pathOf('b.example.com'))).toEqual(['same']);
-    expect(api.ask('GET', `${pathOf('b.example.com')}/same`)).toMatchObject({
+    expect(api.request('GET', `${pathOf('b.example.com')}/same`)).toMatchObject({
       apiVersion: 'b.example.com/v1',
       from: 'b.example.com',
     });
@@ -59,9 +59,9 @@ describe('two resources with the same plural in different groups', () => {
   });
 
   it('keep their objects when the other CRD is deleted', () => {
-    api.ask('DELETE', `${definitionsPath}/widgets.a.example.com`);
-    test.pass(3);
-    expect(api.ask('GET', pathOf('a.example.com')).code).toBe(404);
+    api.request('DELETE', `${crdsPath}/widgets.a.example.com`);
+    test.advance(3);
+    expect(api.request('GET', pathOf('a.example.com')).code).toBe(404);
     expect(namesIn(pathOf('b.example.com'))).toEqual(['same']);
   });
 
@@ -88,21 +88,21 @@ describe('a custom resource with the same name as a built-in one', () => {
     };
     const builtIn = core[plural as keyof typeof core] ?? `/api/v1/${plural}`;
     const before = namesIn(builtIn);
-    api.define(`${plural}.${group}`, { kind });
+    api.createCrd(`${plural}.${group}`, { kind });
     expect(create(group, 'default', kind, plural).code).toBe(201);
     expect(namesIn(builtIn)).toEqual(before);
-    expect(api.ask('DELETE', `${pathOf(group, plural)}/default`).code).toBe(200);
+    expect(api.request('DELETE', `${pathOf(group, plural)}/default`).code).toBe(200);
     create(group, 'other', kind, plural);
-    api.ask('DELETE', `${definitionsPath}/${plural}.${group}`);
-    test.pass(3);
+    api.request('DELETE', `${crdsPath}/${plural}.${group}`);
+    test.advance(3);
     expect(namesIn(builtIn)).toEqual(before);
-    expect(api.ask('GET', pathOf(group, plural)).code).toBe(404);
+    expect(api.request('GET', pathOf(group, plural)).code).toBe(404);
   });
 
   it("doesn't inherit the built-in resource's field selectors", () => {
-    api.define('services.serving.example.dev', { kind: 'Service' });
+    api.createCrd('services.serving.example.dev', { kind: 'Service' });
     const path = pathOf('serving.example.dev', 'services');
-    expect(api.ask('GET', `${path}?fieldSelector=spec.type%3Dx`).code).toBe(400);
-    expect(api.ask('GET', `${path}?fieldSelector=metadata.name%3Dx`).code).toBe(200);
+    expect(api.request('GET', `${path}?fieldSelector=spec.type%3Dx`).code).toBe(400);
+    expect(api.request('GET', `${path}?fieldSelector=metadata.name%3Dx`).code).toBe(200);
   });
 });

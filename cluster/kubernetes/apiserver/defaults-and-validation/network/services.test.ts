@@ -1,7 +1,7 @@
 import { manualClock, type Service, type ServiceSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { SmallServer } from '../../../../../exercises/small-cluster/store/small-server.ts';
-import { refusalOf, writeObject } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
 
 function serviceOf(spec: ServiceSpec = {}, name = 'web'): Service {
   return { metadata: { name, namespace: 'default' }, spec: { ports: [{ port: 80 }], ...spec } };
@@ -16,38 +16,38 @@ function serverWith(...services: Service[]): SmallServer {
 
 describe('a Service', () => {
   it('gets the next free address, and keeps it', () => {
-    const first = writeObject('services', serviceOf());
+    const first = simulateWrite('services', serviceOf());
     expect(first.spec).toMatchObject({ clusterIP: '10.0.0.17', clusterIPs: ['10.0.0.17'] });
-    const second = writeObject('services', serviceOf({}, 'db'), undefined, serverWith(first));
+    const second = simulateWrite('services', serviceOf({}, 'db'), undefined, serverWith(first));
     expect(second.spec!.clusterIP).toBe('10.0.0.18');
-    const changed = writeObject('services', serviceOf({ selector: { app: 'db' } }), first);
+    const changed = simulateWrite('services', serviceOf({ selector: { app: 'db' } }), first);
     expect(changed.spec!.clusterIP).toBe('10.0.0.17');
   });
 
   it('stays as it is when it is written again', () => {
     for (const type of ['ClusterIP', 'NodePort', 'LoadBalancer']) {
-      const once = writeObject('services', serviceOf({ type }));
-      expect(writeObject('services', once, once), type).toEqual(once);
+      const once = simulateWrite('services', serviceOf({ type }));
+      expect(simulateWrite('services', once, once), type).toEqual(once);
     }
   });
 
   it('opens a port on every node if it shall, and closes it again', () => {
-    const open = writeObject('services', serviceOf({ type: 'NodePort' }));
+    const open = simulateWrite('services', serviceOf({ type: 'NodePort' }));
     expect(open.spec!.ports).toEqual([
       { port: 80, protocol: 'TCP', targetPort: 80, nodePort: 30000 },
     ]);
-    const closed = writeObject('services', serviceOf({ ...open.spec, type: 'ClusterIP' }), open);
+    const closed = simulateWrite('services', serviceOf({ ...open.spec, type: 'ClusterIP' }), open);
     expect(closed.spec!.ports).toEqual([{ port: 80, protocol: 'TCP', targetPort: 80 }]);
   });
 
   it('can have no address', () => {
     const headless = serviceOf({ clusterIP: 'None', ports: [] });
-    expect(writeObject('services', headless).spec!.clusterIPs).toEqual(['None']);
+    expect(simulateWrite('services', headless).spec!.clusterIPs).toEqual(['None']);
     const other = serviceOf({ type: 'ExternalName', externalName: 'example.com', ports: [] });
-    expect(writeObject('services', other).spec!.clusterIP).toBeUndefined();
-    const old = writeObject('services', serviceOf());
+    expect(simulateWrite('services', other).spec!.clusterIP).toBeUndefined();
+    const old = simulateWrite('services', serviceOf());
     const renamed = serviceOf({ ...old.spec, type: 'ExternalName', externalName: 'example.com' });
-    expect(writeObject('services', renamed, old).spec!.clusterIP).toBeUndefined();
+    expect(simulateWrite('services', renamed, old).spec!.clusterIP).toBeUndefined();
   });
 
   // The texts are those of kubernetes pkg/apis/core/validation/validation.go and pkg/registry/core/service.
@@ -79,16 +79,18 @@ describe('a Service', () => {
     ],
     ['spec.externalName: Required value', { type: 'ExternalName' }],
   ])('is refused: %s', (why, spec) => {
-    expect(refusalOf('services', serviceOf(spec))).toBe(why);
+    expect(rejectionOf('services', serviceOf(spec))).toBe(why);
   });
 
   it('cannot take the address of another, or give its own away', () => {
-    const old = writeObject('services', serviceOf());
+    const old = simulateWrite('services', serviceOf());
     const clusterIP = '10.0.0.17';
-    expect(refusalOf('services', serviceOf({ clusterIP }, 'db'), undefined, serverWith(old))).toBe(
+    expect(
+      rejectionOf('services', serviceOf({ clusterIP }, 'db'), undefined, serverWith(old)),
+    ).toBe(
       'spec.clusterIPs: Invalid value: ["10.0.0.17"]: failed to allocate IP 10.0.0.17: provided IP is already allocated',
     );
-    expect(refusalOf('services', serviceOf({ clusterIP: '10.0.0.99' }), old)).toBe(
+    expect(rejectionOf('services', serviceOf({ clusterIP: '10.0.0.99' }), old)).toBe(
       'spec.clusterIPs[0]: Invalid value: ["10.0.0.99"]: may not change once set',
     );
   });

@@ -1,7 +1,7 @@
 import type { Client, Container, Pod, PodSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { podGracePeriod } from '../../../../../exercises/small-cluster/store/pod-grace-period.ts';
-import { refusalOf, writeObject } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
 import { isLatest } from './default-container.ts';
 
 const nginx: Container = { name: 'nginx', image: 'nginx:1.27' };
@@ -13,7 +13,7 @@ function podOf(container: Partial<Container> = {}, spec: Partial<PodSpec> = {}):
 
 describe('a new Pod', () => {
   it('gets what its author left out', () => {
-    expect(writeObject('pods', podOf({ ports: [{ containerPort: 80 }] }))).toMatchObject({
+    expect(simulateWrite('pods', podOf({ ports: [{ containerPort: 80 }] }))).toMatchObject({
       spec: {
         restartPolicy: 'Always',
         dnsPolicy: 'ClusterFirst',
@@ -40,8 +40,8 @@ describe('a new Pod', () => {
     const limits = { cpu: '1', memory: '1Gi' };
     const volumes = [{ name: 'data' }, { name: 'settings', configMap: { name: 'web' } }];
     const pod = podOf({ readinessProbe, resources: { limits } }, { volumes, hostNetwork: true });
-    const once = writeObject('pods', pod);
-    expect(writeObject('pods', once, once)).toEqual(once);
+    const once = simulateWrite('pods', pod);
+    expect(simulateWrite('pods', once, once)).toEqual(once);
     expect(once.spec!.containers[0]).toMatchObject({
       readinessProbe: { httpGet: { path: '/', scheme: 'HTTP' }, periodSeconds: 10 },
       resources: { requests: limits },
@@ -50,7 +50,7 @@ describe('a new Pod', () => {
   });
 
   it('has a second to end if its author wants less than none', () => {
-    const { spec } = writeObject('pods', podOf({}, { terminationGracePeriodSeconds: -1 }));
+    const { spec } = simulateWrite('pods', podOf({}, { terminationGracePeriodSeconds: -1 }));
     expect(spec?.terminationGracePeriodSeconds).toBe(1);
     expect(podGracePeriod({ spec: { ...spec!, nodeName: 'node-1' } }, -5)).toBe(1);
   });
@@ -114,35 +114,35 @@ describe('a new Pod', () => {
       podOf({}, { securityContext: { sysctls: [{ name: 'foo-', value: '1' }] } }),
     ],
   ])('is refused: %s', (why, pod) => {
-    expect(refusalOf('pods', pod)).toBe(why);
+    expect(rejectionOf('pods', pod)).toBe(why);
   });
 
   it('is refused for a name that no host could have', () => {
-    expect(refusalOf('pods', { ...podOf(), metadata: { name: 'Web_1' } })).toMatch(
+    expect(rejectionOf('pods', { ...podOf(), metadata: { name: 'Web_1' } })).toMatch(
       /^metadata.name: Invalid value: "Web_1": a lowercase RFC 1123 subdomain must consist of/,
     );
   });
 });
 
 describe('a Pod that is there', () => {
-  const old = writeObject('pods', podOf());
+  const old = simulateWrite('pods', podOf());
 
   it('can get another image, more tolerations, and its node', () => {
     const [container] = old.spec!.containers;
     const tolerations = [{ key: 'disk', operator: 'Exists' }];
     const containers = [{ ...container!, image: 'nginx:1.28' }];
     const spec = { ...old.spec!, containers, tolerations, nodeName: 'node-1' };
-    expect(refusalOf('pods', { ...old, spec }, old)).toBe('taken');
+    expect(rejectionOf('pods', { ...old, spec }, old)).toBe('taken');
   });
 
   it('cannot change otherwise', () => {
     const spec = { ...old.spec!, hostname: 'other' };
-    expect(refusalOf('pods', { ...old, spec }, old)).toBe(
+    expect(rejectionOf('pods', { ...old, spec }, old)).toBe(
       'spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
     );
     const moved = { ...old, spec: { ...old.spec!, nodeName: 'node-1' } };
     const again = { ...old, spec: { ...old.spec!, nodeName: 'node-2' } };
-    expect(refusalOf('pods', again, moved)).toMatch(/^spec: Forbidden/);
+    expect(rejectionOf('pods', again, moved)).toMatch(/^spec: Forbidden/);
   });
 });
 
@@ -167,23 +167,23 @@ describe('a workload from a time with fewer rules', () => {
   };
 
   it('still gets its Pods', () => {
-    expect(refusalOf('pods', ownedBy('1'), undefined, others)).toBe('taken');
+    expect(rejectionOf('pods', ownedBy('1'), undefined, others)).toBe('taken');
   });
 
   it('excuses neither other faults nor the Pods of others', () => {
-    expect(refusalOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, others)).toMatch(
+    expect(rejectionOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, others)).toMatch(
       /^spec.hostname: /,
     );
-    expect(refusalOf('pods', ownedBy('2'), undefined, others)).toContain('Invalid value: 644');
+    expect(rejectionOf('pods', ownedBy('2'), undefined, others)).toContain('Invalid value: 644');
   });
 });
 
 it('a Pod that was stored before a default was known can still be written', () => {
-  const old = writeObject('pods', podOf());
+  const old = simulateWrite('pods', podOf());
   const items = [{ path: 'name', fieldRef: { fieldPath: 'metadata.name' } }];
   const before = {
     ...old,
     spec: { ...old.spec!, hostUsers: false, volumes: [{ name: 'self', downwardAPI: { items } }] },
   };
-  expect(writeObject('pods', before, before).spec?.hostUsers).toBe(false);
+  expect(simulateWrite('pods', before, before).spec?.hostUsers).toBe(false);
 });

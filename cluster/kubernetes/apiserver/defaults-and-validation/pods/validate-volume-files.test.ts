@@ -1,6 +1,6 @@
 import type { Pod, Volume, VolumeMount } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { refusalOf, writeObject } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
 
 function createPod(volume: Omit<Volume, 'name'>, mount?: Partial<VolumeMount>): Pod {
   const volumeMounts = mount ? [{ name: 'v', mountPath: '/data', ...mount }] : [];
@@ -65,11 +65,11 @@ describe('rejects a path that escapes its volume', () => {
       createPod({ hostPath: { path: '/a/../b' } }),
     ],
   ])('%s', (message, pod) => {
-    expect(refusalOf('pods', pod)).toBe(message);
+    expect(rejectionOf('pods', pod)).toBe(message);
     const spec = { selector: { matchLabels: { a: 'b' } }, template: { ...pod } };
     const template = { metadata: { labels: { a: 'b' } }, spec: pod.spec! };
     const deployment = { metadata: { name: 'web' }, spec: { ...spec, template } };
-    expect(refusalOf('deployments', deployment)).toBe(
+    expect(rejectionOf('deployments', deployment)).toBe(
       message.replace('spec.', 'spec.template.spec.'),
     );
   });
@@ -77,7 +77,7 @@ describe('rejects a path that escapes its volume', () => {
   it('rejects a PersistentVolume whose hostPath contains ".."', () => {
     const spec = { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } };
     const volume = { metadata: { name: 'v' }, spec: { ...spec, hostPath: { path: '/a/..' } } };
-    expect(refusalOf('persistentvolumes', volume)).toBe(
+    expect(rejectionOf('persistentvolumes', volume)).toBe(
       'spec.hostPath.path: Invalid value: "/a/..": must not contain \'..\'',
     );
   });
@@ -85,26 +85,26 @@ describe('rejects a path that escapes its volume', () => {
 
 it('rejects two files with the same path in one volume', () => {
   const sources = ['a', 'b'].map((name) => ({ configMap: { name, items: items('x') } }));
-  expect(refusalOf('pods', createPod({ projected: { sources } }))).toBe(
+  expect(rejectionOf('pods', createPod({ projected: { sources } }))).toBe(
     'spec.volumes[0].projected: Invalid value: "b": conflicting duplicate paths',
   );
 });
 
 it('accepts paths that contain dots but stay inside the volume', () => {
   const mount = { subPath: 'a..b/...' };
-  expect(refusalOf('pods', createPod({ emptyDir: {} }, mount))).toBe('taken');
+  expect(rejectionOf('pods', createPod({ emptyDir: {} }, mount))).toBe('taken');
   const nested = { configMap: { name: 'c', items: items('a/..b/c') } };
-  expect(refusalOf('pods', createPod(nested))).toBe('taken');
+  expect(rejectionOf('pods', createPod(nested))).toBe('taken');
 });
 
 it('allows updates to a Pod that predates these rules, unless they add new errors', () => {
-  const old = writeObject('pods', createPod({ emptyDir: {} }));
+  const old = simulateWrite('pods', createPod({ emptyDir: {} }));
   const [container] = old.spec!.containers;
   const withSubPathExpr = (subPathExpr: string): Pod => {
     const volumeMounts = [{ name: 'v', mountPath: '/data', subPathExpr }];
     return { ...old, spec: { ...old.spec!, containers: [{ ...container!, volumeMounts }] } };
   };
   const before = withSubPathExpr('..');
-  expect(refusalOf('pods', { ...before, status: { phase: 'Failed' } }, before)).toBe('taken');
-  expect(refusalOf('pods', withSubPathExpr('../..'), before)).toContain("must not contain '..'");
+  expect(rejectionOf('pods', { ...before, status: { phase: 'Failed' } }, before)).toBe('taken');
+  expect(rejectionOf('pods', withSubPathExpr('../..'), before)).toContain("must not contain '..'");
 });

@@ -1,6 +1,6 @@
 import type { Deployment, DeploymentSpec, PodTemplateSpec, ResourceName } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { refusalOf, writeObject } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
 
 const labels = { app: 'web' };
 const metadata = { name: 'web' };
@@ -14,7 +14,7 @@ function createDeployment(spec: Partial<DeploymentSpec> = {}): Deployment {
 
 describe('workload defaulting and validation', () => {
   it('applies defaults to a Deployment and its Pod template', () => {
-    expect(writeObject('deployments', createDeployment()).spec).toMatchObject({
+    expect(simulateWrite('deployments', createDeployment()).spec).toMatchObject({
       replicas: 1,
       revisionHistoryLimit: 10,
       progressDeadlineSeconds: 600,
@@ -36,16 +36,16 @@ describe('workload defaulting and validation', () => {
     ['jobs', { template: runOnceTemplate }],
     ['cronjobs', { schedule: '*/5 1-3 * jan mon-fri', jobTemplate }],
   ])('leaves %s unchanged when they are written a second time', (resource, spec) => {
-    const stored = writeObject(resource, {
+    const stored = simulateWrite(resource, {
       metadata: { ...metadata, uid: 'uid-1' },
       spec,
     } as object);
-    expect(writeObject(resource, stored, stored)).toEqual(stored);
+    expect(simulateWrite(resource, stored, stored)).toEqual(stored);
   });
 
   it("copies the Pod template's labels to a Job that has none", () => {
     const writeJob = (extraMetadata: object) =>
-      writeObject('jobs', {
+      simulateWrite('jobs', {
         metadata: { name: 'pi', ...extraMetadata },
         spec: { template: runOnceTemplate },
       });
@@ -73,17 +73,17 @@ describe('workload defaulting and validation', () => {
       { template: runOnceTemplate },
     ],
   ])('rejects a Deployment with %s', (message, spec) => {
-    expect(refusalOf('deployments', createDeployment(spec))).toBe(message);
+    expect(rejectionOf('deployments', createDeployment(spec))).toBe(message);
   });
 
   it('reports a label mismatch for a Deployment without a selector', () => {
-    expect(refusalOf('deployments', { metadata, spec: { template } as never })).toContain(
+    expect(rejectionOf('deployments', { metadata, spec: { template } as never })).toContain(
       'spec.template.metadata.labels: Invalid value: {"app":"web"}: `selector` does not match template `labels`',
     );
   });
 
   it('reports every missing field', () => {
-    expect(refusalOf('deployments', { metadata, spec: {} } as Deployment)).toBe(
+    expect(rejectionOf('deployments', { metadata, spec: {} } as Deployment)).toBe(
       '[spec.selector: Required value, spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`, spec.template.spec.containers: Required value]',
     );
   });
@@ -95,16 +95,16 @@ describe('workload defaulting and validation', () => {
       template: { ...template, metadata: { labels: otherLabels } },
     };
     expect(
-      refusalOf(
+      rejectionOf(
         'deployments',
         createDeployment(spec),
-        writeObject('deployments', createDeployment()),
+        simulateWrite('deployments', createDeployment()),
       ),
     ).toBe('spec.selector: Invalid value: {"matchLabels":{"app":"db"}}: field is immutable');
   });
 
   it('requires a restartPolicy for a Job', () => {
-    expect(refusalOf('jobs', { metadata, spec: { template } })).toBe(
+    expect(rejectionOf('jobs', { metadata, spec: { template } })).toBe(
       'spec.template.spec.restartPolicy: Required value: valid values: "OnFailure", "Never"',
     );
   });
@@ -112,7 +112,7 @@ describe('workload defaulting and validation', () => {
   it.each(['', '* * * *', '61 * * * *', '* * * * 1-0', '*/0 * * * *'])(
     'rejects the invalid CronJob schedule %j',
     (schedule) => {
-      expect(refusalOf('cronjobs', { metadata, spec: { schedule, jobTemplate } })).toMatch(
+      expect(rejectionOf('cronjobs', { metadata, spec: { schedule, jobTemplate } })).toMatch(
         /^spec.schedule: /,
       );
     },
