@@ -5,7 +5,7 @@ import {
   type ResourceName,
   type Unstructured,
 } from 'course/kit';
-import { findErrors } from '../../cluster/kubernetes/testing/written.ts';
+import { findErrors } from '../../cluster/kubernetes/testing/simulate-write.ts';
 import { inferKind, isPlainObject } from '../../grader/verdict/short-form/api-object.ts';
 
 /** Something in an input that no cluster can have. */

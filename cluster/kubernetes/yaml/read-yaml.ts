@@ -1,6 +1,6 @@
 import { isMap, isScalar, LineCounter, parseDocument, visit } from 'yaml';
-import { goYamlOptions } from './dialect.ts';
-import { normalizeLineEndings } from './line-ends.ts';
+import { goYamlOptions } from './go-yaml-options.ts';
+import { normalizeLineEndings } from './line-endings.ts';
 
 /** A YAML document converted to JSON values. */
 export interface ParsedYaml {

@@ -1,5 +1,5 @@
 import type { MountedFile } from '#small-cluster';
-import { explainMissingPrograms } from './borrowed-programs.ts';
+import { explainMissingPrograms } from './host-programs.ts';
 import { execLine, imageFolder, scriptFile } from './image-files.ts';
 import type { Packages } from './install-command.ts';
 

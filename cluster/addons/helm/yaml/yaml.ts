@@ -1,6 +1,6 @@
 import { parseAllDocuments, stringify } from 'yaml';
-import { goYamlOptions } from '../../../kubernetes/yaml/dialect.ts';
-import { normalizeLineEndings } from '../../../kubernetes/yaml/line-ends.ts';
+import { goYamlOptions } from '../../../kubernetes/yaml/go-yaml-options.ts';
+import { normalizeLineEndings } from '../../../kubernetes/yaml/line-endings.ts';
 import { HelmError } from '../helm-error.ts';
 
 /** A YAML text that makes no sense. The message names file and line. */

@@ -1,6 +1,6 @@
 import type { EndpointSlice, ResourceName } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { rejectionOf, simulateWrite } from '../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../testing/simulate-write.ts';
 
 const metadata = { name: 'web' };
 const storage = { resources: { requests: { storage: '1Gi' } } };

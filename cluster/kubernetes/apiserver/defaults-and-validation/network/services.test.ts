@@ -1,7 +1,7 @@
 import { manualClock, type Service, type ServiceSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { SmallServer } from '../../../../../exercises/small-cluster/store/small-server.ts';
-import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/simulate-write.ts';
 
 function serviceOf(spec: ServiceSpec = {}, name = 'web'): Service {
   return { metadata: { name, namespace: 'default' }, spec: { ports: [{ port: 80 }], ...spec } };

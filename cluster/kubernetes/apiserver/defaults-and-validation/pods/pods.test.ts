@@ -1,7 +1,7 @@
 import type { Client, Container, Pod, PodSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { podGracePeriod } from '../../../../../exercises/small-cluster/store/pod-grace-period.ts';
-import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/simulate-write.ts';
 import { isLatest } from './default-container.ts';
 
 const nginx: Container = { name: 'nginx', image: 'nginx:1.27' };

@@ -1,6 +1,6 @@
 import type { Pod, Volume, VolumeMount } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/simulate-write.ts';
 
 function createPod(volume: Omit<Volume, 'name'>, mount?: Partial<VolumeMount>): Pod {
   const volumeMounts = mount ? [{ name: 'v', mountPath: '/data', ...mount }] : [];

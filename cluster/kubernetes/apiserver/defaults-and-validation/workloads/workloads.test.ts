@@ -1,6 +1,6 @@
 import type { Deployment, DeploymentSpec, PodTemplateSpec, ResourceName } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { rejectionOf, simulateWrite } from '../../../testing/written.ts';
+import { rejectionOf, simulateWrite } from '../../../testing/simulate-write.ts';
 
 const labels = { app: 'web' };
 const metadata = { name: 'web' };
