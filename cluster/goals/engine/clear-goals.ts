@@ -1,5 +1,5 @@
 import { type ApiResource, apiResources, type PersistentVolume, type Stored } from 'course/kit';
-import { contentHold } from '../../kubernetes/apiserver/defaults-and-validation/namespaces.ts';
+import { namespaceFinalizer } from '../../kubernetes/apiserver/defaults-and-validation/namespaces.ts';
 import { type Found, listObjects, listResources, removeObject } from './any-objects.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { goalLabel, isOfGoal, ownObjectsAnnotation } from './goal-label.ts';
@@ -108,9 +108,9 @@ async function removeNamespace(
   if (found.metadata.finalizers)
     await cluster.patch('namespaces', cluster.namespace, { metadata: { finalizers: null } });
   const namespace = await cluster.get('namespaces', cluster.namespace);
-  if (!namespace?.spec?.finalizers?.some((hold) => hold !== contentHold)) return;
+  if (!namespace?.spec?.finalizers?.some((hold) => hold !== namespaceFinalizer)) return;
   const { resourceVersion: _, ...metadata } = namespace.metadata;
-  const body = { ...namespace, metadata, spec: { finalizers: [contentHold] } };
+  const body = { ...namespace, metadata, spec: { finalizers: [namespaceFinalizer] } };
   await cluster.request({ method: 'PUT', url: `${found.url}/finalize`, body });
 }
 

@@ -13,7 +13,7 @@ import { findObject } from '#small-cluster';
 import type { ComponentFacts } from '../component.ts';
 import { builtInProvisioner } from '../objects/provisioners.ts';
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts';
-import { firstNamespaces } from './defaults-and-validation/namespaces.ts';
+import { initialNamespaces } from './defaults-and-validation/namespaces.ts';
 
 /**
  * Creates the initial namespaces, ClusterRoles and bindings, unless etcd already has them from an
@@ -24,7 +24,8 @@ export function bootstrapCluster(
   components: readonly ComponentFacts[],
   bindings: readonly ClusterRoleBinding[],
 ): void {
-  for (const name of firstNamespaces) createIfMissing(client, 'namespaces', { metadata: { name } });
+  for (const name of initialNamespaces)
+    createIfMissing(client, 'namespaces', { metadata: { name } });
   for (const role of bootstrapRoles(components)) reconcileRole(client, role);
   for (const binding of [...bootstrapBindings(components), ...bindings])
     createIfMissing(client, 'clusterrolebindings', binding);

@@ -14,7 +14,7 @@ import {
 } from 'course/kit';
 import { SmallServer } from '../../../exercises/small-cluster/store/small-server.ts';
 import { ExpressionCompiler } from '../apiserver/admission/cel/expression-compiler.ts';
-import { strategyOf } from '../apiserver/defaults-and-validation/strategies.ts';
+import { getStrategy } from '../apiserver/defaults-and-validation/strategies.ts';
 import type { ClusterParts } from '../parts.ts';
 
 const namespace = { metadata: { name: 'default' } } as Stored<Namespace>;
@@ -66,7 +66,7 @@ export function findErrors(resource: ResourceName, object: Unstructured): readon
 const strategies = new Map<ResourceName, ResourceStrategy>();
 
 function createStrategy(others: Client, resource: ResourceName): ResourceStrategy {
-  return strategyOf(resource, {
+  return getStrategy(resource, {
     lifecycle: lifecycle as ClusterParts['controllers/node-lifecycle'],
     registries: () => others,
     findNamespace: () => namespace,

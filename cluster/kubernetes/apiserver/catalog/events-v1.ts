@@ -1,5 +1,5 @@
 import { apiResources, invalid, type Unstructured } from 'course/kit';
-import { checkStrictEvent } from '../defaults-and-validation/events.ts';
+import { validateStrictEvent } from '../defaults-and-validation/events.ts';
 import type { VersionConverter } from './served-resource.ts';
 
 /** Maps `v1` field names to their new names in `events.k8s.io/v1`. */
@@ -34,7 +34,7 @@ export const eventsV1Converter: VersionConverter = {
   read: (object) => ({ ...renameFields(object, toNew), apiVersion: 'events.k8s.io/v1' }),
   write: (object) => ({ ...renameFields(object, toOld), apiVersion: 'v1' }),
   check(object, old) {
-    const errors = checkStrictEvent(object, old);
+    const errors = validateStrictEvent(object, old);
     if (errors.length > 0) throw invalid(apiResources.events, object.metadata?.name ?? '', errors);
   },
   fields: {

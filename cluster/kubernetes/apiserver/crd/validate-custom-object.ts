@@ -1,6 +1,6 @@
 import type { FieldError, Unstructured } from 'course/kit';
 import { invalidValue } from '#apimachinery';
-import { checkMetadata } from '../defaults-and-validation/fields/metadata.ts';
+import { validateObjectMeta } from '../defaults-and-validation/fields/metadata.ts';
 import { findNewErrors } from '../defaults-and-validation/fields/new-errors.ts';
 import { dnsSubdomain } from '../defaults-and-validation/fields/text-formats.ts';
 import { applyDefaults } from './apply-defaults.ts';
@@ -36,7 +36,7 @@ export function validateCustomObject(
     validateValue(fields, schema);
   const hadDuplicates = old && findDuplicateEntries(old, schema).length > 0;
   const errors = [
-    ...checkMetadata(object, dnsSubdomain, !old),
+    ...validateObjectMeta(object, dnsSubdomain, !old),
     ...findNewErrors(validateSchema, object, old),
     ...(scale ? validateScale(object, scale) : []),
     ...(hadDuplicates ? [] : findDuplicateEntries(object, schema)),

@@ -1,8 +1,8 @@
 import { type APIService, type FieldError, fromBase64, type ResourceStrategy } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
-import { checkPortNumber } from './fields/ports.ts';
-import { checkRequiredText, errorIf } from './fields/rule-lists.ts';
-import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
+import { validatePortNumber } from './fields/ports.ts';
+import { errorIf, validateRequiredString } from './fields/rule-lists.ts';
+import { dns1035Label, dnsSubdomain } from './fields/text-formats.ts';
 
 type Spec = Partial<NonNullable<APIService['spec']>>;
 
@@ -37,7 +37,7 @@ export const apiServiceStrategy: Partial<ResourceStrategy> = {
       ...errorIf(name && name !== expectedName, invalidValue('metadata.name', name, detail)),
       ...errorIf(group === '' && version !== 'v1', requiredValue('spec.group', legacyMessage)),
       ...(group ? validateString('spec.group', group, dnsSubdomain) : []),
-      ...validateString('spec.version', version, letterDnsLabel),
+      ...validateString('spec.version', version, dns1035Label),
       ...validatePriority('spec.groupPriorityMinimum', 20_000, groupPriorityMinimum),
       ...validatePriority('spec.versionPriority', 1000, versionPriority),
       ...validateBackend(spec),
@@ -73,9 +73,9 @@ function validateBackend({
       ),
     ];
   return [
-    ...checkRequiredText('spec.service.namespace', service.namespace),
-    ...checkRequiredText('spec.service.name', service.name),
-    ...checkPortNumber('spec.service.port', service.port).map((error) => ({
+    ...validateRequiredString('spec.service.namespace', service.namespace),
+    ...validateRequiredString('spec.service.name', service.name),
+    ...validatePortNumber('spec.service.port', service.port).map((error) => ({
       ...error,
       detail: `port is not valid: ${error.detail}`,
     })),

@@ -16,23 +16,24 @@ import {
 } from '#apimachinery';
 import { readSigningRequest } from '../../objects/certificates/signing-request.ts';
 import { enums } from '../../objects/openapi/enums.ts';
-import { checkVerdicts } from './certificate-verdicts.ts';
+import { validateCsrConditions } from './certificate-verdicts.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from './fields/text-formats.ts';
 
 /**
- * What is asked for stays as it was asked.
- * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and pkg/apis/certificates/validation/validation.go.
+ * The strategy for CertificateSigningRequests. Updates can't change the spec.
+ * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and
+ * pkg/apis/certificates/validation/validation.go.
  */
 export const certificateRequestStrategy: Partial<ResourceStrategy> = {
   admit: (object, old) => (old ? { ...object, spec: old.spec } : object),
   validate(object, old) {
     const { spec, status = {} } = object as unknown as CertificateSigningRequest;
-    const before = (old as unknown as CertificateSigningRequest | undefined)?.status ?? {};
+    const oldStatus = (old as unknown as CertificateSigningRequest | undefined)?.status ?? {};
     return [
-      ...(old ? [] : checkWishes(spec)),
-      ...checkVerdicts(status.conditions, before.conditions),
-      ...checkCertificate(status.certificate),
-      ...(before.certificate && before.certificate !== status.certificate
+      ...(old ? [] : validateSpec(spec)),
+      ...validateCsrConditions(status.conditions, oldStatus.conditions),
+      ...validateCertificate(status.certificate),
+      ...(oldStatus.certificate && oldStatus.certificate !== status.certificate
         ? [
             forbiddenValue(
               'status.certificate',
@@ -44,16 +45,16 @@ export const certificateRequestStrategy: Partial<ResourceStrategy> = {
   },
 };
 
-function checkWishes(spec: Partial<CertificateSigningRequest['spec']> = {}): FieldError[] {
-  const { request, usages: wanted = [], signerName = '', expirationSeconds = 600 } = spec;
+function validateSpec(spec: Partial<CertificateSigningRequest['spec']> = {}): FieldError[] {
+  const { request, usages = [], signerName = '', expirationSeconds = 600 } = spec;
   return [
-    ...checkRequest(request),
-    ...(wanted.length > 0 ? [] : [requiredValue('spec.usages')]),
-    ...wanted.flatMap((usage, i) => [
+    ...validateRequest(request),
+    ...(usages.length > 0 ? [] : [requiredValue('spec.usages')]),
+    ...usages.flatMap((usage, i) => [
       ...validateEnum(`spec.usages[${i}]`, usage, enums['v1.KeyUsage']),
-      ...(wanted.indexOf(usage) < i ? [duplicateValue(`spec.usages[${i}]`, usage)] : []),
+      ...(usages.indexOf(usage) < i ? [duplicateValue(`spec.usages[${i}]`, usage)] : []),
     ]),
-    ...checkSigner(signerName),
+    ...validateSignerName(signerName),
     ...(expirationSeconds < 600
       ? [
           invalidValue(
@@ -66,7 +67,7 @@ function checkWishes(spec: Partial<CertificateSigningRequest['spec']> = {}): Fie
   ];
 }
 
-function checkRequest(request = ''): FieldError[] {
+function validateRequest(request = ''): FieldError[] {
   try {
     readSigningRequest(request);
     return [];
@@ -75,11 +76,11 @@ function checkRequest(request = ''): FieldError[] {
   }
 }
 
-function checkCertificate(certificate: string | undefined): FieldError[] {
-  const none = 'must contain at least one CERTIFICATE PEM block';
+function validateCertificate(certificate: string | undefined): FieldError[] {
+  const noPemMessage = 'must contain at least one CERTIFICATE PEM block';
   try {
     if (certificate && !utf8(fromBase64(certificate)).includes('-----BEGIN '))
-      throw new Error(none);
+      throw new Error(noPemMessage);
     if (certificate) parseCertificate(utf8(fromBase64(certificate)));
     return [];
   } catch (error) {
@@ -87,29 +88,31 @@ function checkCertificate(certificate: string | undefined): FieldError[] {
   }
 }
 
-/** The first part between dots that is wrong. */
-function labelsOf(format: TextFormat): TextFormat {
+/** Applies a format to each dot-separated label, and reports the first label that's invalid. */
+function perLabel(format: TextFormat): TextFormat {
   return (text) =>
     text
       .split('.')
       .map((label) =>
-        format(label).map((why) => `validating label ${JSON.stringify(label)}: ${why}`),
+        format(label).map((message) => `validating label ${JSON.stringify(label)}: ${message}`),
       )
       .find((problems) => problems.length > 0) ?? [];
 }
 
-function checkSigner(name: string): FieldError[] {
-  const field = 'spec.signerName';
-  if (name === '') return [requiredValue(field)];
-  const [domain = '', path, ...more] = name.split('/');
-  const form = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
-  if (path === undefined || more.length > 0) return [invalidValue(field, name, form)];
+function validateSignerName(name: string): FieldError[] {
+  const path = 'spec.signerName';
+  if (name === '') return [requiredValue(path)];
+  const [domain = '', signerPath, ...extraSegments] = name.split('/');
+  const formMessage =
+    "must be a fully qualified domain and path of the form 'example.com/signer-name'";
+  if (signerPath === undefined || extraSegments.length > 0)
+    return [invalidValue(path, name, formMessage)];
   if (name === 'kubernetes.io/legacy-unknown')
-    return [invalidValue(field, name, 'the legacy signerName is not allowed via this API version')];
-  const dots = 'should be a domain with at least two segments separated by dots';
+    return [invalidValue(path, name, 'the legacy signerName is not allowed via this API version')];
+  const segmentsMessage = 'should be a domain with at least two segments separated by dots';
   return [
-    ...validateString(field, domain, labelsOf(dnsLabel)),
-    ...validateString(field, path, labelsOf(dnsSubdomain)),
-    ...(domain.includes('.') ? [] : [invalidValue(field, domain, dots)]),
+    ...validateString(path, domain, perLabel(dnsLabel)),
+    ...validateString(path, signerPath, perLabel(dnsSubdomain)),
+    ...(domain.includes('.') ? [] : [invalidValue(path, domain, segmentsMessage)]),
   ];
 }

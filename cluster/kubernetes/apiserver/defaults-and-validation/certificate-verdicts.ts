@@ -1,41 +1,51 @@
 import type { CertificateSigningRequestCondition, FieldError } from 'course/kit';
 import { duplicateValue, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
-import { checkRequiredChoice } from './fields/rule-lists.ts';
+import { validateRequiredEnum } from './fields/rule-lists.ts';
 
-/** What is said once, for ever. */
-const verdicts = ['Approved', 'Denied', 'Failed'];
+/** Condition types that must be `True` and can never be removed. */
+const permanentTypes = ['Approved', 'Denied', 'Failed'];
 
-/** What is wrong with the conditions of a request for a certificate. `before` are those that are stored. */
-export function checkVerdicts(
+/** Validates the conditions of a CertificateSigningRequest against the stored ones. */
+export function validateCsrConditions(
   conditions: readonly CertificateSigningRequestCondition[] = [],
-  before: readonly CertificateSigningRequestCondition[] = [],
+  oldConditions: readonly CertificateSigningRequestCondition[] = [],
 ): FieldError[] {
-  const [now, then] = [conditions, before].map((list) => list.map(({ type }) => type));
-  const field = 'status.conditions';
-  const both = now!.findLastIndex((type) => type === 'Approved' || type === 'Denied');
-  const areMixed = now!.includes('Approved') && now!.includes('Denied');
-  const gone = verdicts.filter((type) => then!.includes(type) && !now!.includes(type));
+  const [types, oldTypes] = [conditions, oldConditions].map((list) => list.map(({ type }) => type));
+  const path = 'status.conditions';
+  const lastDecisionIndex = types!.findLastIndex(
+    (type) => type === 'Approved' || type === 'Denied',
+  );
+  const isApprovedAndDenied = types!.includes('Approved') && types!.includes('Denied');
+  const removed = permanentTypes.filter(
+    (type) => oldTypes!.includes(type) && !types!.includes(type),
+  );
   return [
-    ...conditions.flatMap((each, i) => checkCondition(`${field}[${i}]`, each)),
-    ...now!.flatMap((type, i) =>
-      now!.indexOf(type) < i ? [duplicateValue(`${field}[${i}].type`, type)] : [],
+    ...conditions.flatMap((each, i) => validateCondition(`${path}[${i}]`, each)),
+    ...types!.flatMap((type, i) =>
+      types!.indexOf(type) < i ? [duplicateValue(`${path}[${i}].type`, type)] : [],
     ),
-    ...(areMixed
-      ? [invalidValue(field, now![both], 'Approved and Denied conditions are mutually exclusive')]
+    ...(isApprovedAndDenied
+      ? [
+          invalidValue(
+            path,
+            types![lastDecisionIndex],
+            'Approved and Denied conditions are mutually exclusive',
+          ),
+        ]
       : []),
-    ...gone.map((type) =>
-      forbiddenValue(field, `updates may not remove a condition of type ${JSON.stringify(type)}`),
+    ...removed.map((type) =>
+      forbiddenValue(path, `updates may not remove a condition of type ${JSON.stringify(type)}`),
     ),
   ];
 }
 
-function checkCondition(
-  field: string,
+function validateCondition(
+  path: string,
   { type, status }: CertificateSigningRequestCondition,
 ): FieldError[] {
-  const choices = verdicts.includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
+  const choices = permanentTypes.includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
   return [
-    ...(type ? [] : [requiredValue(`${field}.type`)]),
-    ...checkRequiredChoice(`${field}.status`, status, choices),
+    ...(type ? [] : [requiredValue(`${path}.type`)]),
+    ...validateRequiredEnum(`${path}.status`, status, choices),
   ];
 }

@@ -1,7 +1,7 @@
 import { deepEqual, type FieldError, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { findNewErrors } from './fields/new-errors.ts';
-import { checkUnchanged, errorIf } from './fields/rule-lists.ts';
+import { errorIf, validateImmutableField } from './fields/rule-lists.ts';
 import { dnsSubdomain, qualifiedName } from './fields/text-formats.ts';
 
 interface Event {
@@ -17,30 +17,39 @@ interface Event {
   readonly series?: { readonly count?: number; readonly lastObservedTime?: string };
 }
 
-/** Upstream: kubernetes pkg/apis/core/validation/events.go, legacyValidateEvent. */
+/**
+ * The strategy for Events.
+ * Upstream: kubernetes pkg/apis/core/validation/events.go, legacyValidateEvent.
+ */
 export const eventStrategy: Partial<ResourceStrategy> = {
-  validate: (event) => checkEvent(event, 'reportingComponent'),
+  validate: (event) => validateEvent(event, 'reportingComponent'),
 };
 
-/** What is wrong with an event that comes through `events.k8s.io/v1`, where more is asked. It has the names of `v1` here. */
-export function checkStrictEvent(event: Unstructured, old?: Unstructured): FieldError[] {
+/**
+ * Applies the stricter validation of `events.k8s.io/v1`. The event has already been converted to
+ * the `v1` field names.
+ */
+export function validateStrictEvent(event: Unstructured, old?: Unstructured): FieldError[] {
   return [
-    ...findNewErrors((each) => checkEvent(each, 'reportingController'), event, old),
-    ...(old ? checkUpdate(event, old) : checkNew(event)),
+    ...findNewErrors((each) => validateEvent(each, 'reportingController'), event, old),
+    ...(old ? validateEventUpdate(event, old) : validateEventCreate(event)),
   ];
 }
 
-/** `reporter` is what the client calls the field. */
-function checkEvent(event: Event, reporter: string): FieldError[] {
-  return [...checkPlace(event), ...(event.eventTime ? checkReport(event, reporter) : [])];
+/** `reporterField` is the name of `reportingComponent` in the client's API version. */
+function validateEvent(event: Event, reporterField: string): FieldError[] {
+  return [
+    ...validateNamespace(event),
+    ...(event.eventTime ? validateReportingFields(event, reporterField) : []),
+  ];
 }
 
-function checkNew(event: Unstructured): FieldError[] {
+function validateEventCreate(event: Unstructured): FieldError[] {
   const { eventTime, series, type = '' } = event as Event;
   const { name } = event.metadata ?? {};
   return [
     ...(name ? validateString('metadata.name', name, dnsSubdomain) : []),
-    ...checkSeries(series),
+    ...validateSeries(series),
     ...errorIf(!eventTime, requiredValue('eventTime')),
     ...errorIf(
       type !== 'Normal' && type !== 'Warning',
@@ -52,27 +61,30 @@ function checkNew(event: Unstructured): FieldError[] {
   ];
 }
 
-/** Only the series of an event goes on. The values are those of missing fields. */
-const fixed = {
+/**
+ * The fields that an update can't change (only `series` can), each with the value that stands in
+ * when it's missing.
+ */
+const immutableFields = {
   ...{ involvedObject: {}, reason: '', message: '', source: {}, firstTimestamp: null },
   ...{ lastTimestamp: null, count: 0, type: '', eventTime: null, action: '', related: null },
   ...{ reportingComponent: '', reportingInstance: '' },
 };
 
-function checkUpdate(event: Unstructured, old: Unstructured): FieldError[] {
+function validateEventUpdate(event: Unstructured, old: Unstructured): FieldError[] {
   return [
-    ...(deepEqual(event.series, old.series) ? [] : checkSeries((event as Event).series)),
-    ...Object.entries(fixed).flatMap(([name, none]) =>
-      checkUnchanged(
+    ...(deepEqual(event.series, old.series) ? [] : validateSeries((event as Event).series)),
+    ...Object.entries(immutableFields).flatMap(([name, zeroValue]) =>
+      validateImmutableField(
         name.replace('Component', 'Controller'),
-        event[name] ?? none,
-        old[name] ?? none,
+        event[name] ?? zeroValue,
+        old[name] ?? zeroValue,
       ),
     ),
   ];
 }
 
-function checkSeries(series: Event['series']): FieldError[] {
+function validateSeries(series: Event['series']): FieldError[] {
   if (!series) return [];
   return [
     ...errorIf((series.count ?? 0) < 2, invalidValue('series.count', '', 'should be at least 2')),
@@ -80,26 +92,31 @@ function checkSeries(series: Event['series']): FieldError[] {
   ];
 }
 
-/** An event is in the namespace of its object, or in `default` if that has none. */
-function checkPlace({ metadata, involvedObject, eventTime }: Event): FieldError[] {
+/**
+ * Requires an event to be in its object's namespace, or in `default` for a cluster-scoped object.
+ */
+function validateNamespace({ metadata, involvedObject, eventTime }: Event): FieldError[] {
   const { namespace = '' } = involvedObject ?? {};
-  const places = eventTime ? ['default', 'kube-system'] : ['default'];
-  const fits = namespace
+  const systemNamespaces = eventTime ? ['default', 'kube-system'] : ['default'];
+  const isValid = namespace
     ? eventTime || namespace === metadata?.namespace
-    : places.includes(metadata?.namespace ?? 'default');
+    : systemNamespaces.includes(metadata?.namespace ?? 'default');
   return errorIf(
-    !fits,
+    !isValid,
     invalidValue('involvedObject.namespace', namespace, 'does not match event.namespace'),
   );
 }
 
-function checkReport(event: Event, reporter: string): FieldError[] {
+function validateReportingFields(event: Event, reporterField: string): FieldError[] {
   const { reportingComponent = '' } = event;
-  const tooLong = (name: keyof Event, text = '', most = 128) =>
-    errorIf(text.length > most, invalidValue(name, '', `can have at most ${most} characters`));
+  const tooLong = (name: keyof Event, text = '', maxLength = 128) =>
+    errorIf(
+      text.length > maxLength,
+      invalidValue(name, '', `can have at most ${maxLength} characters`),
+    );
   return [
-    ...errorIf(!reportingComponent, requiredValue(reporter)),
-    ...validateString(reporter, reportingComponent, qualifiedName),
+    ...errorIf(!reportingComponent, requiredValue(reporterField)),
+    ...validateString(reporterField, reportingComponent, qualifiedName),
     ...(['reportingInstance', 'action', 'reason'] as const).flatMap((name) => [
       ...errorIf(!event[name], requiredValue(name)),
       ...tooLong(name, event[name]),

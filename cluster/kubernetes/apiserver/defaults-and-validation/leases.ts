@@ -1,13 +1,16 @@
 import type { Lease, ResourceStrategy } from 'course/kit';
-import { checkCounts, checkPositive } from './fields/counts.ts';
+import { validateNonNegativeFields, validatePositive } from './fields/counts.ts';
 
-/** Upstream: kubernetes pkg/apis/coordination/validation/validation.go. */
+/**
+ * The strategy for Leases.
+ * Upstream: kubernetes pkg/apis/coordination/validation/validation.go.
+ */
 export const leaseStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { spec = {} } = object as Lease;
     return [
-      ...checkPositive('spec.leaseDurationSeconds', spec.leaseDurationSeconds),
-      ...checkCounts('spec', spec, ['leaseTransitions']),
+      ...validatePositive('spec.leaseDurationSeconds', spec.leaseDurationSeconds),
+      ...validateNonNegativeFields('spec', spec, ['leaseTransitions']),
     ];
   },
 };

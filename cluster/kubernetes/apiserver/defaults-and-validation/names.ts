@@ -1,28 +1,31 @@
 import type { ResourceName } from 'course/kit';
 import {
+  dns1035Label,
   dnsLabel,
   dnsSubdomain,
-  letterDnsLabel,
   pathSegment,
   type TextFormat,
 } from './fields/text-formats.ts';
 
-/** Names that are no DNS subdomain. */
-const special: Partial<Record<ResourceName, TextFormat>> = {
+/** The resources whose names use a format other than DNS subdomain. */
+const nameFormats: Partial<Record<ResourceName, TextFormat>> = {
   apiservices: pathSegment,
   certificatesigningrequests: pathSegment,
   events: pathSegment,
   namespaces: dnsLabel,
   poddisruptionbudgets: pathSegment,
   statefulsets: dnsLabel,
-  services: letterDnsLabel,
+  services: dns1035Label,
   roles: pathSegment,
   clusterroles: pathSegment,
   rolebindings: pathSegment,
   clusterrolebindings: pathSegment,
 };
 
-/** What the names of a resource's objects look like. Upstream: the Validate*Name functions of kubernetes pkg/apis. */
-export function nameFormatOf(resource: ResourceName): TextFormat {
-  return special[resource] ?? dnsSubdomain;
+/**
+ * Returns the format that a resource's object names must have.
+ * Upstream: the Validate*Name functions in kubernetes pkg/apis.
+ */
+export function getNameFormat(resource: ResourceName): TextFormat {
+  return nameFormats[resource] ?? dnsSubdomain;
 }

@@ -12,19 +12,20 @@ import {
 import { invalidValue, validateString } from '#apimachinery';
 import { qualifiedName } from './fields/text-formats.ts';
 
-/** Namespaces that every cluster has from the beginning. */
-export const firstNamespaces = [
+/** The namespaces that every cluster starts with. */
+export const initialNamespaces = [
   'default',
   'kube-system',
   'kube-public',
   'kube-node-lease',
 ] as const;
 
-/** Finds a namespace; undefined when there is none. */
+/** Returns a namespace, or undefined if it doesn't exist. */
 export type FindNamespace = (name: string) => Stored<Namespace> | undefined;
 
 /**
- * Nothing new comes into a namespace that does not exist, or is about to go. Throws ApiError 404 or 403.
+ * Rejects a new object with ApiError 404 if its namespace doesn't exist, or 403 if it's
+ * terminating.
  * Upstream: apiserver pkg/admission/plugin/namespace/lifecycle/admission.go.
  */
 export function requireNamespace(
@@ -33,19 +34,20 @@ export function requireNamespace(
   findNamespace: FindNamespace,
 ): void {
   const { namespace = 'default', name = '', generateName } = metadata;
-  const found = findNamespace(namespace);
-  if (!found) throw notFound(apiResources.namespaces, namespace);
-  if (!found.metadata.deletionTimestamp) return;
-  const why = `unable to create new content in namespace ${namespace} because it is being terminated`;
-  throw forbidden(resource, generateName || name, why);
+  const stored = findNamespace(namespace);
+  if (!stored) throw notFound(apiResources.namespaces, namespace);
+  if (!stored.metadata.deletionTimestamp) return;
+  const message = `unable to create new content in namespace ${namespace} because it is being terminated`;
+  throw forbidden(resource, generateName || name, message);
 }
 
-/** What stands in `spec.finalizers` of a namespace until it is empty. */
-export const contentHold = 'kubernetes';
+/** The finalizer that stays in a namespace's `spec.finalizers` until the namespace is empty. */
+export const namespaceFinalizer = 'kubernetes';
 
 /**
- * A namespace can be selected by its name, and waits for its contents when it is deleted.
- * Upstream: upstream SetDefaults_Namespace, and PrepareForCreate in pkg/registry/core/namespace/strategy.go.
+ * The strategy for Namespaces. Adds a label with the name, for selectors, and the finalizer that
+ * makes deletion wait for the contents.
+ * Upstream: SetDefaults_Namespace, and PrepareForCreate in pkg/registry/core/namespace/strategy.go.
  */
 export const namespaceStrategy: Partial<ResourceStrategy> = {
   default(object) {
@@ -61,19 +63,19 @@ export const namespaceStrategy: Partial<ResourceStrategy> = {
   },
   admit(object, old) {
     const { finalizers = [] } = (object as Namespace).spec ?? {};
-    if (old || finalizers.includes(contentHold)) return object;
-    return { ...object, spec: { finalizers: [...finalizers, contentHold] } };
+    if (old || finalizers.includes(namespaceFinalizer)) return object;
+    return { ...object, spec: { finalizers: [...finalizers, namespaceFinalizer] } };
   },
   validate: (object, old) =>
     ((object as Namespace).spec?.finalizers ?? []).flatMap((name, i) =>
-      checkFinalizer(old ? `spec.finalizers[${i}]` : 'spec.finalizers', name),
+      validateFinalizerName(old ? `spec.finalizers[${i}]` : 'spec.finalizers', name),
     ),
 };
 
-function checkFinalizer(field: string, name: string): FieldError[] {
-  const wrong = validateString(field, name, qualifiedName);
-  if (name.includes('/') || [contentHold, 'orphan', 'foregroundDeletion'].includes(name))
-    return wrong;
-  const why = 'name is neither a standard finalizer name nor is it fully qualified';
-  return [...wrong, invalidValue(field, name, why)];
+function validateFinalizerName(path: string, name: string): FieldError[] {
+  const errors = validateString(path, name, qualifiedName);
+  if (name.includes('/') || [namespaceFinalizer, 'orphan', 'foregroundDeletion'].includes(name))
+    return errors;
+  const message = 'name is neither a standard finalizer name nor is it fully qualified';
+  return [...errors, invalidValue(path, name, message)];
 }

@@ -15,63 +15,77 @@ import {
 } from './network/network-warnings.ts';
 import { getClaimWarnings, getPersistentVolumeWarnings } from './storage/storage-warnings.ts';
 
-type Warning = (object: Pick<Unstructured, 'metadata'>, old: Unstructured | undefined) => string[];
+type GetWarnings = (
+  object: Pick<Unstructured, 'metadata'>,
+  old: Unstructured | undefined,
+) => string[];
 
-/** What is valid and most likely not meant. Upstream: WarningsOnCreate and WarningsOnUpdate in kubernetes pkg/registry. */
-const warnings = new Map<string, Warning>([
-  ['cronjobs.batch', warnOfName],
-  ['deployments.apps', warnOfName],
+/**
+ * Warnings for values that are valid but probably unintended, keyed by `<resource>.<group>`.
+ * Upstream: WarningsOnCreate and WarningsOnUpdate in kubernetes pkg/registry.
+ */
+const warningsByResource = new Map<string, GetWarnings>([
+  ['cronjobs.batch', getNameWarnings],
+  ['deployments.apps', getNameWarnings],
   ['endpointslices.discovery.k8s.io', warnOfSlice],
   ['ingresses.networking.k8s.io', warnOfIngress],
-  ['jobs.batch', warnOfName],
+  ['jobs.batch', getNameWarnings],
   ['networkpolicies.networking.k8s.io', warnOfPolicy],
   ['persistentvolumeclaims.', getClaimWarnings],
   ['persistentvolumes.', getPersistentVolumeWarnings],
-  ['replicasets.apps', warnOfName],
-  ['replicationcontrollers.', warnOfName],
-  ['secrets.', warnOfKeyPair],
-  ['serviceaccounts.', warnOfMountableSecrets],
+  ['replicasets.apps', getNameWarnings],
+  ['replicationcontrollers.', getNameWarnings],
+  ['secrets.', getTlsSecretWarnings],
+  ['serviceaccounts.', getMountableSecretsWarnings],
   ['services.', warnOfService],
-  ['statefulsets.apps', warnOfHistory],
+  ['statefulsets.apps', getRevisionHistoryWarnings],
 ]);
 
-/** Warns whoever writes such an object. Plugins are asked only about valid ones. */
+/**
+ * Creates the plugin that sends these warnings to the client. It only sees objects that passed
+ * validation.
+ */
 export function objectWarnings(warn: (text: string) => void): AdmissionPlugin {
   return {
     name: 'ObjectWarnings',
     handles: ({ object, subresource }) => object !== undefined && !subresource,
     check({ resource: { resource, group }, object = {}, oldObject }) {
-      for (const text of warnings.get(`${resource}.${group}`)?.(object, oldObject) ?? [])
+      for (const text of warningsByResource.get(`${resource}.${group}`)?.(object, oldObject) ?? [])
         warn(text);
     },
   };
 }
 
-function warnOfName({ metadata }: Unstructured, old: unknown): string[] {
+function getNameWarnings({ metadata }: Unstructured, old: unknown): string[] {
   const problems = old || !metadata?.name ? '' : dnsLabel(metadata.name).join(' ');
-  const why =
+  const message =
     'this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended';
-  return problems ? [`metadata.name: ${why}: [${problems}]`] : [];
+  return problems ? [`metadata.name: ${message}: [${problems}]`] : [];
 }
 
-function warnOfHistory(object: Unstructured): string[] {
+function getRevisionHistoryWarnings(object: Unstructured): string[] {
   const { spec } = object as StatefulSet;
-  const why = 'a negative value retains all historical revisions; a value >= 0 is recommended';
-  return (spec?.revisionHistoryLimit ?? 0) < 0 ? [`spec.revisionHistoryLimit: ${why}`] : [];
+  const message = 'a negative value retains all historical revisions; a value >= 0 is recommended';
+  return (spec?.revisionHistoryLimit ?? 0) < 0 ? [`spec.revisionHistoryLimit: ${message}`] : [];
 }
 
-function warnOfKeyPair(object: Unstructured): string[] {
+function getTlsSecretWarnings(object: Unstructured): string[] {
   const { type, data = {} } = object as Secret;
   if (type !== 'kubernetes.io/tls') return [];
   const hasPem = (key: string) => utf8(fromBase64(data[key] ?? '')).includes('-----BEGIN ');
-  const wrong = hasPem('tls.crt') ? !hasPem('tls.key') && 'key' : 'certificate';
-  return wrong ? [`tls: failed to find any PEM data in ${wrong} input`] : [];
+  const invalidPart = hasPem('tls.crt') ? !hasPem('tls.key') && 'key' : 'certificate';
+  return invalidPart ? [`tls: failed to find any PEM data in ${invalidPart} input`] : [];
 }
 
-function warnOfMountableSecrets(account: Unstructured, old: Unstructured | undefined): string[] {
+function getMountableSecretsWarnings(
+  account: Unstructured,
+  old: Unstructured | undefined,
+): string[] {
   const key = 'kubernetes.io/enforce-mountable-secrets';
-  const has = (each?: Unstructured) => each?.metadata?.annotations?.[key] !== undefined;
-  const why =
+  const hasAnnotation = (each?: Unstructured) => each?.metadata?.annotations?.[key] !== undefined;
+  const message =
     'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
-  return has(account) && !has(old) ? [`metadata.annotations[${key}]: ${why}`] : [];
+  return hasAnnotation(account) && !hasAnnotation(old)
+    ? [`metadata.annotations[${key}]: ${message}`]
+    : [];
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
-it('only one PriorityClass is the default', async () => {
+it('rejects a second default PriorityClass', async () => {
   const { you } = new TestCluster(await loadReferences());
   const create = (name: string) =>
     you.create('priorityclasses', { metadata: { name }, value: 1, globalDefault: true });

@@ -7,9 +7,9 @@ import {
   type ResourceStrategy,
 } from 'course/kit';
 import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
-import { checkRequiredChoice } from './fields/rule-lists.ts';
+import { validateRequiredEnum } from './fields/rule-lists.ts';
 
-/** The classes that every cluster has. */
+/** The PriorityClasses that every cluster has. */
 export const systemClasses: readonly PriorityClass[] = [
   {
     metadata: { name: 'system-cluster-critical' },
@@ -24,65 +24,73 @@ export const systemClasses: readonly PriorityClass[] = [
   },
 ];
 
-/** The highest value of a class that people make. */
-const mostImportant = 1_000_000_000;
+const highestUserDefinablePriority = 1_000_000_000;
 
-const usualPolicy = 'PreemptLowerPriority';
+const defaultPreemptionPolicy = 'PreemptLowerPriority';
 
-/** Upstream: kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go. */
+/**
+ * Creates the strategy for PriorityClasses.
+ * Upstream: kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go.
+ */
 export const priorityClassStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
-  default: (object) => ({ preemptionPolicy: usualPolicy, value: 0, ...object }),
+  default: (object) => ({ preemptionPolicy: defaultPreemptionPolicy, value: 0, ...object }),
   admit(object, old) {
     if (object.globalDefault && !old?.globalDefault)
       requireNoDefault(object.metadata?.name ?? '', registries());
     return object;
   },
   validate(object, old) {
-    const given = object as unknown as PriorityClass;
-    const { preemptionPolicy = usualPolicy } = given;
-    if (old) return checkUpdate(given, old as unknown as PriorityClass);
+    const priorityClass = object as unknown as PriorityClass;
+    const { preemptionPolicy = defaultPreemptionPolicy } = priorityClass;
+    if (old) return validatePriorityClassUpdate(priorityClass, old as unknown as PriorityClass);
     return [
-      ...checkValue(given),
-      ...checkRequiredChoice('preemptionPolicy', preemptionPolicy, [usualPolicy, 'Never']),
+      ...validatePriorityValue(priorityClass),
+      ...validateRequiredEnum('preemptionPolicy', preemptionPolicy, [
+        defaultPreemptionPolicy,
+        'Never',
+      ]),
     ];
   },
 });
 
-/** Throws ApiError 403. Upstream: the admission plugin Priority. */
+/**
+ * Throws ApiError 403 if another class is already the global default.
+ * Upstream: the Priority admission plugin.
+ */
 function requireNoDefault(name: string, client: Client): void {
   const other = client.list('priorityclasses').items.find(({ globalDefault }) => globalDefault);
   if (!other) return;
-  const why = `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`;
-  throw forbidden(apiResources.priorityclasses, name, why);
+  const message = `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`;
+  throw forbidden(apiResources.priorityclasses, name, message);
 }
 
-function checkValue({ metadata, value }: PriorityClass): FieldError[] {
+function validatePriorityValue({ metadata, value }: PriorityClass): FieldError[] {
   const { name = '' } = metadata ?? {};
   if (!name.startsWith('system-'))
-    return value > mostImportant
+    return value > highestUserDefinablePriority
       ? [
           forbiddenValue(
             'value',
-            `maximum allowed value of a user defined priority is ${mostImportant}`,
+            `maximum allowed value of a user defined priority is ${highestUserDefinablePriority}`,
           ),
         ]
       : [];
-  const known = systemClasses.find((each) => each.metadata?.name === name);
-  if (known?.value === value) return [];
-  const why = known
-    ? `value of ${name} PriorityClass must be ${known.value}`
+  const systemClass = systemClasses.find((each) => each.metadata?.name === name);
+  if (systemClass?.value === value) return [];
+  const message = systemClass
+    ? `value of ${name} PriorityClass must be ${systemClass.value}`
     : `${name} is not a known system priority class`;
   const reserved = "priority class names with 'system-' prefix are reserved for system use only";
-  return [forbiddenValue('metadata.name', `${reserved}. error: ${why}`)];
+  return [forbiddenValue('metadata.name', `${reserved}. error: ${message}`)];
 }
 
-function checkUpdate(now: PriorityClass, before: PriorityClass): FieldError[] {
-  const { preemptionPolicy = usualPolicy } = now;
+function validatePriorityClassUpdate(updated: PriorityClass, old: PriorityClass): FieldError[] {
+  const { preemptionPolicy = defaultPreemptionPolicy } = updated;
   return [
-    ...(now.value === before.value
+    ...(updated.value === old.value
       ? []
       : [forbiddenValue('value', 'may not be changed in an update.')]),
-    ...(preemptionPolicy === (before.preemptionPolicy ?? usualPolicy)
+    ...(preemptionPolicy === (old.preemptionPolicy ?? defaultPreemptionPolicy)
       ? []
       : [invalidValue('preemptionPolicy', preemptionPolicy, immutableFieldMessage)]),
   ];

@@ -8,8 +8,13 @@ import {
   type Subject,
 } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import { checkEach, checkOptionalText, checkRequiredText, errorIf } from './fields/rule-lists.ts';
-import { checkSelector } from './fields/selectors.ts';
+import {
+  errorIf,
+  validateEach,
+  validateOptionalString,
+  validateRequiredString,
+} from './fields/rule-lists.ts';
+import { validateLabelSelector } from './fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';
@@ -29,9 +34,11 @@ export const roleStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
     const selectors = aggregationRule?.clusterRoleSelectors;
     const message = 'at least one clusterRoleSelector required if aggregationRule is non-nil';
     return [
-      ...checkEach('rules', rules, (itemPath, rule) => validatePolicyRule(itemPath, rule, scope)),
+      ...validateEach('rules', rules, (itemPath, rule) =>
+        validatePolicyRule(itemPath, rule, scope),
+      ),
       ...errorIf(aggregationRule && !selectors?.length, requiredValue(path, message)),
-      ...checkEach(path, selectors, (itemPath, selector) =>
+      ...validateEach(path, selectors, (itemPath, selector) =>
         validateAggregationSelector(itemPath, selector),
       ),
     ];
@@ -64,8 +71,10 @@ export const roleBindingStrategy = (scope: Scope): Partial<ResourceStrategy> => 
     return [
       ...validateEnum('roleRef.apiGroup', roleRef.apiGroup, [rbacGroup]),
       ...validateEnum('roleRef.kind', roleRef.kind ?? '', kinds),
-      ...checkRequiredText('roleRef.name', roleRef.name, pathSegment),
-      ...checkEach('subjects', subjects, (path, subject) => validateSubject(path, subject, scope)),
+      ...validateRequiredString('roleRef.name', roleRef.name, pathSegment),
+      ...validateEach('subjects', subjects, (path, subject) =>
+        validateSubject(path, subject, scope),
+      ),
       ...errorIf(
         oldRoleRef && !deepEqual(roleRef, oldRoleRef),
         invalidValue('roleRef', goRoleRef, 'cannot change roleRef'),
@@ -74,8 +83,11 @@ export const roleBindingStrategy = (scope: Scope): Partial<ResourceStrategy> => 
   },
 });
 
-function validateAggregationSelector(path: string, selector: Parameters<typeof checkSelector>[1]) {
-  const errors = checkSelector(path, selector);
+function validateAggregationSelector(
+  path: string,
+  selector: Parameters<typeof validateLabelSelector>[1],
+) {
+  const errors = validateLabelSelector(path, selector);
   return [...errors, ...errorIf(errors[0], invalidValue(path, null, 'invalid label selector.'))];
 }
 
@@ -121,9 +133,9 @@ function validateSubject(path: string, subject: Subject, scope: Scope): FieldErr
   const { kind = '', name, namespace, apiGroup = '' } = subject;
   const isServiceAccount = kind === 'ServiceAccount';
   return [
-    ...checkRequiredText(`${path}.name`, name),
+    ...validateRequiredString(`${path}.name`, name),
     ...validateEnum(`${path}.kind`, kind, [...subjectGroups.keys()]),
-    ...(isServiceAccount ? checkOptionalText(`${path}.name`, name, dnsSubdomain) : []),
+    ...(isServiceAccount ? validateOptionalString(`${path}.name`, name, dnsSubdomain) : []),
     ...validateEnum(`${path}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
     ...errorIf(
       isServiceAccount && scope === 'cluster' && !namespace,

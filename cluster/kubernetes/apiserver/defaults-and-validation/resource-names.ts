@@ -3,52 +3,65 @@ import { invalidValue, validateString } from '#apimachinery';
 import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
 
-const ofContainers = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/;
-const counted =
+const containerResources = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/;
+const objectCountResources =
   /^(pods|resourcequotas|services(\.(nodeports|loadbalancers))?|replicationcontrollers|secrets|configmaps|persistentvolumeclaims)$/;
-const summed =
+const computeQuotaResources =
   /^((requests|limits)\.(cpu|memory|ephemeral-storage)|requests\.(storage|hugepages-.*))$/;
 
-/** True for the names without a domain that a quota can limit. */
+/** Returns true for the standard (unprefixed) resource names that a quota can limit. */
 export function isQuotaResource(name: string): boolean {
-  return [ofContainers, counted, summed].some((names) => names.test(name));
+  return [containerResources, objectCountResources, computeQuotaResources].some((pattern) =>
+    pattern.test(name),
+  );
 }
 
-/** What is wrong with the name of a resource: it is one of Kubernetes, or it has a domain. Upstream: upstream validateResourceName. */
-export function checkResourceName(field: string, name: string): FieldError[] {
-  const wrong = validateString(field, name, qualifiedName);
-  if (wrong.length > 0 || name.includes('/') || name === 'storage' || isQuotaResource(name))
-    return wrong;
-  return [invalidValue(field, name, 'must be a standard resource type or fully qualified')];
+/**
+ * Validates that a resource name is either a standard one or has a domain prefix.
+ * Upstream: validateResourceName.
+ */
+export function validateResourceName(path: string, name: string): FieldError[] {
+  const errors = validateString(path, name, qualifiedName);
+  if (errors.length > 0 || name.includes('/') || name === 'storage' || isQuotaResource(name))
+    return errors;
+  return [invalidValue(path, name, 'must be a standard resource type or fully qualified')];
 }
 
-/** The same for what a container can have. */
-export function checkContainerResourceName(field: string, name: string): FieldError[] {
+/** Validates the name of a resource that a container requests. */
+export function validateContainerResourceName(path: string, name: string): FieldError[] {
   return [
-    ...checkResourceName(field, name),
+    ...validateResourceName(path, name),
     ...errorIf(
-      !name.includes('/') && !ofContainers.test(name),
-      invalidValue(field, name, 'must be a standard resource for containers'),
+      !name.includes('/') && !containerResources.test(name),
+      invalidValue(path, name, 'must be a standard resource for containers'),
     ),
   ];
 }
 
-/** True for devices and the like, which have a domain of somebody else. */
+/** Returns true for resources with a third-party domain, such as devices. */
 export function isExtendedResource(name: string): boolean {
   return name.includes('/') && !name.includes('kubernetes.io/') && !name.startsWith('requests.');
 }
 
-/** No amount is below 0, and there is no half of an object or of a device. Upstream: upstream ValidateResourceQuantityValue. */
-export function checkAmount(field: string, name: string, amount: Quantity): FieldError[] {
-  const isWhole = counted.test(name) || isExtendedResource(name);
+/**
+ * Validates that a quantity isn't negative, and is an integer for object counts and extended
+ * resources.
+ * Upstream: ValidateResourceQuantityValue.
+ */
+export function validateResourceQuantity(
+  path: string,
+  name: string,
+  amount: Quantity,
+): FieldError[] {
+  const mustBeInteger = objectCountResources.test(name) || isExtendedResource(name);
   return [
     ...errorIf(
       compareQuantities(amount, '0') < 0,
-      invalidValue(field, amount, 'must be greater than or equal to 0'),
+      invalidValue(path, amount, 'must be greater than or equal to 0'),
     ),
     ...errorIf(
-      isWhole && quantityMilliValue(amount) % 1000 !== 0,
-      invalidValue(field, amount, 'must be an integer'),
+      mustBeInteger && quantityMilliValue(amount) % 1000 !== 0,
+      invalidValue(path, amount, 'must be an integer'),
     ),
   ];
 }

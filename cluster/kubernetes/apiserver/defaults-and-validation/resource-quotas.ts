@@ -2,68 +2,75 @@ import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy }
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import type { ResourceList } from './fields/quantities.ts';
 import { errorIf } from './fields/rule-lists.ts';
-import { checkAmount, checkResourceName, isQuotaResource } from './resource-names.ts';
+import {
+  isQuotaResource,
+  validateResourceName,
+  validateResourceQuantity,
+} from './resource-names.ts';
 
 type Spec = NonNullable<ResourceQuota['spec']>;
 type Requirement = NonNullable<NonNullable<Spec['scopeSelector']>['matchExpressions']>[number];
 
-const ofPods = /^(pods|((requests|limits)\.)?(cpu|memory))$/;
+const podResources = /^(pods|((requests|limits)\.)?(cpu|memory))$/;
 
-/** What a quota with a scope can limit. */
-const scopes: ReadonlyMap<string, RegExp> = new Map([
-  ['Terminating', ofPods],
-  ['NotTerminating', ofPods],
+/** The resources that a quota can limit, by scope. */
+const resourcesByScope: ReadonlyMap<string, RegExp> = new Map([
+  ['Terminating', podResources],
+  ['NotTerminating', podResources],
   ['BestEffort', /^pods$/],
-  ['NotBestEffort', ofPods],
-  ['PriorityClass', ofPods],
-  ['CrossNamespacePodAffinity', ofPods],
+  ['NotBestEffort', podResources],
+  ['PriorityClass', podResources],
+  ['CrossNamespacePodAffinity', podResources],
   ['VolumeAttributesClass', /^(persistentvolumeclaims|requests\.storage)$/],
 ]);
 
-/** Upstream: upstream ValidateResourceQuota and ValidateResourceQuotaUpdate. */
+/**
+ * The strategy for ResourceQuotas.
+ * Upstream: ValidateResourceQuota and ValidateResourceQuotaUpdate.
+ */
 export const quotaStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { spec = {} } = object as ResourceQuota;
-    const before = (old as ResourceQuota | undefined)?.spec?.scopes;
+    const oldScopes = (old as ResourceQuota | undefined)?.spec?.scopes;
     return [
-      ...checkQuotaAmounts('spec.hard', spec.hard),
-      ...checkScopes(spec),
-      ...checkScopeSelector(spec),
+      ...validateQuotaAmounts('spec.hard', spec.hard),
+      ...validateScopes(spec),
+      ...validateScopeSelector(spec),
       ...errorIf(
-        old && !deepEqual(before?.toSorted(), spec.scopes?.toSorted()),
+        old && !deepEqual(oldScopes?.toSorted(), spec.scopes?.toSorted()),
         invalidValue('spec.scopes', spec.scopes ?? null, immutableFieldMessage),
       ),
     ];
   },
 };
 
-/** What is wrong with what a quota allows, or with what is used of it. */
-export function checkQuotaAmounts(field: string, amounts: ResourceList = {}): FieldError[] {
+/** Validates a quota's `hard` or `used` amounts. */
+export function validateQuotaAmounts(path: string, amounts: ResourceList = {}): FieldError[] {
   return Object.entries(amounts).flatMap(([name, amount]) => [
-    ...checkResourceName(`${field}[${name}]`, name),
+    ...validateResourceName(`${path}[${name}]`, name),
     ...errorIf(
       !name.includes('/') && !isQuotaResource(name),
-      invalidValue(`${field}[${name}]`, name, 'must be a standard resource for quota'),
+      invalidValue(`${path}[${name}]`, name, 'must be a standard resource for quota'),
     ),
-    ...checkAmount(`${field}[${name}]`, name, amount),
+    ...validateResourceQuantity(`${path}[${name}]`, name, amount),
   ]);
 }
 
-function checkScopes({ scopes: names = [], hard }: Spec): FieldError[] {
-  const refuse = (why: string) => invalidValue('spec.scopes', names, why);
+function validateScopes({ scopes: names = [], hard }: Spec): FieldError[] {
+  const invalidScopes = (message: string) => invalidValue('spec.scopes', names, message);
   return [
     ...names.flatMap((name) => [
-      ...errorIf(!scopes.has(name), refuse('unsupported scope')),
-      ...errorIf(!canLimit(name, hard), refuse('unsupported scope applied to resource')),
+      ...errorIf(!resourcesByScope.has(name), invalidScopes('unsupported scope')),
+      ...errorIf(!canLimit(name, hard), invalidScopes('unsupported scope applied to resource')),
     ]),
-    ...errorIf(areConflicting(names), refuse('conflicting scopes')),
+    ...errorIf(areConflicting(names), invalidScopes('conflicting scopes')),
   ];
 }
 
-function checkScopeSelector({ scopeSelector, hard }: Spec): FieldError[] {
-  const field = 'spec.scopeSelector.matchExpressions';
+function validateScopeSelector({ scopeSelector, hard }: Spec): FieldError[] {
+  const path = 'spec.scopeSelector.matchExpressions';
   const { matchExpressions = [] } = scopeSelector ?? {};
-  const quoted = {
+  const goSelector = {
     MatchExpressions: matchExpressions.map(({ scopeName = '', operator = '', values = null }) => ({
       ScopeName: scopeName,
       Operator: operator,
@@ -73,40 +80,48 @@ function checkScopeSelector({ scopeSelector, hard }: Spec): FieldError[] {
   return [
     ...matchExpressions.flatMap(({ scopeName = '', ...rest }) => [
       ...errorIf(
-        !scopes.has(scopeName),
-        invalidValue(`${field}.scopeName`, scopeName, 'unsupported scope'),
+        !resourcesByScope.has(scopeName),
+        invalidValue(`${path}.scopeName`, scopeName, 'unsupported scope'),
       ),
       ...errorIf(
         !canLimit(scopeName, hard),
-        invalidValue(field, quoted, 'unsupported scope applied to resource'),
+        invalidValue(path, goSelector, 'unsupported scope applied to resource'),
       ),
-      ...checkOperator(field, { scopeName, ...rest } as Requirement),
+      ...validateOperator(path, { scopeName, ...rest } as Requirement),
     ]),
     ...errorIf(
       areConflicting(matchExpressions.map(({ scopeName }) => scopeName)),
-      invalidValue(field, quoted, 'conflicting scopes'),
+      invalidValue(path, goSelector, 'conflicting scopes'),
     ),
   ];
 }
 
-function checkOperator(field: string, requirement: Requirement): FieldError[] {
+function validateOperator(path: string, requirement: Requirement): FieldError[] {
   const { scopeName, operator = '', values = [] } = requirement;
   const takesValues = ['In', 'NotIn'].includes(operator);
   const takesNone = ['Exists', 'DoesNotExist'].includes(operator);
-  const onlyExists =
+  const mustBeExistsMessage =
     "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
-  const some = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector";
-  const none = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
+  const needsValuesMessage =
+    "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector";
+  const noValuesMessage =
+    "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
   return [
     ...errorIf(
-      scopes.has(scopeName) && !scopeName.endsWith('Class') && operator !== 'Exists',
-      invalidValue(`${field}.operator`, operator, onlyExists),
+      resourcesByScope.has(scopeName) && !scopeName.endsWith('Class') && operator !== 'Exists',
+      invalidValue(`${path}.operator`, operator, mustBeExistsMessage),
     ),
-    ...errorIf(takesValues && values.length === 0, requiredValue(`${field}.values`, some)),
-    ...errorIf(takesNone && values.length > 0, invalidValue(`${field}.values`, values, none)),
+    ...errorIf(
+      takesValues && values.length === 0,
+      requiredValue(`${path}.values`, needsValuesMessage),
+    ),
+    ...errorIf(
+      takesNone && values.length > 0,
+      invalidValue(`${path}.values`, values, noValuesMessage),
+    ),
     ...errorIf(
       !takesValues && !takesNone,
-      invalidValue(`${field}.operator`, operator, 'not a valid selector operator'),
+      invalidValue(`${path}.operator`, operator, 'not a valid selector operator'),
     ),
   ];
 }
@@ -114,9 +129,9 @@ function checkOperator(field: string, requirement: Requirement): FieldError[] {
 function canLimit(scope: string, hard: ResourceList = {}): boolean {
   return Object.keys(hard)
     .filter(isQuotaResource)
-    .every((name) => scopes.get(scope)?.test(name) ?? true);
+    .every((name) => resourcesByScope.get(scope)?.test(name) ?? true);
 }
 
 function areConflicting(names: readonly string[]): boolean {
-  return names.some((name) => scopes.has(`Not${name}`) && names.includes(`Not${name}`));
+  return names.some((name) => resourcesByScope.has(`Not${name}`) && names.includes(`Not${name}`));
 }

@@ -1,21 +1,24 @@
 import type { ResourceStrategy, RuntimeClass } from 'course/kit';
 import { immutableFieldMessage, invalidValue, validateString } from '#apimachinery';
-import { checkLabels } from './fields/metadata.ts';
+import { validateLabels } from './fields/metadata.ts';
 import { dnsLabel } from './fields/text-formats.ts';
 import { checkResources } from './pods/validate-resources.ts';
 import { checkTolerations } from './pods/validate-tolerations.ts';
 
-/** Upstream: kubernetes pkg/apis/node/validation/validation.go. */
+/**
+ * The strategy for RuntimeClasses.
+ * Upstream: kubernetes pkg/apis/node/validation/validation.go.
+ */
 export const runtimeClassStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { handler = '', overhead, scheduling } = object as unknown as RuntimeClass;
-    const before = (old as unknown as RuntimeClass | undefined)?.handler;
+    const oldHandler = (old as unknown as RuntimeClass | undefined)?.handler;
     return [
       ...validateString('handler', handler, dnsLabel),
       ...checkResources('overhead', { limits: overhead?.podFixed ?? {} }),
-      ...checkLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
+      ...validateLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
       ...checkTolerations('scheduling.tolerations.tolerations', scheduling?.tolerations),
-      ...(old && before !== handler
+      ...(old && oldHandler !== handler
         ? [invalidValue('handler', handler, immutableFieldMessage)]
         : []),
     ];

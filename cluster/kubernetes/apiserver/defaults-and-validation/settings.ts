@@ -16,34 +16,37 @@ import {
   requiredValue,
   validateString,
 } from '#apimachinery';
-import { checkLength, errorIf } from './fields/rule-lists.ts';
+import { errorIf, validateMaxLength } from './fields/rule-lists.ts';
 import { dataKey } from './fields/text-formats.ts';
 
-const mostBytes = 1024 * 1024;
+const maxDataBytes = 1024 * 1024;
 
-/** Upstream: upstream ValidateConfigMap and ValidateConfigMapUpdate. */
+/**
+ * The strategy for ConfigMaps.
+ * Upstream: ValidateConfigMap and ValidateConfigMapUpdate.
+ */
 export const configMapStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
-    const { data = {}, binaryData = {}, immutable: isFixed } = object as ConfigMap;
-    const both = Object.keys(data).filter((key) => Object.hasOwn(binaryData, key));
+    const { data = {}, binaryData = {}, immutable } = object as ConfigMap;
+    const duplicateKeys = Object.keys(data).filter((key) => Object.hasOwn(binaryData, key));
     return [
-      ...both.map((key) =>
+      ...duplicateKeys.map((key) =>
         invalidValue(`data[${key}]`, key, 'duplicate of key present in binaryData'),
       ),
-      ...checkKeys('data', data),
-      ...checkKeys('binaryData', binaryData),
-      ...checkSize('[]', binaryData, data),
-      ...checkFixed({ data, binaryData }, isFixed, old as ConfigMap | undefined),
+      ...validateKeys('data', data),
+      ...validateKeys('binaryData', binaryData),
+      ...validateSize('[]', binaryData, data),
+      ...validateImmutableData({ data, binaryData }, immutable, old as ConfigMap | undefined),
     ];
   },
 };
 
 type Data = Readonly<Record<string, string>>;
 
-const accountName = 'kubernetes.io/service-account.name';
+const accountNameAnnotation = 'kubernetes.io/service-account.name';
 
-/** What a Secret of a type cannot do without. */
-const needs = new Map<string, (data: Data, secret: Secret) => FieldError[]>([
+/** Validates the keys that each type of Secret requires. */
+const validatorsBySecretType = new Map<string, (data: Data, secret: Secret) => FieldError[]>([
   ['kubernetes.io/tls', (data) => requireKeys(data, 'tls.crt', 'tls.key')],
   [
     'kubernetes.io/ssh-auth',
@@ -60,8 +63,8 @@ const needs = new Map<string, (data: Data, secret: Secret) => FieldError[]>([
     'kubernetes.io/service-account-token',
     (_, { metadata }) =>
       errorIf(
-        !metadata?.annotations?.[accountName],
-        requiredValue(`metadata.annotations[${accountName}]`),
+        !metadata?.annotations?.[accountNameAnnotation],
+        requiredValue(`metadata.annotations[${accountNameAnnotation}]`),
       ),
   ],
 ]);
@@ -74,11 +77,14 @@ function requireKeys(data: Data, ...keys: string[]): FieldError[] {
 
 function requireJson(data: Data, key: string): FieldError[] {
   if (data[key] === undefined) return requireKeys(data, key);
-  const why = findJsonProblem(data[key]);
-  return why ? [invalidValue(`data[${key}]`, '<secret contents redacted>', why)] : [];
+  const message = findJsonProblem(data[key]);
+  return message ? [invalidValue(`data[${key}]`, '<secret contents redacted>', message)] : [];
 }
 
-/** The text does not quote more of a secret than its first letter. */
+/**
+ * Returns why the value isn't a JSON object. The message never reveals more than the secret's first
+ * character.
+ */
 function findJsonProblem(encoded: string): string | undefined {
   let text = '';
   try {
@@ -92,57 +98,64 @@ function findJsonProblem(encoded: string): string | undefined {
   }
 }
 
-/** Upstream: upstream SetDefaults_Secret, ValidateSecret and pkg/apis/core/v1/conversion.go, which mixes in `stringData`. */
+/**
+ * The strategy for Secrets.
+ * Upstream: SetDefaults_Secret, ValidateSecret, and pkg/apis/core/v1/conversion.go, which merges in
+ * `stringData`.
+ */
 export const secretStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { stringData, data, type = 'Opaque', ...secret } = object as Secret;
-    const written = Object.entries(stringData ?? {}).map(([key, text]) => [key, base64(text)]);
-    const all = { ...data, ...Object.fromEntries(written) };
-    return { ...secret, ...((data || stringData) && { data: all }), type };
+    const encodedEntries = Object.entries(stringData ?? {}).map(([key, text]) => [
+      key,
+      base64(text),
+    ]);
+    const merged = { ...data, ...Object.fromEntries(encodedEntries) };
+    return { ...secret, ...((data || stringData) && { data: merged }), type };
   },
   validate(object, old) {
-    const { data = {}, type = '', immutable: isFixed } = object as Secret;
-    const before = old as Secret | undefined;
+    const { data = {}, type = '', immutable } = object as Secret;
+    const oldSecret = old as Secret | undefined;
     return [
-      ...(before && before.type !== type
+      ...(oldSecret && oldSecret.type !== type
         ? [invalidValue('type', type, immutableFieldMessage)]
         : []),
-      ...checkFixed({ data }, isFixed, before),
-      ...checkKeys('data', data),
-      ...checkSize('data', data),
-      ...(needs.get(type)?.(data, object as Secret) ?? []),
+      ...validateImmutableData({ data }, immutable, oldSecret),
+      ...validateKeys('data', data),
+      ...validateSize('data', data),
+      ...(validatorsBySecretType.get(type)?.(data, object as Secret) ?? []),
     ];
   },
 };
 
-function checkKeys(field: string, data: Data): FieldError[] {
-  return Object.keys(data).flatMap((key) => validateString(`${field}[${key}]`, key, dataKey));
+function validateKeys(path: string, data: Data): FieldError[] {
+  return Object.keys(data).flatMap((key) => validateString(`${path}[${key}]`, key, dataKey));
 }
 
-/** `encoded` is in base64, which is longer than what it stands for. */
-function checkSize(field: string, encoded: Data, plain: Data = {}): FieldError[] {
+/** Validates the total size. Values in `encoded` are base64 and count with their decoded size. */
+function validateSize(path: string, encoded: Data, plain: Data = {}): FieldError[] {
   const sizes = [
     ...Object.values(plain).map(({ length }) => length),
     ...Object.values(encoded).map((text) => Math.floor((text.replace(/==?$/, '').length * 3) / 4)),
   ];
   const size = sizes.reduce((sum, each) => sum + each, 0);
-  return checkLength(field, size, mostBytes);
+  return validateMaxLength(path, size, maxDataBytes);
 }
 
-type Settings = Pick<ConfigMap, 'data' | 'binaryData' | 'immutable'>;
+type DataFields = Pick<ConfigMap, 'data' | 'binaryData' | 'immutable'>;
 
-/** Settings that were fixed once stay as they are. */
-function checkFixed(
-  now: Settings,
-  isFixed: boolean | undefined,
-  old: Settings | undefined,
+/** Rejects changes to a ConfigMap or Secret that's marked `immutable`. */
+function validateImmutableData(
+  updated: DataFields,
+  immutable: boolean | undefined,
+  old: DataFields | undefined,
 ): FieldError[] {
   if (!old?.immutable) return [];
-  const why = 'field is immutable when `immutable` is set';
+  const message = 'field is immutable when `immutable` is set';
   return [
-    ...(isFixed ? [] : [forbiddenValue('immutable', why)]),
+    ...(immutable ? [] : [forbiddenValue('immutable', message)]),
     ...(['data', 'binaryData'] as const)
-      .filter((name) => name in now && !deepEqual({ data: now[name] }, { data: old[name] }))
-      .map((name) => forbiddenValue(name, why)),
+      .filter((name) => name in updated && !deepEqual({ data: updated[name] }, { data: old[name] }))
+      .map((name) => forbiddenValue(name, message)),
   ];
 }

@@ -8,7 +8,7 @@ const backend = { service: { name: 'web', port: { number: 80 } } };
 const paths = [{ path: '/', pathType: 'Prefix', backend }];
 const role = { kind: 'Role', name: 'view' };
 
-describe('objects of other resources', () => {
+describe('built-in resource strategies', () => {
   it.each<[ResourceName, object]>([
     ['namespaces', {}],
     ['secrets', { stringData: { password: 'grün' } }],
@@ -38,24 +38,24 @@ describe('objects of other resources', () => {
     ['rolebindings', { roleRef: role, subjects: [{ kind: 'User', name: 'ann' }] }],
     ['nodes', { spec: { taints: [{ key: 'disk', effect: 'NoSchedule' }] } }],
     ['events', { involvedObject: { kind: 'Pod', name: 'web' } }],
-  ])('are taken, and stay as they are when they are written again: %s', (resource, object) => {
-    const once = simulateWrite(resource, { metadata, ...object } as object);
-    expect(simulateWrite(resource, once, once)).toEqual(once);
+  ])('accept a valid object and leave it unchanged on a second write: %s', (resource, object) => {
+    const stored = simulateWrite(resource, { metadata, ...object } as object);
+    expect(simulateWrite(resource, stored, stored)).toEqual(stored);
   });
 
-  it('changes are counted only where somebody follows them, as `kubectl get -o yaml` shows it', () => {
+  it('set a generation only on the resources that have one upstream', () => {
     const generationOf = (resource: ResourceName) =>
       simulateWrite(resource, { metadata: { ...metadata, generation: 1 } }).metadata?.generation;
-    const counted = (['configmaps', 'csinodes', 'networkpolicies'] as const).map(generationOf);
-    expect(counted).toEqual([undefined, undefined, 1]);
+    const generations = (['configmaps', 'csinodes', 'networkpolicies'] as const).map(generationOf);
+    expect(generations).toEqual([undefined, undefined, 1]);
   });
 
-  it('a Secret keeps plain text as base64', () => {
+  it("store a Secret's stringData as base64", () => {
     const { data } = simulateWrite('secrets', { metadata, stringData: { password: 'secret' } });
     expect(data).toEqual({ password: 'c2VjcmV0' });
   });
 
-  it('what a StorageClass, a driver and an attachment leave out is filled in', () => {
+  it('apply defaults to a StorageClass, a CSIDriver and a VolumeAttachment', () => {
     expect(simulateWrite('storageclasses', { metadata, provisioner: 'a' })).toMatchObject({
       reclaimPolicy: 'Delete',
       volumeBindingMode: 'Immediate',
@@ -67,7 +67,7 @@ describe('objects of other resources', () => {
     expect(status).toEqual({ attached: false });
   });
 
-  it('a port of an EndpointSlice has a name, if only an empty one: kubectl describe needs it', () => {
+  it("keep an EndpointSlice port's empty name, which kubectl describe needs", () => {
     const slice = { metadata, addressType: 'IPv4', endpoints: [], ports: [{ name: '', port: 80 }] };
     const { ports } = simulateWrite('endpointslices', slice) as EndpointSlice;
     expect(ports).toEqual([{ name: '', protocol: 'TCP', port: 80 }]);
@@ -106,8 +106,8 @@ describe('objects of other resources', () => {
       { spec: { accessModes: ['ReadWriteOnce'] } },
     ],
     ['nodes', 'metadata.taints[0].effect: Required value', { spec: { taints: [{ key: 'disk' }] } }],
-  ])('are refused for what makes no sense: %s, %s', (resource, why, object) => {
-    expect(rejectionOf(resource, { metadata, ...object } as object)).toContain(why);
+  ])('reject invalid %s: %s', (resource, message, object) => {
+    expect(rejectionOf(resource, { metadata, ...object } as object)).toContain(message);
   });
 
   it.each<[ResourceName, object]>([
@@ -138,14 +138,14 @@ describe('objects of other resources', () => {
       },
     ],
     ['storageclasses', { reclaimPolicy: 'Recycle' }],
-  ])('can be changed if they were stored with a mistake: %s', (resource, object) => {
+  ])('allow updating an object that was stored with an error: %s', (resource, object) => {
     const stored = { metadata, ...object } as object;
-    const labelled = { ...stored, metadata: { ...metadata, labels: { a: 'b' } } };
+    const labeled = { ...stored, metadata: { ...metadata, labels: { a: 'b' } } };
     expect(rejectionOf(resource, stored)).not.toBe('taken');
-    expect(rejectionOf(resource, labelled, stored)).toBe('taken');
+    expect(rejectionOf(resource, labeled, stored)).toBe('taken');
   });
 
-  it('a binding stays with its role', () => {
+  it("reject a change to a binding's roleRef", () => {
     const old = simulateWrite('rolebindings', {
       metadata,
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', ...role },
@@ -154,7 +154,7 @@ describe('objects of other resources', () => {
     expect(rejectionOf('rolebindings', other, old)).toMatch(/^roleRef: .* cannot change roleRef$/);
   });
 
-  it('are put right even if nobody has decoded them', () => {
+  it('prune and type-check objects that were never decoded', () => {
     const object = { metadata: { ...metadata, labels: null }, data: { a: '1' }, other: 1 };
     expect(simulateWrite('configmaps', object as object)).toEqual({ metadata, data: { a: '1' } });
     expect(rejectionOf('configmaps', { metadata, data: { a: 1 } } as object)).toBe(

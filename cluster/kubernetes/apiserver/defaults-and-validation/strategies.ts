@@ -15,13 +15,13 @@ import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
 import { eventStrategy } from './events.ts';
-import { checkMetadata, checkShortFinalizers } from './fields/metadata.ts';
+import { validateObjectMeta, validateQualifiedFinalizers } from './fields/metadata.ts';
 import { findNewErrors } from './fields/new-errors.ts';
 import { flowSchemaStrategy } from './flow-control/flow-schemas.ts';
 import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
 import { leaseStrategy } from './leases.ts';
 import { limitRangeStrategy } from './limit-ranges.ts';
-import { nameFormatOf } from './names.ts';
+import { getNameFormat } from './names.ts';
 import { type FindNamespace, namespaceStrategy, requireNamespace } from './namespaces.ts';
 import { endpointSliceStrategy } from './network/endpoint-slices.ts';
 import { endpointsStrategy } from './network/endpoints.ts';
@@ -63,53 +63,59 @@ import { replicaSetStrategy } from './workloads/replicasets.ts';
 import { replicationControllerStrategy } from './workloads/replicationcontrollers.ts';
 import { statefulSetStrategy } from './workloads/statefulsets.ts';
 
-/** What strategies have to know of the cluster around them. */
-export interface StrategySurroundings {
+/** The cluster state and services that strategies depend on. */
+export interface StrategyContext {
   readonly lifecycle: ClusterParts['controllers/node-lifecycle'];
-  /** The registries, without guards. */
+  /** Returns a client that bypasses authentication and authorization. */
   readonly registries: () => Client;
   readonly findNamespace: FindNamespace;
   readonly clock: Clock;
-  /** Where the addresses of Services are taken from: `10.96.0.0/16`. */
+  /** The CIDR that ClusterIPs are allocated from, such as `10.96.0.0/16`. */
   readonly serviceNetwork: string;
-  /** Reads the expressions that objects have. */
+  /** Compiles the CEL expressions in webhooks and policies. */
   readonly compiler: ExpressionCompiler;
 }
 
-/** What is special about a resource, as far as this cluster needs it. */
-export function strategyOf(resource: ResourceName, given: StrategySurroundings): ResourceStrategy {
-  const { default: fill, admit, validate, ...own } = findSpecial(resource, given);
+/**
+ * Returns a built-in resource's strategy: its own defaulting, admission and validation, combined
+ * with the rules for all resources.
+ */
+export function getStrategy(resource: ResourceName, context: StrategyContext): ResourceStrategy {
+  const { default: setDefaults, admit, validate, ...rest } = getResourceRules(resource, context);
   const type = apiResources[resource];
   return {
     resource: type,
-    ...own,
+    ...rest,
     default(object) {
       const typed = dropGeneration(resource, requireType(resource, object));
-      return fill?.(typed) ?? typed;
+      return setDefaults?.(typed) ?? typed;
     },
     admit(object, old) {
-      if (type.namespaced && !old) requireNamespace(type, object, given.findNamespace);
+      if (type.namespaced && !old) requireNamespace(type, object, context.findNamespace);
       return dropDisabledFields(resource, admit?.(object, old) ?? object, old);
     },
     validate(object, stored) {
-      // A default that is newer than the stored object is no change of it.
-      const old = stored && ((fill?.(stored) ?? stored) as typeof stored);
-      const check = (each: Unstructured) => [
-        ...checkMetadata(each, nameFormatOf(resource), !old),
-        ...(hasRestBehavior(type, 'takesShortFinalizers') ? [] : checkShortFinalizers(each)),
-        ...(validate?.(each, old) ?? []),
+      // Default the stored object too, so that a newly introduced default doesn't count as a
+      // change.
+      const old = stored && ((setDefaults?.(stored) ?? stored) as typeof stored);
+      const validateAll = (candidate: Unstructured) => [
+        ...validateObjectMeta(candidate, getNameFormat(resource), !old),
+        ...(hasRestBehavior(type, 'takesShortFinalizers')
+          ? []
+          : validateQualifiedFinalizers(candidate)),
+        ...(validate?.(candidate, old) ?? []),
       ];
-      if (old) return findNewErrors(check, object, old);
-      return dropInheritedErrors(check(object), object, given.registries);
+      if (old) return findNewErrors(validateAll, object, old);
+      return dropInheritedErrors(validateAll(object), object, context.registries);
     },
   };
 }
 
-function findSpecial(
+function getResourceRules(
   resource: ResourceName,
-  { lifecycle, registries, serviceNetwork, compiler, clock }: StrategySurroundings,
+  { lifecycle, registries, serviceNetwork, compiler, clock }: StrategyContext,
 ): Partial<ResourceStrategy> {
-  const special: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
+  const strategies: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
     certificatesigningrequests: certificateRequestStrategy,
     clusterrolebindings: roleBindingStrategy('cluster'),
@@ -158,10 +164,13 @@ function findSpecial(
     storageclasses: storageClassStrategy,
     volumeattachments: attachmentStrategy,
   };
-  return special[resource] ?? {};
+  return strategies[resource] ?? {};
 }
 
-/** Controllers and patches write objects that nobody has decoded. */
+/**
+ * Checks the object's field types, because controllers and patches write objects that were never
+ * decoded.
+ */
 function requireType(resource: ResourceName, object: Unstructured): Unstructured {
   try {
     return checkObject(object, findResourceType(resource), 'Ignore').object;

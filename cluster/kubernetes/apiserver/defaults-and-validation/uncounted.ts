@@ -1,7 +1,10 @@
 import type { ResourceName, Unstructured } from 'course/kit';
 
-/** Nobody follows what becomes of these, so their changes are not counted, and `kubectl get -o yaml` shows no generation. */
-const uncounted: ReadonlySet<ResourceName> = new Set<ResourceName>([
+/**
+ * Resources without a `metadata.generation`, because nothing tracks their changes.
+ * `kubectl get -o yaml` shows none for them.
+ */
+const resourcesWithoutGeneration: ReadonlySet<ResourceName> = new Set<ResourceName>([
   'apiservices',
   'certificatesigningrequests',
   'clusterrolebindings',
@@ -31,9 +34,10 @@ const uncounted: ReadonlySet<ResourceName> = new Set<ResourceName>([
   'volumeattachments',
 ]);
 
-/** The object without the generation that each new one has, if its resource has none. */
+/** Removes the generation that every new object gets, if its resource doesn't have one. */
 export function dropGeneration(resource: ResourceName, object: Unstructured): Unstructured {
-  if (!uncounted.has(resource) || object.metadata?.generation === undefined) return object;
+  if (!resourcesWithoutGeneration.has(resource) || object.metadata?.generation === undefined)
+    return object;
   const { generation: _, ...metadata } = object.metadata;
   return { ...object, metadata };
 }

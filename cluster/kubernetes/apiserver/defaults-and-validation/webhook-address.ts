@@ -4,41 +4,48 @@ import { dnsSubdomain } from './fields/text-formats.ts';
 
 type ClientConfig = Webhook['clientConfig'];
 
-/** What is wrong with the address of a webhook. Upstream: apiserver pkg/util/webhook/validation.go. */
-export function checkClientConfig(field: string, { url, service }: ClientConfig): FieldError[] {
-  if (service && url === undefined) return checkService(`${field}.service`, service);
-  if (!service && url !== undefined) return checkUrl(`${field}.url`, url);
-  return [requiredValue(field, 'exactly one of url or service is required')];
+/**
+ * Validates a webhook's URL or Service reference.
+ * Upstream: apiserver pkg/util/webhook/validation.go.
+ */
+export function validateClientConfig(path: string, { url, service }: ClientConfig): FieldError[] {
+  if (service && url === undefined) return validateWebhookService(`${path}.service`, service);
+  if (!service && url !== undefined) return validateWebhookUrl(`${path}.url`, url);
+  return [requiredValue(path, 'exactly one of url or service is required')];
 }
 
-const urlParts =
+const urlPattern =
   /^(?:([a-z][\w+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/is;
 
-function checkUrl(field: string, url: string): FieldError[] {
-  const [, scheme = '', user, host = '', query, fragment] = urlParts.exec(url) ?? [];
-  const form = '; desired format: https://host[/path]';
+function validateWebhookUrl(path: string, url: string): FieldError[] {
+  const [, scheme = '', user, host = '', query, fragment] = urlPattern.exec(url) ?? [];
+  const formatHint = '; desired format: https://host[/path]';
   const rules = [
-    [scheme.toLowerCase() !== 'https', scheme, `'https' is the only allowed URL scheme${form}`],
-    [!host, host, `host must be specified${form}`],
+    [
+      scheme.toLowerCase() !== 'https',
+      scheme,
+      `'https' is the only allowed URL scheme${formatHint}`,
+    ],
+    [!host, host, `host must be specified${formatHint}`],
     [user !== undefined, user, 'user information is not permitted in the URL'],
     [fragment, fragment, 'fragments are not permitted in the URL'],
     [query, query, 'query parameters are not permitted in the URL'],
   ] as const;
-  return rules.flatMap(([isBroken, value, text]) =>
-    isBroken ? invalidValue(field, value, text) : [],
+  return rules.flatMap(([isViolated, value, message]) =>
+    isViolated ? invalidValue(path, value, message) : [],
   );
 }
 
-function checkService(
-  field: string,
-  { name, namespace, port = 443, path = '' }: NonNullable<ClientConfig['service']>,
+function validateWebhookService(
+  path: string,
+  { name, namespace, port = 443, path: urlPath = '' }: NonNullable<ClientConfig['service']>,
 ): FieldError[] {
-  const range = 'port is not valid: must be between 1 and 65535, inclusive';
+  const portMessage = 'port is not valid: must be between 1 and 65535, inclusive';
   return [
-    ...(name ? [] : [requiredValue(`${field}.name`)]),
-    ...(namespace ? [] : [requiredValue(`${field}.namespace`)]),
-    ...(port < 1 || port > 65535 ? [invalidValue(`${field}.port`, port, range)] : []),
-    ...findPathProblems(path).map((text) => invalidValue(`${field}.path`, path, text)),
+    ...(name ? [] : [requiredValue(`${path}.name`)]),
+    ...(namespace ? [] : [requiredValue(`${path}.namespace`)]),
+    ...(port < 1 || port > 65535 ? [invalidValue(`${path}.port`, port, portMessage)] : []),
+    ...findPathProblems(urlPath).map((message) => invalidValue(`${path}.path`, urlPath, message)),
   ];
 }
 
@@ -49,7 +56,7 @@ function findPathProblems(path: string): string[] {
     ...(path.startsWith('/') ? [] : ["must start with a '/'"]),
     ...segments.flatMap((segment, i) =>
       segment
-        ? dnsSubdomain(segment).map((text) => `segment[${i}]: ${text}`)
+        ? dnsSubdomain(segment).map((message) => `segment[${i}]: ${message}`)
         : `segment[${i}] may not be empty`,
     ),
   ];

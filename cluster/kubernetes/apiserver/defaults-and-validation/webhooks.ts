@@ -14,42 +14,45 @@ import {
 import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
 import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
-import { checkSelector } from './fields/selectors.ts';
-import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
+import { validateLabelSelector } from './fields/selectors.ts';
+import { dns1035Label, dnsSubdomain } from './fields/text-formats.ts';
 import { validateRuleWithOperations } from './policies/match-resources.ts';
 import { validateMatchConditions } from './policies/validate-expression.ts';
-import { checkClientConfig } from './webhook-address.ts';
+import { validateClientConfig } from './webhook-address.ts';
 
-/** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+/**
+ * Creates the strategy for mutating and validating webhook configurations.
+ * Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go.
+ */
 export const webhookStrategy = (compiler: ExpressionCompiler): Partial<ResourceStrategy> => ({
   default(object) {
     const { webhooks = [], ...configuration } = object as MutatingWebhookConfiguration;
     const isMutating = object.kind === 'MutatingWebhookConfiguration';
-    const filled = webhooks.map((each) => fill(each, isMutating));
-    return { ...configuration, webhooks: filled } as typeof object;
+    const defaulted = webhooks.map((webhook) => defaultWebhook(webhook, isMutating));
+    return { ...configuration, webhooks: defaulted } as typeof object;
   },
   validate(object) {
     const { webhooks = [] } = object as MutatingWebhookConfiguration;
-    return webhooks.flatMap((each, i) => {
-      const field = `webhooks[${i}]`;
-      const { name, matchConditions, admissionReviewVersions } = each;
-      const isRepeated = name && webhooks.findIndex((other) => other.name === name) < i;
+    return webhooks.flatMap((webhook, i) => {
+      const path = `webhooks[${i}]`;
+      const { name, matchConditions, admissionReviewVersions } = webhook;
+      const isDuplicate = name && webhooks.findIndex((other) => other.name === name) < i;
       return [
-        ...checkWebhook(field, each),
+        ...validateWebhook(path, webhook),
         ...validateMatchConditions(
           compiler,
-          `${field}.matchConditions`,
+          `${path}.matchConditions`,
           matchConditions,
           requestVariables,
         ),
-        ...checkVersions(`${field}.admissionReviewVersions`, admissionReviewVersions),
-        ...(isRepeated ? [duplicateValue(`${field}.name`, name)] : []),
+        ...validateReviewVersions(`${path}.admissionReviewVersions`, admissionReviewVersions),
+        ...(isDuplicate ? [duplicateValue(`${path}.name`, name)] : []),
       ];
     });
   },
 });
 
-function fill(webhook: Webhook, isMutating: boolean): Webhook {
+function defaultWebhook(webhook: Webhook, isMutating: boolean): Webhook {
   const { clientConfig, rules = [] } = webhook;
   const { service } = clientConfig ?? {};
   return {
@@ -65,48 +68,48 @@ function fill(webhook: Webhook, isMutating: boolean): Webhook {
   };
 }
 
-function checkWebhook(field: string, webhook: Webhook): FieldError[] {
+function validateWebhook(path: string, webhook: Webhook): FieldError[] {
   const { name, rules = [], sideEffects, timeoutSeconds = 10 } = webhook;
-  const range = 'the timeout value must be between 1 and 30 seconds';
+  const timeoutMessage = 'the timeout value must be between 1 and 30 seconds';
   return [
-    ...checkName(`${field}.name`, name),
-    ...rules.flatMap((rule, i) => validateRuleWithOperations(`${field}.rules[${i}]`, rule)),
-    ...validateEnum(`${field}.failurePolicy`, webhook.failurePolicy, ['Fail', 'Ignore']),
-    ...validateEnum(`${field}.matchPolicy`, webhook.matchPolicy, ['Equivalent', 'Exact']),
+    ...validateWebhookName(`${path}.name`, name),
+    ...rules.flatMap((rule, i) => validateRuleWithOperations(`${path}.rules[${i}]`, rule)),
+    ...validateEnum(`${path}.failurePolicy`, webhook.failurePolicy, ['Fail', 'Ignore']),
+    ...validateEnum(`${path}.matchPolicy`, webhook.matchPolicy, ['Equivalent', 'Exact']),
     ...(sideEffects === undefined
-      ? [requiredValue(`${field}.sideEffects`, 'must specify one of None, NoneOnDryRun')]
-      : validateEnum(`${field}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
+      ? [requiredValue(`${path}.sideEffects`, 'must specify one of None, NoneOnDryRun')]
+      : validateEnum(`${path}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
     ...(timeoutSeconds < 1 || timeoutSeconds > 30
-      ? [invalidValue(`${field}.timeoutSeconds`, timeoutSeconds, range)]
+      ? [invalidValue(`${path}.timeoutSeconds`, timeoutSeconds, timeoutMessage)]
       : []),
-    ...checkSelector(`${field}.namespaceSelector`, webhook.namespaceSelector),
-    ...checkSelector(`${field}.objectSelector`, webhook.objectSelector),
-    ...validateEnum(`${field}.reinvocationPolicy`, webhook.reinvocationPolicy, [
+    ...validateLabelSelector(`${path}.namespaceSelector`, webhook.namespaceSelector),
+    ...validateLabelSelector(`${path}.objectSelector`, webhook.objectSelector),
+    ...validateEnum(`${path}.reinvocationPolicy`, webhook.reinvocationPolicy, [
       'IfNeeded',
       'Never',
     ]),
-    ...checkClientConfig(`${field}.clientConfig`, webhook.clientConfig),
+    ...validateClientConfig(`${path}.clientConfig`, webhook.clientConfig),
   ];
 }
 
-function checkName(field: string, name = ''): FieldError[] {
-  if (!name) return [requiredValue(field)];
+function validateWebhookName(path: string, name = ''): FieldError[] {
+  if (!name) return [requiredValue(path)];
   const tooShort =
     name.split('.').length < 3
       ? 'should be a domain with at least three segments separated by dots'
       : '';
   const problem = dnsSubdomain(name).join(',') || tooShort;
-  return problem ? [invalidValue(field, name, problem)] : [];
+  return problem ? [invalidValue(path, name, problem)] : [];
 }
 
-function checkVersions(field: string, versions: readonly string[] = []): FieldError[] {
-  const known = reviewVersions.join(', ');
-  if (versions.length === 0) return [requiredValue(field, `must specify one of ${known}`)];
-  const ofEach = versions.flatMap((each, i) =>
+function validateReviewVersions(path: string, versions: readonly string[] = []): FieldError[] {
+  const supported = reviewVersions.join(', ');
+  if (versions.length === 0) return [requiredValue(path, `must specify one of ${supported}`)];
+  const errors = versions.flatMap((each, i) =>
     versions.indexOf(each) < i
-      ? invalidValue(`${field}[${i}]`, each, 'duplicate version')
-      : validateString(`${field}[${i}]`, each, letterDnsLabel),
+      ? invalidValue(`${path}[${i}]`, each, 'duplicate version')
+      : validateString(`${path}[${i}]`, each, dns1035Label),
   );
-  if (versions.some((each) => reviewVersions.includes(each))) return ofEach;
-  return [...ofEach, invalidValue(field, versions, `must include at least one of ${known}`)];
+  if (versions.some((each) => reviewVersions.includes(each))) return errors;
+  return [...errors, invalidValue(path, versions, `must include at least one of ${supported}`)];
 }

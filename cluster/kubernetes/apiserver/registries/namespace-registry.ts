@@ -1,5 +1,5 @@
 import type { Namespace, ResourceRegistry, ResourceStrategy, Unstructured } from 'course/kit';
-import { contentHold } from '../defaults-and-validation/namespaces.ts';
+import { namespaceFinalizer } from '../defaults-and-validation/namespaces.ts';
 import { createConvertingRegistry } from './converting-registry.ts';
 
 /**
@@ -33,13 +33,13 @@ function hasSpecFinalizers(object: Unstructured): boolean {
 
 function addShadowFinalizer(object: Unstructured): Unstructured {
   if (!hasSpecFinalizers(object)) return object;
-  const finalizers = [...(object.metadata?.finalizers ?? []), contentHold];
+  const finalizers = [...(object.metadata?.finalizers ?? []), namespaceFinalizer];
   return { ...object, metadata: { ...object.metadata, finalizers } };
 }
 
 function dropShadowFinalizer<T extends Unstructured>(object: T): T {
   const { finalizers = [], ...metadata } = object.metadata ?? {};
-  const others = finalizers.filter((each) => each !== contentHold);
+  const others = finalizers.filter((each) => each !== namespaceFinalizer);
   return { ...object, metadata: { ...metadata, ...(others.length > 0 && { finalizers: others }) } };
 }
 
@@ -49,13 +49,13 @@ function dropShadowFinalizer<T extends Unstructured>(object: T): T {
  */
 function toClientView<T extends Unstructured>(stored: T): T {
   const hasOnlyShadow =
-    stored.metadata?.finalizers?.includes(contentHold) && !hasSpecFinalizers(stored);
+    stored.metadata?.finalizers?.includes(namespaceFinalizer) && !hasSpecFinalizers(stored);
   const namespace = dropShadowFinalizer(stored) as Namespace;
   const { generation: _, deletionGracePeriodSeconds: __, ...metadata } = namespace.metadata ?? {};
   return {
     ...namespace,
     metadata,
-    ...(hasOnlyShadow && { spec: { finalizers: [contentHold] } }),
+    ...(hasOnlyShadow && { spec: { finalizers: [namespaceFinalizer] } }),
     ...(metadata.deletionTimestamp && { status: { ...namespace.status, phase: 'Terminating' } }),
   } as T;
 }

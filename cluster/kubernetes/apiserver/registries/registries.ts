@@ -32,7 +32,7 @@ import {
 } from '../crd/custom-resource-strategy.ts';
 import { cleanupFinalizer } from '../crd/lifecycle/crd-controller.ts';
 import { getStorageResource } from '../crd/served-resources.ts';
-import { strategyOf } from '../defaults-and-validation/strategies.ts';
+import { getStrategy } from '../defaults-and-validation/strategies.ts';
 import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 import { createNamespaceRegistry } from './namespace-registry.ts';
@@ -212,7 +212,7 @@ export class Registries {
     const { clock, catalog, compiler, serviceNetwork = defaultServiceNetwork } = this.#options;
     const registries = () => this.client;
     if (isBuiltIn(type))
-      return strategyOf(type.resource, {
+      return getStrategy(type.resource, {
         lifecycle,
         registries,
         findNamespace,

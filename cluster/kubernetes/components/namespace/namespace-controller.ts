@@ -10,7 +10,7 @@ import {
   type SyncResult,
   type WorkQueue,
 } from 'course/kit';
-import { contentHold } from '../../apiserver/defaults-and-validation/namespaces.ts';
+import { namespaceFinalizer } from '../../apiserver/defaults-and-validation/namespaces.ts';
 import type { Discovery } from '../../manager/discovery.ts';
 import { getDeletionConditions, type RemainingObjects } from './deletion-conditions.ts';
 
@@ -61,8 +61,8 @@ export class NamespaceController implements Controller {
     const namespace = this.#namespaces.get('', name);
     if (namespace && !namespace.metadata.deletionTimestamp) return undefined;
     // A namespace that was finalized manually may have left objects behind.
-    const specFinalizers = namespace ? (namespace.spec?.finalizers ?? []) : [contentHold];
-    if (!specFinalizers.includes(contentHold)) return undefined;
+    const specFinalizers = namespace ? (namespace.spec?.finalizers ?? []) : [namespaceFinalizer];
+    if (!specFinalizers.includes(namespaceFinalizer)) return undefined;
     const hasMore = !this.#deleteContent(name);
     const remaining = this.#listRemaining(name);
     if (namespace) this.#updateStatus(namespace, remaining);
@@ -140,7 +140,7 @@ export class NamespaceController implements Controller {
     { metadata: { name, uid } }: Stored<Namespace>,
     specFinalizers: readonly string[],
   ): void {
-    const finalizers = specFinalizers.filter((each) => each !== contentHold);
+    const finalizers = specFinalizers.filter((each) => each !== namespaceFinalizer);
     const patch = { metadata: { uid }, spec: { finalizers } };
     this.#client.patch('namespaces', '', name, { type: 'merge', patch });
   }

@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
-import { findShortFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
+import { findUnqualifiedFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
 import type { ApiCall } from '../api-call.ts';
 
 /**
@@ -111,7 +111,7 @@ function warnAboutUnqualifiedFinalizers(
 ): void {
   if (!resource.definition) return;
   warn(
-    findShortFinalizers(names).map(
+    findUnqualifiedFinalizers(names).map(
       (name) =>
         `metadata.finalizers: ${JSON.stringify(name)}: prefer a domain-qualified finalizer name to avoid accidental conflicts with other finalizer writers`,
     ),

@@ -1,9 +1,9 @@
 import { matchesFormat } from '../../crd/validation/formats.ts';
 import {
+  dns1035Label,
   dnsLabel,
   dnsSubdomain,
   labelValue,
-  letterDnsLabel,
   qualifiedName,
   type TextFormat,
 } from '../../defaults-and-validation/fields/text-formats.ts';
@@ -26,10 +26,10 @@ const fromSchemaFormat =
 const formats: Readonly<Record<string, TextFormat>> = {
   dns1123Label: dnsLabel,
   dns1123Subdomain: dnsSubdomain,
-  dns1035Label: letterDnsLabel,
+  dns1035Label,
   dns1123LabelPrefix: asPrefix(dnsLabel),
   dns1123SubdomainPrefix: asPrefix(dnsSubdomain),
-  dns1035LabelPrefix: asPrefix(letterDnsLabel),
+  dns1035LabelPrefix: asPrefix(dns1035Label),
   qualifiedName,
   labelValue,
   uri: validateUri,

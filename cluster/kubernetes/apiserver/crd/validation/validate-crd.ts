@@ -1,13 +1,13 @@
 import { deepEqual, type FieldError, type Unstructured } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue, validateString } from '#apimachinery';
 import { kindName } from '../../defaults-and-validation/fields/kind-name.ts';
-import { checkMetadata } from '../../defaults-and-validation/fields/metadata.ts';
+import { validateObjectMeta } from '../../defaults-and-validation/fields/metadata.ts';
 import { findNewErrors } from '../../defaults-and-validation/fields/new-errors.ts';
 import {
-  checkRequiredChoice,
-  checkRequiredText,
+  validateRequiredEnum,
+  validateRequiredString,
 } from '../../defaults-and-validation/fields/rule-lists.ts';
-import { dnsSubdomain, letterDnsLabel } from '../../defaults-and-validation/fields/text-formats.ts';
+import { dns1035Label, dnsSubdomain } from '../../defaults-and-validation/fields/text-formats.ts';
 import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../crd.ts';
 import { isConditionTrue } from '../lifecycle/conditions.ts';
 import { asResource, type RuleContext } from '../rules/compile-rule.ts';
@@ -30,7 +30,7 @@ export function validateCrd(
   context: RuleContext,
 ): FieldError[] {
   return [
-    ...checkMetadata(object, dnsSubdomain, !old),
+    ...validateObjectMeta(object, dnsSubdomain, !old),
     ...(old ? [] : validateName(object as Crd)),
     ...findNewErrors((each: Crd) => validateSpec(each, context), object as Crd, old),
     ...(old ? validateCrdUpdate(object as Crd, old) : []),
@@ -48,7 +48,7 @@ function validateSpec({ metadata, spec, status }: Crd, context: RuleContext): Fi
   return [
     ...validateApiApproval(group, metadata?.annotations),
     ...validateGroup(group),
-    ...checkRequiredChoice('spec.scope', scope, ['Cluster', 'Namespaced']),
+    ...validateRequiredEnum('spec.scope', scope, ['Cluster', 'Namespaced']),
     ...validateVersions(versions, context),
     ...validateNames(names ?? {}),
     ...validateConversion(conversion),
@@ -94,7 +94,7 @@ function validateVersion({ name = '', schema }: Partial<CrdVersion>, index: numb
   const path = `spec.versions[${index}]`;
   return [
     ...(schema?.openAPIV3Schema ? [] : [requiredValue(`${path}.schema.openAPIV3Schema`)]),
-    ...validateString(`${path}.name`, name, letterDnsLabel),
+    ...validateString(`${path}.name`, name, dns1035Label),
   ];
 }
 
@@ -130,11 +130,11 @@ function validateNames(names: Partial<CrdNames>): FieldError[] {
   const validateList = (listName: string, values: string | readonly string[]) =>
     [values]
       .flat()
-      .flatMap((value, i) => validateString(`spec.names.${listName}[${i}]`, value, letterDnsLabel));
+      .flatMap((value, i) => validateString(`spec.names.${listName}[${i}]`, value, dns1035Label));
   return [
     ...required.flatMap((name) => {
       const [path, value] = [`spec.names.${name}`, names[name]];
-      return checkRequiredText(path, value, /kind/i.test(name) ? kindName : letterDnsLabel);
+      return validateRequiredString(path, value, /kind/i.test(name) ? kindName : dns1035Label);
     }),
     ...validateList('shortNames', shortNames),
     ...validateList('categories', categories),

@@ -1,8 +1,8 @@
-import { letterDnsLabel, type TextFormat } from './text-formats.ts';
+import { dns1035Label, type TextFormat } from './text-formats.ts';
 
-/** `ConfigMap`: names of kinds. */
+/** The format of a kind, such as `ConfigMap`. */
 export const kindName: TextFormat = (text) => {
-  const wrong = letterDnsLabel(text.toLowerCase());
-  const words = `may have mixed case, but should otherwise match: ${wrong.join(',')}`;
-  return wrong.length > 0 ? [words] : [];
+  const problems = dns1035Label(text.toLowerCase());
+  const message = `may have mixed case, but should otherwise match: ${problems.join(',')}`;
+  return problems.length > 0 ? [message] : [];
 };

@@ -1,57 +1,57 @@
 import type { FieldError, ObjectMeta, OwnerReference, StringMap, Unstructured } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
-import { checkLength } from './rule-lists.ts';
+import { validateMaxLength } from './rule-lists.ts';
 import { labelValue, qualifiedName, type TextFormat } from './text-formats.ts';
 
-const mostAnnotationBytes = 256 * 1024;
+const maxAnnotationBytes = 256 * 1024;
 
 /**
- * What is wrong with an object's metadata. A name cannot change, so it is looked at when the object is new.
+ * Validates an object's metadata. The name can't change, so it's only validated on create.
  * Upstream: apimachinery pkg/api/validation/objectmeta.go.
  */
-export function checkMetadata(
+export function validateObjectMeta(
   { metadata = {} }: Unstructured,
-  name: TextFormat,
+  nameFormat: TextFormat,
   isNew: boolean,
 ): FieldError[] {
   return [
-    ...(isNew ? checkNames(metadata, name) : []),
-    ...checkLabels('metadata.labels', metadata.labels),
-    ...checkAnnotations('metadata.annotations', metadata.annotations),
-    ...checkOwners(metadata),
-    ...checkFinalizers(metadata),
+    ...(isNew ? validateNames(metadata, nameFormat) : []),
+    ...validateLabels('metadata.labels', metadata.labels),
+    ...validateAnnotations('metadata.annotations', metadata.annotations),
+    ...validateOwnerReferences(metadata),
+    ...validateFinalizers(metadata),
   ];
 }
 
-function checkNames({ name = '', generateName = '' }: ObjectMeta, format: TextFormat) {
-  // More comes after a dash.
-  const begun = generateName.replace(/-$/, 'a');
+function validateNames({ name = '', generateName = '' }: ObjectMeta, format: TextFormat) {
+  // A trailing dash is allowed, because a suffix will be appended.
+  const completedName = generateName.replace(/-$/, 'a');
   return [
-    ...(generateName === '' ? [] : format(begun)).map((why) =>
-      invalidValue('metadata.generateName', generateName, why),
+    ...(generateName === '' ? [] : format(completedName)).map((message) =>
+      invalidValue('metadata.generateName', generateName, message),
     ),
-    // That a name is missing the registry says.
+    // The registry reports a missing name.
     ...(name === '' ? [] : validateString('metadata.name', name, format)),
   ];
 }
 
-/** What is wrong with labels, or with a selector that names them. */
-export function checkLabels(field: string, labels: StringMap = {}): FieldError[] {
+/** Validates a label map, either on an object or in a selector. */
+export function validateLabels(path: string, labels: StringMap = {}): FieldError[] {
   return Object.entries(labels).flatMap(([key, value]) => [
-    ...validateString(field, key, qualifiedName),
-    ...validateString(field, value, labelValue),
+    ...validateString(path, key, qualifiedName),
+    ...validateString(path, value, labelValue),
   ]);
 }
 
-/** What is wrong with annotations. Their keys may have capitals. */
-export function checkAnnotations(field: string, annotations: StringMap = {}): FieldError[] {
+/** Validates annotations. Their keys are case-insensitive. */
+export function validateAnnotations(path: string, annotations: StringMap = {}): FieldError[] {
   const entries = Object.entries(annotations);
   const size = entries.reduce((sum, [key, value]) => sum + countBytes(key + value), 0);
   return [
     ...entries.flatMap(([key]) =>
-      qualifiedName(key.toLowerCase()).map((why) => invalidValue(field, key, why)),
+      qualifiedName(key.toLowerCase()).map((message) => invalidValue(path, key, message)),
     ),
-    ...checkLength(field, size, mostAnnotationBytes),
+    ...validateMaxLength(path, size, maxAnnotationBytes),
   ];
 }
 
@@ -59,58 +59,61 @@ function countBytes(text: string): number {
   return /^\p{ASCII}*$/u.test(text) ? text.length : new TextEncoder().encode(text).length;
 }
 
-function checkOwners({ ownerReferences: owners = [] }: ObjectMeta): FieldError[] {
-  const field = 'metadata.ownerReferences';
-  const [first, ...more] = owners.filter(({ controller }) => controller);
-  const name = (owner: OwnerReference) => `${owner.kind}/${owner.name}`;
+function validateOwnerReferences({ ownerReferences: owners = [] }: ObjectMeta): FieldError[] {
+  const path = 'metadata.ownerReferences';
+  const [first, ...extraControllers] = owners.filter(({ controller }) => controller);
+  const formatOwner = (owner: OwnerReference) => `${owner.kind}/${owner.name}`;
   return [
-    ...owners.flatMap((owner) => checkOwner(field, owner)),
-    ...more.map((other) =>
+    ...owners.flatMap((owner) => validateOwnerReference(path, owner)),
+    ...extraControllers.map((other) =>
       invalidValue(
-        field,
+        path,
         owners,
-        `Only one reference can have Controller set to true. Found "true" in references for ${name(first!)} and ${name(other)}`,
+        `Only one reference can have Controller set to true. Found "true" in references for ${formatOwner(first!)} and ${formatOwner(other)}`,
       ),
     ),
   ];
 }
 
-function checkOwner(field: string, owner: OwnerReference): FieldError[] {
+function validateOwnerReference(path: string, owner: OwnerReference): FieldError[] {
   const { apiVersion = '', kind } = owner;
   return [
     ...(/^([^/]*\/)?[^/]+$/.test(apiVersion)
       ? []
-      : [invalidValue(`${field}.apiVersion`, apiVersion, 'version must not be empty')]),
+      : [invalidValue(`${path}.apiVersion`, apiVersion, 'version must not be empty')]),
     ...(['kind', 'name', 'uid'] as const)
       .filter((name) => !owner[name])
-      .map((name) => invalidValue(`${field}.${name}`, '', 'must not be empty')),
+      .map((name) => invalidValue(`${path}.${name}`, '', 'must not be empty')),
     ...(apiVersion === 'v1' && kind === 'Event'
-      ? [invalidValue(field, owner, '/v1, Kind=Event is disallowed from being an owner')]
+      ? [invalidValue(path, owner, '/v1, Kind=Event is disallowed from being an owner')]
       : []),
   ];
 }
 
-function checkFinalizers({ finalizers = [] }: ObjectMeta): FieldError[] {
-  const field = 'metadata.finalizers';
-  const both = 'finalizer orphan and foregroundDeletion cannot be both set';
+function validateFinalizers({ finalizers = [] }: ObjectMeta): FieldError[] {
+  const path = 'metadata.finalizers';
+  const conflictMessage = 'finalizer orphan and foregroundDeletion cannot be both set';
   const hasBoth = finalizers.includes('orphan') && finalizers.includes('foregroundDeletion');
   return [
-    ...finalizers.flatMap((finalizer) => validateString(field, finalizer, qualifiedName)),
-    ...(hasBoth ? [invalidValue(field, finalizers, both)] : []),
+    ...finalizers.flatMap((finalizer) => validateString(path, finalizer, qualifiedName)),
+    ...(hasBoth ? [invalidValue(path, finalizers, conflictMessage)] : []),
   ];
 }
 
-/** The finalizers that have no domain, and are not those of Kubernetes itself. */
-export function findShortFinalizers(names: readonly string[]): string[] {
+/** Returns the finalizers that have no domain prefix and aren't standard Kubernetes ones. */
+export function findUnqualifiedFinalizers(names: readonly string[]): string[] {
   const standard = ['kubernetes', 'orphan', 'foregroundDeletion'];
   return names.filter((name) => !name.includes('/') && !standard.includes(name));
 }
 
-/** Most built-in resources refuse them. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateObjectMeta. */
-export function checkShortFinalizers({ metadata }: Unstructured): FieldError[] {
+/**
+ * Rejects non-standard finalizers without a domain prefix, as most built-in resources do.
+ * Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateObjectMeta.
+ */
+export function validateQualifiedFinalizers({ metadata }: Unstructured): FieldError[] {
   const names = metadata?.finalizers ?? [];
-  const why = 'name is neither a standard finalizer name nor is it fully qualified';
-  return findShortFinalizers(names).map((name) =>
-    invalidValue(`metadata.finalizers[${names.indexOf(name)}]`, name, why),
+  const message = 'name is neither a standard finalizer name nor is it fully qualified';
+  return findUnqualifiedFinalizers(names).map((name) =>
+    invalidValue(`metadata.finalizers[${names.indexOf(name)}]`, name, message),
   );
 }

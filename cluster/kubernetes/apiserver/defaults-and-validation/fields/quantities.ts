@@ -1,4 +1,4 @@
 import type { Quantity } from 'course/kit';
 
-/** Amounts of resources by their names. */
+/** Quantities keyed by resource name. */
 export type ResourceList = Readonly<Record<string, Quantity>>;

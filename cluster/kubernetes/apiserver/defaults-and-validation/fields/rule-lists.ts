@@ -8,61 +8,71 @@ import {
 } from '#apimachinery';
 import type { TextFormat } from './text-formats.ts';
 
-/** One line in a list of rules: the error if the rule is broken, else nothing. */
-export function errorIf(isBroken: unknown, error: FieldError): FieldError[] {
-  return isBroken ? [error] : [];
+/**
+ * Returns `[error]` if the condition is truthy and `[]` otherwise, for spreading into a list of
+ * errors.
+ */
+export function errorIf(condition: unknown, error: FieldError): FieldError[] {
+  return condition ? [error] : [];
 }
 
-/** What is wrong with a text that must be there. */
-export function checkRequiredText(
-  field: string,
-  text: string | undefined,
+/** Validates that a string is non-empty and has the format. */
+export function validateRequiredString(
+  path: string,
+  value: string | undefined,
   format: TextFormat = () => [],
   detail = '',
 ): FieldError[] {
-  return text ? validateString(field, text, format) : [requiredValue(field, detail)];
+  return value ? validateString(path, value, format) : [requiredValue(path, detail)];
 }
 
-/** What is wrong with a text that may be missing. */
-export function checkOptionalText(
-  field: string,
-  text: string | undefined,
+/** Validates a string's format, if it's set. */
+export function validateOptionalString(
+  path: string,
+  value: string | undefined,
   format: TextFormat,
 ): FieldError[] {
-  return text === undefined ? [] : validateString(field, text, format);
+  return value === undefined ? [] : validateString(path, value, format);
 }
 
-/** What is wrong with a choice that must be made. */
-export function checkRequiredChoice(
-  field: string,
+/** Validates that a value is set and is one of the choices. */
+export function validateRequiredEnum(
+  path: string,
   value: string | undefined,
   choices: readonly string[],
 ): FieldError[] {
-  return value ? validateEnum(field, value, choices) : [requiredValue(field)];
+  return value ? validateEnum(path, value, choices) : [requiredValue(path)];
 }
 
-/** What is wrong with the entries of a list. */
-export function checkEach<T>(
-  field: string,
+/** Validates each entry of a list, adding its index to the path. */
+export function validateEach<T>(
+  path: string,
   list: readonly T[] | undefined,
-  check: (field: string, entry: T, i: number) => readonly FieldError[],
+  validate: (path: string, entry: T, i: number) => readonly FieldError[],
 ): FieldError[] {
-  return (list ?? []).flatMap((entry, i) => check(`${field}[${i}]`, entry, i));
+  return (list ?? []).flatMap((entry, i) => validate(`${path}[${i}]`, entry, i));
 }
 
-/** `spec.controller: Too long: may not be more than 250 bytes` */
-export function checkLength(field: string, length: number, most: number): FieldError[] {
-  const detail = `may not be more than ${most} bytes`;
-  return errorIf(length > most, { type: 'FieldValueTooLong', field, detail });
+/** Reports `spec.controller: Too long: may not be more than 250 bytes`. */
+export function validateMaxLength(path: string, length: number, max: number): FieldError[] {
+  const detail = `may not be more than ${max} bytes`;
+  return errorIf(length > max, { type: 'FieldValueTooLong', field: path, detail });
 }
 
-/** `endpoints: Too many: 1001: must have at most 1000 items` */
-export function checkCount(field: string, count: number, most: number): FieldError[] {
-  const detail = `must have at most ${most} items`;
-  return errorIf(count > most, { type: 'FieldValueTooMany', field, badValue: count, detail });
+/** Reports `endpoints: Too many: 1001: must have at most 1000 items`. */
+export function validateMaxItems(path: string, count: number, max: number): FieldError[] {
+  const detail = `must have at most ${max} items`;
+  return errorIf(count > max, { type: 'FieldValueTooMany', field: path, badValue: count, detail });
 }
 
-/** Refuses the change of a field. */
-export function checkUnchanged(field: string, now: unknown, before: unknown): FieldError[] {
-  return errorIf(!deepEqual(now, before), invalidValue(field, now ?? null, immutableFieldMessage));
+/** Rejects any change to a field. */
+export function validateImmutableField(
+  path: string,
+  value: unknown,
+  oldValue: unknown,
+): FieldError[] {
+  return errorIf(
+    !deepEqual(value, oldValue),
+    invalidValue(path, value ?? null, immutableFieldMessage),
+  );
 }

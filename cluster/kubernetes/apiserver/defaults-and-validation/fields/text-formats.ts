@@ -1,45 +1,61 @@
 /**
- * What is wrong with names and the like, in the words of the real server; nothing if the list is empty.
+ * Checks a string's format and returns the problems in the real apiserver's wording. An empty array
+ * means it's valid.
  * Upstream: apimachinery pkg/util/validation/validation.go.
  */
 export type TextFormat = (text: string) => readonly string[];
 
-const label = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
-const subdomain = `${label}(\\.${label})*`;
-const letterLabel = '[a-z]([-a-z0-9]*[a-z0-9])?';
-const qualified = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
-const key = '[-._a-zA-Z0-9]+';
+const labelPattern = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
+const subdomainPattern = `${labelPattern}(\\.${labelPattern})*`;
+const dns1035Pattern = '[a-z]([-a-z0-9]*[a-z0-9])?';
+const qualifiedPattern = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
+const keyPattern = '[-._a-zA-Z0-9]+';
 
-const alphanumeric = "must consist of alphanumeric characters, '-', '_' or '.'";
-const ends = 'must start and end with an alphanumeric character';
-const qualifiedWords = describeFormat(`${alphanumeric}, and ${ends}`, qualified, [
+const charsetMessage = "must consist of alphanumeric characters, '-', '_' or '.'";
+const endsMessage = 'must start and end with an alphanumeric character';
+const qualifiedMessage = describeFormat(`${charsetMessage}, and ${endsMessage}`, qualifiedPattern, [
   'MyName',
   'my.name',
   '123-abc',
 ]);
 
-/** `web-1`: names of namespaces and containers. */
+/** An RFC 1123 label such as `web-1`, used for namespace and container names. */
 export const dnsLabel: TextFormat = (text) => {
-  if (text.includes('.') && matches(text, subdomain))
-    return [...tooLong(text, 63), 'must not contain dots'];
-  const words = `a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and ${ends}`;
-  return [...tooLong(text, 63), ...unlike(text, label, words, ['my-name', '123-abc'])];
+  if (text.includes('.') && matches(text, subdomainPattern))
+    return [...checkMaxLength(text, 63), 'must not contain dots'];
+  const message = `a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and ${endsMessage}`;
+  return [
+    ...checkMaxLength(text, 63),
+    ...checkPattern(text, labelPattern, message, ['my-name', '123-abc']),
+  ];
 };
 
-/** `web.example.com`: names of most objects. */
+/** An RFC 1123 subdomain such as `web.example.com`, used for most object names. */
 export const dnsSubdomain: TextFormat = (text) => {
-  const words = `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and ${ends}`;
-  return [...tooLong(text, 253), ...unlike(text, subdomain, words, ['example.com'])];
+  const message = `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and ${endsMessage}`;
+  return [
+    ...checkMaxLength(text, 253),
+    ...checkPattern(text, subdomainPattern, message, ['example.com']),
+  ];
 };
 
-/** `web`, not `1-web`: names of Services. */
-export const letterDnsLabel: TextFormat = (text) => {
-  const words =
+/**
+ * An RFC 1035 label, which must start with a letter (`web`, but not `1-web`). Used for Service
+ * names.
+ */
+export const dns1035Label: TextFormat = (text) => {
+  const message =
     "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character";
-  return [...tooLong(text, 63), ...unlike(text, letterLabel, words, ['my-name', 'abc-123'])];
+  return [
+    ...checkMaxLength(text, 63),
+    ...checkPattern(text, dns1035Pattern, message, ['my-name', 'abc-123']),
+  ];
 };
 
-/** Names that may have capitals and colons: `system:node`. */
+/**
+ * A name that's safe as a URL path segment. It may contain uppercase letters and colons, as in
+ * `system:node`.
+ */
 export const pathSegment: TextFormat = (text) => {
   if (text === '.' || text === '..') return [`may not be '${text}'`];
   return ['/', '%']
@@ -47,34 +63,39 @@ export const pathSegment: TextFormat = (text) => {
     .map((each) => `may not contain '${each}'`);
 };
 
-/** `example.com/tier`: keys of labels and annotations. */
+/** A label or annotation key, such as `example.com/tier`. */
 export const qualifiedName: TextFormat = (text) => {
   const parts = text.split('/');
   if (parts.length > 2)
     return [
-      `a qualified name ${qualifiedWords} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+      `a qualified name ${qualifiedMessage} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ];
   const name = parts.at(-1)!;
   const prefix = parts.length === 2 ? parts[0]! : 'none';
   return [
     ...(prefix === '' ? ['must be non-empty'] : dnsSubdomain(prefix)).map(
-      (why) => `prefix part ${why}`,
+      (problem) => `prefix part ${problem}`,
     ),
-    ...(name === '' ? ['must be non-empty'] : tooLong(name, 63)).map((why) => `name part ${why}`),
-    ...(matches(name, qualified) ? [] : [`name part ${qualifiedWords}`]),
+    ...(name === '' ? ['must be non-empty'] : checkMaxLength(name, 63)).map(
+      (problem) => `name part ${problem}`,
+    ),
+    ...(matches(name, qualifiedPattern) ? [] : [`name part ${qualifiedMessage}`]),
   ];
 };
 
-/** Values of labels, which can be empty. */
+/** A label value, which may be empty. */
 export const labelValue: TextFormat = (text) => {
-  const words = `a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and ${ends}`;
+  const message = `a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and ${endsMessage}`;
   const examples = ['MyValue', 'my_value', '12345'];
-  return [...tooLong(text, 63), ...unlike(text, `(${qualified})?`, words, examples)];
+  return [
+    ...checkMaxLength(text, 63),
+    ...checkPattern(text, `(${qualifiedPattern})?`, message, examples),
+  ];
 };
 
-/** `http`: names of a container's ports. */
+/** A container port name, such as `http`. */
 export const portName: TextFormat = (text) => [
-  ...tooLong(text, 15),
+  ...checkMaxLength(text, 15),
   ...(/^[-a-z0-9]+$/.test(text)
     ? []
     : ['must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)']),
@@ -83,7 +104,7 @@ export const portName: TextFormat = (text) => [
   ...(/^-|-$/.test(text) ? ['must not begin or end with a hyphen'] : []),
 ];
 
-/** Names of environment variables. In 1.32 nearly every printable character will do. */
+/** An environment variable name. In 1.32, almost any printable character is allowed. */
 export const variableName: TextFormat = (text) => {
   if (/^[ -<>-~]+$/.test(text)) return [];
   return [
@@ -91,32 +112,35 @@ export const variableName: TextFormat = (text) => {
   ];
 };
 
-/** `app.properties`: keys of ConfigMaps and Secrets. */
+/** A ConfigMap or Secret key, such as `app.properties`. */
 export const dataKey: TextFormat = (text) => {
-  const words = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
+  const message = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
   const examples = ['key.name', 'KEY_NAME', 'key-name'];
-  const found = [...tooLong(text, 253), ...unlike(text, key, words, examples)];
-  if (text === '.' || text === '..') return [...found, `must not be '${text}'`];
-  return text.startsWith('..') ? [...found, "must not start with '..'"] : found;
+  const problems = [
+    ...checkMaxLength(text, 253),
+    ...checkPattern(text, keyPattern, message, examples),
+  ];
+  if (text === '.' || text === '..') return [...problems, `must not be '${text}'`];
+  return text.startsWith('..') ? [...problems, "must not start with '..'"] : problems;
 };
 
-const compiled = new Map<string, RegExp>();
+const regexCache = new Map<string, RegExp>();
 
 function matches(text: string, pattern: string): boolean {
-  const known = compiled.get(pattern) ?? new RegExp(`^${pattern}$`);
-  compiled.set(pattern, known);
-  return known.test(text);
+  const regex = regexCache.get(pattern) ?? new RegExp(`^${pattern}$`);
+  regexCache.set(pattern, regex);
+  return regex.test(text);
 }
 
-function tooLong(text: string, most: number): string[] {
-  return text.length > most ? [`must be no more than ${most} characters`] : [];
+function checkMaxLength(text: string, maxLength: number): string[] {
+  return text.length > maxLength ? [`must be no more than ${maxLength} characters`] : [];
 }
 
-function unlike(text: string, pattern: string, words: string, examples: readonly string[]) {
-  return matches(text, pattern) ? [] : [describeFormat(words, pattern, examples)];
+function checkPattern(text: string, pattern: string, message: string, examples: readonly string[]) {
+  return matches(text, pattern) ? [] : [describeFormat(message, pattern, examples)];
 }
 
-function describeFormat(words: string, pattern: string, examples: readonly string[]): string {
-  const shown = examples.map((example) => `'${example}', `).join(' or ');
-  return `${words} (e.g. ${shown}regex used for validation is '${pattern}')`;
+function describeFormat(message: string, pattern: string, examples: readonly string[]): string {
+  const exampleList = examples.map((example) => `'${example}', `).join(' or ');
+  return `${message} (e.g. ${exampleList}regex used for validation is '${pattern}')`;
 }

@@ -7,7 +7,7 @@ import {
   validateString,
 } from '#apimachinery';
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
-import { checkEach, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { errorIf, validateEach, validateRequiredString } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
 import { checkMandatory } from './mandatory.ts';
 
@@ -65,13 +65,13 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
       ...validateEnum('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map(
         (error) => ({ ...error, badValue: { Type: error.badValue } }),
       ),
-      ...checkRequiredText(
+      ...validateRequiredString(
         'spec.priorityLevelConfiguration.name',
         level?.name,
         dnsSubdomain,
         'must reference a priority level',
       ),
-      ...checkEach('spec.rules', rules, checkRule),
+      ...validateEach('spec.rules', rules, checkRule),
       ...checkMandatory(mandatorySchemas, metadata?.name, spec as SchemaSpec),
     ];
   },
@@ -84,7 +84,7 @@ function checkRule(field: string, rule: Rule): FieldError[] {
       subjects.length === 0,
       requiredValue(`${field}.subjects`, 'subjects must contain at least one value'),
     ),
-    ...checkEach(`${field}.subjects`, subjects, checkSubject),
+    ...validateEach(`${field}.subjects`, subjects, checkSubject),
     ...errorIf(
       resourceRules.length + nonResourceRules.length === 0,
       requiredValue(
@@ -92,8 +92,8 @@ function checkRule(field: string, rule: Rule): FieldError[] {
         'at least one of resourceRules and nonResourceRules has to be non-empty',
       ),
     ),
-    ...checkEach(`${field}.resourceRules`, resourceRules, checkResourceRule),
-    ...checkEach(`${field}.nonResourceRules`, nonResourceRules, (at, requests) => [
+    ...validateEach(`${field}.resourceRules`, resourceRules, checkResourceRule),
+    ...validateEach(`${field}.nonResourceRules`, nonResourceRules, (at, requests) => [
       ...checkVerbs(`${at}.verbs`, requests.verbs),
       ...checkUrls(`${at}.nonResourceURLs`, requests.nonResourceURLs),
     ]),
@@ -112,11 +112,11 @@ function checkSubject(field: string, subject: Subject): FieldError[] {
     if (own !== kind)
       return errorIf(names, forbiddenValue(at, says('forbidden when subject kind is not')));
     if (!names) return [requiredValue(at, says('required when subject kind is'))];
-    if (name !== 'serviceAccount') return checkRequiredText(`${at}.name`, names.name);
+    if (name !== 'serviceAccount') return validateRequiredString(`${at}.name`, names.name);
     const why = 'must specify namespace for service account';
     return [
-      ...checkRequiredText(`${at}.name`, names.name, orAll(dnsSubdomain)),
-      ...checkRequiredText(`${at}.namespace`, names.namespace, dnsLabel, why),
+      ...validateRequiredString(`${at}.name`, names.name, orAll(dnsSubdomain)),
+      ...validateRequiredString(`${at}.namespace`, names.namespace, dnsLabel, why),
     ];
   });
 }
@@ -137,7 +137,7 @@ function checkResourceRule(field: string, requests: Requests): FieldError[] {
     ...(clusterScope && namespaces.length === 0
       ? []
       : checkList(`${field}.namespaces`, namespaces, 'namespaces', noPlace)),
-    ...checkEach(`${field}.namespaces`, unlessAll(namespaces), (at, name) =>
+    ...validateEach(`${field}.namespaces`, unlessAll(namespaces), (at, name) =>
       validateString(at, name, (text) => dnsLabel(text).map((why) => start + why)),
     ),
   ];
@@ -187,6 +187,6 @@ function checkUrls(field: string, urls: readonly string[] = []): FieldError[] {
       'non-resource URLs',
       'nonResourceURLs must contain at least one value',
     ),
-    ...checkEach(field, unlessAll(urls), (at, url) => validateString(at, url, urlPath)),
+    ...validateEach(field, unlessAll(urls), (at, url) => validateString(at, url, urlPath)),
   ];
 }

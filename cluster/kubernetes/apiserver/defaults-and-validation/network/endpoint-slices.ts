@@ -8,12 +8,12 @@ import {
 } from '#apimachinery';
 import { protocols } from '../fields/ports.ts';
 import {
-  checkCount,
-  checkEach,
-  checkOptionalText,
-  checkRequiredChoice,
-  checkUnchanged,
   errorIf,
+  validateEach,
+  validateImmutableField,
+  validateMaxItems,
+  validateOptionalString,
+  validateRequiredEnum,
 } from '../fields/rule-lists.ts';
 import {
   dnsLabel,
@@ -39,21 +39,23 @@ export const endpointSliceStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { addressType = '', endpoints = [], ports = [] } = object as Partial<EndpointSlice>;
     return [
-      ...checkRequiredChoice('addressType', addressType, [...addressFormats.keys()]),
-      ...checkCount('endpoints', endpoints.length, 1000),
-      ...checkEach('endpoints', endpoints, (field, each) =>
+      ...validateRequiredEnum('addressType', addressType, [...addressFormats.keys()]),
+      ...validateMaxItems('endpoints', endpoints.length, 1000),
+      ...validateEach('endpoints', endpoints, (field, each) =>
         checkEndpoint(field, each, addressType),
       ),
-      ...checkEach('ports', ports, (field, { name = '', protocol, appProtocol }, i) => [
-        ...checkOptionalText(`${field}.name`, name || undefined, dnsLabel),
+      ...validateEach('ports', ports, (field, { name = '', protocol, appProtocol }, i) => [
+        ...validateOptionalString(`${field}.name`, name || undefined, dnsLabel),
         ...errorIf(
           ports.findIndex((each) => (each.name ?? '') === name) < i,
           duplicateValue(`${field}.name`, name),
         ),
         ...validateEnum(`${field}.protocol`, protocol, protocols),
-        ...checkOptionalText(`${field}.appProtocol`, appProtocol, qualifiedName),
+        ...validateOptionalString(`${field}.appProtocol`, appProtocol, qualifiedName),
       ]),
-      ...(old?.addressType ? checkUnchanged('addressType', addressType, old.addressType) : []),
+      ...(old?.addressType
+        ? validateImmutableField('addressType', addressType, old.addressType)
+        : []),
     ];
   },
 };
@@ -78,16 +80,16 @@ function checkEndpoint(field: string, endpoint: Endpoint, type: string): FieldEr
   const at = `${field}.addresses`;
   return [
     ...errorIf(addresses.length === 0, requiredValue(at, 'must contain at least 1 address')),
-    ...checkCount(at, addresses.length, 100),
-    ...checkEach(at, addresses, (place, address) =>
+    ...validateMaxItems(at, addresses.length, 100),
+    ...validateEach(at, addresses, (place, address) =>
       format === endpointAddress && (familyOf(address) ?? type) !== type
         ? [invalidValue(at, address, `must be an ${type} address`)]
         : validateString(place, address, format),
     ),
-    ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
-    ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
-    ...checkCount(`${field}.hints.forZones`, zones.length, 8),
-    ...checkEach(`${field}.hints.forZones`, zones, (place, zone, i) => [
+    ...validateOptionalString(`${field}.nodeName`, nodeName, dnsSubdomain),
+    ...validateOptionalString(`${field}.hostname`, hostname, dnsLabel),
+    ...validateMaxItems(`${field}.hints.forZones`, zones.length, 8),
+    ...validateEach(`${field}.hints.forZones`, zones, (place, zone, i) => [
       ...errorIf(zones.indexOf(zone) < i, duplicateValue(`${place}.name`, zone)),
       ...validateString(`${place}.name`, zone, labelValue),
     ]),

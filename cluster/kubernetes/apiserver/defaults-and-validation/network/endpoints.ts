@@ -6,12 +6,12 @@ import type {
   ResourceStrategy,
 } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
-import { checkPortNumber, protocols } from '../fields/ports.ts';
+import { protocols, validatePortNumber } from '../fields/ports.ts';
 import {
-  checkEach,
-  checkOptionalText,
-  checkRequiredChoice,
   errorIf,
+  validateEach,
+  validateOptionalString,
+  validateRequiredEnum,
 } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { endpointAddress, readAddress } from './ip-addresses.ts';
@@ -22,7 +22,7 @@ export const endpointsStrategy: Partial<ResourceStrategy> = {
     const subsets = (object as Endpoints).subsets?.map(fillSubset);
     return { ...object, ...(subsets && { subsets }) };
   },
-  validate: (object) => checkEach('subsets', (object as Endpoints).subsets, checkSubset),
+  validate: (object) => validateEach('subsets', (object as Endpoints).subsets, checkSubset),
 };
 
 function fillSubset(subset: EndpointSubset): EndpointSubset {
@@ -37,14 +37,14 @@ function checkSubset(field: string, subset: EndpointSubset): FieldError[] {
       addresses.length + notReadyAddresses.length === 0,
       requiredValue(field, 'must specify `addresses` or `notReadyAddresses`'),
     ),
-    ...checkEach(`${field}.addresses`, addresses, checkAddress),
-    ...checkEach(`${field}.notReadyAddresses`, notReadyAddresses, checkAddress),
-    ...checkEach(`${field}.ports`, ports, (at, { name, port, protocol, appProtocol }) => [
+    ...validateEach(`${field}.addresses`, addresses, checkAddress),
+    ...validateEach(`${field}.notReadyAddresses`, notReadyAddresses, checkAddress),
+    ...validateEach(`${field}.ports`, ports, (at, { name, port, protocol, appProtocol }) => [
       ...errorIf(!name && ports.length > 1, requiredValue(`${at}.name`)),
-      ...checkOptionalText(`${at}.name`, name, dnsLabel),
-      ...checkPortNumber(`${at}.port`, port),
-      ...checkRequiredChoice(`${at}.protocol`, protocol, protocols),
-      ...checkOptionalText(`${at}.appProtocol`, appProtocol, qualifiedName),
+      ...validateOptionalString(`${at}.name`, name, dnsLabel),
+      ...validatePortNumber(`${at}.port`, port),
+      ...validateRequiredEnum(`${at}.protocol`, protocol, protocols),
+      ...validateOptionalString(`${at}.appProtocol`, appProtocol, qualifiedName),
     ]),
   ];
 }
@@ -52,8 +52,8 @@ function checkSubset(field: string, subset: EndpointSubset): FieldError[] {
 function checkAddress(field: string, { ip = '', hostname, nodeName }: EndpointAddress) {
   return [
     ...validateString(`${field}.ip`, ip, endpointAddress),
-    ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
-    ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
+    ...validateOptionalString(`${field}.hostname`, hostname, dnsLabel),
+    ...validateOptionalString(`${field}.nodeName`, nodeName, dnsSubdomain),
     ...errorIf(!readAddress(ip), invalidValue(`${field}.ip`, ip, 'must be a valid IP address')),
   ];
 }

@@ -13,11 +13,11 @@ import {
   validateString,
 } from '#apimachinery';
 import {
-  checkLength,
-  checkOptionalText,
-  checkRequiredText,
-  checkUnchanged,
   errorIf,
+  validateImmutableField,
+  validateMaxLength,
+  validateOptionalString,
+  validateRequiredString,
 } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 
@@ -32,8 +32,8 @@ export const ingressClassStrategy: Partial<ResourceStrategy> = {
     const { controller = '', parameters } = (object as IngressClass).spec ?? {};
     const before = (old as IngressClass | undefined)?.spec?.controller;
     return [
-      ...(before ? checkUnchanged('spec.controller', controller, before) : []),
-      ...checkLength('spec.controller', controller.length, 250),
+      ...(before ? validateImmutableField('spec.controller', controller, before) : []),
+      ...validateMaxLength('spec.controller', controller.length, 250),
       ...checkController('spec.controller', controller),
       ...(parameters ? checkParameters('spec.parameters', parameters) : []),
     ];
@@ -46,9 +46,9 @@ export function checkReference(
   { apiGroup, kind, name }: TypedLocalObjectReference,
 ): FieldError[] {
   return [
-    ...checkOptionalText(`${field}.apiGroup`, apiGroup, dnsSubdomain),
-    ...checkRequiredText(`${field}.kind`, kind, pathSegment),
-    ...checkRequiredText(`${field}.name`, name, pathSegment),
+    ...validateOptionalString(`${field}.apiGroup`, apiGroup, dnsSubdomain),
+    ...validateRequiredString(`${field}.kind`, kind, pathSegment),
+    ...validateRequiredString(`${field}.name`, name, pathSegment),
   ];
 }
 
@@ -74,7 +74,7 @@ function checkParameters(field: string, parameters: IngressClassParametersRefere
     ...checkReference(field, parameters),
     ...validateEnum(`${field}.scope`, scope, ['Cluster', 'Namespace']),
     ...errorIf(scope === 'Namespace' && namespace === undefined, requiredValue(at, says)),
-    ...(scope === 'Namespace' ? checkOptionalText(at, namespace, dnsLabel) : []),
+    ...(scope === 'Namespace' ? validateOptionalString(at, namespace, dnsLabel) : []),
     ...errorIf(scope === 'Cluster' && namespace !== undefined, forbiddenValue(at, says)),
   ];
 }

@@ -8,9 +8,14 @@ import {
   type ResourceStrategy,
 } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
-import { checkPortReference } from '../fields/ports.ts';
-import { checkEach, checkOptionalText, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
-import { dnsSubdomain, letterDnsLabel, type TextFormat } from '../fields/text-formats.ts';
+import { validatePortNumberOrName } from '../fields/ports.ts';
+import {
+  errorIf,
+  validateEach,
+  validateOptionalString,
+  validateRequiredString,
+} from '../fields/rule-lists.ts';
+import { dns1035Label, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
 import { checkReference } from './ingress-classes.ts';
 import { ipAddress, noAddress } from './ip-addresses.ts';
 
@@ -34,14 +39,14 @@ export const ingressStrategy = (registries: () => Client): Partial<ResourceStrat
     return [
       ...errorIf(rules.length === 0 && !defaultBackend, invalidValue('spec', null, neither)),
       ...(defaultBackend ? checkBackend('spec.defaultBackend', defaultBackend) : []),
-      ...checkEach('spec.rules', rules, checkRule),
-      ...checkEach('spec.tls', tls, (field, { hosts, secretName }) => [
-        ...checkEach(`${field}.hosts`, hosts, (at, host) => validateString(at, host, hostName)),
-        ...checkOptionalText(`${field}.secretName`, secretName, dnsSubdomain),
+      ...validateEach('spec.rules', rules, checkRule),
+      ...validateEach('spec.tls', tls, (field, { hosts, secretName }) => [
+        ...validateEach(`${field}.hosts`, hosts, (at, host) => validateString(at, host, hostName)),
+        ...validateOptionalString(`${field}.secretName`, secretName, dnsSubdomain),
       ]),
-      ...checkOptionalText('spec.ingressClassName', ingressClassName, dnsSubdomain),
+      ...validateOptionalString('spec.ingressClassName', ingressClassName, dnsSubdomain),
       ...(old ? [] : checkClassAnnotation(object as Ingress)),
-      ...checkEach('status.loadBalancer.ingress', status?.loadBalancer?.ingress, checkEntrance),
+      ...validateEach('status.loadBalancer.ingress', status?.loadBalancer?.ingress, checkEntrance),
     ];
   },
 });
@@ -52,9 +57,9 @@ export function checkEntrance(
   { ip, hostname }: { readonly ip?: string; readonly hostname?: string },
 ): FieldError[] {
   return [
-    ...checkOptionalText(`${field}.ip`, ip, ipAddress),
-    ...checkOptionalText(`${field}.hostname`, hostname, dnsSubdomain),
-    ...checkOptionalText(`${field}.hostname`, hostname, noAddress),
+    ...validateOptionalString(`${field}.ip`, ip, ipAddress),
+    ...validateOptionalString(`${field}.hostname`, hostname, dnsSubdomain),
+    ...validateOptionalString(`${field}.hostname`, hostname, noAddress),
   ];
 }
 
@@ -111,10 +116,10 @@ const pathFormats: ReadonlyMap<string, TextFormat> = new Map<string, TextFormat>
 
 function checkRule(field: string, { host, http }: Rule): FieldError[] {
   return [
-    ...checkOptionalText(`${field}.host`, host, noAddress),
-    ...checkOptionalText(`${field}.host`, host, hostName),
+    ...validateOptionalString(`${field}.host`, host, noAddress),
+    ...validateOptionalString(`${field}.host`, host, hostName),
     ...errorIf(http && !http.paths?.length, requiredValue(`${field}.http.paths`)),
-    ...checkEach(`${field}.http.paths`, http?.paths, checkPath),
+    ...validateEach(`${field}.http.paths`, http?.paths, checkPath),
   ];
 }
 
@@ -135,7 +140,7 @@ function checkBackend(field: string, { service, resource }: IngressBackend = {})
   if (resource) return checkReference(`${field}.resource`, resource);
   if (!service) return [invalidValue(field, '', 'resource or service backend is required')];
   return [
-    ...checkRequiredText(`${field}.service.name`, service.name, letterDnsLabel),
+    ...validateRequiredString(`${field}.service.name`, service.name, dns1035Label),
     ...checkBackendPort(field, service),
   ];
 }
@@ -144,5 +149,8 @@ function checkBackendPort(field: string, { port = {} }: IngressServiceBackend): 
   const { name, number } = port;
   if (name && number) return [invalidValue(field, '', 'cannot set both port name & port number')];
   if (!name && !number) return [requiredValue(field, 'port name or number is required')];
-  return checkPortReference(`${field}.service.port.${name ? 'name' : 'number'}`, name ?? number);
+  return validatePortNumberOrName(
+    `${field}.service.port.${name ? 'name' : 'number'}`,
+    name ?? number,
+  );
 }

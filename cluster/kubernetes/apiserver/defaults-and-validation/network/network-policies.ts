@@ -14,9 +14,9 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import { checkPortNumber, checkPortReference } from '../fields/ports.ts';
-import { checkEach, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validatePortNumber, validatePortNumberOrName } from '../fields/ports.ts';
+import { errorIf, validateEach, validateRequiredString } from '../fields/rule-lists.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { cidr, contains, readNetwork } from './ip-addresses.ts';
 
 /** Upstream: kubernetes pkg/apis/networking/v1/defaults.go and validation/validation.go, ValidateNetworkPolicySpec. */
@@ -25,14 +25,14 @@ export const networkPolicyStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { podSelector, ingress, egress, policyTypes } = (object as NetworkPolicy).spec ?? {};
     return [
-      ...checkSelector('spec.podSelector', podSelector),
-      ...checkEach('spec.ingress', ingress, (field, { ports, from }) => [
-        ...checkEach(`${field}.ports`, ports, checkPort),
-        ...checkEach(`${field}.from`, from, checkPeer),
+      ...validateLabelSelector('spec.podSelector', podSelector),
+      ...validateEach('spec.ingress', ingress, (field, { ports, from }) => [
+        ...validateEach(`${field}.ports`, ports, checkPort),
+        ...validateEach(`${field}.from`, from, checkPeer),
       ]),
-      ...checkEach('spec.egress', egress, (field, { ports, to }) => [
-        ...checkEach(`${field}.ports`, ports, checkPort),
-        ...checkEach(`${field}.to`, to, checkPeer),
+      ...validateEach('spec.egress', egress, (field, { ports, to }) => [
+        ...validateEach(`${field}.ports`, ports, checkPort),
+        ...validateEach(`${field}.to`, to, checkPeer),
       ]),
       ...checkTypes(policyTypes),
     ];
@@ -61,13 +61,13 @@ function checkTypes(types: readonly string[] = []): FieldError[] {
   const field = 'spec.policyTypes';
   if (types.length > 2)
     return [invalidValue(field, types, 'may not specify more than two policyTypes')];
-  return checkEach(field, types, (at, type) => validateEnum(at, type, ['Ingress', 'Egress']));
+  return validateEach(field, types, (at, type) => validateEnum(at, type, ['Ingress', 'Egress']));
 }
 
 function checkPort(field: string, { protocol, port, endPort }: NetworkPolicyPort): FieldError[] {
   return [
     ...validateEnum(`${field}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']),
-    ...(port === undefined ? [] : checkPortReference(`${field}.port`, port)),
+    ...(port === undefined ? [] : validatePortNumberOrName(`${field}.port`, port)),
     ...(endPort === undefined ? [] : checkEndPort(`${field}.endPort`, endPort, port)),
   ];
 }
@@ -82,7 +82,7 @@ function checkEndPort(field: string, endPort: number, port?: number | string): F
       endPort < port,
       invalidValue(field, port, 'must be greater than or equal to `port`'),
     ),
-    ...checkPortNumber(field, endPort),
+    ...validatePortNumber(field, endPort),
   ];
 }
 
@@ -90,8 +90,8 @@ function checkPeer(field: string, peer: NetworkPolicyPeer): FieldError[] {
   const { podSelector, namespaceSelector, ipBlock } = peer;
   const selects = podSelector ?? namespaceSelector;
   return [
-    ...checkSelector(`${field}.podSelector`, podSelector),
-    ...checkSelector(`${field}.namespaceSelector`, namespaceSelector),
+    ...validateLabelSelector(`${field}.podSelector`, podSelector),
+    ...validateLabelSelector(`${field}.namespaceSelector`, namespaceSelector),
     ...(ipBlock ? checkBlock(`${field}.ipBlock`, ipBlock) : []),
     ...errorIf(!selects && !ipBlock, requiredValue(field, 'must specify a peer')),
     ...errorIf(
@@ -103,8 +103,8 @@ function checkPeer(field: string, peer: NetworkPolicyPeer): FieldError[] {
 
 function checkBlock(field: string, block: IPBlock): FieldError[] {
   const outer = readNetwork(block.cidr ?? '');
-  if (!outer) return checkRequiredText(`${field}.cidr`, block.cidr, cidr);
-  return checkEach(`${field}.except`, block.except, (at, text) => {
+  if (!outer) return validateRequiredString(`${field}.cidr`, block.cidr, cidr);
+  return validateEach(`${field}.except`, block.except, (at, text) => {
     const inner = readNetwork(text);
     if (!inner) return validateString(at, text, cidr);
     const isInside = contains(outer, inner) && inner.prefix > outer.prefix;

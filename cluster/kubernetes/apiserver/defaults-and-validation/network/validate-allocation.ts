@@ -1,7 +1,7 @@
 import type { FieldError, Service, ServiceSpec } from 'course/kit';
 import { duplicateValue, invalidValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { checkEach, errorIf } from '../fields/rule-lists.ts';
+import { errorIf, validateEach } from '../fields/rule-lists.ts';
 import type { AddressRange } from './address-range.ts';
 import { isBare, listNodePorts, nodePorts } from './allocate.ts';
 import { needsHealthCheck, needsNodePorts } from './default-service.ts';
@@ -31,7 +31,7 @@ export function checkAllocation(
 function checkFamilies({ ipFamilies = [], ipFamilyPolicy }: ServiceSpec): FieldError[] {
   const policies = enums['v1.IPFamilyPolicy'];
   return [
-    ...checkEach('spec.ipFamilies', ipFamilies, (field, family, i) => [
+    ...validateEach('spec.ipFamilies', ipFamilies, (field, family, i) => [
       ...validateEnum(field, family, ['IPv4', 'IPv6']),
       ...errorIf(ipFamilies.indexOf(family) < i, duplicateValue(field, family)),
     ]),
@@ -48,7 +48,7 @@ function checkAddresses({ clusterIP, clusterIPs = [] }: ServiceSpec): FieldError
       refuse('first value must match `clusterIP`'),
     ),
     ...errorIf(!clusterIP, refuse('must be empty when `clusterIP` is not specified')),
-    ...checkEach('spec.clusterIPs', clusterIPs, (field, address, i) =>
+    ...validateEach('spec.clusterIPs', clusterIPs, (field, address, i) =>
       i === 0 && address === 'None'
         ? errorIf(clusterIPs[1], refuse("'None' must be the first and only value"))
         : validateString(field, address, ipAddress),
@@ -78,14 +78,14 @@ function checkConfigured({ ipFamilyPolicy, clusterIPs, ipFamilies }: ServiceSpec
   const absent = 'not configured on this cluster';
   const noDualStack = 'this cluster is not configured for dual-stack services';
   return [
-    ...checkEach('spec.clusterIPs', clusterIPs, (field, address) =>
+    ...validateEach('spec.clusterIPs', clusterIPs, (field, address) =>
       errorIf(familyOf(address) === 'IPv6', invalidValue(field, clusterIPs, `IPv6 is ${absent}`)),
     ),
     ...errorIf(
       ipFamilyPolicy === 'RequireDualStack',
       invalidValue('spec.ipFamilyPolicy', ipFamilyPolicy, noDualStack),
     ),
-    ...checkEach('spec.ipFamilies', ipFamilies, (field, family) =>
+    ...validateEach('spec.ipFamilies', ipFamilies, (field, family) =>
       errorIf(family === 'IPv6', invalidValue(field, family, absent)),
     ),
   ];
@@ -121,7 +121,7 @@ function checkFreePorts(spec: ServiceSpec, others: readonly Service[]): FieldErr
     return errorIf(isTaken, invalidValue(field, number, 'provided port is already allocated'));
   };
   return [
-    ...checkEach('spec.ports', ports, (field, { port, nodePort, protocol }, i) => {
+    ...validateEach('spec.ports', ports, (field, { port, nodePort, protocol }, i) => {
       const rivals = ports
         .slice(0, i)
         .filter((each) => each.port !== port && each.protocol === protocol);

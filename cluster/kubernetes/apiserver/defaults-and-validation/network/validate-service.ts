@@ -15,9 +15,14 @@ import {
   validateString,
 } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { checkLabels } from '../fields/metadata.ts';
-import { checkPortNumber, checkPortReference, protocols } from '../fields/ports.ts';
-import { checkEach, checkOptionalText, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { validateLabels } from '../fields/metadata.ts';
+import { protocols, validatePortNumber, validatePortNumberOrName } from '../fields/ports.ts';
+import {
+  errorIf,
+  validateEach,
+  validateOptionalString,
+  validateRequiredString,
+} from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { isExternal, needsHealthCheck, needsNodePorts } from './default-service.ts';
 import { checkEntrance } from './ingresses.ts';
@@ -47,13 +52,13 @@ export function checkService({ metadata, spec = {}, status }: Service): FieldErr
       invalidValue('spec.clusterIPs[0]', 'None', noHead),
     ),
     ...(isOther ? checkExternalName(spec) : []),
-    ...checkEach('spec.ports', ports, (field, port, i) =>
+    ...validateEach('spec.ports', ports, (field, port, i) =>
       checkPort(field, port, ports.slice(0, i), ports.length > 1),
     ),
-    ...checkLabels('spec.selector', spec.selector),
+    ...validateLabels('spec.selector', spec.selector),
     ...validateEnum('spec.sessionAffinity', spec.sessionAffinity, ['ClientIP', 'None']),
     ...checkAffinity(spec),
-    ...checkEach('spec.externalIPs', spec.externalIPs, (field, address) =>
+    ...validateEach('spec.externalIPs', spec.externalIPs, (field, address) =>
       validateString(field, address, endpointAddress),
     ),
     ...validateEnum('spec.type', type, types),
@@ -103,7 +108,11 @@ function checkExternalName(spec: ServiceSpec): FieldError[] {
     ...(['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const)
       .filter((name) => spec[name]?.length)
       .map((name) => forbiddenValue(`spec.${name}`, 'may not be set for ExternalName services')),
-    ...checkRequiredText('spec.externalName', spec.externalName?.replace(/\.$/, ''), dnsSubdomain),
+    ...validateRequiredString(
+      'spec.externalName',
+      spec.externalName?.replace(/\.$/, ''),
+      dnsSubdomain,
+    ),
   ];
 }
 
@@ -120,10 +129,10 @@ function checkPort(
     ...(name && before.some((each) => each.name === name)
       ? [duplicateValue(`${field}.name`, name)]
       : []),
-    ...checkPortNumber(`${field}.port`, port.port),
+    ...validatePortNumber(`${field}.port`, port.port),
     ...validateEnum(`${field}.protocol`, protocol, protocols),
-    ...checkPortReference(`${field}.targetPort`, port.targetPort),
-    ...checkOptionalText(`${field}.appProtocol`, port.appProtocol, qualifiedName),
+    ...validatePortNumberOrName(`${field}.targetPort`, port.targetPort),
+    ...validateOptionalString(`${field}.appProtocol`, port.appProtocol, qualifiedName),
   ];
 }
 
@@ -148,7 +157,7 @@ function checkNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
 }
 
 function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
-  return checkEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
+  return validateEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
     errorIf(
       ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
       duplicateValue(field, {
@@ -175,12 +184,12 @@ function checkBalancer(spec: ServiceSpec, annotated: string | undefined): FieldE
   const listed = ranges.length === 0 && annotated?.trim() ? annotated.split(',') : [];
   return [
     ...only(ranges.length > 0, ofRanges),
-    ...checkEach(ofRanges, ranges, (field, range) => validateString(field, range.trim(), cidr)),
+    ...validateEach(ofRanges, ranges, (field, range) => validateString(field, range.trim(), cidr)),
     ...only(ranges.length === 0 && annotated !== undefined, ofAnnotation),
     ...listed.flatMap((range) => validateString(ofAnnotation, range.trim(), cidr)),
     ...only(spec.allocateLoadBalancerNodePorts !== undefined, 'spec.allocateLoadBalancerNodePorts'),
     ...only(loadBalancerClass !== undefined, 'spec.loadBalancerClass'),
-    ...checkOptionalText('spec.loadBalancerClass', loadBalancerClass, qualifiedName),
+    ...validateOptionalString('spec.loadBalancerClass', loadBalancerClass, qualifiedName),
   ];
 }
 
@@ -211,7 +220,7 @@ function checkEntrances(
   const field = 'status.loadBalancer.ingress';
   if (entrances.length > 0 && type !== 'LoadBalancer')
     return [forbiddenValue(field, "may only be used when `spec.type` is 'LoadBalancer'")];
-  return checkEach(field, entrances, (at, entrance) => [
+  return validateEach(field, entrances, (at, entrance) => [
     ...checkEntrance(at, entrance),
     ...errorIf(
       entrance.ipMode && !entrance.ip,

@@ -1,5 +1,5 @@
 import type { FieldError, PodTemplate, PodTemplateSpec, ResourceStrategy } from 'course/kit';
-import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
+import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
 import { fillTemplate } from './default-pod-spec.ts';
 import { forbiddenIf } from './rules.ts';
 import { checkPodAnnotations, checkSameAppArmor } from './validate-annotations.ts';
@@ -20,8 +20,8 @@ export function checkTemplate(
   const { metadata = {}, spec = { containers: [] } } = template;
   const noGuests = 'ephemeral containers not allowed in pod template';
   return [
-    ...checkLabels(`${field}.labels`, metadata.labels),
-    ...checkAnnotations(`${field}.annotations`, metadata.annotations),
+    ...validateLabels(`${field}.labels`, metadata.labels),
+    ...validateAnnotations(`${field}.annotations`, metadata.annotations),
     ...checkPodAnnotations(`${field}.annotations`, template),
     ...checkPodSpec(`${field}.spec`, spec, more),
     ...checkSameAppArmor(`${field}.spec`, template),

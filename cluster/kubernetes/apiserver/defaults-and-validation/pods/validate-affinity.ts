@@ -14,7 +14,7 @@ import type {
   WeightedPodAffinityTerm,
 } from 'course/kit';
 import { invalidValue, validateEnum, validateString } from '#apimachinery';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
 import {
   between,
@@ -114,8 +114,8 @@ function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): Field
     mismatchLabelKeys = [],
   } = term;
   return [
-    ...checkSelector(`${field}.labelSelector`, labelSelector),
-    ...checkSelector(`${field}.namespaceSelector`, term.namespaceSelector),
+    ...validateLabelSelector(`${field}.labelSelector`, labelSelector),
+    ...validateLabelSelector(`${field}.namespaceSelector`, term.namespaceSelector),
     ...namespaces.flatMap((name) => validateString(`${field}.namespace`, name, dnsLabel)),
     ...checkLabelKeys(`${field}.matchLabelKeys`, matchLabelKeys, labelSelector),
     ...checkLabelKeys(`${field}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
@@ -227,5 +227,5 @@ const spreadPods = fields<TopologySpreadConstraint>({
       ...each<string>((at, key) => invalidIf(named.includes(key), at, key, selected))(field, keys),
     ];
   },
-  labelSelector: checkSelector,
+  labelSelector: validateLabelSelector,
 });

@@ -8,7 +8,7 @@ import type {
   VolumeMount,
 } from 'course/kit';
 import { missingReference } from '#apimachinery';
-import { checkPortNumber, protocols } from '../fields/ports.ts';
+import { protocols, validatePortNumber } from '../fields/ports.ts';
 import { dnsLabel, portName } from '../fields/text-formats.ts';
 import {
   between,
@@ -138,7 +138,7 @@ function checkPort(
         ? wrong
         : repeatedIf(name && before.some((other) => other.name === name), at, name);
     },
-    containerPort: required(checkPortNumber),
+    containerPort: required(validatePortNumber),
     hostPort: between(1, 65535),
     protocol: choice(...protocols),
   })(field, port);

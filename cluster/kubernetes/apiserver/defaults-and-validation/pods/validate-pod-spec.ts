@@ -6,7 +6,7 @@ import type {
   PodSchedulingGate,
   PodSpec,
 } from 'course/kit';
-import { checkLabels } from '../fields/metadata.ts';
+import { validateLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
   between,
@@ -50,7 +50,7 @@ const settings = fields<PodSpec>({
     hostNetwork ? samePorts(field, containers) : [],
   restartPolicy: choice('Always', 'OnFailure', 'Never'),
   dnsPolicy: choice('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'),
-  nodeSelector: checkLabels,
+  nodeSelector: validateLabels,
   securityContext: (field, _, spec) => checkPodSecurity(field, spec),
   affinity: checkAffinity,
   dnsConfig: checkResolver,

@@ -9,7 +9,7 @@ import type {
   Probe,
 } from 'course/kit';
 import { validateNonNegative, validateString } from '#apimachinery';
-import { checkPortReference } from '../fields/ports.ts';
+import { validatePortNumberOrName } from '../fields/ports.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import { between, choice, fields, invalidIf, oneOf, type Rule, required } from './rules.ts';
 
@@ -20,11 +20,11 @@ const headerName: TextFormat = (name) =>
         "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')",
       ];
 
-const toPort = fields<{ port: number | string }>({ port: checkPortReference });
+const toPort = fields<{ port: number | string }>({ port: validatePortNumberOrName });
 const ways = {
   exec: fields<ExecAction>({ command: required() }),
   httpGet: fields<HTTPGetAction>({
-    port: checkPortReference,
+    port: validatePortNumberOrName,
     scheme: choice('HTTP', 'HTTPS'),
     httpHeaders: (field, headers = []) =>
       headers.flatMap(({ name = '' }) => validateString(field, name, headerName)),

@@ -3,8 +3,8 @@
 import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { validateLocalDescendingPath, validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
-import { checkLength } from '../fields/rule-lists.ts';
+import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import { validateMaxLength } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { validateClaimSpec } from '../storage/claims.ts';
 import {
@@ -40,8 +40,8 @@ function requireFields(...names: readonly string[]): Rule<object | undefined> {
 
 const validateClaimTemplate = fields<ClaimTemplate>({
   metadata: (field, { labels, annotations, ...others } = {}) => [
-    ...checkAnnotations(`${field}.annotations`, annotations),
-    ...checkLabels(`${field}.labels`, labels),
+    ...validateAnnotations(`${field}.annotations`, annotations),
+    ...validateLabels(`${field}.labels`, labels),
     ...without(Object.keys(others), 'cannot be set')(field, others),
   ],
   spec: validateClaimSpec,
@@ -106,7 +106,7 @@ const validateVolumeSource = oneOf<Volume & { image?: object }>(
     csi: fields<Source<'csi'>>({
       driver: (field, name = '') => [
         ...required()(field, name),
-        ...checkLength(field, name.length, 63),
+        ...validateMaxLength(field, name.length, 63),
         ...text((driver) => dnsSubdomain(driver.toLowerCase()))(field, name),
       ],
       nodePublishSecretRef: (field, secret) => [

@@ -7,8 +7,8 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import { checkRequiredChoice, checkRequiredText } from '../fields/rule-lists.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateRequiredEnum, validateRequiredString } from '../fields/rule-lists.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
 
@@ -29,7 +29,7 @@ export const policyBindingStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { spec = {} } = object as ValidatingAdmissionPolicyBinding;
     return [
-      ...checkRequiredText('spec.policyName', spec.policyName, dnsSubdomain),
+      ...validateRequiredString('spec.policyName', spec.policyName, dnsSubdomain),
       ...validateParamRef('spec.paramRef', spec.paramRef),
       ...validateMatchResources('spec.matchResources', spec.matchResources),
       ...validateValidationActions('spec.validationActions', spec.validationActions ?? []),
@@ -49,11 +49,11 @@ function validateParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
           forbiddenValue(`${field}.selector`, exclusiveDetail),
         ]
       : []),
-    ...checkSelector(`${field}.selector`, selector),
+    ...validateLabelSelector(`${field}.selector`, selector),
     ...(name || selector
       ? []
       : [requiredValue(field, 'one of name or selector must be specified')]),
-    ...checkRequiredChoice(`${field}.parameterNotFoundAction`, action, ['Deny', 'Allow']),
+    ...validateRequiredEnum(`${field}.parameterNotFoundAction`, action, ['Deny', 'Allow']),
   ];
 }
 

@@ -7,7 +7,7 @@ import {
   validateString,
 } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { pathSegment } from '../fields/text-formats.ts';
 
 /**
@@ -35,8 +35,8 @@ export function validateMatchResources(
 ): FieldError[] {
   return [
     ...validateEnum(`${field}.matchPolicy`, matchPolicy, ['Equivalent', 'Exact']),
-    ...checkSelector(`${field}.namespaceSelector`, namespaceSelector),
-    ...checkSelector(`${field}.objectSelector`, objectSelector),
+    ...validateLabelSelector(`${field}.namespaceSelector`, namespaceSelector),
+    ...validateLabelSelector(`${field}.objectSelector`, objectSelector),
     ...(['resourceRules', 'excludeResourceRules'] as const).flatMap((list) =>
       (rules[list] ?? []).flatMap((rule, i) => [
         ...validateResourceNames(`${field}.${list}[${i}].resourceNames`, rule.resourceNames),

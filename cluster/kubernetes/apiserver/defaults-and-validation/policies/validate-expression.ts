@@ -6,7 +6,7 @@ import type {
 } from '../../admission/cel/expression-compiler.ts';
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
-import { checkRequiredText } from '../fields/rule-lists.ts';
+import { validateRequiredString } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
 
 /**
@@ -46,7 +46,7 @@ export function validateMatchConditions(
             results: ['bool'],
           })
         : [requiredValue(`${conditionField}.expression`)]),
-      ...checkRequiredText(`${conditionField}.name`, name, qualifiedName),
+      ...validateRequiredString(`${conditionField}.name`, name, qualifiedName),
       ...(name && names.indexOf(name) < i ? [duplicateValue(`${conditionField}.name`, name)] : []),
     ];
   });

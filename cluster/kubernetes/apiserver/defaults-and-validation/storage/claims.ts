@@ -13,12 +13,12 @@ import {
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { findObject } from '#small-cluster';
 import {
-  checkOptionalText,
-  checkRequiredText,
-  checkUnchanged,
   errorIf,
+  validateImmutableField,
+  validateOptionalString,
+  validateRequiredString,
 } from '../fields/rule-lists.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
   addProtectionFinalizer,
@@ -80,12 +80,16 @@ export function validateClaimSpec(
       !accessModes?.length,
       requiredValue(`${field}.accessModes`, 'at least 1 access mode is required'),
     ),
-    ...checkSelector(`${field}.selector`, spec.selector),
+    ...validateLabelSelector(`${field}.selector`, spec.selector),
     ...validateAccessModes(`${field}.accessModes`, accessModes),
     ...(size === undefined
       ? [requiredValue(sizeField)]
       : validatePositiveQuantity(sizeField, size)),
-    ...checkOptionalText(`${field}.storageClassName`, storageClassName || undefined, dnsSubdomain),
+    ...validateOptionalString(
+      `${field}.storageClassName`,
+      storageClassName || undefined,
+      dnsSubdomain,
+    ),
     ...validateEnum(`${field}.volumeMode`, spec.volumeMode, volumeModes),
     ...(dataSource ? validateDataSource(`${field}.dataSource`, dataSource) : []),
     ...(dataSourceRef ? validateDataSource(`${field}.dataSourceRef`, dataSourceRef) : []),
@@ -117,10 +121,10 @@ function validateDataSource(field: string, source: TypedLocalObjectReference): F
   const { apiGroup, kind = '', name } = source;
   const detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup";
   return [
-    ...checkRequiredText(`${field}.name`, name),
-    ...checkRequiredText(`${field}.kind`, kind),
+    ...validateRequiredString(`${field}.name`, name),
+    ...validateRequiredString(`${field}.kind`, kind),
     ...errorIf(!apiGroup && kind !== 'PersistentVolumeClaim', invalidValue(field, kind, detail)),
-    ...checkOptionalText(`${field}.apiGroup`, apiGroup, dnsSubdomain),
+    ...validateOptionalString(`${field}.apiGroup`, apiGroup, dnsSubdomain),
   ];
 }
 
@@ -187,6 +191,6 @@ function validateClaimUpdate(
         'field can not be less than status.capacity',
       ),
     ),
-    ...checkUnchanged('volumeMode', spec.volumeMode, oldSpec.volumeMode),
+    ...validateImmutableField('volumeMode', spec.volumeMode, oldSpec.volumeMode),
   ];
 }

@@ -19,13 +19,13 @@ import {
   validateString,
 } from '#apimachinery';
 import {
-  checkEach,
-  checkOptionalText,
-  checkRequiredText,
-  checkUnchanged,
   errorIf,
+  validateEach,
+  validateImmutableField,
+  validateOptionalString,
+  validateRequiredString,
 } from '../fields/rule-lists.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { validateDriverName } from './volume-fields.ts';
 
@@ -59,15 +59,15 @@ export const csiDriverStrategy: Partial<ResourceStrategy> = {
       ...modes.flatMap((mode) =>
         validateEnum('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
       ),
-      ...checkUnchanged('spec.attachedRequired', attachRequired, oldSpec.attachRequired),
-      ...checkUnchanged('spec.volumeLifecycleModes', modes, oldSpec.volumeLifecycleModes),
+      ...validateImmutableField('spec.attachedRequired', attachRequired, oldSpec.attachRequired),
+      ...validateImmutableField('spec.volumeLifecycleModes', modes, oldSpec.volumeLifecycleModes),
     ];
   },
 };
 
 function validateTokenRequests(requests: CSIDriver['spec']['tokenRequests'] = []): FieldError[] {
   const audiences = requests.map(({ audience = '' }) => audience);
-  return checkEach('spec.tokenRequests', requests, (field, request, i) => {
+  return validateEach('spec.tokenRequests', requests, (field, request, i) => {
     const { audience = '', expirationSeconds: seconds = 600 } = request;
     if (audiences.indexOf(audience) < i) return [duplicateValue(`${field}.audience`, audience)];
     const durationError = (reason: string) =>
@@ -87,7 +87,7 @@ export const csiNodeStrategy: Partial<ResourceStrategy> = {
     const drivers = (object as Partial<CSINode>).spec?.drivers ?? [];
     const oldDrivers = (old as Partial<CSINode> | undefined)?.spec?.drivers ?? [];
     return [
-      ...checkEach('spec.drivers', drivers, (field, driver, i) => [
+      ...validateEach('spec.drivers', drivers, (field, driver, i) => [
         ...validateNodeDriver(field, driver),
         ...errorIf(
           drivers.findIndex(({ name }) => name === driver.name) < i,
@@ -109,7 +109,7 @@ function validateNodeDriver(field: string, driver: NodeDriver): FieldError[] {
   const { name, nodeID, allocatable, topologyKeys = [] } = driver;
   return [
     ...validateDriverName(`${field}.name`, name),
-    ...checkRequiredText(`${field}.nodeID`, nodeID),
+    ...validateRequiredString(`${field}.nodeID`, nodeID),
     ...validateNonNegative(`${field}.allocatable.count`, allocatable?.count),
     ...topologyKeys.flatMap((key, i) => [
       ...errorIf(key === '', requiredValue(field)),
@@ -126,15 +126,15 @@ export const storageCapacityStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { nodeTopology, storageClassName = '', capacity } = object as Partial<CSIStorageCapacity>;
     return [
-      ...checkSelector('nodeTopology', nodeTopology),
+      ...validateLabelSelector('nodeTopology', nodeTopology),
       ...validateString('storageClassName', storageClassName, dnsSubdomain),
       ...errorIf(
         compareQuantities(capacity ?? '0', '0') < 0,
         invalidValue('capacity', capacity, 'must be greater than or equal to 0'),
       ),
-      ...(old ? checkUnchanged('nodeTopology', nodeTopology, old.nodeTopology) : []),
+      ...(old ? validateImmutableField('nodeTopology', nodeTopology, old.nodeTopology) : []),
       ...(old
-        ? checkUnchanged('storageClassName', storageClassName, old.storageClassName ?? '')
+        ? validateImmutableField('storageClassName', storageClassName, old.storageClassName ?? '')
         : []),
     ];
   },
@@ -160,7 +160,7 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
     const exactlyOneDetail =
       'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
-      ...checkRequiredText('spec.attacher', attacher),
+      ...validateRequiredString('spec.attacher', attacher),
       ...errorIf(volume === undefined && !inline, requiredValue('spec.source', exactlyOneDetail)),
       ...errorIf(
         volume === '',
@@ -169,9 +169,9 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
       ...errorIf(volume && inline, forbiddenValue('spec.source', exactlyOneDetail)),
       ...validateString('spec.nodeName', nodeName, dnsSubdomain),
       ...(old
-        ? checkUnchanged('spec', object.spec ?? {}, old.spec ?? {})
+        ? validateImmutableField('spec', object.spec ?? {}, old.spec ?? {})
         : validateDriverName('spec.attacher', attacher)),
-      ...checkOptionalText(volumeField, volume, dnsSubdomain),
+      ...validateOptionalString(volumeField, volume, dnsSubdomain),
     ];
   },
 };

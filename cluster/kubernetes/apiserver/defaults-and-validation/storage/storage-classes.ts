@@ -13,7 +13,12 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import { checkEach, checkRequiredText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
+import {
+  errorIf,
+  validateEach,
+  validateImmutableField,
+  validateRequiredString,
+} from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
 
 /** Upstream: kubernetes pkg/apis/storage/v1/defaults.go and validation/validation.go, ValidateStorageClass. */
@@ -24,7 +29,11 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
     const { allowedTopologies: topologies = [] } = storageClass;
     const modes = ['Immediate', 'WaitForFirstConsumer'];
     return [
-      ...checkRequiredText('provisioner', storageClass.provisioner?.toLowerCase(), qualifiedName),
+      ...validateRequiredString(
+        'provisioner',
+        storageClass.provisioner?.toLowerCase(),
+        qualifiedName,
+      ),
       ...errorIf(
         storageClass.parameters?.[''] !== undefined,
         invalidValue('parameters', '', 'field can not be empty.'),
@@ -34,7 +43,7 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
         'Retain',
       ]),
       ...validateEnum('volumeBindingMode', storageClass.volumeBindingMode, modes),
-      ...checkEach('allowedTopologies', topologies, (field, term, i) => [
+      ...validateEach('allowedTopologies', topologies, (field, term, i) => [
         ...validateTopologyTerm(field, term),
         // Upstream also compares a term with the later ones while those are still empty, so an
         // empty term counts as a duplicate.
@@ -51,12 +60,12 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
 function validateTopologyTerm(field: string, { matchLabelExpressions = [] }: TopologySelectorTerm) {
   const keys = matchLabelExpressions.map(({ key }) => key);
   const expressionsField = `${field}.matchLabelExpressions`;
-  return checkEach(
+  return validateEach(
     expressionsField,
     matchLabelExpressions,
     (expressionField, { key = '', values = [] }, i) => [
       ...errorIf(values.length === 0, requiredValue(`${expressionField}.values`)),
-      ...checkEach(`${expressionField}.values`, values, (valueField, value, j) =>
+      ...validateEach(`${expressionField}.values`, values, (valueField, value, j) =>
         errorIf(values.indexOf(value) < j, duplicateValue(valueField, value)),
       ),
       ...validateString(`${expressionField}.key`, key, qualifiedName),
@@ -70,6 +79,10 @@ function validateStorageClassUpdate(storageClass: StorageClass, old: StorageClas
     ...(['parameters', 'provisioner', 'reclaimPolicy'] as const)
       .filter((name) => !deepEqual(storageClass[name] ?? {}, old[name] ?? {}))
       .map((name) => forbiddenValue(name, `updates to ${name} are forbidden.`)),
-    ...checkUnchanged('volumeBindingMode', storageClass.volumeBindingMode, old.volumeBindingMode),
+    ...validateImmutableField(
+      'volumeBindingMode',
+      storageClass.volumeBindingMode,
+      old.volumeBindingMode,
+    ),
   ];
 }

@@ -14,7 +14,7 @@ import {
 } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import type { ResourceList } from '../fields/quantities.ts';
-import { checkLength, errorIf } from '../fields/rule-lists.ts';
+import { errorIf, validateMaxLength } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 
 /** A Pod sees a volume either as a block device or as a directory. */
@@ -55,7 +55,7 @@ export function validateSizes(field: string, sizes: ResourceList = {}): FieldErr
 export function validateDriverName(field: string, name = ''): FieldError[] {
   return [
     ...errorIf(name === '', requiredValue(field)),
-    ...checkLength(field, name.length, 63),
+    ...validateMaxLength(field, name.length, 63),
     ...validateString(field, name, (text) => dnsSubdomain(text.toLowerCase())),
   ];
 }

@@ -2,7 +2,7 @@ import type { FieldError, PersistentVolumeSpec } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { errorIf, validateRequiredString } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { validateDriverName } from './volume-fields.ts';
 
@@ -87,13 +87,13 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   csi: {
     validate: (field, csi) => [
       ...validateDriverName(`${field}.driver`, csi.driver),
-      ...checkRequiredText(`${field}.volumeHandle`, csi.volumeHandle),
+      ...validateRequiredString(`${field}.volumeHandle`, csi.volumeHandle),
       ...secretFields.flatMap((name) => {
         const secret = csi[name];
         if (!secret) return [];
         return [
-          ...checkRequiredText(`${field}.${name}.name`, secret.name, dnsSubdomain),
-          ...checkRequiredText(`${field}.${name}.namespace`, secret.namespace, dnsLabel),
+          ...validateRequiredString(`${field}.${name}.name`, secret.name, dnsSubdomain),
+          ...validateRequiredString(`${field}.${name}.namespace`, secret.namespace, dnsLabel),
         ];
       }),
     ],

@@ -10,7 +10,7 @@ import {
 } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
-import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
+import { errorIf, validateImmutableField, validateOptionalString } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkNodeSelector } from '../pods/validate-affinity.ts';
 import {
@@ -100,7 +100,11 @@ function validateVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
       policy === 'Recycle' && /^\/[/.]*$/.test(spec.hostPath?.path ?? ''),
       forbiddenValue(policyField, "may not be 'recycle' for a hostPath mount of '/'"),
     ),
-    ...checkOptionalText('spec.storageClassName', spec.storageClassName || undefined, dnsSubdomain),
+    ...validateOptionalString(
+      'spec.storageClassName',
+      spec.storageClassName || undefined,
+      dnsSubdomain,
+    ),
     ...validateEnum('spec.volumeMode', spec.volumeMode, volumeModes),
   ];
 }
@@ -139,7 +143,7 @@ function validateVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeS
       oldSources.length > 0 && !deepEqual(getVolumeSources(spec), oldSources),
       forbiddenValue(field, `${field} is immutable after creation`),
     ),
-    ...checkUnchanged('volumeMode', spec.volumeMode, old.volumeMode),
+    ...validateImmutableField('volumeMode', spec.volumeMode, old.volumeMode),
     ...errorIf(
       old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
       invalidValue(

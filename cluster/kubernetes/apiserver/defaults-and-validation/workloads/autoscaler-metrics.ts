@@ -1,9 +1,9 @@
 import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import { checkPositive } from '../fields/counts.ts';
-import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { validatePositive } from '../fields/counts.ts';
+import { errorIf, validateRequiredString } from '../fields/rule-lists.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
-import { checkContainerResourceName } from '../resource-names.ts';
+import { validateContainerResourceName } from '../resource-names.ts';
 
 interface ObjectReference {
   readonly kind?: string;
@@ -77,8 +77,13 @@ const sourceValidators: Readonly<
   ],
   containerResource: (field, { name, container, target }) => [
     ...errorIf(!name, requiredValue(`${field}.name`, 'must specify a resource name')),
-    ...(name ? checkContainerResourceName(`${field}.name`, name) : []),
-    ...checkRequiredText(`${field}.container`, container, dnsLabel, 'must specify a container'),
+    ...(name ? validateContainerResourceName(`${field}.name`, name) : []),
+    ...validateRequiredString(
+      `${field}.container`,
+      container,
+      dnsLabel,
+      'must specify a container',
+    ),
     ...validateUsageTarget(`${field}.target`, target),
   ],
 };
@@ -133,7 +138,7 @@ function validateRequiredName(
   name: string | undefined,
   requiredDetail = '',
 ): FieldError[] {
-  return checkRequiredText(field, name, pathSegment, requiredDetail);
+  return validateRequiredString(field, name, pathSegment, requiredDetail);
 }
 
 function validateUsageTarget(field: string, target: MetricTarget = {}): FieldError[] {
@@ -170,6 +175,6 @@ function validateMetricTarget(field: string, target: MetricTarget): FieldError[]
     ...(['value', 'averageValue'] as const)
       .filter((name) => compareQuantities(target[name] ?? '1', '0') <= 0)
       .map((name) => invalidValue(`${field}.${name}`, target[name], 'must be positive')),
-    ...checkPositive(`${field}.averageUtilization`, target.averageUtilization),
+    ...validatePositive(`${field}.averageUtilization`, target.averageUtilization),
   ];
 }

@@ -1,6 +1,6 @@
 import type { FieldError, HorizontalPodAutoscaler, ResourceStrategy } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import { checkPositive } from '../fields/counts.ts';
+import { validatePositive } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { validateCrossVersionObjectReference, validateMetricSpec } from './autoscaler-metrics.ts';
 
@@ -45,7 +45,7 @@ export const autoscalerStrategy: Partial<ResourceStrategy> = {
       'must specify at least one Object or External metric to support scaling to zero replicas';
     return [
       ...errorIf(minReplicas < 1, invalidValue('spec.minReplicas', minReplicas, `${atLeast} 1`)),
-      ...checkPositive('spec.maxReplicas', maxReplicas),
+      ...validatePositive('spec.maxReplicas', maxReplicas),
       ...errorIf(
         maxReplicas < minReplicas,
         invalidValue('spec.maxReplicas', maxReplicas, `${atLeast} \`minReplicas\``),

@@ -1,6 +1,6 @@
 import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit';
 import { invalidValue, validateEnum } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
@@ -25,7 +25,7 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
     const { name = '' } = object.metadata ?? {};
     return [
       ...validateSchedule('spec.schedule', spec.schedule),
-      ...checkCounts('spec', spec, ['startingDeadlineSeconds']),
+      ...validateNonNegativeFields('spec', spec, ['startingDeadlineSeconds']),
       ...validateTimeZone('spec.timeZone', spec.timeZone),
       ...validateEnum('spec.concurrencyPolicy', spec.concurrencyPolicy, [
         'Allow',
@@ -33,7 +33,10 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
         'Replace',
       ]),
       ...validateJobTemplateSpec('spec.jobTemplate.spec', spec.jobTemplate.spec!),
-      ...checkCounts('spec', spec, ['successfulJobsHistoryLimit', 'failedJobsHistoryLimit']),
+      ...validateNonNegativeFields('spec', spec, [
+        'successfulJobsHistoryLimit',
+        'failedJobsHistoryLimit',
+      ]),
       ...errorIf(
         name.length > 52,
         invalidValue('metadata.name', name, 'must be no more than 52 characters'),

@@ -1,5 +1,5 @@
 import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { defaultUpdateStrategy, validateDaemonSetUpdateStrategy } from './update-strategies.ts';
@@ -48,9 +48,9 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
       ...validateSelectorMatchesTemplate(spec),
       ...checkTemplate(template),
       ...validateLongRunningTemplate(template, 'DaemonSet'),
-      ...checkCounts('spec', spec, ['minReadySeconds']),
+      ...validateNonNegativeFields('spec', spec, ['minReadySeconds']),
       ...validateDaemonSetUpdateStrategy(spec.updateStrategy),
-      ...checkCounts('spec', spec, ['revisionHistoryLimit']),
+      ...validateNonNegativeFields('spec', spec, ['revisionHistoryLimit']),
     ];
   },
 };

@@ -1,6 +1,6 @@
 import type { Deployment, ResourceStrategy } from 'course/kit';
 import { invalidValue } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultUpdateStrategy, validateDeploymentStrategy } from './update-strategies.ts';
@@ -22,10 +22,10 @@ export const deploymentStrategy: Partial<ResourceStrategy> = {
     const spec = (object as Deployment).spec!;
     const { minReadySeconds = 0, progressDeadlineSeconds: deadline = 600 } = spec;
     return [
-      ...checkCounts('spec', spec, ['replicas']),
+      ...validateNonNegativeFields('spec', spec, ['replicas']),
       ...validateReplicatedSpec(spec),
       ...validateDeploymentStrategy(spec.strategy),
-      ...checkCounts('spec', spec, [
+      ...validateNonNegativeFields('spec', spec, [
         'minReadySeconds',
         'revisionHistoryLimit',
         'progressDeadlineSeconds',

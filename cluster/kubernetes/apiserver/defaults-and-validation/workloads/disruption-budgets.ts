@@ -1,9 +1,9 @@
 import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
 import { invalidValue, validateEnum } from '#apimachinery';
-import { checkAtMostAll, checkCountOrShare } from '../fields/counts.ts';
+import { validateAtMost100Percent, validateIntOrPercent } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 
 const specFields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
 
@@ -18,10 +18,10 @@ export const disruptionBudgetStrategy: Partial<ResourceStrategy> = {
         invalidValue('spec', asGoStruct(spec, specFields), bothSetDetail),
       ),
       ...(['minAvailable', 'maxUnavailable'] as const).flatMap((name) => [
-        ...checkCountOrShare(`spec.${name}`, spec[name]),
-        ...checkAtMostAll(`spec.${name}`, spec[name]),
+        ...validateIntOrPercent(`spec.${name}`, spec[name]),
+        ...validateAtMost100Percent(`spec.${name}`, spec[name]),
       ]),
-      ...checkSelector('spec.selector', spec.selector),
+      ...validateLabelSelector('spec.selector', spec.selector),
       ...validateEnum('spec.unhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy, [
         'AlwaysAllow',
         'IfHealthyBudget',

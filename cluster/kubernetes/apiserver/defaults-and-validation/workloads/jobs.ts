@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkSelector } from '../fields/selectors.ts';
+import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
@@ -48,7 +48,7 @@ export const jobStrategy: Partial<ResourceStrategy> = {
         : validateGeneratedSelector(spec, generateLabels(object as Job))),
       ...validateJobSpec('spec', spec),
       ...errorIf(!spec.selector, requiredValue('spec.selector')),
-      ...checkSelector('spec.selector', spec.selector),
+      ...validateLabelSelector('spec.selector', spec.selector),
       ...validateSelectorMatchesTemplate(spec),
       ...(old ? validateJobSpecUpdate(spec, old as Job) : validateHostnames(object as Job)),
     ];

@@ -1,5 +1,5 @@
 import type { ReplicaSet, ResourceStrategy } from 'course/kit';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { validateReplicatedSpec, validateSelectorUnchanged } from './validate-template.ts';
 
@@ -12,7 +12,7 @@ export const replicaSetStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const spec = (object as ReplicaSet).spec!;
     return [
-      ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
+      ...validateNonNegativeFields('spec', spec, ['replicas', 'minReadySeconds']),
       ...validateReplicatedSpec(spec),
       ...validateSelectorUnchanged(spec, old as ReplicaSet | undefined),
     ];

@@ -1,6 +1,6 @@
 import type { FieldError, ReplicationController, ResourceStrategy, StringMap } from 'course/kit';
 import { requiredValue } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
@@ -30,9 +30,9 @@ export const replicationControllerStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const spec = (object as ReplicationController).spec!;
     return [
-      ...checkCounts('spec', spec, ['minReadySeconds']),
+      ...validateNonNegativeFields('spec', spec, ['minReadySeconds']),
       ...errorIf(isEmpty(spec.selector), requiredValue('spec.selector')),
-      ...checkCounts('spec', spec, ['replicas']),
+      ...validateNonNegativeFields('spec', spec, ['replicas']),
       ...validateSelectedTemplate(spec),
     ];
   },

@@ -13,7 +13,7 @@ import {
   validateNonNegative,
   validateString,
 } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { errorIf } from '../fields/rule-lists.ts';
@@ -61,7 +61,7 @@ export const statefulSetStrategy: Partial<ResourceStrategy> = {
     return [
       ...validatePolicies(spec),
       ...(old ? [] : validateClaimTemplates(spec)),
-      ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
+      ...validateNonNegativeFields('spec', spec, ['replicas', 'minReadySeconds']),
       ...validateNonNegative('spec.ordinals.start', spec.ordinals?.start),
       ...(spec.serviceName && !old
         ? validateString('spec.serviceName', spec.serviceName, dnsLabel)

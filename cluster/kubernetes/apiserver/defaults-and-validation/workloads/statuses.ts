@@ -1,9 +1,9 @@
 import type { FieldError, Job, Namespace, ResourceQuota, Unstructured } from 'course/kit';
 import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkQuotaAmounts } from '../resource-quotas.ts';
+import { validateQuotaAmounts } from '../resource-quotas.ts';
 import { validateJobStatusUpdate } from './job-status.ts';
 
 type Counts = Readonly<Record<string, number | undefined>>;
@@ -95,7 +95,7 @@ function getCounts({ status }: Unstructured): Counts {
 
 /** Builds a rule that none of the named counts is negative. */
 function nonNegative(...names: string[]): StatusRule {
-  return (object) => checkCounts('status', getCounts(object), names);
+  return (object) => validateNonNegativeFields('status', getCounts(object), names);
 }
 
 /**
@@ -132,7 +132,10 @@ function validateConditionTypes({ status }: Unstructured): FieldError[] {
 
 function validateQuotaStatus(object: Unstructured): FieldError[] {
   const { hard, used } = (object as ResourceQuota).status ?? {};
-  return [...checkQuotaAmounts('status.hard', hard), ...checkQuotaAmounts('status.used', used)];
+  return [
+    ...validateQuotaAmounts('status.hard', hard),
+    ...validateQuotaAmounts('status.used', used),
+  ];
 }
 
 function validateNamespacePhase(object: Unstructured): FieldError[] {

@@ -1,6 +1,10 @@
 import type { FieldError } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import { checkAtMostAll, checkCountOrShare, readCount } from '../fields/counts.ts';
+import {
+  parseIntOrPercent,
+  validateAtMost100Percent,
+  validateIntOrPercent,
+} from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 
@@ -38,13 +42,13 @@ export function validateDeploymentStrategy(strategy: UpdateStrategy = {}): Field
     return unsupportedTypeErrors('spec.strategy', strategy, ['Recreate', 'RollingUpdate']);
   const { maxSurge, maxUnavailable } = rollingUpdate ?? {};
   return [
-    ...checkCountOrShare(`${field}.maxUnavailable`, maxUnavailable),
-    ...checkCountOrShare(`${field}.maxSurge`, maxSurge),
+    ...validateIntOrPercent(`${field}.maxUnavailable`, maxUnavailable),
+    ...validateIntOrPercent(`${field}.maxSurge`, maxSurge),
     ...errorIf(
-      !readCount(maxSurge) && !readCount(maxUnavailable),
+      !parseIntOrPercent(maxSurge) && !parseIntOrPercent(maxUnavailable),
       invalidValue(`${field}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0'),
     ),
-    ...checkAtMostAll(`${field}.maxUnavailable`, maxUnavailable),
+    ...validateAtMost100Percent(`${field}.maxUnavailable`, maxUnavailable),
   ];
 }
 
@@ -61,16 +65,16 @@ export function validateDaemonSetUpdateStrategy(strategy: UpdateStrategy = {}): 
   const surgeField = 'spec.updateStrategy.rollingUpdate.maxSurge';
   const unavailableField = 'spec.updateStrategy.rollingUpdate.maxUnavailable';
   return [
-    ...checkCountOrShare(unavailableField, maxUnavailable),
-    ...checkCountOrShare(surgeField, maxSurge),
-    ...checkAtMostAll(unavailableField, maxUnavailable),
-    ...checkAtMostAll(surgeField, maxSurge),
+    ...validateIntOrPercent(unavailableField, maxUnavailable),
+    ...validateIntOrPercent(surgeField, maxSurge),
+    ...validateAtMost100Percent(unavailableField, maxUnavailable),
+    ...validateAtMost100Percent(surgeField, maxSurge),
     ...errorIf(
-      readCount(maxSurge) && readCount(maxUnavailable),
+      parseIntOrPercent(maxSurge) && parseIntOrPercent(maxUnavailable),
       invalidValue(surgeField, maxSurge, 'may not be set when maxUnavailable is non-zero'),
     ),
     ...errorIf(
-      !readCount(maxSurge) && !readCount(maxUnavailable),
+      !parseIntOrPercent(maxSurge) && !parseIntOrPercent(maxUnavailable),
       requiredValue(unavailableField, 'cannot be 0 when maxSurge is 0'),
     ),
   ];

@@ -1,6 +1,6 @@
 import type { FieldError, JobSpec } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
+import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
@@ -21,7 +21,7 @@ export function validateJobSpec(field: string, spec: JobSpec): FieldError[] {
   const { completionMode, podFailurePolicy, podReplacementPolicy } = spec;
   const replacementPolicies = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];
   return [
-    ...checkCounts(field, spec, countFields),
+    ...validateNonNegativeFields(field, spec, countFields),
     ...errorIf(
       spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined,
       requiredValue(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'),

@@ -13,7 +13,7 @@ import {
   validateEnum,
 } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
+import { isEmptySelector, validateLabelSelector } from '../fields/selectors.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 
@@ -60,12 +60,12 @@ export function validateWorkloadSelector(
         `empty selector is invalid for ${kind}`,
       ),
     ];
-  return checkSelector('spec.selector', selector);
+  return validateLabelSelector('spec.selector', selector);
 }
 
 /** Returns true if a selector is well formed. A missing one is valid and selects nothing. */
 export function isValidSelector(selector: LabelSelector | undefined): boolean {
-  return checkSelector('', selector).length === 0;
+  return validateLabelSelector('', selector).length === 0;
 }
 
 /** Validates that a workload's selector matches the labels of its Pod template. */
