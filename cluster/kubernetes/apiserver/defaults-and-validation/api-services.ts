@@ -1,8 +1,8 @@
 import { type APIService, type FieldError, fromBase64, type ResourceStrategy } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { validatePortNumber } from './fields/ports.ts';
-import { errorIf, validateRequiredString } from './fields/rule-lists.ts';
 import { dns1035Label, dnsSubdomain } from './fields/text-formats.ts';
+import { errorIf, validateRequiredString } from './fields/validators.ts';
 
 type Spec = Partial<NonNullable<APIService['spec']>>;
 

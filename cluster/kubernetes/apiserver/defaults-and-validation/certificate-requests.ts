@@ -16,7 +16,7 @@ import {
 } from '#apimachinery';
 import { readSigningRequest } from '../../objects/certificates/signing-request.ts';
 import { enums } from '../../objects/openapi/enums.ts';
-import { validateCsrConditions } from './certificate-verdicts.ts';
+import { validateCsrConditions } from './certificate-conditions.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from './fields/text-formats.ts';
 
 /**

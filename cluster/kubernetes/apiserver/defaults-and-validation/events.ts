@@ -1,8 +1,8 @@
 import { deepEqual, type FieldError, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { findNewErrors } from './fields/new-errors.ts';
-import { errorIf, validateImmutableField } from './fields/rule-lists.ts';
 import { dnsSubdomain, qualifiedName } from './fields/text-formats.ts';
+import { errorIf, validateImmutableField } from './fields/validators.ts';
 
 interface Event {
   readonly metadata?: { readonly namespace?: string };

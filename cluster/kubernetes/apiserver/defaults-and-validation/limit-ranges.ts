@@ -13,8 +13,8 @@ import {
   requiredValue,
   validateString,
 } from '#apimachinery';
-import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
+import { errorIf } from './fields/validators.ts';
 import {
   isExtendedResource,
   validateContainerResourceName,

@@ -7,8 +7,8 @@ import {
 } from 'course/kit';
 import { duplicateValue, forbiddenValue, invalidValue, validateString } from '#apimachinery';
 import { asGoStruct } from './fields/go-struct.ts';
-import { errorIf, validateRequiredEnum } from './fields/rule-lists.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
+import { errorIf, validateRequiredEnum } from './fields/validators.ts';
 import { cidr } from './network/ip-addresses.ts';
 import { taintEffects } from './pods/validate-tolerations.ts';
 import { validateResourceQuantity } from './resource-names.ts';

@@ -7,7 +7,7 @@ import {
   type ResourceStrategy,
 } from 'course/kit';
 import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
-import { validateRequiredEnum } from './fields/rule-lists.ts';
+import { validateRequiredEnum } from './fields/validators.ts';
 
 /** The PriorityClasses that every cluster has. */
 export const systemClasses: readonly PriorityClass[] = [

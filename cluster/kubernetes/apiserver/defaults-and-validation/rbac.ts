@@ -8,14 +8,14 @@ import {
   type Subject,
 } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { validateLabelSelector } from './fields/selectors.ts';
+import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
 import {
   errorIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
-} from './fields/rule-lists.ts';
-import { validateLabelSelector } from './fields/selectors.ts';
-import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
+} from './fields/validators.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';
 

@@ -1,7 +1,7 @@
 import { compareQuantities, type FieldError, type Quantity, quantityMilliValue } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
-import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
+import { errorIf } from './fields/validators.ts';
 
 const containerResources = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/;
 const objectCountResources =

@@ -1,7 +1,7 @@
 import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import type { ResourceList } from './fields/quantities.ts';
-import { errorIf } from './fields/rule-lists.ts';
+import { errorIf } from './fields/validators.ts';
 import {
   isQuotaResource,
   validateResourceName,

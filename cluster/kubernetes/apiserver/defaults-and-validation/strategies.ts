@@ -14,6 +14,8 @@ import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts
 import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
+import { configMapStrategy, secretStrategy } from './configmaps-and-secrets.ts';
+import { dropGeneration } from './drop-generation.ts';
 import { eventStrategy } from './events.ts';
 import { validateObjectMeta, validateQualifiedFinalizers } from './fields/metadata.ts';
 import { findNewErrors } from './fields/new-errors.ts';
@@ -40,7 +42,6 @@ import { priorityClassStrategy } from './priority-classes.ts';
 import { roleBindingStrategy, roleStrategy } from './rbac.ts';
 import { quotaStrategy } from './resource-quotas.ts';
 import { runtimeClassStrategy } from './runtime-classes.ts';
-import { configMapStrategy, secretStrategy } from './settings.ts';
 import { claimStrategy } from './storage/claims.ts';
 import {
   attachmentStrategy,
@@ -50,7 +51,6 @@ import {
 } from './storage/csi.ts';
 import { storageClassStrategy } from './storage/storage-classes.ts';
 import { volumeStrategy } from './storage/volumes.ts';
-import { dropGeneration } from './uncounted.ts';
 import { webhookStrategy } from './webhooks.ts';
 import { autoscalerStrategy } from './workloads/autoscalers.ts';
 import { revisionStrategy } from './workloads/controller-revisions.ts';

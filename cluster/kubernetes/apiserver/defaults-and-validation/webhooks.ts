@@ -18,7 +18,7 @@ import { validateLabelSelector } from './fields/selectors.ts';
 import { dns1035Label, dnsSubdomain } from './fields/text-formats.ts';
 import { validateRuleWithOperations } from './policies/match-resources.ts';
 import { validateMatchConditions } from './policies/validate-expression.ts';
-import { validateClientConfig } from './webhook-address.ts';
+import { validateClientConfig } from './webhook-client-config.ts';
 
 /**
  * Creates the strategy for mutating and validating webhook configurations.

@@ -5,7 +5,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { dropGeneration } from '../../apiserver/defaults-and-validation/uncounted.ts';
+import { dropGeneration } from '../../apiserver/defaults-and-validation/drop-generation.ts';
 import { isBuiltIn } from '../../apiserver/registries/registries.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import {

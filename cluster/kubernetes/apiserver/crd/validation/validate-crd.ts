@@ -3,11 +3,11 @@ import { immutableFieldMessage, invalidValue, requiredValue, validateString } fr
 import { kindName } from '../../defaults-and-validation/fields/kind-name.ts';
 import { validateObjectMeta } from '../../defaults-and-validation/fields/metadata.ts';
 import { findNewErrors } from '../../defaults-and-validation/fields/new-errors.ts';
+import { dns1035Label, dnsSubdomain } from '../../defaults-and-validation/fields/text-formats.ts';
 import {
   validateRequiredEnum,
   validateRequiredString,
-} from '../../defaults-and-validation/fields/rule-lists.ts';
-import { dns1035Label, dnsSubdomain } from '../../defaults-and-validation/fields/text-formats.ts';
+} from '../../defaults-and-validation/fields/validators.ts';
 import type { Crd, CrdNames, CrdVersion, StoredCrd } from '../crd.ts';
 import { isConditionTrue } from '../lifecycle/conditions.ts';
 import { asResource, type RuleContext } from '../rules/compile-rule.ts';

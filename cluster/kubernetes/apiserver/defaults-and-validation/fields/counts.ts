@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { invalidValue, validateNonNegative } from '#apimachinery';
-import { errorIf } from './rule-lists.ts';
+import { errorIf } from './validators.ts';
 
 /** Validates that none of the named fields is negative. */
 export function validateNonNegativeFields<Name extends string>(

@@ -1,7 +1,7 @@
 import type { FieldError, ObjectMeta, OwnerReference, StringMap, Unstructured } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
-import { validateMaxLength } from './rule-lists.ts';
 import { labelValue, qualifiedName, type TextFormat } from './text-formats.ts';
+import { validateMaxLength } from './validators.ts';
 
 const maxAnnotationBytes = 256 * 1024;
 

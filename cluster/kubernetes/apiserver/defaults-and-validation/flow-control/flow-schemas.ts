@@ -7,8 +7,8 @@ import {
   validateString,
 } from '#apimachinery';
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
-import { errorIf, validateEach, validateRequiredString } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
+import { errorIf, validateEach, validateRequiredString } from '../fields/validators.ts';
 import { checkMandatory } from './mandatory.ts';
 
 type Names = { readonly name?: string; readonly namespace?: string };

@@ -1,7 +1,7 @@
 import { deepEqual, type FieldError } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { invalidValue } from '#apimachinery';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 
 /** The spec of a mandatory object is fixed, except for the numbers of the level `exempt`. */
 export function checkMandatory(

@@ -1,7 +1,7 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { mandatoryLevels } from '../../flow-control/bootstrap.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 import { checkMandatory } from './mandatory.ts';
 
 interface Shares {

@@ -8,20 +8,20 @@ import {
 } from '#apimachinery';
 import { protocols } from '../fields/ports.ts';
 import {
-  errorIf,
-  validateEach,
-  validateImmutableField,
-  validateMaxItems,
-  validateOptionalString,
-  validateRequiredEnum,
-} from '../fields/rule-lists.ts';
-import {
   dnsLabel,
   dnsSubdomain,
   labelValue,
   qualifiedName,
   type TextFormat,
 } from '../fields/text-formats.ts';
+import {
+  errorIf,
+  validateEach,
+  validateImmutableField,
+  validateMaxItems,
+  validateOptionalString,
+  validateRequiredEnum,
+} from '../fields/validators.ts';
 import { endpointAddress, familyOf } from './ip-addresses.ts';
 
 type Endpoint = EndpointSlice['endpoints'][number];

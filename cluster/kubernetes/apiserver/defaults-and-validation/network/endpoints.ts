@@ -7,13 +7,13 @@ import type {
 } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { protocols, validatePortNumber } from '../fields/ports.ts';
+import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateEach,
   validateOptionalString,
   validateRequiredEnum,
-} from '../fields/rule-lists.ts';
-import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 import { endpointAddress, readAddress } from './ip-addresses.ts';
 
 /** Upstream: kubernetes pkg/apis/core/v1/defaults.go, and pkg/apis/core/validation/validation.go, ValidateEndpoints. */

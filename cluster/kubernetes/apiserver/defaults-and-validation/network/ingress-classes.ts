@@ -12,14 +12,14 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
+import { dnsLabel, dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateImmutableField,
   validateMaxLength,
   validateOptionalString,
   validateRequiredString,
-} from '../fields/rule-lists.ts';
-import { dnsLabel, dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 
 /** Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngressClass. */
 export const ingressClassStrategy: Partial<ResourceStrategy> = {

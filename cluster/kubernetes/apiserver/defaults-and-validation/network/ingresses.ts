@@ -9,13 +9,13 @@ import {
 } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { validatePortNumberOrName } from '../fields/ports.ts';
+import { dns1035Label, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
-} from '../fields/rule-lists.ts';
-import { dns1035Label, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 import { checkReference } from './ingress-classes.ts';
 import { ipAddress, noAddress } from './ip-addresses.ts';
 

@@ -15,8 +15,8 @@ import {
   validateString,
 } from '#apimachinery';
 import { validatePortNumber, validatePortNumberOrName } from '../fields/ports.ts';
-import { errorIf, validateEach, validateRequiredString } from '../fields/rule-lists.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
+import { errorIf, validateEach, validateRequiredString } from '../fields/validators.ts';
 import { cidr, contains, readNetwork } from './ip-addresses.ts';
 
 /** Upstream: kubernetes pkg/apis/networking/v1/defaults.go and validation/validation.go, ValidateNetworkPolicySpec. */

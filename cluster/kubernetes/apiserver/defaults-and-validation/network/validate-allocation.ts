@@ -1,7 +1,7 @@
 import type { FieldError, Service, ServiceSpec } from 'course/kit';
 import { duplicateValue, invalidValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { errorIf, validateEach } from '../fields/rule-lists.ts';
+import { errorIf, validateEach } from '../fields/validators.ts';
 import type { AddressRange } from './address-range.ts';
 import { isBare, listNodePorts, nodePorts } from './allocate.ts';
 import { needsHealthCheck, needsNodePorts } from './default-service.ts';

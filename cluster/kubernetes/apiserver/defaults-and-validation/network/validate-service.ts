@@ -17,13 +17,13 @@ import {
 import { enums } from '../../../objects/openapi/enums.ts';
 import { validateLabels } from '../fields/metadata.ts';
 import { protocols, validatePortNumber, validatePortNumberOrName } from '../fields/ports.ts';
+import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateEach,
   validateOptionalString,
   validateRequiredString,
-} from '../fields/rule-lists.ts';
-import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 import { isExternal, needsHealthCheck, needsNodePorts } from './default-service.ts';
 import { checkEntrance } from './ingresses.ts';
 import { cidr, endpointAddress } from './ip-addresses.ts';

@@ -4,8 +4,8 @@ import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { validateLocalDescendingPath, validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
-import { validateMaxLength } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
+import { validateMaxLength } from '../fields/validators.ts';
 import { validateClaimSpec } from '../storage/claims.ts';
 import {
   between,

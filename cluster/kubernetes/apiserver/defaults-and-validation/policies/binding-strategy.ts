@@ -7,9 +7,9 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import { validateRequiredEnum, validateRequiredString } from '../fields/rule-lists.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
+import { validateRequiredEnum, validateRequiredString } from '../fields/validators.ts';
 import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicyBinding['spec']>;

@@ -9,8 +9,8 @@ import {
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { getPolicyVariableTypes } from '../../admission/policies/evaluate-policy.ts';
 import { kindName } from '../fields/kind-name.ts';
-import { validateRequiredString } from '../fields/rule-lists.ts';
 import { dns1035Label, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { validateRequiredString } from '../fields/validators.ts';
 import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
 import { typeCheckPolicy } from './type-checking.ts';
 import { validateExpression, validateMatchConditions } from './validate-expression.ts';

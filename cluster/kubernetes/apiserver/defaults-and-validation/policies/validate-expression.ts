@@ -6,8 +6,8 @@ import type {
 } from '../../admission/cel/expression-compiler.ts';
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
-import { validateRequiredString } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
+import { validateRequiredString } from '../fields/validators.ts';
 
 /**
  * Validates that a CEL expression is present, compiles, and has one of the allowed result types.

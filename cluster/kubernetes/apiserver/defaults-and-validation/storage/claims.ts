@@ -12,14 +12,14 @@ import {
 } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { findObject } from '#small-cluster';
+import { validateLabelSelector } from '../fields/selectors.ts';
+import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateImmutableField,
   validateOptionalString,
   validateRequiredString,
-} from '../fields/rule-lists.ts';
-import { validateLabelSelector } from '../fields/selectors.ts';
-import { dnsSubdomain } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 import {
   addProtectionFinalizer,
   dropAttributesClass,

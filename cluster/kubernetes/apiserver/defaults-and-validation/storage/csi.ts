@@ -18,15 +18,15 @@ import {
   validateNonNegative,
   validateString,
 } from '#apimachinery';
+import { validateLabelSelector } from '../fields/selectors.ts';
+import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateEach,
   validateImmutableField,
   validateOptionalString,
   validateRequiredString,
-} from '../fields/rule-lists.ts';
-import { validateLabelSelector } from '../fields/selectors.ts';
-import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 import { validateDriverName } from './volume-fields.ts';
 
 // Upstream: kubernetes pkg/apis/storage/v1/defaults.go and

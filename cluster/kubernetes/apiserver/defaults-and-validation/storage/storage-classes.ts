@@ -13,13 +13,13 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
+import { qualifiedName } from '../fields/text-formats.ts';
 import {
   errorIf,
   validateEach,
   validateImmutableField,
   validateRequiredString,
-} from '../fields/rule-lists.ts';
-import { qualifiedName } from '../fields/text-formats.ts';
+} from '../fields/validators.ts';
 
 /** Upstream: kubernetes pkg/apis/storage/v1/defaults.go and validation/validation.go, ValidateStorageClass. */
 export const storageClassStrategy: Partial<ResourceStrategy> = {

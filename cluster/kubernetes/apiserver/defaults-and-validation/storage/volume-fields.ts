@@ -14,8 +14,8 @@ import {
 } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import type { ResourceList } from '../fields/quantities.ts';
-import { errorIf, validateMaxLength } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
+import { errorIf, validateMaxLength } from '../fields/validators.ts';
 
 /** A Pod sees a volume either as a block device or as a directory. */
 export const volumeModes = ['Block', 'Filesystem'] as const;

@@ -2,8 +2,8 @@ import type { FieldError, PersistentVolumeSpec } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
-import { errorIf, validateRequiredString } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
+import { errorIf, validateRequiredString } from '../fields/validators.ts';
 import { validateDriverName } from './volume-fields.ts';
 
 type Spec = PersistentVolumeSpec;

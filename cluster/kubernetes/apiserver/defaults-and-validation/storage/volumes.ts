@@ -10,8 +10,8 @@ import {
 } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
-import { errorIf, validateImmutableField, validateOptionalString } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
+import { errorIf, validateImmutableField, validateOptionalString } from '../fields/validators.ts';
 import { checkNodeSelector } from '../pods/validate-affinity.ts';
 import {
   addProtectionFinalizer,

@@ -1,8 +1,8 @@
 import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validatePositive } from '../fields/counts.ts';
-import { errorIf, validateRequiredString } from '../fields/rule-lists.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
+import { errorIf, validateRequiredString } from '../fields/validators.ts';
 import { validateContainerResourceName } from '../resource-names.ts';
 
 interface ObjectReference {

@@ -1,7 +1,7 @@
 import type { FieldError, HorizontalPodAutoscaler, ResourceStrategy } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validatePositive } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 import { validateCrossVersionObjectReference, validateMetricSpec } from './autoscaler-metrics.ts';
 
 /** Limits how fast an autoscaler scales in one direction. */

@@ -5,7 +5,7 @@ import {
   requiredValue,
   validateNonNegative,
 } from '#apimachinery';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 
 /** Upstream: ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
 export const revisionStrategy: Partial<ResourceStrategy> = {

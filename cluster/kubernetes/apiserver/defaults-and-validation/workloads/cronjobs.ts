@@ -1,7 +1,7 @@
 import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit';
 import { invalidValue, validateEnum } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { validateJobSpec } from './validate-job-spec.ts';

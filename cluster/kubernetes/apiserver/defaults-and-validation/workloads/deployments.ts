@@ -1,7 +1,7 @@
 import type { Deployment, ResourceStrategy } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultUpdateStrategy, validateDeploymentStrategy } from './update-strategies.ts';
 import { validateReplicatedSpec, validateSelectorUnchanged } from './validate-template.ts';

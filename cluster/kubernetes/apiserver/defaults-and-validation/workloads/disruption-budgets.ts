@@ -2,8 +2,8 @@ import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
 import { invalidValue, validateEnum } from '#apimachinery';
 import { validateAtMost100Percent, validateIntOrPercent } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
-import { errorIf } from '../fields/rule-lists.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
+import { errorIf } from '../fields/validators.ts';
 
 const specFields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
 

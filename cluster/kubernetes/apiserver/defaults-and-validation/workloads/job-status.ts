@@ -1,6 +1,6 @@
 import type { FieldError, Job } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 
 type Status = NonNullable<Job['status']>;
 

@@ -10,9 +10,9 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/rule-lists.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
+import { errorIf } from '../fields/validators.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';

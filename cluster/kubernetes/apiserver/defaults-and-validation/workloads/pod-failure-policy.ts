@@ -6,8 +6,8 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import { errorIf } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
+import { errorIf } from '../fields/validators.ts';
 
 type Rule = NonNullable<JobSpec['podFailurePolicy']>['rules'][number];
 

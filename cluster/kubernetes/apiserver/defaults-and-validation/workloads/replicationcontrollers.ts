@@ -1,7 +1,7 @@
 import type { FieldError, ReplicationController, ResourceStrategy, StringMap } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import {

@@ -16,8 +16,8 @@ import {
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import type { ResourceList } from '../fields/quantities.ts';
-import { errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
+import { errorIf } from '../fields/validators.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { defaultClaim, validateClaimSpec } from '../storage/claims.ts';

@@ -2,7 +2,7 @@ import type { FieldError, Job, Namespace, ResourceQuota, Unstructured } from 'co
 import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 import { validateQuotaAmounts } from '../resource-quotas.ts';
 import { validateJobStatusUpdate } from './job-status.ts';
 

@@ -6,7 +6,7 @@ import {
   validateIntOrPercent,
 } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
-import { errorIf } from '../fields/rule-lists.ts';
+import { errorIf } from '../fields/validators.ts';
 
 /** How many extra or unavailable Pods a rollout allows, as counts or percentages. */
 interface RollingUpdateLimits {

@@ -1,8 +1,8 @@
 import type { FieldError, JobSpec } from 'course/kit';
 import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
+import { errorIf } from '../fields/validators.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 

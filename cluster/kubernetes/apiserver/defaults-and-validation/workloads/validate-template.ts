@@ -12,8 +12,8 @@ import {
   requiredValue,
   validateEnum,
 } from '#apimachinery';
-import { errorIf } from '../fields/rule-lists.ts';
 import { isEmptySelector, validateLabelSelector } from '../fields/selectors.ts';
+import { errorIf } from '../fields/validators.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 

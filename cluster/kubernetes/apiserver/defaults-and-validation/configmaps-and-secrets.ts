@@ -16,8 +16,8 @@ import {
   requiredValue,
   validateString,
 } from '#apimachinery';
-import { errorIf, validateMaxLength } from './fields/rule-lists.ts';
 import { dataKey } from './fields/text-formats.ts';
+import { errorIf, validateMaxLength } from './fields/validators.ts';
 
 const maxDataBytes = 1024 * 1024;
 

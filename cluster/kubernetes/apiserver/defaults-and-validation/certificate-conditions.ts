@@ -1,6 +1,6 @@
 import type { CertificateSigningRequestCondition, FieldError } from 'course/kit';
 import { duplicateValue, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
-import { validateRequiredEnum } from './fields/rule-lists.ts';
+import { validateRequiredEnum } from './fields/validators.ts';
 
 /** Condition types that must be `True` and can never be removed. */
 const permanentTypes = ['Approved', 'Denied', 'Failed'];
