@@ -35,7 +35,7 @@ export class VillageMachine {
     return [...this.#running.keys()];
   }
 
-  carryOut(orders: readonly MachineCommand[]): void {
+  execute(orders: readonly MachineCommand[]): void {
     for (const order of orders) this.#news.push(...this.#carryOut(order, this.clock.now()));
   }
 
