@@ -42,7 +42,7 @@ import { TestCluster } from './cluster/kubernetes/testing/test-cluster.ts';
 const parts = { ${partNames.map((id, i) => `'${id}': part${i}`).join(', ')} };
 const test = new TestCluster(parts as never);
 test.you.create('services', { metadata: { name: 'web' }, spec: { ports: [{ port: 80 }] } });
-test.pass(3);
+test.advance(3);
 export const told = test.cluster.tell(test.cluster.takeWrites()).map(({ sentence }) => sentence);
 export const left = test.you.list('services').items.length;`;
 
