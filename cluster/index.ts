@@ -19,8 +19,8 @@ import type { Goal, GoalRules } from './goals/engine/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
 import type { JoinProblem, JoinRequest } from './join/join.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
-import type { Audience } from './scenes/perform-scene.ts';
-import type { LivePlace } from './scenes/play-live.ts';
+import type { SceneListener } from './scenes/perform-scene.ts';
+import type { LiveWorkspace } from './scenes/play-live.ts';
 import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
@@ -192,8 +192,8 @@ export async function joinCluster(request: JoinRequest): Promise<JoinProblem | u
 /** Plays a scene in a live cluster. Gives its end, or rejects with what has stopped it. */
 export async function playLive(
   scene: Scene,
-  place: LivePlace,
-  audience: Audience,
+  place: LiveWorkspace,
+  audience: SceneListener,
 ): Promise<SceneEnd> {
   return (await import('./scenes/play-live.ts')).playLive(scene, place, audience);
 }
@@ -210,7 +210,7 @@ export async function playUnfinished(
 
 /** Plays the scene of an exercise on a simulated cluster, and says what is wrong with it. */
 export async function checkSceneOf(exercise: Exercise): Promise<AuthorError[]> {
-  return (await import('./scenes/check-scene.ts')).checkSceneOf(exercise);
+  return (await import('./scenes/check-scene.ts')).checkExerciseScene(exercise);
 }
 
 /** The same for the finale, which must show each exercise of the core path that is a part of the cluster. */

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { MachineFault } from '../../grader/index.ts';
-import { type Certificates, makeCertificates } from '../servers/certificates/certificates.ts';
-import { isDeadEnd, writeDeadEnd } from '../servers/certificates/dead-end.ts';
+import { type Certificates, createCertificates } from '../servers/certificates/certificates.ts';
+import { createDeadEndKubeconfig, isDeadEnd } from '../servers/certificates/dead-end.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { DiskPlace } from './disk-place.ts';
@@ -153,7 +153,7 @@ export class ClusterFolder {
       name: this.name,
       ports: {},
       user: { name: 'ada', token },
-      certificates: makeCertificates(Date.now(), network),
+      certificates: createCertificates(Date.now(), network),
     };
   }
 
@@ -171,7 +171,7 @@ export class ClusterFolder {
     if (text === undefined) return;
     replaceFile(`${this.kubeconfig}.before`, text);
     const why = 'This cluster has not started yet. Run: npx course cluster up';
-    replaceFile(this.kubeconfig, writeDeadEnd(why));
+    replaceFile(this.kubeconfig, createDeadEndKubeconfig(why));
   }
 
   get #settingsPath(): string {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { writeDeadEnd } from '../servers/certificates/dead-end.ts';
+import { createDeadEndKubeconfig } from '../servers/certificates/dead-end.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { releaseNetwork } from './choose-network.ts';
 import { ClusterFolder } from './cluster-folder.ts';
@@ -31,7 +31,7 @@ export function deleteThrowaway(root: string): void {
 /** Gives the file, if there is one. */
 function close(kubeconfig: string, why: string): string[] {
   if (!existsSync(kubeconfig)) return [];
-  replaceFile(kubeconfig, writeDeadEnd(why));
+  replaceFile(kubeconfig, createDeadEndKubeconfig(why));
   return [kubeconfig];
 }
 

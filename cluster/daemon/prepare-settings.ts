@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import {
-  holdCertificates,
-  makeSigner,
+  areCertificatesValid,
+  createSigner,
   renewCertificates,
 } from '../servers/certificates/certificates.ts';
 import { chooseNetwork, claimNetwork } from './choose-network.ts';
@@ -43,7 +43,7 @@ export function prepareSettings(
   claimNetwork(folder.path, kept.network ?? 0);
   const place = findPlace(folder.path);
   const isCopy = kept.place !== undefined && isCopyOf(place, kept.place);
-  const holds = holdCertificates(kept.certificates, now);
+  const holds = areCertificatesValid(kept.certificates, now);
   const isEmpty = kept.ports.apiserver !== undefined && !existsSync(folder.state);
   return {
     settings: {
@@ -54,7 +54,7 @@ export function prepareSettings(
         isCopy || !holds
           ? renewCertificates(kept.certificates, now, kept.network)
           : // Clusters from before have none.
-            { ...kept.certificates, signer: kept.certificates.signer ?? makeSigner(now) },
+            { ...kept.certificates, signer: kept.certificates.signer ?? createSigner(now) },
     },
     remarks: [...(holds ? [] : [told.expired]), ...(isEmpty ? [told.empty] : [])],
   };

@@ -10,12 +10,12 @@ import type { TLSSocket } from 'node:tls';
 import { inspect } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { makeCertificates } from '../servers/certificates/certificates.ts';
+import { createCertificates } from '../servers/certificates/certificates.ts';
 import { type Connection, KubeconfigError, readKubeconfig } from './read-kubeconfig.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kubeconfig-'));
-const { authority, server: identity, admin } = makeCertificates(Date.now());
-const stranger = makeCertificates(Date.now());
+const { authority, server: identity, admin } = createCertificates(Date.now());
+const stranger = createCertificates(Date.now());
 const secret = 's3cr3t';
 const base64 = (pem: string) => Buffer.from(pem).toString('base64');
 

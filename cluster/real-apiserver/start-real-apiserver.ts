@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { MachineFault } from '../../grader/index.ts';
 import { ClusterFolder } from '../daemon/cluster-folder.ts';
-import { type Certificates, makeCertificates } from '../servers/certificates/certificates.ts';
+import { type Certificates, createCertificates } from '../servers/certificates/certificates.ts';
 import { writeKubeconfig } from '../servers/certificates/kubeconfig.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
@@ -44,7 +44,7 @@ export async function startRealApiserver(
   const folder = join(path, 'real-apiserver');
   const [accessFile, log] = [join(folder, 'access.json'), join(folder, 'log')];
   await requireNotRunning(readJson(accessFile) as Access | undefined, kubeconfig);
-  const access = { port: await findFreePort(), certificates: makeCertificates(Date.now()) };
+  const access = { port: await findFreePort(), certificates: createCertificates(Date.now()) };
   const child = new TiedProcess(binary, prepareApiserver({ ...access, folder, cluster }), log);
   replaceFile(accessFile, JSON.stringify(access));
   if (!(await waitUntilReady(child, access))) {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import '../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { listDescendants } from '../../grader/sandbox/process-tree.ts';
-import { inBothWorlds } from './testing/both-worlds.ts';
+import { describeBothModes } from './testing/both-worlds.ts';
 
 /**
  * This has to be inside the course root, which the daemon searches for, but outside the packaged
@@ -28,7 +28,7 @@ beforeAll(() =>
 );
 afterAll(() => rmSync(daemon));
 
-inBothWorlds((isolated) => {
+describeBothModes((isolated) => {
   it.skipIf(process.platform !== 'linux')(
     'leaves no processes behind when the daemon is killed',
     async () => {

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { findIsolation } from './isolation/find-isolation.ts';
 import { LogFolder } from './log/log-folder.ts';
-import { inBothWorlds } from './testing/both-worlds.ts';
+import { describeBothModes } from './testing/both-worlds.ts';
 import { TestMachine } from './testing/test-machine.ts';
 
 let host: TestMachine;
 afterEach(() => host.close());
 
-inBothWorlds((isolated) => {
+describeBothModes((isolated) => {
   it("lets three web servers listen on the same port, each responding with its own Pod's name", async () => {
     host = new TestMachine({ isolated });
     const ports = [{ containerPort: 8080 }];

@@ -22,7 +22,7 @@ import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { runProbe } from './probe/run-probe.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
-import { openCommand } from './terminal/open-command.ts';
+import { execInContainer } from './terminal/open-command.ts';
 
 export interface MachineOptions {
   /** The name of the machine's node. */
@@ -129,7 +129,7 @@ class LocalMachine implements Machine {
   async openTerminal(connection: TerminalConnection): Promise<TerminalProcess> {
     const { pod, run } = this.#findContainer(connection.at);
     if (connection.to === 'attach') return attachToContainer(run, run.running!);
-    return openCommand(pod.process, run, connection);
+    return execInContainer(pod.process, run, connection);
   }
 
   async dialPort(uid: string, port: number): Promise<Duplex> {

@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { withWalls } from './testing/both-worlds.ts';
+import { describeIsolated } from './testing/both-worlds.ts';
 import { tryPod } from './try-pod.ts';
 
 const { execPath } = process;
@@ -26,7 +26,7 @@ it('explains what to do if an upgrade has removed the Node.js executable', async
   );
 });
 
-withWalls('with isolation', () => {
+describeIsolated('with isolation', () => {
   it('mounts the Node.js executable and its private shared libraries into each container', async () => {
     const library = join(folder, 'lib', 'libnode.so.137');
     const sharedObjects = [

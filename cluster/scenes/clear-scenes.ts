@@ -1,10 +1,15 @@
 import { prefixEnd } from 'course/kit';
 import { GoalCluster, type GoalConnection } from '../goals/engine/goal-cluster.ts';
 
-/** Marks the namespace of a scene, and what it has made outside of it. Its value is the name of the namespace. */
+/**
+ * Labels a scene's namespace and any cluster-scoped objects it creates. The value is the
+ * namespace's name.
+ */
 export const sceneLabel = 'course/scene';
 
-/** Removes what a scene has made. The namespace needs a moment longer, and nobody waits for it. */
+/**
+ * Deletes everything that a scene created, without waiting for its namespace to finish terminating.
+ */
 export async function clearScene(namespace: string, connection: GoalConnection): Promise<void> {
   const cluster = new GoalCluster(namespace, connection);
   const key = `/${namespace}/`;
@@ -13,11 +18,15 @@ export async function clearScene(namespace: string, connection: GoalConnection):
     for (const { metadata } of await cluster.list(resource))
       if (metadata.labels?.[sceneLabel] === namespace)
         await cluster.delete(resource, metadata.name);
-  const found = await cluster.get('namespaces', namespace);
-  if (found && !found.metadata.deletionTimestamp) await cluster.delete('namespaces', namespace);
+  const existing = await cluster.get('namespaces', namespace);
+  if (existing && !existing.metadata.deletionTimestamp)
+    await cluster.delete('namespaces', namespace);
 }
 
-/** Removes what earlier scenes have left, also those that were killed. Their Pods go at once, because they take room on nodes. */
+/**
+ * Deletes what earlier scenes left behind, including scenes that were killed. Their Pods are
+ * deleted immediately to free up the nodes.
+ */
 export async function clearEarlierScenes(connection: GoalConnection): Promise<void> {
   for (const { metadata } of await new GoalCluster('', connection).list('namespaces')) {
     if (metadata.labels?.[sceneLabel] !== metadata.name) continue;

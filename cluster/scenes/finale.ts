@@ -22,8 +22,11 @@ import type { PodPicture } from '#simulation';
 
 const onAdd = 'SharedInformer.addEventHandler.onAdd';
 
-/** The parts in the order in which the Pod meets them, with what each one gets and what it has done then. */
-const stations = [
+/**
+ * The components in the order that the Pod passes through them, with labels for what each one
+ * receives and does.
+ */
+const components = [
   {
     name: 'controller',
     call: 'ReplicaSetController.sync',
@@ -39,7 +42,7 @@ const stations = [
   { name: 'proxy', call: 'iptablesRules', gets: 'a ready Pod', did: 'routes traffic to it' },
 ] as const;
 
-/** One Pod travels through all eight parts of the core path. */
+/** The final scene, in which one Pod passes through all eight parts of the core path. */
 export const scene: Scene = {
   listens: {
     'controllers/replicaset': ['ReplicaSetController.sync'],
@@ -80,45 +83,57 @@ export const scene: Scene = {
       'The scene sends a request to the Service.',
       `curl http://${address}:${servicePort}`,
     );
-    const answering = await stage.visit(address, servicePort);
+    const responder = await stage.visit(address, servicePort);
     const request = { from: 'proxy', to: shortName(name!), label: 'a request', mine: true };
     stage.narrate(
-      answering ? `${shortName(answering)} responds.` : 'There is no response.',
+      responder ? `${shortName(responder)} responds.` : 'There is no response.',
       request,
     );
     return 'One Pod just passed through eight Kubernetes components, and you wrote all eight.';
   },
 };
 
-/** The cluster is faster than the telling. So the picture has the Pod as it was at the station that is told. */
+/**
+ * Tracks which component is being narrated. The cluster runs ahead of the narration, so the picture
+ * shows the Pod as it was at that component.
+ */
 class Journey {
   readonly #stage: Stage;
-  #at = -1;
+  #index = -1;
 
   constructor(stage: Stage) {
     this.#stage = stage;
     stage.draw(({ nodes, waiting }) => {
-      const home = nodes.find(({ pods }) => pods.length > 0);
-      const has = (part: string) => this.#at >= stations.findIndex(({ name }) => name === part);
-      const state = has('proxy') ? 'running' : has('scheduler') ? 'starting' : 'waiting';
-      const pods = (home?.pods ?? waiting).map(
+      const node = nodes.find(({ pods }) => pods.length > 0);
+      const hasReached = (part: string) =>
+        this.#index >= components.findIndex(({ name }) => name === part);
+      const state = hasReached('proxy')
+        ? 'running'
+        : hasReached('scheduler')
+          ? 'starting'
+          : 'waiting';
+      const pods = (node?.pods ?? waiting).map(
         ({ name }): PodPicture => ({ name: shortName(name), state }),
       );
       return {
-        parts: stations.map(({ name, did }) => ({ name, mine: true, note: has(name) ? did : '' })),
-        nodes: home && has('scheduler') ? [{ ...home, pods }] : [],
-        waiting: has('registry') && !has('scheduler') ? pods : [],
+        parts: components.map(({ name, did }) => ({
+          name,
+          mine: true,
+          note: hasReached(name) ? did : '',
+        })),
+        nodes: node && hasReached('scheduler') ? [{ ...node, pods }] : [],
+        waiting: hasReached('registry') && !hasReached('scheduler') ? pods : [],
       };
     });
   }
 
-  /** Shows the call of the next part, as it comes from the one before. */
-  next<Args, Result>(word: CallSummarizer<Args, Result>): Promise<Call<Args, Result>> {
-    const from = stations[this.#at]?.name ?? 'you';
-    const { name, call, gets } = stations[++this.#at]!;
-    return this.#stage.show<Args, Result>(call, (heard) => {
-      const words = word(heard);
-      return words && { ...words, arrow: { from, to: name, label: gets, mine: false } };
+  /** Shows the next component's call, with an arrow from the previous one. */
+  next<Args, Result>(summarize: CallSummarizer<Args, Result>): Promise<Call<Args, Result>> {
+    const from = components[this.#index]?.name ?? 'you';
+    const { name, call, gets } = components[++this.#index]!;
+    return this.#stage.show<Args, Result>(call, (observed) => {
+      const summary = summarize(observed);
+      return summary && { ...summary, arrow: { from, to: name, label: gets, mine: false } };
     });
   }
 }

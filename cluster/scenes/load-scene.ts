@@ -1,9 +1,9 @@
 import type { Scene } from '#scene';
 
-/** The id of the last scene. Each other scene has the id of its exercise. */
+/** The ID of the final scene. Every other scene uses its exercise's ID. */
 export const finaleId = 'finale';
 
-/** Loads the code of a scene. The bundler takes every exercise's scene.ts along. */
+/** Loads a scene's module. The bundler includes every exercise's scene.ts. */
 export async function loadScene(id: string): Promise<Scene> {
   const [component, name] = id.split('/');
   const { scene } = await (id === finaleId

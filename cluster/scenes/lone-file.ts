@@ -4,35 +4,41 @@ import type { CoreCast } from '../supervisor/core-cast.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import type { SceneConnection } from './scene-connection.ts';
 
-/** Learners' files that a scene calls itself. Each runs alone in a box, as a core does. */
-export class LoneFiles {
-  readonly #boxes = new Map<string, CoreProcess>();
-  readonly #castOf: (id: string) => Promise<CoreCast>;
+/**
+ * Runs the learner's files that a scene calls directly, without a cluster. Each gets its own
+ * sandbox, like a core.
+ */
+export class StandaloneFiles {
+  readonly #sandboxes = new Map<string, CoreProcess>();
+  readonly #loadBundle: (id: string) => Promise<CoreCast>;
 
-  constructor(castOf: (id: string) => Promise<CoreCast>) {
-    this.#castOf = castOf;
+  constructor(loadBundle: (id: string) => Promise<CoreCast>) {
+    this.#loadBundle = loadBundle;
   }
 
   readonly call: SceneConnection['call'] = async (id, name, args) => {
-    const box = this.#boxes.get(id) ?? (await this.#open(id));
-    return (await box.exchange({ name, args } as unknown as CoreInput, 3)) as never;
+    const sandbox = this.#sandboxes.get(id) ?? (await this.#open(id));
+    return (await sandbox.exchange({ name, args } as unknown as CoreInput, 3)) as never;
   };
 
   readonly close = (): void => {
-    for (const box of this.#boxes.values()) box.kill();
+    for (const sandbox of this.#sandboxes.values()) sandbox.kill();
   };
 
   async #open(id: string): Promise<CoreProcess> {
-    const nothing = { saved: { snapshot: [], log: [] } } as unknown as LiveClusterOptions;
-    const cast = { ...(await this.#castOf(id)), stage: writeStage(id) };
-    const box = await CoreProcess.start(cast, nothing);
-    this.#boxes.set(id, box);
-    return box;
+    const emptyOptions = { saved: { snapshot: [], log: [] } } as unknown as LiveClusterOptions;
+    const bundle = { ...(await this.#loadBundle(id)), stage: generateEntryModule(id) };
+    const sandbox = await CoreProcess.start(bundle, emptyOptions);
+    this.#sandboxes.set(id, sandbox);
+    return sandbox;
   }
 }
 
-/** In the place of a cluster: each exchange is one call. */
-function writeStage(id: string): string {
+/**
+ * Generates the sandbox's entry module. Instead of running a cluster, it makes one function call
+ * per exchange.
+ */
+function generateEntryModule(id: string): string {
   return `
     const file = require(${JSON.stringify(id)});
     const call = require('core').openRig(${JSON.stringify(id)}, require);

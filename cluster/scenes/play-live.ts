@@ -5,50 +5,59 @@ import { setTimeout } from 'node:timers/promises';
 import { partNames } from '#cluster';
 import type { Scene } from '#scene';
 import type { RunningCluster } from '../daemon/running-cluster.ts';
-import { LoneFiles } from './lone-file.ts';
-import { type Audience, performScene } from './perform-scene.ts';
-import { castScene } from './scene-cast.ts';
-import { type SceneEnd, tellMismatch } from './scene-event.ts';
+import { StandaloneFiles } from './lone-file.ts';
+import { performScene, type SceneListener } from './perform-scene.ts';
+import { buildSceneBundle } from './scene-cast.ts';
+import { describeMismatch, type SceneEnd } from './scene-event.ts';
 
-const pauseMs = 100;
-const visitMs = 3000;
+const pollIntervalMs = 100;
+const requestTimeoutMs = 3000;
 
-/** The live cluster of the workspace `root`. */
-export interface LivePlace {
+/** A workspace and its live cluster. */
+export interface LiveWorkspace {
   readonly root: string;
   readonly cluster: RunningCluster;
 }
 
-/** Plays a scene in a live cluster, with the files that the workspace has now. They must have passed. */
+/**
+ * Plays a scene on a live cluster with the workspace's current files, which must have passed their
+ * tests.
+ */
 export async function playLive(
   scene: Scene,
-  { root, cluster }: LivePlace,
-  audience: Audience,
+  { root, cluster }: LiveWorkspace,
+  listener: SceneListener,
 ): Promise<SceneEnd> {
   await cluster.use(Object.keys(scene.listens));
-  const files = new LoneFiles((id) => castScene(root, [...partNames, id], [id], 'none'));
+  const files = new StandaloneFiles((id) =>
+    buildSceneBundle(root, [...partNames, id], [id], 'none'),
+  );
   const connection = {
     namespace: `scene-${randomBytes(2).toString('hex')}`,
     isSimulated: false,
     call: files.call,
     ask: cluster.ask,
-    pause: () => setTimeout(pauseMs),
-    visit: (address: string, port: number) => visit(cluster, address, port),
+    pause: () => setTimeout(pollIntervalMs),
+    visit: (address: string, port: number) => findResponder(cluster, address, port),
   };
-  const last = await performScene(scene, connection, audience).finally(files.close);
-  if (typeof last === 'string') return { kind: 'end', ok: true, text: last };
-  return { kind: 'end', ok: false, text: tellMismatch(last) };
+  const result = await performScene(scene, connection, listener).finally(files.close);
+  if (typeof result === 'string') return { kind: 'end', ok: true, text: result };
+  return { kind: 'end', ok: false, text: describeMismatch(result) };
 }
 
-/** The image `web` begins its answer with the name of its Pod. */
-async function visit(cluster: RunningCluster, address: string, port: number) {
-  const places = await cluster.places();
-  const place = places.find(({ target }) => target.address === address && target.port === port);
-  if (!place) return undefined;
-  if (!place.at) throw new Error(place.problem);
-  const options = { ...place.at, agent: false, signal: AbortSignal.timeout(visitMs) };
+/**
+ * Returns the name of the Pod that responds. The `web` image starts its response with that name.
+ */
+async function findResponder(cluster: RunningCluster, address: string, port: number) {
+  const endpoints = await cluster.places();
+  const endpoint = endpoints.find(
+    ({ target }) => target.address === address && target.port === port,
+  );
+  if (!endpoint) return undefined;
+  if (!endpoint.at) throw new Error(endpoint.problem);
+  const options = { ...endpoint.at, agent: false, signal: AbortSignal.timeout(requestTimeoutMs) };
   const page = new Promise<string>((resolve, reject) => {
-    get(options, (answer) => resolve(text(answer))).on('error', reject);
+    get(options, (response) => resolve(text(response))).on('error', reject);
   });
   return (await page.catch(() => undefined))?.split(' ')[0];
 }

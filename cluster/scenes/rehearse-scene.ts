@@ -8,36 +8,48 @@ import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { adminToken, beginDiagnosis } from '../diagnosis/begin-diagnosis.ts';
 import { storyId } from '../story/story-home.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
-import { LoneFiles } from './lone-file.ts';
-import { castScene, type StandingIn } from './scene-cast.ts';
+import { StandaloneFiles } from './lone-file.ts';
+import { buildSceneBundle, type FallbackMode } from './scene-cast.ts';
 import type { SceneEvent } from './scene-event.ts';
-import { type OnEvent, simulateScene, type Theater } from './simulate-scene.ts';
+import { type OnEvent, type SceneCluster, simulateScene } from './simulate-scene.ts';
 
-/** A loop is to end itself, with its line, before its box is ended. */
-const patience = 3;
+/**
+ * Extends the sandbox's timeout, so that an infinite loop can throw with its line number before the
+ * sandbox is killed.
+ */
+const timeoutFactor = 3;
 
-/** Plays a scene on a simulated cluster. The references stand in the place of the learner's files of `own`. Gives all events. */
-export async function rehearseScene(scene: Scene, own: readonly string[]): Promise<SceneEvent[]> {
+/**
+ * Plays a scene on a simulated cluster and returns all events. The reference solutions act as the
+ * learner's files for `ownIds`.
+ */
+export async function rehearseScene(
+  scene: Scene,
+  ownIds: readonly string[],
+): Promise<SceneEvent[]> {
   const root = mkdtempSync(join(tmpdir(), 'course-scene-'));
   try {
     for (const { id, answerKey, file } of readCatalog(courseRoot))
-      if (own.includes(id)) cpSync(join(answerKey, secretFiles.reference), join(root, file));
-    return await playInBoxes(scene, { root, own, standing: 'none' });
+      if (ownIds.includes(id)) cpSync(join(answerKey, secretFiles.reference), join(root, file));
+    return await playInSandboxes(scene, { root, ownIds, fallback: 'none' });
   } finally {
     rmSync(root, { recursive: true, force: true });
   }
 }
 
-/** The same with the file that the workspace `root` has now, however far it is. `onEvent` gets the events before the end as soon as they are known. Rejects only after the signal. */
+/**
+ * Plays a scene on a simulated cluster with the workspace's current file, which may be incomplete.
+ * `onEvent` receives every event but the last as it happens. Rejects only if aborted.
+ */
 export async function playUnfinished(
   scene: Scene,
   root: string,
   signal?: AbortSignal,
   onEvent?: OnEvent,
 ): Promise<SceneEvent[]> {
-  const own = Object.keys(scene.listens);
+  const ownIds = Object.keys(scene.listens);
   try {
-    return await playInBoxes(scene, { root, own, standing: 'unwritten', signal, onEvent });
+    return await playInSandboxes(scene, { root, ownIds, fallback: 'unwritten', signal, onEvent });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     const text = `Your file can't be loaded: ${error.message.split('\n')[0]}`;
@@ -45,62 +57,74 @@ export async function playUnfinished(
   }
 }
 
-/** The same with files that have passed, where no live cluster can run. */
+/**
+ * Plays a scene on a simulated cluster with files that have passed, for hosts that can't run a live
+ * cluster.
+ */
 export function playPassed(
   scene: Scene,
   root: string,
   signal?: AbortSignal,
 ): Promise<SceneEvent[]> {
-  const own = Object.keys(scene.listens);
-  return playInBoxes(scene, { root, own, standing: 'none', hasPassed: true, signal });
+  const ownIds = Object.keys(scene.listens);
+  return playInSandboxes(scene, { root, ownIds, fallback: 'none', hasPassed: true, signal });
 }
 
-interface Wish {
+interface PlayOptions {
   readonly root: string;
-  readonly own: readonly string[];
-  readonly standing: StandingIn;
+  readonly ownIds: readonly string[];
+  readonly fallback: FallbackMode;
   readonly hasPassed?: boolean;
   readonly signal?: AbortSignal | undefined;
   readonly onEvent?: OnEvent | undefined;
 }
 
-async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
-  const { root, own, standing, hasPassed, signal, onEvent } = wish;
-  // The story has all parts. `partNames` would bring the cluster's code into the site's page.
-  const ids = [...listSimulationParts(storyId), ...own];
-  const mine = await castScene(root, ids, own, standing);
-  const ends: (() => void)[] = [];
+async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<SceneEvent[]> {
+  const { root, ownIds, fallback, hasPassed, signal, onEvent } = options;
+  // The story uses every part. Importing `partNames` would pull the cluster's code into the site's
+  // bundle.
+  const ids = [...listSimulationParts(storyId), ...ownIds];
+  const learnerBundle = await buildSceneBundle(root, ids, ownIds, fallback);
+  const cleanups: (() => void)[] = [];
   const close = () => {
-    for (const end of ends) end();
+    for (const cleanup of cleanups) cleanup();
   };
-  const open = async (isReference: boolean): Promise<Theater> => {
-    const cast = isReference ? await castScene(root, ids, own, 'all') : mine;
-    const beginning = { ...beginDiagnosis(Date.now()), lags: scene.lags };
-    const parts = scene.besideCluster && !hasPassed ? await castScene(root, ids, [], 'none') : cast;
-    const box = await CoreProcess.start(parts, beginning);
-    const files = new LoneFiles(async () => cast);
-    ends.push(() => box.kill(), files.close);
+  const open = async (isReference: boolean): Promise<SceneCluster> => {
+    const bundle = isReference ? await buildSceneBundle(root, ids, ownIds, 'all') : learnerBundle;
+    const initialState = { ...beginDiagnosis(Date.now()), lags: scene.lags };
+    const parts =
+      scene.besideCluster && !hasPassed ? await buildSceneBundle(root, ids, [], 'none') : bundle;
+    const sandbox = await CoreProcess.start(parts, initialState);
+    const files = new StandaloneFiles(async () => bundle);
+    cleanups.push(() => sandbox.kill(), files.close);
     signal?.throwIfAborted();
-    const core: Theater['core'] = { exchange: (input) => box.exchange(input, patience) };
-    return { ...beginning, adminToken, core, call: files.call };
+    const core: SceneCluster['core'] = {
+      exchange: (input) => sandbox.exchange(input, timeoutFactor),
+    };
+    return { ...initialState, adminToken, core, call: files.call };
   };
-  const openAlone = async (isReference: boolean): Promise<Theater['call']> => {
-    const cast = isReference ? await castScene(root, ids, own, 'all') : mine;
-    const files = new LoneFiles(async () => cast);
-    ends.push(files.close);
+  const openStandalone = async (isReference: boolean): Promise<SceneCluster['call']> => {
+    const bundle = isReference ? await buildSceneBundle(root, ids, ownIds, 'all') : learnerBundle;
+    const files = new StandaloneFiles(async () => bundle);
+    cleanups.push(files.close);
     signal?.throwIfAborted();
     return files.call;
   };
   signal?.addEventListener('abort', close);
   try {
     const events: SceneEvent[] = [];
-    const production = { ...mine, open, hasPassed, ...(standing === 'unwritten' && { openAlone }) };
-    const end = await simulateScene(scene, production, (event) => {
+    const setup = {
+      ...learnerBundle,
+      open,
+      hasPassed,
+      ...(fallback === 'unwritten' && { openAlone: openStandalone }),
+    };
+    const result = await simulateScene(scene, setup, (event) => {
       events.push(event);
       if (!signal?.aborted) onEvent?.(event);
     });
     signal?.throwIfAborted();
-    return [...events, end];
+    return [...events, result];
   } finally {
     close();
   }

@@ -6,63 +6,68 @@ import { courseRoot } from '../../grader/index.ts';
 import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { type Prompted, prompt, prompterModule } from './stand-in.ts';
+import { fallbackModule, type InstrumentedFile, instrumentWithFallback } from './stand-in.ts';
 
-/** Where the reference takes the place of the learner's code. */
-export type StandingIn = 'none' | 'unwritten' | 'all';
+/** How much of the learner's code the reference solution replaces. */
+export type FallbackMode = 'none' | 'unwritten' | 'all';
 
-/** The files of a scene's box. */
-export interface PromptedCast
+/** The modules for a scene's sandbox, and which functions fall back to the reference solution. */
+export interface SceneBundle
   extends CoreCast,
-    Pick<Prompted, 'standIns' | 'isUnwritten' | 'firstTask'> {}
+    Pick<InstrumentedFile, 'standIns' | 'isUnwritten' | 'firstTask'> {}
 
-const unprompted = { standIns: new Map(), isUnwritten: false, firstTask: '' };
+const noFallback = { standIns: new Map(), isUnwritten: false, firstTask: '' };
 
-/** The exercises `ids` for a box. Those of `own` have a tap, and are the files of the workspace `root`. Throws SubmissionProblem. */
-export async function castScene(
+/**
+ * Bundles the exercises `ids` for a sandbox. Those in `ownIds` come from the workspace `root`, and
+ * their calls are recorded. Throws SubmissionProblem.
+ */
+export async function buildSceneBundle(
   root: string,
   ids: readonly string[],
-  own: readonly string[],
-  standing: StandingIn,
-): Promise<PromptedCast> {
+  ownIds: readonly string[],
+  fallback: FallbackMode,
+): Promise<SceneBundle> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
   const [core, files] = [await readCoreCode(), new TakenFiles(root)];
-  const cast = await castCore(core, { exercises, own, files });
-  if (standing === 'none') return { ...cast, ...unprompted };
-  if (standing === 'all') {
+  const bundle = await castCore(core, { exercises, own: ownIds, files });
+  if (fallback === 'none') return { ...bundle, ...noFallback };
+  if (fallback === 'all') {
     const { module, place } = await castCore(core, { exercises, own: [], files });
-    return { ...cast, module, place, ...unprompted };
+    return { ...bundle, module, place, ...noFallback };
   }
-  const exercise = exercises.find(({ id }) => id === own[0])!;
+  const exercise = exercises.find(({ id }) => id === ownIds[0])!;
   const { entry } = await files.take(exercise);
   const source = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
-  const prompted = prompt({
+  const instrumented = instrumentWithFallback({
     own: entry.code,
     reference: await loadReferenceCode(exercise),
     stub: (await transformLearnerFile(exercise.file, source)).code,
     source,
   });
-  const prompter = `require(${JSON.stringify(prompterModule)})`;
-  const part = `module.exports = { ...require('own'), stoodIn: ${prompter}.stoodIn };`;
+  const requireRuntime = `require(${JSON.stringify(fallbackModule)})`;
+  const part = `module.exports = { ...require('own'), stoodIn: ${requireRuntime}.stoodIn };`;
   return {
-    ...cast,
-    standIns: prompted.standIns,
-    isUnwritten: prompted.isUnwritten,
-    firstTask: prompted.firstTask,
+    ...bundle,
+    standIns: instrumented.standIns,
+    isUnwritten: instrumented.isUnwritten,
+    firstTask: instrumented.firstTask,
     place: (stack) =>
-      cast.place(
+      bundle.place(
         stack.replace(/([^\s(]+):(\d+):(\d+)/g, (frame, file, line, column) =>
-          file === entry.file ? `${file}:${line}:${prompted.columnBefore(+line, +column)}` : frame,
+          file === entry.file
+            ? `${file}:${line}:${instrumented.getOriginalColumn(+line, +column)}`
+            : frame,
         ),
       ),
-    stage: `${cast.stage}
+    stage: `${bundle.stage}
       const { exchange } = exports;
-      exports.exchange = (text) => (${prompter}.rest(), exchange(text));`,
+      exports.exchange = (text) => (${requireRuntime}.rest(), exchange(text));`,
     async module(from, specifier) {
-      if (specifier === prompterModule) return { file: 'prompter.js', code: prompted.prompter };
+      if (specifier === fallbackModule) return { file: 'prompter.js', code: instrumented.runtime };
       if (from === stageFile && specifier === exercise.id) return { file: 'part.js', code: part };
-      if (from === 'part.js') return { ...entry, code: prompted.own };
-      return cast.module(from, specifier);
+      if (from === 'part.js') return { ...entry, code: instrumented.code };
+      return bundle.module(from, specifier);
     },
   };
 }

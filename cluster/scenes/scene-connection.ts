@@ -2,21 +2,21 @@ import type { Call } from '#scene';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 
-/** How a scene reaches its cluster, which is a living one or a simulated one. */
+/** A scene's connection to its cluster, which is either live or simulated. */
 export interface SceneConnection {
-  /** One that the cluster does not have yet. */
+  /** A namespace that doesn't exist yet. */
   readonly namespace: string;
   readonly isSimulated: boolean;
-  /** Calls a function of a file that runs alone. Rejects if it throws or does not end. */
+  /** Calls a function in a file that runs without a cluster. Rejects if it throws or times out. */
   readonly call: (
     exercise: string,
     name: string,
     args: readonly unknown[],
   ) => Promise<Pick<Call, 'result' | 'stoodIn'>>;
-  /** Asks as the admin. */
+  /** Sends a request as the admin. */
   readonly ask: (request: NewRequest) => Promise<CoreResponse>;
-  /** Lets a moment pass. */
+  /** Lets the cluster run briefly. */
   readonly pause: () => Promise<void>;
-  /** The name of the Pod that answers a request to this address; undefined if none does. */
+  /** Sends a request to an address, and returns the name of the Pod that responds, if any. */
   readonly visit: (address: string, port: number) => Promise<string | undefined>;
 }

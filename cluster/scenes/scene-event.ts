@@ -1,46 +1,59 @@
 import type { Mismatch } from '#scene';
 import type { ClusterPicture } from '#simulation';
 
-/** What a scene tells while it plays, in the order in which it happened. An event without a picture leaves the last one as it is. */
+/**
+ * An event from a playing scene, also printed by `--json`. An event without a picture leaves the
+ * previous picture in place.
+ */
 export type SceneEvent = { picture?: ClusterPicture } & (
-  | /** "Your cluster starts." */ { kind: 'preparing'; text: string; cast?: SceneCast }
-  /** What the scene does, and the same with kubectl or etcdctl. */
+  | /** A status message, such as "Your cluster starts." */ {
+      kind: 'preparing';
+      text: string;
+      cast?: SceneCast;
+    }
+  /** An action that the scene takes, with the equivalent kubectl or etcdctl commands. */
   | { kind: 'step'; text: string; commands: readonly string[] }
   | SceneCall
-  /** What the cluster shows because of it. */
+  /** What can be observed in the cluster as a result. */
   | { kind: 'seen'; text: string }
-  /** Only the picture has changed. */
+  /** Only the picture changed. */
   | { kind: 'picture' }
   | SceneEnd
 );
 
-/** Whose code decides on a simulated cluster, from now on. */
+/** Whose code runs on the simulated cluster from this point on. */
 export interface SceneCast {
-  /** The functions for which the reference stands in, or all. */
+  /** The functions that the reference solution fills in for, or 'all'. */
   standIns: readonly string[] | 'all';
 }
 
-/** A file at work, in few words. */
+/**
+ * A short summary of one call to an exercise's file: the call (`asked`), its result (`answered`)
+ * and an explanation.
+ */
 export interface SceneCall {
   kind: 'call';
   exercise: string;
   asked: string;
   answered: string;
   meaning: string;
-  /** Where the reference has answered, in words: `step 4`. */
+  /** The steps that the reference solution filled in for, such as `step 4`. */
   stoodIn?: readonly string[] | 'all';
 }
 
-/** Always the last event. It is ok only with a file that passes. */
+/** Always the last event. `ok` is true only for a file that passes its tests. */
 export interface SceneEnd {
   kind: 'end';
   ok: boolean;
   text: string;
-  /** Only with a file that does not pass. `stopped`: the file has thrown, does not end, or cannot be read. */
+  /**
+   * Set only for a file that doesn't pass. `stopped` means that it threw, hung or couldn't be
+   * loaded.
+   */
   outcome?: 'right' | 'wrong' | 'stopped';
 }
 
-/** What was wanted and what came, in one sentence. */
-export function tellMismatch({ expected, actual }: Mismatch): string {
+/** Describes the expected and actual outcome in one sentence. */
+export function describeMismatch({ expected, actual }: Mismatch): string {
   return `The scene expected ${expected}, but ${actual}.`;
 }

@@ -3,87 +3,102 @@ import { listNames, type Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import { performAlone } from './perform-alone.ts';
+import { performStandalone } from './perform-alone.ts';
 import { performScene } from './perform-scene.ts';
 import type { SceneConnection } from './scene-connection.ts';
-import { type SceneEnd, type SceneEvent, tellMismatch } from './scene-event.ts';
+import { describeMismatch, type SceneEnd, type SceneEvent } from './scene-event.ts';
 import { SceneMachine } from './scene-machine.ts';
-import type { Prompted } from './stand-in.ts';
+import type { InstrumentedFile } from './stand-in.ts';
 
-/** A new cluster with the learner's file in it. It must have begun with the scene's `lags`. */
-export interface Theater
+/**
+ * A fresh simulated cluster that runs the learner's file. It must have been started with the
+ * scene's `lags`.
+ */
+export interface SceneCluster
   extends Pick<LiveClusterOptions, 'now' | 'nodes'>,
     Pick<SceneConnection, 'call'> {
   readonly core: Core;
   readonly adminToken: string;
 }
 
-/** What stays the same when a scene is played a second time. */
-export interface Production extends Pick<Prompted, 'standIns' | 'isUnwritten' | 'firstTask'> {
-  /** Starts a cluster. With `isReference`, the reference takes the place of the whole file, and has its tap. */
-  open(isReference: boolean): Promise<Theater>;
-  /** The same without a cluster. Given this, a scene that has `alone` plays only that. */
-  openAlone?(isReference: boolean): Promise<Theater['call']>;
-  /** The files have passed, and there is no live cluster. The scene ends as it would there. */
+/** Everything needed to play a scene, possibly more than once. */
+export interface SceneSetup
+  extends Pick<InstrumentedFile, 'standIns' | 'isUnwritten' | 'firstTask'> {
+  /**
+   * Starts a cluster. With `isReference`, the reference solution replaces the whole file, and its
+   * calls are recorded instead.
+   */
+  open(isReference: boolean): Promise<SceneCluster>;
+  /**
+   * Like `open`, but without a cluster. If this is set, a scene with a `standalone` part plays only
+   * that part.
+   */
+  openStandalone?(isReference: boolean): Promise<SceneCluster['call']>;
+  /** The files have passed, but no live cluster is available. The scene ends as it would on one. */
   readonly hasPassed?: boolean;
-  /** Where a stack leads in the learner's own lines. */
+  /** Maps a stack trace to a line in the learner's file. */
   place(stack: string): { readonly file: string; readonly line: number } | null;
 }
 
-/** The port on which the image `web` listens. */
+/** The port that the `web` image listens on. */
 const webPort = 8080;
-/** The dice show each of so many values once, and then begin again. */
-const throws = 24;
+/** The fake random source returns each of this many values once, and then repeats. */
+const randomCycleLength = 24;
 
-/** Receives each event of a scene except its end. */
+/** Receives every event of a scene except its end. */
 export type OnEvent = (event: SceneEvent) => void;
 
 /**
- * Plays a scene on a simulated cluster, and returns its end. It needs nothing of a computer.
+ * Plays a scene on a simulated cluster and returns its end event. It doesn't depend on the host, so
+ * it also runs in a browser.
  *
- * A scene never fails at a step that isn't written yet. The reference fills in for single functions where it can. Where that
- * isn't enough, it takes over the whole file from the current act on.
+ * A scene never fails because a step isn't written yet. The reference solution fills in for
+ * individual functions where it can. Where that isn't enough, it replaces the whole file from the
+ * current act on. Each `step` event starts a new act.
  */
 export async function simulateScene(
   scene: Scene,
-  production: Production,
+  setup: SceneSetup,
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
-  if (production.hasPassed) return simulatePassed(scene, production, onEvent);
-  const { standIns, isUnwritten, firstTask } = production;
+  if (setup.hasPassed) return simulatePassed(scene, setup, onEvent);
+  const { standIns, isUnwritten, firstTask } = setup;
   const takeOver = async (reason: string, actsShown: number, next: string) => {
     const text = `${reason}, so ${actsShown > 0 ? 'the rest of ' : ''}this scene uses the reference solution.`;
     onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
     let act = 0;
-    const { end } = await attempt(scene, production, true, (event) => {
+    const { end } = await attempt(scene, setup, true, (event) => {
       if (event.kind === 'step' ? ++act > actsShown : act >= actsShown) onEvent(asReference(event));
     });
-    return end.outcome === 'right' ? unfinishedEnd(next) : end;
+    return end.outcome === 'right' ? createUnfinishedEnd(next) : end;
   };
   if (isUnwritten) return takeOver(`You haven't written ${firstTask} yet`, 0, firstTask);
 
-  const { end, stack, acts, lastAct } = await playOwnFile(scene, production, onEvent);
+  const { end, stack, acts, lastAct } = await playLearnerFile(scene, setup, onEvent);
   const steps = [...standIns.values()].flat();
-  const thrown = /not implemented yet: (step \d+|.*)/.exec(stack ?? '')?.[1];
+  const unimplemented = /not implemented yet: (step \d+|.*)/.exec(stack ?? '')?.[1];
   const blamed = end.outcome === 'wrong' ? findSteps(end.text) : [];
   const isGap = blamed.length > 0 && blamed.every((step) => steps.includes(step));
-  const missing = thrown ?? (isGap ? `step ${blamed[0]}` : undefined);
-  const open = [...steps, ...findSteps(missing ?? '')];
-  const next = open.length > 0 ? `step ${Math.min(...open)}` : missing;
+  const missing = unimplemented ?? (isGap ? `step ${blamed[0]}` : undefined);
+  const missingSteps = [...steps, ...findSteps(missing ?? '')];
+  const next = missingSteps.length > 0 ? `step ${Math.min(...missingSteps)}` : missing;
   if (missing) return takeOver(`You haven't written ${missing} yet`, acts, next!);
   for (const event of lastAct) onEvent(event);
-  return next && end.outcome === 'right' ? unfinishedEnd(next) : end;
+  return next && end.outcome === 'right' ? createUnfinishedEnd(next) : end;
 }
 
-/** Passes on each act once the next one begins. The last act is held back, because the reference may have to replay it. */
-async function playOwnFile(scene: Scene, production: Production, onEvent: OnEvent) {
-  const standIns = [...production.standIns.keys()];
-  const how = scene.standalone && production.openAlone ? 'on its own' : 'on a simulated cluster';
-  const text = `Your file runs ${how}.${standIns.length > 0 ? ` The reference solution fills in for ${nameSteps(standIns, production)}.` : ''}`;
+/**
+ * Plays the scene with the learner's file, emitting each act once the next one starts. The last act
+ * is held back, because it may have to be replayed with the reference solution.
+ */
+async function playLearnerFile(scene: Scene, setup: SceneSetup, onEvent: OnEvent) {
+  const standIns = [...setup.standIns.keys()];
+  const where = scene.standalone && setup.openStandalone ? 'on its own' : 'on a simulated cluster';
+  const text = `Your file runs ${where}.${standIns.length > 0 ? ` The reference solution fills in for ${formatSteps(standIns, setup)}.` : ''}`;
   onEvent({ kind: 'preparing', text, cast: { standIns } });
   const lastAct: SceneEvent[] = [];
   let acts = 0;
-  const played = await attempt(scene, production, false, (event) => {
+  const played = await attempt(scene, setup, false, (event) => {
     lastAct.push(event);
     if (event.kind !== 'step') return;
     acts++;
@@ -94,38 +109,47 @@ async function playOwnFile(scene: Scene, production: Production, onEvent: OnEven
 
 async function simulatePassed(
   scene: Scene,
-  production: Production,
+  setup: SceneSetup,
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
   const text = 'Your code runs on a simulated cluster with fake machines.';
   onEvent({ kind: 'preparing', text, cast: { standIns: [] } });
-  const { end, sentence } = await attempt(scene, production, false, onEvent);
+  const { end, sentence } = await attempt(scene, setup, false, onEvent);
   return { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text };
 }
 
-function unfinishedEnd(next: string): SceneEnd {
+function createUnfinishedEnd(next: string): SceneEnd {
   const text = `The reference solution filled in for the code you haven't written yet. Write ${next}, then watch again.`;
   return { kind: 'end', ok: false, outcome: 'right', text };
 }
 
-/** The numbers of the exercise's steps that a text names. */
+/** Returns the exercise step numbers mentioned in a message. */
 function findSteps(text: string): number[] {
   return [...text.matchAll(/\bstep (\d+)/g)].map(([, number]) => Number(number));
 }
 
-/** `steps 2, 3 and 7`, or `steps 2 to 7`. A function that names no step is called by its name. */
-function nameSteps(functions: readonly string[], { standIns }: Production): string {
+/**
+ * Formats functions as `steps 2, 3 and 7` or `steps 2 to 7`. A function without a step is listed by
+ * name.
+ */
+function formatSteps(functions: readonly string[], { standIns }: SceneSetup): string {
   const steps = [...new Set(functions.flatMap((each) => standIns.get(each) ?? []))];
   const [first, ...later] = steps.sort((a, b) => a - b).map(String);
   const others = functions.filter((each) => !standIns.get(each)?.length);
   const head = first ? [`${later.length > 0 ? 'steps' : 'step'} ${first}`] : [];
-  const isRun = later.length > 1 && steps.at(-1)! - steps[0]! === later.length;
-  return listNames([...(isRun ? [`${head} to ${later.at(-1)}`] : [...head, ...later]), ...others]);
+  const isRange = later.length > 1 && steps.at(-1)! - steps[0]! === later.length;
+  return listNames([
+    ...(isRange ? [`${head} to ${later.at(-1)}`] : [...head, ...later]),
+    ...others,
+  ]);
 }
 
-/** The end of a scene whose file has thrown or does not end. Of the stack, it tells only the message and the learner's line. */
-function tellStop(stack: string, production: Production): SceneEnd {
-  const at = production.place(stack);
+/**
+ * Builds the end event for a file that threw or hung. It shows only the error message and the
+ * learner's line, not the whole stack.
+ */
+function createStoppedEnd(stack: string, setup: SceneSetup): SceneEnd {
+  const at = setup.place(stack);
   const where = at ? `line ${at.line} of ${at.file}` : undefined;
   const message = stack.split('\n')[0]!.slice(0, 200).replace(/\.$/, '');
   const text = message.includes('a loop does not end')
@@ -136,71 +160,67 @@ function tellStop(stack: string, production: Production): SceneEnd {
   return { kind: 'end', ok: false, outcome: 'stopped', text };
 }
 
-async function attempt(
-  scene: Scene,
-  production: Production,
-  isReference: boolean,
-  onEvent: OnEvent,
-) {
+async function attempt(scene: Scene, setup: SceneSetup, isReference: boolean, onEvent: OnEvent) {
   let backend: SimulatedBackend<SceneMachine> | undefined;
-  const tell = (event: SceneEvent) => {
+  const emit = (event: SceneEvent) => {
     if (event.kind === 'call' && Array.isArray(event.stoodIn))
-      event.stoodIn = [nameSteps(event.stoodIn, production)];
+      event.stoodIn = [formatSteps(event.stoodIn, setup)];
     onEvent(event);
   };
   const perform = async () => {
-    if (scene.standalone && production.openAlone)
+    if (scene.standalone && setup.openStandalone)
       return (
-        (await performAlone(scene.standalone, await production.openAlone(isReference), { tell })) ??
-        ''
+        (await performStandalone(scene.standalone, await setup.openStandalone(isReference), {
+          emit,
+        })) ?? ''
       );
-    const theater = await production.open(isReference);
-    backend = new SimulatedBackend(theater.core, { ...theater, Machine: SceneMachine });
+    const cluster = await setup.open(isReference);
+    backend = new SimulatedBackend(cluster.core, { ...cluster, Machine: SceneMachine });
     await backend.pass(2);
-    return performScene(scene, connect(backend, theater), { tell });
+    return performScene(scene, connect(backend, cluster), { emit });
   };
   try {
-    const last = await perform();
-    const isRight = typeof last === 'string';
+    const result = await perform();
+    const isRight = typeof result === 'string';
     const text = isRight
       ? 'Everything went as expected, but the tests check more than this scene does.'
-      : tellMismatch(last);
+      : describeMismatch(result);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
-    return { end, sentence: isRight ? last : undefined };
+    return { end, sentence: isRight ? result : undefined };
   } catch (error) {
-    const stack = backend?.faults[0]?.error ?? tellStack(error as Error);
-    return { end: tellStop(stack, production), stack };
+    const stack = backend?.faults[0]?.error ?? formatStack(error as Error);
+    return { end: createStoppedEnd(stack, setup), stack };
   }
 }
 
-/** Only in V8 does a stack begin with the message. */
-function tellStack(error: Error): string {
+/** Returns the stack with its message first, which only V8 does by default. */
+function formatStack(error: Error): string {
   return error.stack?.includes(error.message) ? error.stack : `${error}\n${error.stack}`;
 }
 
-function connect(backend: SimulatedBackend<SceneMachine>, theater: Theater): SceneConnection {
-  const authorization = [`Bearer ${theater.adminToken}`];
-  let thrown = 0;
-  const stopAtFault = () => {
+function connect(backend: SimulatedBackend<SceneMachine>, cluster: SceneCluster): SceneConnection {
+  const authorization = [`Bearer ${cluster.adminToken}`];
+  let requestCount = 0;
+  const throwOnFault = () => {
     if (backend.faults.length > 0) throw new Error('a component threw an error');
   };
   return {
     namespace: 'scene-0000',
     isSimulated: true,
-    call: theater.call,
+    call: cluster.call,
     async ask(request) {
       const sent =
         'web' in request
           ? { web: { ...request.web, headers: { ...request.web.headers, authorization } } }
           : request;
       const { responses } = await backend.exchange([sent], []);
-      stopAtFault();
+      throwOnFault();
       return responses[0]!;
     },
-    pause: () => backend.pass(0.2).then(stopAtFault),
+    pause: () => backend.pass(0.2).then(throwOnFault),
     async visit(address, port) {
-      const dice = (((thrown++ * 7) % throws) + 0.5) / throws;
-      const { dial } = await backend.ask({ dial: { address, port, dice } }, 'dial');
+      const random = (((requestCount++ * 7) % randomCycleLength) + 0.5) / randomCycleLength;
+      const { dial } = await backend.ask({ dial: { address, port, dice: random } }, 'dial');
       if (typeof dial === 'string' || dial.port !== webPort) return undefined;
       const pods: Pod[] = JSON.parse((await backend.send('GET', '/api/v1/pods', {})).text).items;
       return pods.find(({ status }) => status?.podIP === dial.address)?.metadata?.name;
@@ -208,7 +228,7 @@ function connect(backend: SimulatedBackend<SceneMachine>, theater: Theater): Sce
   };
 }
 
-/** Nothing in it is the learner's. */
+/** Rewrites an event so that nothing in it is attributed to the learner. */
 function asReference(event: SceneEvent): SceneEvent {
   const picture: ClusterPicture | undefined =
     event.picture &&

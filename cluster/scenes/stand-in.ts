@@ -1,102 +1,138 @@
 import { parser } from '@lezer/javascript';
 import { findLoopBodies, type Node } from './loop-bodies.ts';
 
-/** What a learner's code and the stage ask for to get the prompter. */
-export const prompterModule = 'course/prompter';
+/**
+ * The module name of the fallback runtime, which instrumented code and the sandbox's entry module
+ * both require.
+ */
+export const fallbackModule = 'course/prompter';
 
-/** The files of one exercise. All are CommonJS of one compiler, which may have kept comments and lines. */
-export interface Versions {
+/**
+ * The versions of one exercise's file. Except for `source`, all are CommonJS from the same
+ * compiler, which may or may not keep comments and line breaks.
+ */
+export interface FileVersions {
   readonly own: string;
   readonly reference: string;
-  /** As the learner got it. */
+  /** The unmodified stub. */
   readonly stub: string;
-  /** The stub as it is written, with its TODOs. */
+  /** The stub's TypeScript source, with its TODOs. */
   readonly source: string;
 }
 
-/** A learner's file that can play although it is not finished. */
-export interface Prompted {
-  readonly own: string;
-  /** Where a column of `own` was before. Each line is where it was. Both count from 1. */
-  readonly columnBefore: (line: number, column: number) => number;
-  /** The module that it gets as `prompterModule`. `rest()` must be called before each exchange. */
-  readonly prompter: string;
-  /** The functions and methods for which the reference answers, each with the numbers of its steps. */
+/** A learner's file, instrumented so that it can run in a scene even if it's incomplete. */
+export interface InstrumentedFile {
+  readonly code: string;
+  /** Maps a column in `code` back to the original. Line numbers are unchanged. Both are 1-based. */
+  readonly getOriginalColumn: (line: number, column: number) => number;
+  /**
+   * The source of `fallbackModule`. Its `rest()` resets the loop counter and must be called before
+   * each exchange.
+   */
+  readonly runtime: string;
+  /**
+   * The functions and methods that the reference solution fills in for, each with its step numbers.
+   */
   readonly standIns: ReadonlyMap<string, readonly number[]>;
-  /** Has the learner written none of the steps? Never true for a stub that runs as it is. */
+  /** True if the learner hasn't written any step. Never true for a stub that runs unmodified. */
   readonly isUnwritten: boolean;
   /** What to write first: `step 1`, or a name if the stub has no steps. */
   readonly firstTask: string;
 }
 
-/** A loop is endless after so many turns in one exchange. One with slow turns is after so many milliseconds. */
-const endless = { turns: 5_000_000, slowTurns: 500, ms: 4000 };
+/**
+ * Loops count as infinite after `turns` iterations in one exchange, or `ms` milliseconds after the
+ * first `slowTurns`.
+ */
+const loopLimits = { turns: 5_000_000, slowTurns: 500, ms: 4000 };
 
-/** A body that does nothing, and one that only says that it is not written. */
-const blank = /^\{\s*(return( void 0| undefined)?\s*;?)?\s*\}$/;
+/** Match an empty function body, and one that only throws NotImplemented. */
+const emptyBody = /^\{\s*(return( void 0| undefined)?\s*;?)?\s*\}$/;
 const onlyThrows = /^\{\s*throw new [\w.(, ]*NotImplemented\)?\([^)]*\);?\s*\}$/;
 
-const prompter = `require(${JSON.stringify(prompterModule)})`;
-/** Short, because it is written into the learner's lines. */
+const requireRuntime = `require(${JSON.stringify(fallbackModule)})`;
+/** Kept short, because it's inserted into the learner's lines. */
 const name = '$prompter';
 
-/** Lets the reference answer where a function is not written yet, and makes each endless loop throw in its line. */
-export function prompt({ own, reference, stub, source }: Versions): Prompted {
-  const [mine, theirs, given] = [new Code(own), new Code(reference), new Code(stub)];
-  const todos = new Code(source, 'ts');
+/**
+ * Instruments a learner's file so that unwritten functions fall back to the reference solution, and
+ * infinite loops throw on their own line.
+ */
+export function instrumentWithFallback({
+  own,
+  reference,
+  stub,
+  source,
+}: FileVersions): InstrumentedFile {
+  const [learnerCode, referenceCode, stubCode] = [
+    new ParsedModule(own),
+    new ParsedModule(reference),
+    new ParsedModule(stub),
+  ];
+  const todos = new ParsedModule(source, 'ts');
   const tasks = [...todos.functions.keys()].filter((path) =>
-    /TODO|NotImplemented/.test(todos.bodyOf(path)),
+    /TODO|NotImplemented/.test(todos.getBody(path)),
   );
-  const thrown = /NotImplemented\('(.+?)'/.exec(source)?.[1];
-  const isUntouched = (path: string) => squeeze(mine.bodyOf(path)) === squeeze(given.bodyOf(path));
-  // A class with a blank method does nothing. Its other untouched tasks were made to fit that method, so they are replaced with it.
-  const idle = tasks.filter((path) => isUntouched(path) && blank.test(mine.bodyOf(path)));
+  const firstUnimplemented = /NotImplemented\('(.+?)'/.exec(source)?.[1];
+  const isUntouched = (path: string) =>
+    stripWhitespace(learnerCode.getBody(path)) === stripWhitespace(stubCode.getBody(path));
+  // A class with an empty, untouched method does nothing. Its other untouched tasks depend on that
+  // method, so they're replaced too.
+  const idle = tasks.filter(
+    (path) => isUntouched(path) && emptyBody.test(learnerCode.getBody(path)),
+  );
   const isIdle = (path: string) =>
     tasks.includes(path) &&
     isUntouched(path) &&
     idle.some((each) => each.split('.')[0] === path.split('.')[0]);
-  // The reference calls the learner's functions, so that an early step decides as soon as it is written.
-  const borrowed = theirs.names.filter((each) => !(tasks.includes(each) && mine.bodyOf(each)));
-  const inserts = mine.listLoopBodies().map((at) => ({ at, text: ` if(${name}().turn());else ` }));
+  // The reference code calls the learner's functions, so an early step takes effect as soon as it's
+  // written.
+  const borrowed = referenceCode.names.filter(
+    (each) => !(tasks.includes(each) && learnerCode.getBody(each)),
+  );
+  const inserts = learnerCode
+    .listLoopBodies()
+    .map((at) => ({ at, text: ` if(${name}().turn());else ` }));
   const standIns = new Map<string, number[]>();
-  for (const [path, node] of mine.functions) {
+  for (const [path, node] of learnerCode.functions) {
     const body = node.getChild('Block');
-    const throws = mine.bodyOf(path).includes('NotImplemented');
-    if (!theirs.bodyOf(path) || !body || !(throws || isIdle(path))) continue;
-    // A method works on the learner's object, so it can use only what the stub has put there.
-    const home = mine.textOf(node.parent!);
-    const isGiven = (member: string) => [source, home].every((text) => declares(text, member));
-    const arrow = theirs.writeArrow(path, (member) => !throws && !isGiven(member));
+    const throws = learnerCode.getBody(path).includes('NotImplemented');
+    if (!referenceCode.getBody(path) || !body || !(throws || isIdle(path))) continue;
+    // A method runs on the learner's object, so it can use only the members that the stub declares.
+    const classSource = learnerCode.getText(node.parent!);
+    const isDeclared = (member: string) =>
+      [source, classSource].every((text) => declares(text, member));
+    const arrow = referenceCode.toArrowFunction(path, (member) => !throws && !isDeclared(member));
     const members = arrow.match(/(?<=\.)#[\w$]+|(?<=\bthis\.)[\w$]+/g) ?? [];
-    if (!members.every(isGiven)) continue;
-    const shown = path.split('.').at(-1)!;
-    const answer = `(({${borrowed}})=>${arrow})(${name}().scope)`;
-    const caught = `}catch($e){${name}().standIn($e,${JSON.stringify(shown)});return ${answer}(...arguments)}`;
+    if (!members.every(isDeclared)) continue;
+    const displayName = path.split('.').at(-1)!;
+    const fallbackCall = `(({${borrowed}})=>${arrow})(${name}().scope)`;
+    const catchClause = `}catch($e){${name}().standIn($e,${JSON.stringify(displayName)});return ${fallbackCall}(...arguments)}`;
     const opening = throws ? 'try{' : 'try{throw{name:"NotImplemented"};';
-    inserts.push({ at: body.from + 1, text: opening }, { at: body.to - 1, text: caught });
+    inserts.push({ at: body.from + 1, text: opening }, { at: body.to - 1, text: catchClause });
     // A function that still throws for one step is also missing its later steps.
-    const thrownSteps = listSteps(mine.bodyOf(path));
+    const thrownSteps = listSteps(learnerCode.getBody(path));
     const first = throws ? Math.min(...thrownSteps) : 0;
-    const later = listSteps(todos.bodyOf(path)).filter((step) => step > first);
-    standIns.set(shown, [...thrownSteps, ...later]);
+    const later = listSteps(todos.getBody(path)).filter((step) => step > first);
+    standIns.set(displayName, [...thrownSteps, ...later]);
   }
   let code = own;
   for (const { at, text } of inserts.sort((a, b) => b.at - a.at))
     code = code.slice(0, at) + text + code.slice(at);
   return {
-    own: `${code}\nfunction ${name}(){return ${name}.known??=${prompter}}`,
-    prompter: writePrompter(reference, theirs.names),
+    code: `${code}\nfunction ${name}(){return ${name}.known??=${requireRuntime}}`,
+    runtime: generateRuntime(reference, referenceCode.names),
     standIns,
-    firstTask: source.includes('TODO step 1') ? 'step 1' : (thrown ?? ''),
+    firstTask: source.includes('TODO step 1') ? 'step 1' : (firstUnimplemented ?? ''),
     isUnwritten:
-      thrown !== undefined &&
-      tasks.every((path) => isUntouched(path) || onlyThrows.test(mine.bodyOf(path))),
-    columnBefore(line, column) {
+      firstUnimplemented !== undefined &&
+      tasks.every((path) => isUntouched(path) || onlyThrows.test(learnerCode.getBody(path))),
+    getOriginalColumn(line, column) {
       const start = own.split('\n', line - 1).reduce((sum, row) => sum + row.length + 1, 0);
-      let before = start + column - 1;
+      let offset = start + column - 1;
       for (const { at, text } of inserts.toReversed())
-        if (at >= start && at < before) before = Math.max(at - 1, before - text.length);
-      return before - start + 1;
+        if (at >= start && at < offset) offset = Math.max(at - 1, offset - text.length);
+      return offset - start + 1;
     },
   };
 }
@@ -105,7 +141,7 @@ function listSteps(body: string): number[] {
   return (body.match(/(?<=(TODO |["'])step )\d+/g) ?? []).map(Number);
 }
 
-function squeeze(code: string): string {
+function stripWhitespace(code: string): string {
   return code.replace(/\s/g, '');
 }
 
@@ -115,7 +151,7 @@ function declares(text: string, member: string): boolean {
   );
 }
 
-function writePrompter(reference: string, names: readonly string[]): string {
+function generateRuntime(reference: string, names: readonly string[]): string {
   return `
     exports.scope = ((module, exports) => {${reference}\nreturn {${names}};})({ exports: {} }, {});
     exports.stoodIn = new Set();
@@ -126,30 +162,33 @@ function writePrompter(reference: string, names: readonly string[]): string {
     let turns = 0, since = 0;
     exports.rest = () => { turns = 0; };
     exports.turn = () => {
-      if (++turns % ${endless.slowTurns} === 0) {
-        if (turns === ${endless.slowTurns}) since = Date.now();
-        else if (Date.now() - since > ${endless.ms}) turns = ${endless.turns};
+      if (++turns % ${loopLimits.slowTurns} === 0) {
+        if (turns === ${loopLimits.slowTurns}) since = Date.now();
+        else if (Date.now() - since > ${loopLimits.ms}) turns = ${loopLimits.turns};
       }
-      if (turns >= ${endless.turns}) throw Object.assign(new Error('a loop does not end'), { name: 'EndlessLoop' });
+      if (turns >= ${loopLimits.turns}) throw Object.assign(new Error('a loop does not end'), { name: 'EndlessLoop' });
     };`;
 }
 
-/** Spaces take the place of comments, and of line breaks outside of templates. So all stays where it is. */
+/**
+ * Replaces comments, and line breaks outside of template strings, with spaces. All offsets stay the
+ * same.
+ */
 function flatten(code: string, top: Node): string {
-  const letters = code.replaceAll('\n', ' ').split('');
+  const chars = code.replaceAll('\n', ' ').split('');
   for (const cursor = top.cursor(); cursor.next(); ) {
     const { name, from, to } = cursor;
-    if (name.endsWith('Comment')) letters.fill(' ', from, to);
-    if (name === 'TemplateString') for (let at = from; at < to; at++) letters[at] = code[at]!;
+    if (name.endsWith('Comment')) chars.fill(' ', from, to);
+    if (name === 'TemplateString') for (let at = from; at < to; at++) chars[at] = code[at]!;
   }
-  return letters.join('');
+  return chars.join('');
 }
 
-/** JavaScript, and where its parts are. */
-class Code {
-  /** What is declared at the top. */
+/** A parsed module, with its functions indexed by name. */
+class ParsedModule {
+  /** The names declared at the top level. */
   readonly names: string[] = [];
-  /** `claimOf`, `ReplicaSetController.#podCreated`. */
+  /** By path, such as `claimOf` or `ReplicaSetController.#podCreated`. */
   readonly functions = new Map<string, Node>();
   readonly #text: string;
   readonly #top: Node;
@@ -163,24 +202,27 @@ class Code {
     }
   }
 
-  textOf({ from, to }: Node): string {
+  getText({ from, to }: Node): string {
     return this.#text.slice(from, to);
   }
 
-  /** Empty if there is no such function. */
-  bodyOf(path: string): string {
+  /** Returns '' if there's no such function. */
+  getBody(path: string): string {
     const body = this.functions.get(path)?.getChild('Block');
-    return body ? this.textOf(body) : '';
+    return body ? this.getText(body) : '';
   }
 
-  /** A function as an arrow in one line. Only a template can have had several. `isInlined` chooses private methods to take along. */
-  writeArrow(path: string, isInlined: (member: string) => boolean): string {
-    const params = this.textOf(this.functions.get(path)!.getChild('ParamList')!);
-    const arrow = `${params}=>${this.bodyOf(path)}`.replaceAll('\n', '\\n');
+  /**
+   * Rewrites a function as a one-line arrow function. Any remaining line breaks are in template
+   * strings, and are escaped. `isInlined` selects the private methods to inline.
+   */
+  toArrowFunction(path: string, isInlined: (member: string) => boolean): string {
+    const params = this.getText(this.functions.get(path)!.getChild('ParamList')!);
+    const arrow = `${params}=>${this.getBody(path)}`.replaceAll('\n', '\\n');
     return arrow.replace(/\bthis\.(#[\w$]+)(?=\()/g, (call, member) => {
       const helper = `${path.split('.')[0]}.${member}`;
       if (!this.functions.has(helper) || !isInlined(member)) return call;
-      return `(${this.writeArrow(helper, (each) => each !== member && isInlined(each))})`;
+      return `(${this.toArrowFunction(helper, (each) => each !== member && isInlined(each))})`;
     });
   }
 
@@ -189,14 +231,14 @@ class Code {
   }
 
   #declare(node: Node, defined: Node): void {
-    const declared = this.textOf(defined);
+    const declared = this.getText(defined);
     this.names.push(declared);
     if (node.name === 'FunctionDeclaration') this.functions.set(declared, node);
     const body = (node.getChild('ClassExpression') ?? node).getChild('ClassBody');
     for (const method of body?.getChildren('MethodDeclaration') ?? []) {
       const key =
         method.getChild('PropertyDefinition') ?? method.getChild('PrivatePropertyDefinition');
-      if (key) this.functions.set(`${declared}.${this.textOf(key)}`, method);
+      if (key) this.functions.set(`${declared}.${this.getText(key)}`, method);
     }
   }
 }

@@ -8,7 +8,7 @@ import { loadScene } from './load-scene.ts';
 import { playUnfinished } from './rehearse-scene.ts';
 import type { SceneEvent } from './scene-event.ts';
 import type { OnEvent } from './simulate-scene.ts';
-import { unfinished, unfinishedFiles } from './testing/unfinished-files.ts';
+import { unfinishedEnding, unfinishedFiles } from './testing/unfinished-files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'course-unfinished-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -20,20 +20,24 @@ async function play(id: string, text: string, signal?: AbortSignal, onEvent?: On
   return playUnfinished(await loadScene(id), root, signal, onEvent);
 }
 
-function endOf(events: readonly SceneEvent[]): string {
+function getEndText(events: readonly SceneEvent[]): string {
   const end = events.at(-1)!;
   return end.kind === 'end' ? end.text : '';
 }
 
-it.each(unfinishedFiles)('$id with $name', async ({ id, write, ends }) => {
-  const file = await write(id);
-  const text = endOf(await play(id, file));
-  const line = Number(/line (\d+)/.exec(text)?.[1]);
-  const quoted = file.split('\n')[line - 1]?.trim();
-  expect(quoted ? `${text} ${quoted}` : text).toMatch(ends);
-});
+it.each(unfinishedFiles)(
+  'ends the scene of $id correctly for $name',
+  async ({ id, write, ends }) => {
+    const file = await write(id);
+    const text = getEndText(await play(id, file));
+    const line = Number(/line (\d+)/.exec(text)?.[1]);
+    const quoted = file.split('\n')[line - 1]?.trim();
+    expect(quoted ? `${text} ${quoted}` : text).toMatch(ends);
+  },
+);
 
-// The warm-up's stub has no gaps: it is a complete function with a bug, which its scene shows.
+// The warm-up is excluded because its stub has no gaps: it's a complete function with a bug, which
+// its scene shows.
 const exercises = readCatalog(courseRoot)
   .filter(({ hasScene }) => hasScene)
   .map(({ id, dir, answerKey }) => ({
@@ -44,28 +48,28 @@ const exercises = readCatalog(courseRoot)
   .filter(({ stub }) => stub.includes('NotImplemented'));
 
 describe.each(exercises)('$id', ({ id, stub, reference }) => {
-  it('lets the reference play for an untouched stub', async () => {
+  it('plays the reference solution for an untouched stub', async () => {
     const events = await play(id, stub);
-    expect(endOf(events)).toMatch(unfinished('(step 1|FlowControl)'));
+    expect(getEndText(events)).toMatch(unfinishedEnding('(step 1|FlowControl)'));
     expect(events.at(-1)).toMatchObject({ ok: false, outcome: 'right' });
     const callers = events.flatMap((event) => (event.kind === 'call' ? [event.stoodIn] : []));
     expect(new Set(callers)).toEqual(new Set(['all']));
   });
 
-  it('ends the same way if only the last function is missing, and plays each act once', async () => {
+  it('names the missing step if only the last function is unwritten, and plays each act once', async () => {
     const [, message, step, name] = [
       ...stub.matchAll(/NotImplemented\('((?:(step \d+): )?(.+?))'\)/g),
     ].at(-1)!;
     const opening = new RegExp(`^(export )?(function|  ) ?${name}(<.*>)?\\([^]*?\\{$`, 'm');
     const body = reference.replace(opening, `$& throw new NotImplemented('${message}');`);
     const events = await play(id, `import { NotImplemented } from 'course/kit';\n${body}`);
-    expect(endOf(events)).toMatch(unfinished(step ?? name!));
+    expect(getEndText(events)).toMatch(unfinishedEnding(step ?? name!));
     const acts = events.flatMap((event) => (event.kind === 'step' ? [event.text] : []));
     expect(acts).toEqual([...new Set(acts)]);
   });
 });
 
-it('reports the first picture before the rest of the scene is computed', async () => {
+it('emits the first picture before computing the rest of the scene', async () => {
   const { id, stub } = exercises.find((each) => each.id === 'controllers/replicaset')!;
   const stop = new AbortController();
   const pictures: SceneEvent[] = [];

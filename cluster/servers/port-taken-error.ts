@@ -1,4 +1,4 @@
-/** Another program listens where a server was to be. */
+/** Another process is already listening on the port that a server needs. */
 export class PortTakenError extends Error {
   override readonly name = 'PortTakenError';
   constructor(readonly port: number) {

@@ -10,7 +10,7 @@ import { DevtoolsClient } from '../../grader/debugging/testing/devtools-client.t
 import { Submission } from '../../grader/engine/submission/submission.ts';
 import { describeComputer } from '../daemon/describe-computer.ts';
 import { largeState } from '../kubernetes/testing/large-state.ts';
-import { makeCertificates } from '../servers/certificates/certificates.ts';
+import { createCertificates } from '../servers/certificates/certificates.ts';
 import { castCore } from './core-cast.ts';
 import { readCoreCode } from './core-code.ts';
 import { LivingCore } from './living-core.ts';
@@ -18,7 +18,7 @@ import { BookFile } from './store/book-file.ts';
 import { StateFiles } from './store/state-files.ts';
 import { TakenFiles } from './taken-files.ts';
 
-const { admin, authority } = makeCertificates(Date.now());
+const { admin, authority } = createCertificates(Date.now());
 const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
 let folder: string;
 let core: LivingCore;

@@ -44,18 +44,18 @@ export async function* playScene(
 async function play(
   root: string,
   id: string,
-  tell: Tell,
+  emit: Tell,
   signal: AbortSignal,
 ): Promise<SceneEvent> {
   const scene = await loadScene(id);
   const catalog = readCatalog(courseRoot);
   const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
-  tell(words.checking(exercises));
+  emit(words.checking(exercises));
   const failing = await findFailing(root, exercises, signal);
   if (failing && exercises.length > 1) return words.notPassing(failing);
-  if (failing) return (await playUnfinished(scene, root, signal, tell)).at(-1)!;
+  if (failing) return (await playUnfinished(scene, root, signal, emit)).at(-1)!;
   if (!(await findCluster(root))) {
-    tell(words.starting);
+    emit(words.starting);
     const { own } = chooseOwnParts(theCluster, catalog, { workspace: root });
     try {
       await startCluster({ root, own, goOn: true });
@@ -65,5 +65,5 @@ async function play(
   }
   const cluster = await findCluster(root);
   if (!cluster) throw new Error('your cluster has stopped');
-  return playLive(scene, { root, cluster }, { tell, signal });
+  return playLive(scene, { root, cluster }, { emit, signal });
 }

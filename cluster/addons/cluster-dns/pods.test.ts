@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
 import { PodNetwork } from '../../runtime/network/pod-network.ts';
-import { withWalls } from '../../runtime/testing/both-worlds.ts';
+import { describeIsolated } from '../../runtime/testing/both-worlds.ts';
 import { TestMachine } from '../../runtime/testing/test-machine.ts';
 import type { AskName } from './answer-packet.ts';
 import { answerDatagrams, answerStream } from './listen.ts';
@@ -18,7 +18,7 @@ const ask: AskName = async ({ name, type }) => {
   return { status: 'NOERROR', answers, additionals: [] };
 };
 
-withWalls('a Pod with a network of its own', () => {
+describeIsolated('a Pod with a network of its own', () => {
   it('asks the name server for short names, and over TCP if the answer is long', async () => {
     const network = new PodNetwork(() => Promise.reject(new Error('there is no Service')));
     network.setNameServer({

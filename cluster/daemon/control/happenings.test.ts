@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { madeUpBeginning } from '../../client/simulate-cluster.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
-import { makeCertificates } from '../../servers/certificates/certificates.ts';
+import { createCertificates } from '../../servers/certificates/certificates.ts';
 import { Happenings } from './happenings.ts';
 
 it('a new cluster has done nothing in the name of its owner', async () => {
-  const access = { tokens: {}, authorities: [makeCertificates(0).authority] };
+  const access = { tokens: {}, authorities: [createCertificates(0).authority] };
   const cluster = new LiveCluster(await loadReferences(), {
     ...madeUpBeginning,
     now: 0,

@@ -1,18 +1,18 @@
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
-import { withWalls } from '../testing/both-worlds.ts';
+import { describeIsolated } from '../testing/both-worlds.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 import { PodNetwork } from './pod-network.ts';
 
-let machine: TestMachine;
-afterEach(() => machine.close());
+let harness: TestMachine;
+afterEach(() => harness.close());
 
 /** Runs a script in a Pod, retrying until it succeeds, and returns its stdout. */
 async function execUntilSuccess(uid: string, script: string): Promise<string> {
   const at = { node: 'node-1', namespace: 'default', pod: 'web', uid, container: 'app' };
   const streams = { stdin: false, stdout: true, stderr: false, tty: false };
   const command = ['sh', '-c', script];
-  const terminal = await machine.machine.openTerminal({ to: 'exec', at, command, ...streams });
+  const terminal = await harness.machine.openTerminal({ to: 'exec', at, command, ...streams });
   const out = await text(terminal.stdout);
   return (await terminal.exitCode) === 0 ? out : execUntilSuccess(uid, script);
 }
@@ -21,22 +21,22 @@ async function execUntilSuccess(uid: string, script: string): Promise<string> {
 const httpGetCommand = (host: string, port = 80, path = 'x') =>
   `node -e 'require("http").get("http://${host}:${port}/${path}",(r)=>r.pipe(process.stdout)).on("error",()=>process.exit(1))'`;
 
-withWalls('Pods with a network of their own', () => {
+describeIsolated('Pods with a network of their own', () => {
   it('reach a Service by any of its names, with the daemon choosing the endpoint', async () => {
     const calls: string[] = [];
     const network = new PodNetwork((from, address, port) => {
       calls.push(`${from} ${address} ${port}`);
       return network.dialPod('127.244.1.1', 80);
     });
-    machine = new TestMachine({ network });
-    const server = machine.run({ image: 'web:1.27' });
-    const client = machine.run({ image: 'pause' });
+    harness = new TestMachine({ network });
+    const server = harness.run({ image: 'web:1.27' });
+    const client = harness.run({ image: 'pause' });
     network.setServices([
       { name: 'web', namespace: 'default', address: '127.96.0.5', ports: [80] },
       { name: 'web', namespace: 'shop', address: '127.96.0.6', ports: [80] },
     ]);
-    await machine.get(server, 80);
-    await machine.hear('started', `${client}-0`);
+    await harness.get(server, 80);
+    await harness.hear('started', `${client}-0`);
     const response = 'web-1 (web:1.27) answers GET /x\n';
     expect(await execUntilSuccess(client, httpGetCommand('web'))).toBe(response);
     expect(await execUntilSuccess(client, httpGetCommand('web.default.svc.cluster.local'))).toBe(
@@ -49,21 +49,21 @@ withWalls('Pods with a network of their own', () => {
   });
 
   it('reach each other by IP address', async () => {
-    machine = new TestMachine();
+    harness = new TestMachine();
     const ports = [{ containerPort: 8080 }];
-    const [one, two] = [1, 2].map(() => machine.run({ image: 'web:3', ports }));
-    await Promise.all([machine.get(one!, 8080), machine.get(two!, 8080)]);
+    const [one, two] = [1, 2].map(() => harness.run({ image: 'web:3', ports }));
+    await Promise.all([harness.get(one!, 8080), harness.get(two!, 8080)]);
     expect(await execUntilSuccess(one!, httpGetCommand('127.244.1.2', 8080))).toMatch(/^web-2 /);
     expect(await execUntilSuccess(two!, httpGetCommand('127.244.1.1', 8080))).toMatch(/^web-1 /);
     expect(await execUntilSuccess(two!, httpGetCommand('127.244.1.2', 8080))).toMatch(/^web-2 /);
   });
 
   it('appear to a server under their own IP address', async () => {
-    machine = new TestMachine();
+    harness = new TestMachine();
     const ports = [{ containerPort: 8080 }];
-    machine.run({ image: 'agnhost', args: ['netexec', '--http-port=8080'], ports });
-    const client = machine.run({ image: 'pause' });
-    await machine.hear('started', `${client}-0`);
+    harness.run({ image: 'agnhost', args: ['netexec', '--http-port=8080'], ports });
+    const client = harness.run({ image: 'pause' });
+    await harness.hear('started', `${client}-0`);
     const address = /^127\.244\.1\.2:\d+$/;
     expect(await execUntilSuccess(client, httpGetCommand('127.244.1.1', 8080, 'clientip'))).toMatch(
       address,

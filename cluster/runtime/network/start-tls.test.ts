@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 import { expect, it, onTestFinished } from 'vitest';
-import { makeCertificates } from '../../servers/certificates/certificates.ts';
+import { createCertificates } from '../../servers/certificates/certificates.ts';
 import { startTls } from './start-tls.ts';
 
 /** An HTTPS server that sets the flag once it has replied to the client's first bytes. */
@@ -14,7 +14,7 @@ server.on('keylog', () => setImmediate(() => { Atomics.store(flag, 0, 1); Atomic
 server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address().port));`;
 
 it("completes a request when the server's handshake arrives before the client reads", async () => {
-  const { certificate: cert, key } = makeCertificates(Date.now()).admin;
+  const { certificate: cert, key } = createCertificates(Date.now()).admin;
   const flag = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(server, { eval: true, workerData: { cert, key, flag } });
   onTestFinished(async () => void (await worker.terminate()));

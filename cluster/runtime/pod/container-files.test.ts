@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { hasProgram } from '../images/has-program.ts';
-import { inBothWorlds, withWalls } from '../testing/both-worlds.ts';
+import { describeBothModes, describeIsolated } from '../testing/both-worlds.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
-let machine: TestMachine;
-afterEach(() => machine.close());
+let harness: TestMachine;
+afterEach(() => harness.close());
 
-inBothWorlds((isolated) => {
+describeBothModes((isolated) => {
   it("gives a command its environment, its mounted files and the Pod's shared volume", async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const root = isolated ? '' : '$POD_FILES';
     const env = [{ name: 'WORD', value: 'hello' }];
-    const uid = machine.run(
+    const uid = harness.run(
       {
         env,
         command: [
@@ -25,30 +25,30 @@ inBothWorlds((isolated) => {
       },
       { files: [{ path: '/etc/config/a', text: 'from a map\n' }], shared: { '/data': 'v' } },
     );
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toBe('hello web-1\nfrom a map\n');
-    machine.start(
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toBe('hello web-1\nfrom a map\n');
+    harness.start(
       uid,
       { name: 'second', command: ['sh', '-c', `cat ${root}/other/s`] },
       { shared: { '/other': 'v' }, restartCount: 1 },
     );
-    await machine.hear('ended', `${uid}-1`);
-    expect(await machine.log(uid, {}, 'second')).toBe('s\n');
+    await harness.hear('ended', `${uid}-1`);
+    expect(await harness.log(uid, {}, 'second')).toBe('s\n');
   });
 
   it('rejects a subPath that escapes its volume through a symlink', async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const data = isolated ? '/data' : '$POD_FILES/data';
     const links = 'ln -s / out; mkdir in; ln -s in ok; ln -s nowhere lost; ln -s .. up';
     const script = `cd ${data}; ${links}`;
-    const uid = machine.run({ command: ['sh', '-c', script] }, { shared: { '/data': 'v' } });
-    await machine.hear('ended');
+    const uid = harness.run({ command: ['sh', '-c', script] }, { shared: { '/data': 'v' } });
+    await harness.hear('ended');
     let restartCount = 0;
     const mount = async (subPath: string) => {
       const shared = { '/part': `v/${subPath}` };
       const id = `${uid}-${++restartCount}`;
-      machine.start(uid, { name: 'b', command: ['true'] }, { shared, restartCount });
-      return machine.hear('ended', id);
+      harness.start(uid, { name: 'b', command: ['true'] }, { shared, restartCount });
+      return harness.hear('ended', id);
     };
     for (const subPath of ['out', 'out/etc', 'up', 'lost/a', '../w'])
       expect(await mount(subPath), subPath).toMatchObject({
@@ -61,82 +61,82 @@ inBothWorlds((isolated) => {
   });
 
   it('mounts a file inside a volume', async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const data = isolated ? '/data' : '$POD_FILES/data';
-    const uid = machine.run(
+    const uid = harness.run(
       { command: ['sh', '-c', `cat ${data}/conf/a; echo b > ${data}/b; ls ${data}`] },
       { files: [{ path: '/data/conf/a', text: 'from a map\n' }], shared: { '/data': 'v' } },
     );
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toBe('from a map\nb\nconf\n');
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toBe('from a map\nb\nconf\n');
   });
 
   it('discards files written outside of volumes when a container restarts', async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const root = isolated ? '' : '$POD_FILES';
     const command = ['sh', '-c', `ls ${root}/tmp; echo a > ${root}/tmp/mine`];
-    const uid = machine.run({ command });
-    await machine.hear('ended');
-    machine.start(uid, { command }, { restartCount: 1 });
-    await machine.hear('ended', `${uid}-1`);
-    expect(await machine.log(uid)).toBe('');
+    const uid = harness.run({ command });
+    await harness.hear('ended');
+    harness.start(uid, { command }, { restartCount: 1 });
+    await harness.hear('ended', `${uid}-1`);
+    expect(await harness.log(uid)).toBe('');
   });
 
   it('keeps the log of the previous run', async () => {
-    machine = new TestMachine({ isolated });
-    const uid = machine.run({ command: ['echo', 'first'] });
-    await machine.hear('ended');
-    machine.start(uid, { command: ['echo', 'second'] }, { restartCount: 1 });
-    await machine.hear('ended', `${uid}-1`);
-    expect(await machine.log(uid)).toBe('second\n');
-    expect(await machine.log(uid, { previous: true })).toBe('first\n');
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ command: ['echo', 'first'] });
+    await harness.hear('ended');
+    harness.start(uid, { command: ['echo', 'second'] }, { restartCount: 1 });
+    await harness.hear('ended', `${uid}-1`);
+    expect(await harness.log(uid)).toBe('second\n');
+    expect(await harness.log(uid, { previous: true })).toBe('first\n');
   });
 
   it('OOM-kills a container that exceeds its memory limit', async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const script = 'x=$(head -c 60000000 /dev/zero | tr "\\0" x); sleep 20';
-    const uid = machine.run({
+    const uid = harness.run({
       command: ['sh', '-c', script],
       resources: { limits: { memory: '20Mi' } },
     });
-    expect(await machine.hear('ended', `${uid}-0`)).toMatchObject({
+    expect(await harness.hear('ended', `${uid}-0`)).toMatchObject({
       exitCode: 137,
       reason: 'OOMKilled',
     });
   });
 
   it("reports a container's CPU and memory usage", async () => {
-    machine = new TestMachine({ isolated });
-    const uid = machine.run({ image: 'web' });
-    await machine.get(uid, 8080);
-    const used = (await machine.machine.usage()).get(`${uid}-0`)!;
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'web' });
+    await harness.get(uid, 8080);
+    const used = (await harness.machine.usage()).get(`${uid}-0`)!;
     expect(used.cpuSeconds).toBeGreaterThan(0);
     expect(used.memoryBytes).toBeGreaterThan(1_000_000);
   });
 
   it('reads the termination message from its file, or falls back to the log', async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const file = isolated ? '/dev/termination-log' : '$POD_FILES/dev/termination-log';
-    const uid = machine.run({ command: ['sh', '-c', `echo bye > ${file}; exit 3`] });
-    expect(await machine.hear('ended', `${uid}-0`)).toMatchObject({
+    const uid = harness.run({ command: ['sh', '-c', `echo bye > ${file}; exit 3`] });
+    expect(await harness.hear('ended', `${uid}-0`)).toMatchObject({
       exitCode: 3,
       message: 'bye\n',
     });
     const terminationMessagePolicy = 'FallbackToLogsOnError';
     const command = ['sh', '-c', 'echo one; echo two >&2; exit 1'];
-    const next = machine.run({ command, terminationMessagePolicy });
-    const { message } = await machine.hear('ended', `${next}-0`);
+    const next = harness.run({ command, terminationMessagePolicy });
+    const { message } = await harness.hear('ended', `${next}-0`);
     expect(message?.split('\n').sort()).toEqual(['', 'one', 'two']);
   });
 
   it('enforces the hostPath type, creating the path for the OrCreate types', async () => {
     const disk = mkdtempSync(join(tmpdir(), 'disk-'));
-    machine = new TestMachine({ isolated, disk });
+    harness = new TestMachine({ isolated, disk });
     const run = (type: string, path: string) => {
       const demands = [{ volume: 'data', path, type }];
       const shared = { '/data': `/host${path}` };
-      const uid = machine.run({ command: ['true'] }, { shared, demands }, { disk: true });
-      return machine.hear('ended', `${uid}-0`);
+      const uid = harness.run({ command: ['true'] }, { shared, demands }, { disk: true });
+      return harness.hear('ended', `${uid}-0`);
     };
     expect((await run('Directory', '/a')).message).toBe(
       'MountVolume.SetUp failed for volume "data" : hostPath type check failed: /a is not a directory',
@@ -150,17 +150,17 @@ inBothWorlds((isolated) => {
 
   it('keeps hostPath data for the next Pod', async () => {
     const disk = mkdtempSync(join(tmpdir(), 'disk-'));
-    machine = new TestMachine({ isolated, disk });
+    harness = new TestMachine({ isolated, disk });
     const data = isolated ? '/data' : '$POD_FILES/data';
     const shared = { '/data': '/host/mnt/data' };
     const run = async (script: string, overrides: object = {}) => {
-      const uid = machine.run(
+      const uid = harness.run(
         { command: ['sh', '-c', script] },
         { shared, ...overrides },
         { disk: true },
       );
-      await machine.hear('ended', `${uid}-0`);
-      return machine.log(uid);
+      await harness.hear('ended', `${uid}-0`);
+      return harness.log(uid);
     };
     await run(`echo kept > ${data}/a`);
     expect(readFileSync(join(disk, 'host/mnt/data/a'), 'utf8')).toBe('kept\n');
@@ -173,99 +173,99 @@ inBothWorlds((isolated) => {
   });
 });
 
-withWalls('with isolation', () => {
+describeIsolated('with isolation', () => {
   it('honors runAsUser, runAsGroup and readOnlyRootFilesystem', async () => {
-    machine = new TestMachine();
+    harness = new TestMachine();
     const script = 'exec 2>&1; id -u; id -g; echo a > /a; echo b > /data/b && cat /data/b';
-    const uid = machine.run(
+    const uid = harness.run(
       {
         command: ['sh', '-c', script],
         securityContext: { runAsUser: 1000, runAsGroup: 3000, readOnlyRootFilesystem: true },
       },
       { shared: { '/data': 'v' } },
     );
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toMatch(/^1000\n3000\n.*Read-only file system\nb\n$/);
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toMatch(/^1000\n3000\n.*Read-only file system\nb\n$/);
   });
 
   it.runIf(hasProgram('ps'))(
     "ps shows the Pod's processes but hides bubblewrap and the shim",
     async () => {
-      machine = new TestMachine();
-      const uid = machine.run({ command: ['sh', '-c', 'ps -e -o args; :'] });
-      await machine.hear('ended');
-      expect(await machine.log(uid)).toMatch(/^COMMAND\n\S*sh -c .*\nps -e -o args\n$/);
+      harness = new TestMachine();
+      const uid = harness.run({ command: ['sh', '-c', 'ps -e -o args; :'] });
+      await harness.hear('ended');
+      expect(await harness.log(uid)).toMatch(/^COMMAND\n\S*sh -c .*\nps -e -o args\n$/);
     },
   );
 
   it.for(['netstat', 'ss'])('%s hides sockets bound to other addresses', async (name, { skip }) => {
     skip(!hasProgram(name));
-    machine = new TestMachine();
+    harness = new TestMachine();
     const program = `const listen = (host) => new Promise((done) => net.createServer().listen(7000, host, done));
       Promise.all(['127.0.0.1', '127.96.0.7'].map(listen)).then(() => {
         child_process.execSync('${name} -tln', { stdio: 'inherit' });
         process.exit();
       });`;
-    const uid = machine.run({ command: ['/opt/supplied/node', '-e', program] });
-    await machine.hear('ended');
-    expect((await machine.log(uid)).match(/\S+:7000/g)).toEqual(['127.0.0.1:7000']);
+    const uid = harness.run({ command: ['/opt/supplied/node', '-e', program] });
+    await harness.hear('ended');
+    expect((await harness.log(uid)).match(/\S+:7000/g)).toEqual(['127.0.0.1:7000']);
   });
 
   it('updates a nested volume, but not a file mounted on its own', async () => {
-    machine = new TestMachine();
+    harness = new TestMachine();
     const folders = ['/data/conf'];
     const file = (name: string, text: string) => ({ path: `/data/conf/${name}`, text });
     const alone = { ...file('alone', 'kept\n'), isAlone: true } as const;
     const script = 'until grep new a; do sleep 0.1; done; cat alone; ls';
-    const uid = machine.run(
+    const uid = harness.run(
       { command: ['sh', '-c', script], workingDir: '/data/conf' },
       { files: [file('a', 'old\n'), file('a-b', ''), alone], folders, shared: { '/data': 'v' } },
     );
-    await machine.hear('started');
+    await harness.hear('started');
     const files = [file('a', 'new\n')];
-    machine.machine.execute([{ do: 'refresh-files', id: `${uid}-0`, files, folders }]);
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toBe('new\nkept\na\nalone\n');
+    harness.machine.execute([{ do: 'refresh-files', id: `${uid}-0`, files, folders }]);
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toBe('new\nkept\na\nalone\n');
   });
 
   it("applies the Pod's hostname and hostAliases", async () => {
-    machine = new TestMachine();
+    harness = new TestMachine();
     const hostAliases = [{ ip: '127.0.0.1', hostnames: ['foo.local', 'bar.local'] }];
     const command = ['sh', '-c', 'hostname; until grep foo /etc/hosts; do sleep 0.1; done'];
-    const uid = machine.run({ command }, {}, { hostname: 'busy', hostAliases });
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toBe('busy\n127.0.0.1\tfoo.local\tbar.local\n');
+    const uid = harness.run({ command }, {}, { hostname: 'busy', hostAliases });
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toBe('busy\n127.0.0.1\tfoo.local\tbar.local\n');
   });
 
   it('starts a container in its workingDir, creating it if needed', async () => {
-    machine = new TestMachine();
-    const uid = machine.run({ command: ['pwd'], workingDir: '/app/work' });
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toBe('/app/work\n');
+    harness = new TestMachine();
+    const uid = harness.run({ command: ['pwd'], workingDir: '/app/work' });
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toBe('/app/work\n');
   });
 
   it('restarts a container after the sandbox was killed from inside', async () => {
-    machine = new TestMachine();
+    harness = new TestMachine();
     // The Pod's /proc lists only its own processes, and only the shim's command line contains this
     // path.
     const kill =
       'for p in /proc/[0-9]*; do grep -qa "/opt/supplied/program[.]cjs" $p/cmdline && kill -9 $(basename $p); done';
-    const uid = machine.run({ image: 'pause' });
-    await machine.hear('started');
-    machine.start(uid, { name: 'killer', command: ['sh', '-c', kill] }, { restartCount: 1 });
-    expect(await machine.hear('ended', `${uid}-0`)).toMatchObject({ exitCode: 137 });
-    machine.start(uid, { command: ['echo', 'again'] }, { restartCount: 2 });
-    expect(await machine.hear('ended', `${uid}-2`)).toMatchObject({ exitCode: 0 });
-    expect(await machine.log(uid)).toBe('again\n');
+    const uid = harness.run({ image: 'pause' });
+    await harness.hear('started');
+    harness.start(uid, { name: 'killer', command: ['sh', '-c', kill] }, { restartCount: 1 });
+    expect(await harness.hear('ended', `${uid}-0`)).toMatchObject({ exitCode: 137 });
+    harness.start(uid, { command: ['echo', 'again'] }, { restartCount: 2 });
+    expect(await harness.hear('ended', `${uid}-2`)).toMatchObject({ exitCode: 0 });
+    expect(await harness.log(uid)).toBe('again\n');
   });
 
   it("hides other containers' files and the host's files", async () => {
-    machine = new TestMachine();
-    const uid = machine.run({ command: ['sh', '-c', 'echo x > /tmp/x; ls /home /work 2>&1'] });
-    await machine.hear('ended');
-    expect(await machine.log(uid)).not.toContain('COMMON.md');
-    machine.start(uid, { name: 'second', command: ['ls', '/tmp'] }, { restartCount: 1 });
-    await machine.hear('ended', `${uid}-1`);
-    expect(await machine.log(uid, {}, 'second')).toBe('');
+    harness = new TestMachine();
+    const uid = harness.run({ command: ['sh', '-c', 'echo x > /tmp/x; ls /home /work 2>&1'] });
+    await harness.hear('ended');
+    expect(await harness.log(uid)).not.toContain('COMMON.md');
+    harness.start(uid, { name: 'second', command: ['ls', '/tmp'] }, { restartCount: 1 });
+    await harness.hear('ended', `${uid}-1`);
+    expect(await harness.log(uid, {}, 'second')).toBe('');
   });
 });

@@ -1,30 +1,30 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { inBothWorlds } from '../testing/both-worlds.ts';
+import { describeBothModes } from '../testing/both-worlds.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
-inBothWorlds((isolated) => {
-  let machine: TestMachine;
+describeBothModes((isolated) => {
+  let harness: TestMachine;
   beforeEach(() => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
   });
-  afterEach(() => machine.close());
+  afterEach(() => harness.close());
 
   it('podinfo starts by its command name, honors its flags and works with podcli', async () => {
     const command = ['./podinfo', '--port=9000', '--port-metrics=9001', '--unready', '--h2c'];
     const env = [{ name: 'PODINFO_UI_MESSAGE', value: 'say "hi"' }];
-    const uid = machine.run({ image: 'ghcr.io/stefanprodan/podinfo:6.7.1', command, env });
-    await machine.hear('started');
-    expect(await machine.get(uid, 9000, '/api/info')).toContain('"message": "say \\"hi\\""');
-    expect(await machine.get(uid, 9001, '/metrics')).toMatch(
+    const uid = harness.run({ image: 'ghcr.io/stefanprodan/podinfo:6.7.1', command, env });
+    await harness.hear('started');
+    expect(await harness.get(uid, 9000, '/api/info')).toContain('"message": "say \\"hi\\""');
+    expect(await harness.get(uid, 9001, '/metrics')).toMatch(
       /200 OK.*version=0\.0\.4.*\n# HELP (\w+) [^\n]+\n# TYPE \1 gauge\n\1 \d+\n/s,
     );
-    await expect.poll(() => machine.log(uid)).toContain('ignores --h2c.');
+    await expect.poll(() => harness.log(uid)).toContain('ignores --h2c.');
     const script =
       'for page in healthz readyz; do podcli check http localhost:9000/$page >/dev/null 2>&1; echo $?; done';
     const checker = { name: 'check', image: 'podinfo', command: ['sh', '-c', script] };
-    machine.start(uid, checker, { restartCount: 1 });
-    await machine.hear('ended', `${uid}-1`);
-    expect(await machine.log(uid, {}, 'check')).toBe('0\n1\n');
+    harness.start(uid, checker, { restartCount: 1 });
+    await harness.hear('ended', `${uid}-1`);
+    expect(await harness.log(uid, {}, 'check')).toBe('0\n1\n');
   });
 
   it.each(['nginx', 'apache'])(
@@ -32,21 +32,21 @@ inBothWorlds((isolated) => {
     async (name) => {
       const image = `docker.io/bitnamilegacy/${name}`;
       const args = ['-ec', '. /opt/bitnami/scripts/libfs.sh; is_dir_empty /opt/bitnami/logs'];
-      machine.run({ image, command: ['sh'], args });
-      expect(await machine.hear('ended')).toMatchObject({ exitCode: 0 });
+      harness.run({ image, command: ['sh'], args });
+      expect(await harness.hear('ended')).toMatchObject({ exitCode: 0 });
       const env = [{ name: `${name.toUpperCase()}_HTTP_PORT_NUMBER`, value: '8081' }];
-      const uid = machine.run({ image, env });
-      await machine.hear('started', `${uid}-0`);
-      expect(await machine.get(uid, 8081)).toContain('200 OK');
+      const uid = harness.run({ image, env });
+      await harness.hear('started', `${uid}-0`);
+      expect(await harness.get(uid, 8081)).toContain('200 OK');
     },
   );
 
   it("explains that a file from the real image is missing because images aren't pulled", async () => {
-    machine.run({ image: 'bitnami/redis', args: ['-c', '/opt/bitnami/scripts/start.sh'] });
-    const { message } = await machine.hear('no-image');
+    harness.run({ image: 'bitnami/redis', args: ['-c', '/opt/bitnami/scripts/start.sh'] });
+    const { message } = await harness.hear('no-image');
     expect(message).toContain("needs /opt/bitnami/scripts/start.sh. This cluster doesn't pull");
-    machine.run({ image: 'httpd', command: ['/no-entrypoint.sh'] });
-    expect((await machine.hear('ended')).message).toContain('doesn\'t pull "httpd"');
+    harness.run({ image: 'httpd', command: ['/no-entrypoint.sh'] });
+    expect((await harness.hear('ended')).message).toContain('doesn\'t pull "httpd"');
   });
 
   it('nginx -t reports ignored and invalid directives', async () => {
@@ -59,17 +59,17 @@ inBothWorlds((isolated) => {
       '-c',
       'PATH="$POD_FILES/opt/image"; exec 2>&1; nginx -t && nginx -t -c /b.conf',
     ];
-    const uid = machine.run({ image: 'nginx', command }, { files });
-    expect(await machine.hear('ended')).toMatchObject({ exitCode: 1 });
-    expect(await machine.log(uid)).toMatch(
+    const uid = harness.run({ image: 'nginx', command }, { files });
+    expect(await harness.hear('ended')).toMatchObject({ exitCode: 1 });
+    expect(await harness.log(uid)).toMatch(
       /ignores "gzip" in .*a.conf:1\n.*successful\n.*unknown directive "evnts"/,
     );
   });
 
   it("writes the Pod's hostname to /etc/hostname", async () => {
     const command = ['sh', '-c', 'cat "$POD_FILES/etc/hostname"'];
-    const uid = machine.run({ command }, {}, { hostname: 'db-0' });
-    await machine.hear('ended');
-    expect(await machine.log(uid)).toBe('db-0\n');
+    const uid = harness.run({ command }, {}, { hostname: 'db-0' });
+    await harness.hear('ended');
+    expect(await harness.log(uid)).toBe('db-0\n');
   });
 });

@@ -1,10 +1,10 @@
 import type { Probe } from 'course/kit';
 import { afterEach, expect, it } from 'vitest';
-import { inBothWorlds } from '../testing/both-worlds.ts';
+import { describeBothModes } from '../testing/both-worlds.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
-let machine: TestMachine;
-afterEach(() => machine.close());
+let harness: TestMachine;
+afterEach(() => harness.close());
 let probeCount = 0;
 
 /** Probes the Pod's only container, and returns `success` or the failure message. */
@@ -14,26 +14,26 @@ async function probeContainer(
   timing: Probe = { timeoutSeconds: 60 },
 ): Promise<string> {
   const probe = { ...action, ...timing };
-  await machine.hear('started', `${uid}-0`);
+  await harness.hear('started', `${uid}-0`);
   const probeId = `question-${++probeCount}`;
   const ports = [{ name: 'http', containerPort: 8080 }];
-  machine.machine.execute([
+  harness.machine.execute([
     { do: 'probe', question: probeId, container: `${uid}-0`, type: 'readiness', probe, ports },
   ]);
   for (;;) {
-    await machine.hear('answered');
-    const event = machine.news.find((each) => 'question' in each && each.question === probeId);
+    await harness.hear('answered');
+    const event = harness.events.find((each) => 'question' in each && each.question === probeId);
     if (event?.news === 'answered') return event.message || event.result;
     await new Promise((resolve) => setTimeout(resolve, 10));
-    machine.news.push(...machine.machine.takeEvents());
+    harness.events.push(...harness.machine.takeEvents());
   }
 }
 
-inBothWorlds((isolated) => {
+describeBothModes((isolated) => {
   it('runs HTTP, TCP, exec and gRPC probes against a web server', async () => {
-    machine = new TestMachine({ isolated });
-    const uid = machine.run({ image: 'web', ports: [{ name: 'http', containerPort: 8080 }] });
-    await machine.get(uid, 8080);
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'web', ports: [{ name: 'http', containerPort: 8080 }] });
+    await harness.get(uid, 8080);
     expect(await probeContainer(uid, { httpGet: { path: '/healthz', port: 'http' } })).toBe(
       'success',
     );
@@ -54,39 +54,39 @@ inBothWorlds((isolated) => {
   });
 
   it('probes another Pod when `host` is set', async () => {
-    machine = new TestMachine({ isolated });
-    const [uid, other] = [machine.run({ command: ['sleep', '60'] }), machine.run({ image: 'web' })];
-    await machine.get(other, 8080);
+    harness = new TestMachine({ isolated });
+    const [uid, other] = [harness.run({ command: ['sleep', '60'] }), harness.run({ image: 'web' })];
+    await harness.get(other, 8080);
     const host = '127.244.1.2';
     expect(await probeContainer(uid, { httpGet: { host, port: 8080, path: '/hook' } })).toBe(
       'success',
     );
-    await expect.poll(() => machine.log(other)).toContain('GET /hook 200');
+    await expect.poll(() => harness.log(other)).toContain('GET /hook 200');
     expect(await probeContainer(uid, { tcpSocket: { host: 'example.com', port: 80 } })).toBe(
       'dial tcp example.com:80: connect: connection refused',
     );
   });
 
   it("reports a server's health over gRPC", async () => {
-    machine = new TestMachine({ isolated });
+    harness = new TestMachine({ isolated });
     const args = ['grpc-health-checking', '--service=shop'];
-    const uid = machine.run({ image: 'agnhost', args });
-    await machine.get(uid, 8080);
+    const uid = harness.run({ image: 'agnhost', args });
+    await harness.get(uid, 8080);
     await expect
       .poll(() => probeContainer(uid, { grpc: { port: 5000, service: 'shop' } }))
       .toBe('success');
     expect(await probeContainer(uid, { grpc: { port: 5000 } })).toContain('unknown service');
     expect(await probeContainer(uid, { grpc: { port: 1 } })).toContain('connection refused');
-    await machine.get(uid, 8080, '/make-not-serving');
+    await harness.get(uid, 8080, '/make-not-serving');
     expect(await probeContainer(uid, { grpc: { port: 5000, service: 'shop' } })).toBe(
       'service unhealthy (responded with "NOT_SERVING")',
     );
   });
 
   it('fails on an error status or a closed port', async () => {
-    machine = new TestMachine({ isolated });
-    const uid = machine.run({ image: 'web', ports: [{ containerPort: 8080 }] });
-    await machine.get(uid, 8080);
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'web', ports: [{ containerPort: 8080 }] });
+    await harness.get(uid, 8080);
     expect(await probeContainer(uid, { httpGet: { path: '/status/503', port: 8080 } })).toBe(
       'HTTP probe failed with statuscode: 503',
     );

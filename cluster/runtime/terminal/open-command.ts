@@ -5,19 +5,22 @@ import type { TerminalProcess } from '../machine.ts';
 import type { ContainerRun } from '../pod/container-run.ts';
 import type { PodProcess, RunningCommand } from '../pod/pod-process.ts';
 
-/** Runs a command beside a container's own: same files, variables and folder. Rejects if there is no such program. */
-export async function openCommand(
+/**
+ * Runs a command in a container, with the same files, environment and working directory as its main
+ * process. Rejects if the program doesn't exist.
+ */
+export async function execInContainer(
   pod: PodProcess,
   { command }: ContainerRun,
-  { command: words, stdin, stdout: wantsOutput, stderr: wantsErrors, tty }: TerminalConnection,
+  { command: argv, stdin, stdout: wantsOutput, stderr: wantsErrors, tty }: TerminalConnection,
 ): Promise<TerminalProcess> {
-  const env = { ...command!.env, ...(tty && { TERM: 'xterm' }), ...forTar(words) };
-  const running = await pod.run({ ...command!, command: words, env, terminal: tty });
+  const env = { ...command!.env, ...(tty && { TERM: 'xterm' }), ...getTarEnv(argv) };
+  const running = await pod.run({ ...command!, command: argv, env, terminal: tty });
   if (!stdin && !tty) running.stdin.end();
   const { stdout, stderr = Readable.from([]) } = running;
   if (!wantsOutput) stdout.resume();
   if (!wantsErrors) stderr.resume();
-  const exitCode = afterOutput(running);
+  const exitCode = waitForOutputAndExit(running);
   exitCode.catch(() => {});
   return {
     stdin: running.stdin,
@@ -29,14 +32,20 @@ export async function openCommand(
   };
 }
 
-/** Whoever hears the exit code hangs up, so all that was printed has to be read before. */
-async function afterOutput({ exitCode, stdout, stderr }: RunningCommand): Promise<number> {
+/**
+ * Resolves with the exit code once all output has been read, because clients disconnect as soon as
+ * they get it.
+ */
+async function waitForOutputAndExit({ exitCode, stdout, stderr }: RunningCommand): Promise<number> {
   const streams = [stdout, ...(stderr ? [stderr] : [])];
   await Promise.all(streams.map((stream) => finished(stream, { writable: false })));
   return exitCode;
 }
 
-/** A container's root owns no other users, so `tar` must not try to give them files: `kubectl cp` would fail. */
-function forTar([program]: readonly string[]): Record<string, string> {
+/**
+ * A container's root can't chown files to other users, so `tar` must not try. Otherwise
+ * `kubectl cp` would fail.
+ */
+function getTarEnv([program]: readonly string[]): Record<string, string> {
   return program === 'tar' ? { TAR_OPTIONS: '--no-same-owner' } : {};
 }

@@ -2,50 +2,50 @@ import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
 import type { TerminalConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { TerminalProcess } from '../machine.ts';
-import { inBothWorlds } from '../testing/both-worlds.ts';
+import { describeBothModes } from '../testing/both-worlds.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
-let computer: TestMachine;
-afterEach(() => computer.close());
+let harness: TestMachine;
+afterEach(() => harness.close());
 
 function open(
   uid: string,
   command: string[],
-  more: Partial<TerminalConnection> = {},
+  overrides: Partial<TerminalConnection> = {},
 ): Promise<TerminalProcess> {
   const at = { node: 'node-1', namespace: 'default', pod: 'web', uid, container: 'app' };
   const streams = { stdin: true, stdout: true, stderr: true, tty: false };
-  return computer.machine.openTerminal({ to: 'exec', at, command, ...streams, ...more });
+  return harness.machine.openTerminal({ to: 'exec', at, command, ...streams, ...overrides });
 }
 
-inBothWorlds((isolated) => {
-  it('a command in a container reads, prints and ends with its own exit code', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ image: 'pause', env: [{ name: 'COLOR', value: 'blue' }] });
-    await computer.hear('started');
+describeBothModes((isolated) => {
+  it('exec connects stdin, stdout and stderr, and returns the exit code', async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'pause', env: [{ name: 'COLOR', value: 'blue' }] });
+    await harness.hear('started');
     const terminal = await open(uid, ['sh', '-c', 'cat; echo $COLOR; echo oops >&2; exit 7']);
     terminal.stdin.end('hello\n');
     const [out, err] = await Promise.all([text(terminal.stdout), text(terminal.stderr)]);
     expect([out, err, await terminal.exitCode]).toEqual(['hello\nblue\n', 'oops\n', 7]);
   });
 
-  it('many short commands at once all give what they print', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ image: 'pause' });
-    await computer.hear('started');
+  it('returns the output of many short concurrent commands', async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'pause' });
+    await harness.hear('started');
     const run = async (_: unknown, index: number) => {
       const { stdout, stderr } = await open(uid, ['echo', String(index)], { stdin: false });
       stderr.resume();
       return text(stdout);
     };
-    const printed = await Promise.all(Array.from({ length: 20 }, run));
-    expect(printed).toEqual(Array.from({ length: 20 }, (_, index) => `${index}\n`));
+    const outputs = await Promise.all(Array.from({ length: 20 }, run));
+    expect(outputs).toEqual(Array.from({ length: 20 }, (_, index) => `${index}\n`));
   });
 
-  it('tar packs and unpacks, as kubectl cp wants it', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ image: 'pause' });
-    await computer.hear('started');
+  it('tar packs and unpacks files the way kubectl cp needs', async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'pause' });
+    await harness.hear('started');
     const pack = await open(uid, ['sh', '-c', 'mkdir -p d; echo x > d/f; tar cf - --owner=1234 d']);
     pack.stdin.end();
     const unpack = await open(uid, ['tar', '-xmf', '-', '-C', isolated ? '/tmp' : 'tmp']);
@@ -58,24 +58,24 @@ inBothWorlds((isolated) => {
     expect(await text(show.stdout)).toBe('x\n');
   });
 
-  it('a shell has a terminal whose window has the size that it is given', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ image: 'pause' });
-    await computer.hear('started');
+  it('gives a shell a terminal that can be resized', async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'pause' });
+    await harness.hear('started');
     const terminal = await open(uid, ['sh'], { tty: true });
     terminal.stderr.resume();
-    let seen = '';
+    let output = '';
     terminal.stdout.on('data', (chunk) => {
-      seen += chunk;
+      output += chunk;
     });
     terminal.stdin.write('tty && echo re""ady\n');
-    await expect.poll(() => seen).toContain('ready');
+    await expect.poll(() => output).toContain('ready');
     terminal.resize(101, 31);
     await expect
       .poll(
         () => {
           terminal.stdin.write('stty size\n');
-          return seen;
+          return output;
         },
         { interval: 200 },
       )
@@ -84,11 +84,11 @@ inBothWorlds((isolated) => {
     expect(await terminal.exitCode).toBe(5);
   });
 
-  it('a shell knows the size that is told before its terminal is there', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ image: 'pause' });
-    await computer.hear('started');
-    // stty sets the rows first, and then the columns.
+  it('applies a size that arrives before the terminal exists', async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'pause' });
+    await harness.hear('started');
+    // stty sets the rows first and then the columns.
     const wait = 'while stty size | grep -qw 0; do sleep 0.1; done; stty size';
     const terminal = await open(uid, ['sh', '-c', wait], { tty: true });
     terminal.resize(101, 31);
@@ -96,39 +96,39 @@ inBothWorlds((isolated) => {
     expect(await text(terminal.stdout)).toContain('31 101');
   });
 
-  it('who joins a container speaks with its own command', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ command: ['sh'], stdin: true, stdinOnce: true });
-    await computer.hear('started');
-    const joined = await open(uid, [], { to: 'attach' });
-    joined.stderr.resume();
-    joined.stdin.end('echo $HOSTNAME; exit 4\n');
-    expect(await text(joined.stdout)).toBe('web-1\n');
-    expect(await computer.hear('ended')).toMatchObject({ exitCode: 4 });
-    expect(await computer.log(uid)).toBe('web-1\n');
+  it("attach connects to the container's main process", async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ command: ['sh'], stdin: true, stdinOnce: true });
+    await harness.hear('started');
+    const attached = await open(uid, [], { to: 'attach' });
+    attached.stderr.resume();
+    attached.stdin.end('echo $HOSTNAME; exit 4\n');
+    expect(await text(attached.stdout)).toBe('web-1\n');
+    expect(await harness.hear('ended')).toMatchObject({ exitCode: 4 });
+    expect(await harness.log(uid)).toBe('web-1\n');
   });
 
-  it('who joins an input that stays open leaves at the end of their own', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ command: ['sh'], stdin: true });
-    await computer.hear('started');
+  it("detaches at the end of the client's input and leaves stdin open", async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ command: ['sh'], stdin: true });
+    await harness.hear('started');
     for (const name of ['ann', 'bob']) {
-      const joined = await open(uid, [], { to: 'attach' });
-      joined.stderr.resume();
-      joined.stdin.end(`echo ${name}\n`);
-      await text(joined.stdout);
-      await expect.poll(() => computer.log(uid)).toContain(`${name}\n`);
+      const attached = await open(uid, [], { to: 'attach' });
+      attached.stderr.resume();
+      attached.stdin.end(`echo ${name}\n`);
+      await text(attached.stdout);
+      await expect.poll(() => harness.log(uid)).toContain(`${name}\n`);
     }
   });
 
-  it('no such program, no such container: both are told at once', async () => {
-    computer = new TestMachine({ isolated });
-    const uid = computer.run({ image: 'pause' });
-    await computer.hear('started');
+  it("rejects immediately if the program or the container doesn't exist", async () => {
+    harness = new TestMachine({ isolated });
+    const uid = harness.run({ image: 'pause' });
+    await harness.hear('started');
     await expect(open(uid, ['nano-pico'])).rejects.toThrow(
       'exec: "nano-pico": executable file not found in $PATH',
     );
-    computer.machine.execute([{ do: 'remove-pod', uid }]);
+    harness.machine.execute([{ do: 'remove-pod', uid }]);
     await expect(open(uid, ['true'])).rejects.toThrow('container not found ("app")');
   });
 });

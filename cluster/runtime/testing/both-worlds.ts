@@ -1,14 +1,14 @@
 import { describe } from 'vitest';
 import { findIsolation } from '../isolation/find-isolation.ts';
 
-const { isAvailable: found, description: says } = findIsolation();
-if (!found) console.warn(`SKIPPED: Pods behind walls. ${says}`);
+const { isAvailable, description } = findIsolation();
+if (!isAvailable) console.warn(`SKIPPED: isolated Pods. ${description}`);
 
-/** The same tests for Pods behind walls, where they can be had, and for plain processes. */
-export function inBothWorlds(test: (walls: boolean) => void): void {
-  describe.skipIf(!found)('Pods with walls', () => test(true));
-  describe('Pods as plain processes', () => test(false));
+/** Runs the same tests twice: with isolated Pods, where available, and with plain processes. */
+export function describeBothModes(test: (isolated: boolean) => void): void {
+  describe.skipIf(!isAvailable)('with isolated Pods', () => test(true));
+  describe('with Pods as plain processes', () => test(false));
 }
 
-/** Tests of what only walls can do. */
-export const withWalls = describe.skipIf(!found);
+/** Like `describe`, but skipped where Pods can't be isolated. */
+export const describeIsolated = describe.skipIf(!isAvailable);

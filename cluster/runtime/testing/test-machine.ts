@@ -12,12 +12,15 @@ import { type MachineOptions, openMachine } from '../local-machine.ts';
 import type { Machine } from '../machine.ts';
 import { PodNetwork } from '../network/pod-network.ts';
 
-/** A machine for tests that remembers all news, and starts Pods of one container in one line. */
+/**
+ * A test harness around a machine. It records all events and starts a single-container Pod in one
+ * call.
+ */
 export class TestMachine {
   readonly folder = mkdtempSync(join(tmpdir(), 'machine-'));
   readonly machine: Machine;
-  readonly news: MachineEvent[] = [];
-  #pods = 0;
+  readonly events: MachineEvent[] = [];
+  #podCount = 0;
 
   readonly network: PodNetwork;
 
@@ -32,24 +35,28 @@ export class TestMachine {
     });
   }
 
-  /** Starts a Pod and gives its uid; its container is called `app` and has the id `UID-0`. */
+  /** Starts a Pod and returns its UID. The container is named `app` and has the ID `UID-0`. */
   run(
     container: Partial<Container>,
-    more: Partial<StartOrder> = {},
-    wishes: PodSandboxConfig = {},
+    overrides: Partial<StartContainerCommand> = {},
+    config: PodSandboxConfig = {},
   ): string {
-    const uid = `pod-${++this.#pods}`;
-    const pod = { namespace: 'default', name: `web-${this.#pods}`, uid };
-    const ip = `127.244.1.${this.#pods}`;
-    this.machine.execute([{ do: 'run-sandbox', sandbox: `sandbox-${uid}`, pod, ip, ...wishes }]);
-    this.start(uid, container, more);
+    const uid = `pod-${++this.#podCount}`;
+    const pod = { namespace: 'default', name: `web-${this.#podCount}`, uid };
+    const ip = `127.244.1.${this.#podCount}`;
+    this.machine.execute([{ do: 'run-sandbox', sandbox: `sandbox-${uid}`, pod, ip, ...config }]);
+    this.start(uid, container, overrides);
     return uid;
   }
 
-  /** Starts a container in a Pod that runs. */
-  start(uid: string, container: Partial<Container>, more: Partial<StartOrder> = {}): void {
+  /** Starts a container in a running Pod. */
+  start(
+    uid: string,
+    container: Partial<Container>,
+    overrides: Partial<StartContainerCommand> = {},
+  ): void {
     const pod = { namespace: 'default', name: uid.replace('pod', 'web'), uid };
-    const restartCount = more.restartCount ?? 0;
+    const restartCount = overrides.restartCount ?? 0;
     const name = container.name ?? 'app';
     this.machine.execute([
       {
@@ -60,45 +67,48 @@ export class TestMachine {
         restartCount,
         files: [],
         shared: {},
-        ...more,
+        ...overrides,
         container: { image: 'busybox', ...container, name },
       },
     ]);
   }
 
-  /** Waits for news that fits. */
+  /** Waits for the first event of this type, optionally for a specific container ID. */
   async hear<Kind extends MachineEvent['news']>(
     kind: Kind,
     id?: string,
-  ): Promise<Extract<MachineEvent, { news: Kind }>> {
+  ): Promise<Extract<MachineEvent, { events: Kind }>> {
     for (;;) {
-      this.news.push(...this.machine.takeEvents());
-      const found = this.news.find(
+      this.events.push(...this.machine.takeEvents());
+      const event = this.events.find(
         (each) => each.news === kind && (id === undefined || ('id' in each && each.id === id)),
       );
-      if (found) return found as Extract<MachineEvent, { news: Kind }>;
+      if (event) return event as Extract<MachineEvent, { events: Kind }>;
       await new Promise<void>((resolve) => {
         this.machine.onEvents = resolve;
       });
     }
   }
 
-  /** The whole log of a container. */
-  async log(uid: string, wish: object = {}, container = 'app'): Promise<string> {
+  /** Reads a container's whole log. */
+  async log(uid: string, options: object = {}, container = 'app'): Promise<string> {
     const at = { node: 'node-1', namespace: 'default', pod: 'web', uid, container };
-    const plain = { follow: false, previous: false, timestamps: false };
-    return text(await this.machine.readLog({ to: 'log', at, ...plain, ...wish }));
+    const defaults = { follow: false, previous: false, timestamps: false };
+    return text(await this.machine.readLog({ to: 'log', at, ...defaults, ...options }));
   }
 
-  /** What a web server in a Pod answers; asks again while nobody listens yet. */
+  /**
+   * Sends a GET request to a Pod and returns the raw response. Retries until the server is
+   * listening.
+   */
   async get(uid: string, port: number, path = '/'): Promise<string> {
-    for (const end = performance.now() + 60_000; ; ) {
+    for (const deadline = performance.now() + 60_000; ; ) {
       try {
         const connection = await this.machine.dialPort(uid, port);
         connection.end(`GET ${path} HTTP/1.0\r\n\r\n`);
         return await text(connection);
       } catch (error) {
-        if (performance.now() > end) throw error;
+        if (performance.now() > deadline) throw error;
         await new Promise((resolve) => setTimeout(resolve, 20));
       }
     }
@@ -110,4 +120,4 @@ export class TestMachine {
   }
 }
 
-type StartOrder = Extract<MachineCommand, { do: 'start-container' }>;
+type StartContainerCommand = Extract<MachineCommand, { do: 'start-container' }>;

@@ -3,17 +3,21 @@ import { join } from 'node:path';
 import { readMutants } from '../../../grader/author/read-mutants.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
-type Write = (id: string) => Promise<string>;
+type FileFactory = (id: string) => Promise<string>;
 
-/** A file as a learner can have it, and the end of its scene. If that names a line, the text of the line follows it. */
+/**
+ * A file that a learner might write, and how its scene should end. If the ending mentions a line
+ * number, `ends` is matched with that line's text appended.
+ */
 interface UnfinishedFile {
   readonly id: string;
   readonly name: string;
-  readonly write: Write;
+  readonly write: FileFactory;
   readonly ends: RegExp;
 }
 
-const keyOf = (id: string, file: string) => join(courseRoot, 'grader', 'answer-keys', id, file);
+const getAnswerKeyPath = (id: string, file: string) =>
+  join(courseRoot, 'grader', 'answer-keys', id, file);
 
 function edit(path: string, changes: readonly (readonly [string, string])[]): string {
   return changes.reduce(
@@ -25,38 +29,46 @@ function edit(path: string, changes: readonly (readonly [string, string])[]): st
   );
 }
 
-/** The stub, with each first text replaced by the second. */
-function stub(...changes: [string, string][]): Write {
+/** Produces the stub with these [find, replace] edits applied. */
+function stub(...changes: [string, string][]): FileFactory {
   return async (id) => edit(join(courseRoot, 'exercises', id, 'stub.ts'), changes);
 }
 
-/** The reference with the mistake of this name from `mutants.ts`. */
-function mutant(name: string): Write {
+/** Produces the reference solution with the named mutant from `mutants.ts` applied. */
+function mutant(name: string): FileFactory {
   return async (id) => {
-    const found = (await readMutants(keyOf(id, 'mutants.ts'))).find((each) => each.name === name)!;
-    return edit(keyOf(id, 'reference.ts'), [[found.find, found.replace]]);
+    const found = (await readMutants(getAnswerKeyPath(id, 'mutants.ts'))).find(
+      (each) => each.name === name,
+    )!;
+    return edit(getAnswerKeyPath(id, 'reference.ts'), [[found.find, found.replace]]);
   };
 }
 
-/** Without `write`, the name is that of a mutant. */
-function files(id: string, rows: [name: string, ends: RegExp, write?: Write][]): UnfinishedFile[] {
+/** Builds the cases for one exercise. Without `write`, the name refers to a mutant. */
+function files(
+  id: string,
+  rows: [name: string, ends: RegExp, write?: FileFactory][],
+): UnfinishedFile[] {
   return rows.map(([name, ends, write = mutant(name)]) => ({ id, name, ends, write }));
 }
 
-const right = /^Everything went as expected/;
+const successEnding = /^Everything went as expected/;
 
-/** How every scene ends if all that the learner has written works, and `next` is still missing. */
-export function unfinished(next: string): RegExp {
+/**
+ * Matches the ending of a scene in which everything written so far works, but `next` is still
+ * missing.
+ */
+export function unfinishedEnding(next: string): RegExp {
   return new RegExp(`^The reference solution filled in for .* Write ${next}, then watch again\\.$`);
 }
 
-/** Right files of other designs. */
+/** Builds cases from the accepted solutions, which are correct but designed differently. */
 function accepted(id: string): UnfinishedFile[] {
-  return readdirSync(keyOf(id, 'accepted')).map((name) => ({
+  return readdirSync(getAnswerKeyPath(id, 'accepted')).map((name) => ({
     id,
     name,
-    ends: right,
-    write: async () => edit(keyOf(id, `accepted/${name}`), []),
+    ends: successEnding,
+    write: async () => edit(getAnswerKeyPath(id, `accepted/${name}`), []),
   }));
 }
 
@@ -79,20 +91,20 @@ const filling = `for (const each of objects) {
   for (const handler of this.#handlers) handler.onAdd?.(each, true);
 }`;
 
-/** The change that writes a method of a stub. */
-function written(step: string, body: string): [string, string] {
+/** Returns the edit that replaces one of a stub's NotImplemented errors with a body. */
+function implement(step: string, body: string): [string, string] {
   return [`throw new NotImplemented('${step}');`, body];
 }
 
 const storeStep1 = [
-  written(
+  implement(
     'step 1: put',
     `const old = this.#at(key, this.#revision), revision = this.#nextRevision();
     const counts = { createRevision: old?.createRevision ?? revision, version: (old?.version ?? 0) + 1 };
     this.#history.push({ key, value, modRevision: revision, lease: 0, ...counts });
     return { revision };`,
   ),
-  written('step 1: #at', 'return this.#history.findLast((each) => each.key === key);'),
+  implement('step 1: #at', 'return this.#history.findLast((each) => each.key === key);'),
 ];
 const storeStep2: [string, string][] = [
   [
@@ -103,8 +115,8 @@ const storeStep2: [string, string][] = [
 ];
 const hubStep1: [string, string][] = [
   ['  constructor(', '  #all = [];\n  constructor('],
-  written('step 1: watch', 'return this.#all.push({ key, seen: this.#history.revision }) - 1;'),
-  written(
+  implement('step 1: watch', 'return this.#all.push({ key, seen: this.#history.revision }) - 1;'),
+  implement(
     'step 1: drain',
     `const watcher = this.#all[watchId], { revision } = this.#history;
     const events = this.#history.changes(watcher.seen + 1).filter(({ kv }) => kv.key === watcher.key);
@@ -113,13 +125,13 @@ const hubStep1: [string, string][] = [
   ),
 ];
 const registryStep1 = [
-  written(
+  implement(
     'step 1: get',
     `const [kv] = this.#options.store.range(keyPrefix(this.#strategy.resource, namespace) + name).kvs;
     if (!kv) throw notFound(this.#strategy.resource, name);
     return decode(kv);`,
   ),
-  written(
+  implement(
     'step 1: #write',
     `const key = keyPrefix(this.#strategy.resource, object.metadata.namespace) + object.metadata.name;
     const compare = [{ key, target: 'mod', result: '=', than: revision }];
@@ -128,7 +140,7 @@ const registryStep1 = [
   ),
 ];
 
-/** For each scene: a half-done file, and natural mistakes. */
+/** Half-finished files and common mistakes, for each scene. */
 export const unfinishedFiles: readonly UnfinishedFile[] = [
   ...files('start/warm-up', [
     ['the stub', /web-1 went to a node that is not ready/, stub()],
@@ -155,7 +167,11 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['prefers-full-nodes', /web-2 on an empty node.* step 4/],
   ]),
   ...files('controllers/replicaset', [
-    ['step 1', unfinished('step 2'), stub([active, 'return !pod.metadata?.deletionTimestamp;'])],
+    [
+      'step 1',
+      unfinishedEnding('step 2'),
+      stub([active, 'return !pod.metadata?.deletionTimestamp;']),
+    ],
     [
       'a wrong step 1',
       /none appeared while the old one was terminating.* isActive \(step 1/,
@@ -184,7 +200,9 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
       'a claimOf that counts no Pod',
       /created [4-9].* claimOf \(step 2/,
       async (id) =>
-        edit(keyOf(id, 'reference.ts'), [["isSelected ? 'count' : 'release'", "'leave'"]]),
+        edit(getAnswerKeyPath(id, 'reference.ts'), [
+          ["isSelected ? 'count' : 'release'", "'leave'"],
+        ]),
     ],
     [
       'a runaway',
@@ -198,9 +216,9 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
   ]),
   ...files('etcd/mvcc-store', [
-    ['the stub', unfinished('step 1'), stub()],
+    ['the stub', unfinishedEnding('step 1'), stub()],
     ['step 1', /step 2.*"2: green" instead of "2: blue"/, stub(...storeStep1)],
-    ['steps 1 and 2', unfinished('step 3'), stub(...storeStep1, ...storeStep2)],
+    ['steps 1 and 2', unfinishedEnding('step 3'), stub(...storeStep1, ...storeStep2)],
     ['removes-a-key-from-the-past-too', /step 3.*"2: no key" instead of "2: blue"/],
     ['forgets-keys-that-have-not-changed-since', /step 4.*"4: no key" instead of "4: green"/],
   ]),
@@ -210,7 +228,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['looks-for-the-previous-value-in-the-present', /step 3.*instead of "8: del a, was z"/],
   ]),
   ...files('apiserver/registry', [
-    ['step 1', unfinished('step 2'), stub(...registryStep1)],
+    ['step 1', unfinishedEnding('step 2'), stub(...registryStep1)],
     ['last-write-wins', /no update is lost.*"replicas 1" instead of "replicas 3"/],
     ['writes-its-old-decision-again', /step 2.*"ready 1" is missing/],
   ]),
@@ -231,7 +249,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
   ...files('controllers/informer-workqueue', [
     [
       'half of step 1',
-      unfinished('step 1'),
+      unfinishedEnding('step 1'),
       stub(["throw new NotImplemented('step 1: #fill');", filling]),
     ],
     ['misses-deletions', /cache still has web-3 v1.* 2 Pods/],
@@ -241,7 +259,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
   ...files('apiserver/flow-control', [
     [
       'only a constructor',
-      unfinished('arrive'),
+      unfinishedEnding('arrive'),
       stub(["throw new NotImplemented('FlowControl');", '']),
     ],
     [
@@ -263,7 +281,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
   ...files('proxy/service-proxy', [
     [
       'step 1',
-      unfinished('step 2'),
+      unfinishedEnding('step 2'),
       stub([usable, 'return endpoints.filter((each) => each.ready);']),
     ],
     ['gives-every-endpoint-the-same-dice', /25% to .* 42% to/],

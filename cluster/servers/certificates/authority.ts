@@ -1,7 +1,7 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { type CertificateRequest, issueCertificate } from './issue-certificate.ts';
 
-/** A certificate and the key that proves it. */
+/** A certificate and its private key. */
 export interface KeyAndCertificate {
   readonly certificate: string;
   readonly key: string;
@@ -9,30 +9,30 @@ export interface KeyAndCertificate {
 
 type Validity = Pick<CertificateRequest, 'notBefore' | 'notAfter'>;
 
-/** Vouches for others, as long as it is valid itself. */
+/** A certificate authority. The certificates that it issues share its validity period. */
 interface Authority extends KeyAndCertificate {
   issue(request: Omit<CertificateRequest, keyof Validity | 'key'>): KeyAndCertificate;
 }
 
-/** An authority with a new key. Each certificate that it issues gets a new key, too. */
-export function makeAuthority(commonName: string, valid: Validity): Authority {
-  const issuer = { commonName, key: makeKey() };
+/** Creates a CA with a new key. Every certificate that it issues also gets a new key. */
+export function createAuthority(commonName: string, validity: Validity): Authority {
+  const issuer = { commonName, key: generateKey() };
   const certify = (request: Omit<CertificateRequest, keyof Validity>) => ({
-    certificate: issueCertificate({ ...request, ...valid }, issuer),
-    key: writeKey(request.key),
+    certificate: issueCertificate({ ...request, ...validity }, issuer),
+    key: encodePrivateKey(request.key),
   });
   return {
     ...certify({ ...issuer, use: 'authority' }),
-    issue: (request) => certify({ ...request, key: makeKey() }),
+    issue: (request) => certify({ ...request, key: generateKey() }),
   };
 }
 
-/** A private key on the curve P-256. */
-export function makeKey(): KeyObject {
+/** Generates a private key on the P-256 curve. */
+export function generateKey(): KeyObject {
   return generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
 }
 
-/** A private key as PEM text. */
-export function writeKey(key: KeyObject): string {
+/** Encodes a private key as PEM. */
+export function encodePrivateKey(key: KeyObject): string {
   return key.export({ type: 'pkcs8', format: 'pem' }).toString();
 }

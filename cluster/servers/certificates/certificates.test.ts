@@ -6,22 +6,22 @@ import {
   parseCertificate,
 } from '../../../exercises/kit/crypto/certificate.ts';
 import { verifySignature } from '../../../exercises/kit/crypto/signature.ts';
-import { holdCertificates, makeCertificates, renewCertificates } from './certificates.ts';
+import { areCertificatesValid, createCertificates, renewCertificates } from './certificates.ts';
 
 const now = Date.parse('2026-12-01T12:00:00Z');
 const year = 365 * 24 * 3_600_000;
-const { authority, server, admin, serviceAccounts } = makeCertificates(now);
+const { authority, server, admin, serviceAccounts } = createCertificates(now);
 
-describe('the certificates of a cluster', () => {
-  it('all come from its own authority', () => {
-    const another = makeCertificates(now).authority;
+describe("a cluster's certificates", () => {
+  it("are all issued by the cluster's own CA", () => {
+    const another = createCertificates(now).authority;
     for (const certificate of [server.certificate, admin.certificate, authority]) {
       expect(isIssuedBy(certificate, authority)).toBe(true);
       expect(isIssuedBy(certificate, another)).toBe(false);
     }
   });
 
-  it('are valid at once, for years, and even if the clock is set back', () => {
+  it("are valid for ten years before and after they're created", () => {
     const { notBefore, notAfter } = parseCertificate(server.certificate);
     expect([notBefore, notAfter].map((time) => new Date(time).toISOString())).toEqual([
       '2016-12-03T12:00:00.000Z',
@@ -30,24 +30,24 @@ describe('the certificates of a cluster', () => {
   });
 
   it.each([
-    ['holds', now, true],
+    ['is valid', now, true],
     ['has expired', now + 11 * year, false],
     ['expires in a month', now + 10 * year - year / 12, false],
-    ['was made when the clock was far ahead', now - 11 * year, false],
-  ])('tell whether they must be renewed: one that %s', (_, later, holds) => {
-    const made = makeCertificates(now);
-    expect(holdCertificates(made, later)).toBe(holds);
-    const renewed = renewCertificates(made, later);
-    expect(holdCertificates(renewed, later)).toBe(true);
-    expect(renewed.serviceAccounts).toEqual(made.serviceAccounts);
+    ['was created when the clock was far ahead', now - 11 * year, false],
+  ])('are checked for renewal: one that %s', (_, later, isValid) => {
+    const original = createCertificates(now);
+    expect(areCertificatesValid(original, later)).toBe(isValid);
+    const renewed = renewCertificates(original, later);
+    expect(areCertificatesValid(renewed, later)).toBe(true);
+    expect(renewed.serviceAccounts).toEqual(original.serviceAccounts);
   });
 
-  it('can be made after 2050', () => {
-    const { notAfter } = parseCertificate(makeCertificates(Date.parse('2051-02-03')).authority);
+  it('can be created after 2050', () => {
+    const { notAfter } = parseCertificate(createCertificates(Date.parse('2051-02-03')).authority);
     expect(new Date(notAfter).getUTCFullYear()).toBe(2061);
   });
 
-  it('name the admin, whose group may do anything', () => {
+  it('put the admin in the system:masters group', () => {
     expect(parseCertificate(admin.certificate)).toMatchObject({
       commonName: 'admin',
       organizations: ['system:masters'],
@@ -56,18 +56,21 @@ describe('the certificates of a cluster', () => {
     });
   });
 
-  it.each(['127.0.0.1', 'localhost', 'kubernetes.default.svc'])('let the server be %s', (host) => {
-    const certificate = new X509Certificate(server.certificate);
-    expect(/^\d/.test(host) ? certificate.checkIP(host) : certificate.checkHost(host)).toBe(host);
-    expect(certificate.checkHost('example.com')).toBeUndefined();
-  });
+  it.each(['127.0.0.1', 'localhost', 'kubernetes.default.svc'])(
+    'are valid for the server name %s',
+    (host) => {
+      const certificate = new X509Certificate(server.certificate);
+      expect(/^\d/.test(host) ? certificate.checkIP(host) : certificate.checkHost(host)).toBe(host);
+      expect(certificate.checkHost('example.com')).toBeUndefined();
+    },
+  );
 
-  it('have the keys that belong to them', () => {
+  it('match their private keys', () => {
     for (const { certificate, key } of [server, admin])
       expect(new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key))).toBe(true);
   });
 
-  it('are each one of a kind, so that browsers do not mix them up', () => {
+  it("have unique serial numbers, so that browsers don't confuse them", () => {
     const serials = [authority, server.certificate, admin.certificate].map(
       (pem) => new X509Certificate(pem).serialNumber,
     );
@@ -75,7 +78,7 @@ describe('the certificates of a cluster', () => {
   });
 });
 
-it('tokens of ServiceAccounts can be signed and checked', () => {
+it('signs and verifies ServiceAccount tokens', () => {
   const key = { key: serviceAccounts.privateKey, dsaEncoding: 'ieee-p1363' } as const;
   const signature = sign('sha256', Buffer.from('a.b'), key);
   expect(verifySignature('ES256', serviceAccounts.publicKey, 'a.b', signature)).toBe(true);

@@ -2,38 +2,44 @@ import { generateKeyPairSync } from 'node:crypto';
 import { parseCertificate } from 'course/kit';
 import { systemAddresses } from '../../kubernetes/apiserver/system-addresses.ts';
 import { planAddresses } from '../../kubernetes/live/addresses.ts';
-import { type KeyAndCertificate, makeAuthority, writeKey } from './authority.ts';
+import { createAuthority, encodePrivateKey, type KeyAndCertificate } from './authority.ts';
 
-/** What a cluster and its people prove with who they are. All PEM text; the keys are secrets. */
+/** The credentials of a cluster and its admin, all in PEM. The private keys are secret. */
 export interface Certificates {
-  /** The certificate of the authority behind the others. Its key is gone: nobody can make more. */
+  /**
+   * The certificate of the CA that issued `server` and `admin`. Its key is discarded, so it can't
+   * issue any more.
+   */
   readonly authority: string;
   readonly server: KeyAndCertificate;
-  /** For a client who may do anything. */
+  /** A client certificate with full access. */
   readonly admin: KeyAndCertificate;
-  /** Vouches for people who ask for a certificate. Clusters from before get it when they start. */
+  /** The CA that signs CertificateSigningRequests. Older clusters get one when they next start. */
   readonly signer: KeyAndCertificate;
-  /** Signs and checks the tokens of ServiceAccounts, with ES256. */
+  /** The ES256 key pair for ServiceAccount tokens. */
   readonly serviceAccounts: { readonly publicKey: string; readonly privateKey: string };
 }
 
-/** As whom certificates are signed that people ask for. */
+/** The common name of the CA that signs CertificateSigningRequests. */
 export const signerName = 'course-signer';
 
-const day = 24 * 3_600_000;
-const tenYears = 10 * 365 * day;
-/** So long a cluster can run until somebody starts it again. */
-const soon = 90 * day;
+const dayMs = 24 * 3_600_000;
+const tenYearsMs = 10 * 365 * dayMs;
+/**
+ * Certificates are renewed at startup if they expire within this time, so a cluster can run this
+ * long without a restart.
+ */
+const renewalMarginMs = 90 * dayMs;
 
 /**
- * Makes what a new cluster needs. `now` is in milliseconds since 1970; it all is valid for ten years, and has been for as long,
- * because the clock of a computer can be set back.
+ * Creates the credentials for a new cluster. `now` is Unix time in milliseconds. They're valid for
+ * ten years in both directions, because the host's clock may be set back.
  */
-export function makeCertificates(now: number, network = 0): Certificates {
+export function createCertificates(now: number, network = 0): Certificates {
   const { apiserver } = systemAddresses(planAddresses(network).services);
-  const valid = { notBefore: now - tenYears, notAfter: now + tenYears };
-  const { certificate: authority, issue } = makeAuthority('course-ca', valid);
-  const tokens = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const validity = { notBefore: now - tenYearsMs, notAfter: now + tenYearsMs };
+  const { certificate: authority, issue } = createAuthority('course-ca', validity);
+  const tokenKeys = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   return {
     authority,
     server: issue({
@@ -50,34 +56,39 @@ export function makeCertificates(now: number, network = 0): Certificates {
       ],
     }),
     admin: issue({ commonName: 'admin', organization: 'system:masters', use: 'client' }),
-    signer: makeSigner(now),
+    signer: createSigner(now),
     serviceAccounts: {
-      publicKey: tokens.publicKey.export({ type: 'spki', format: 'pem' }).toString(),
-      privateKey: writeKey(tokens.privateKey),
+      publicKey: tokenKeys.publicKey.export({ type: 'spki', format: 'pem' }).toString(),
+      privateKey: encodePrivateKey(tokenKeys.privateKey),
     },
   };
 }
 
-/** An authority whose key the cluster keeps. */
-export function makeSigner(now: number): KeyAndCertificate {
-  const valid = { notBefore: now - tenYears, notAfter: now + tenYears };
-  const { certificate, key } = makeAuthority(signerName, valid);
+/** Creates a CA whose key the cluster keeps. */
+export function createSigner(now: number): KeyAndCertificate {
+  const validity = { notBefore: now - tenYearsMs, notAfter: now + tenYearsMs };
+  const { certificate, key } = createAuthority(signerName, validity);
   return { certificate, key };
 }
 
-/** New certificates. The key for tokens stays, so that those which clients have go on working. */
+/**
+ * Creates new certificates, but keeps the ServiceAccount key so that existing tokens stay valid.
+ */
 export function renewCertificates(
   { serviceAccounts }: Certificates,
   now: number,
   network = 0,
 ): Certificates {
-  return { ...makeCertificates(now, network), serviceAccounts };
+  return { ...createCertificates(now, network), serviceAccounts };
 }
 
-/** Whether all of them are valid, and will be for some time. */
-export function holdCertificates({ authority, server, admin }: Certificates, now: number): boolean {
+/** Returns true if all certificates are valid now and won't expire soon. */
+export function areCertificatesValid(
+  { authority, server, admin }: Certificates,
+  now: number,
+): boolean {
   return [authority, server.certificate, admin.certificate].every((certificate) => {
     const { notBefore, notAfter } = parseCertificate(certificate);
-    return notBefore <= now && now + soon < notAfter;
+    return notBefore <= now && now + renewalMarginMs < notAfter;
   });
 }

@@ -1,12 +1,13 @@
-/** No program can listen at port 0. */
-const nowhere = '127.0.0.1:0/';
+/** Nothing can listen on port 0. */
+const unreachableServer = '127.0.0.1:0/';
 
 /**
- * The text of a kubeconfig that leads nowhere. Without a file, kubectl and Helm would call a default address, where anybody's server
- * can listen. They refuse a server that has a path but no scheme, and quote it, so `why` reaches the person. Upstream: client-go,
+ * Builds a kubeconfig that can't connect to anything. Without a file, kubectl and Helm would try a
+ * default address where any server might be listening. They reject a server that has a path but no
+ * scheme, and quote it in the error, so the user sees `reason`. Upstream: client-go,
  * rest/url_utils.go.
  */
-export function writeDeadEnd(why: string): string {
+export function createDeadEndKubeconfig(reason: string): string {
   return `apiVersion: v1
 kind: Config
 current-context: no-cluster
@@ -17,11 +18,11 @@ contexts:
 clusters:
 - name: no-cluster
   cluster:
-    server: ${JSON.stringify(`${nowhere} ${why}`)}
+    server: ${JSON.stringify(`${unreachableServer} ${reason}`)}
 `;
 }
 
-/** Also after `kubectl config` has written the file again. */
+/** Recognizes a dead-end kubeconfig, even after `kubectl config` has rewritten it. */
 export function isDeadEnd(kubeconfig: string): boolean {
-  return kubeconfig.includes(nowhere);
+  return kubeconfig.includes(unreachableServer);
 }

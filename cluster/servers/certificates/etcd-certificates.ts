@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { isIssuedBy, parseCertificate } from 'course/kit';
-import { type KeyAndCertificate, makeAuthority } from './authority.ts';
+import { createAuthority, type KeyAndCertificate } from './authority.ts';
 
 /** With what etcd and its clients prove to each other who they are. All PEM text; the keys are secrets. */
 export interface EtcdCertificates {
@@ -16,7 +16,7 @@ const tenYears = 10 * 365 * 24 * hour;
 /** Makes what the etcd of a cluster needs. `now` is in milliseconds since 1970; it all is valid for ten years. */
 export function makeEtcdCertificates(now: number): EtcdCertificates {
   const valid = { notBefore: now - hour, notAfter: now + tenYears };
-  const { certificate: authority, issue } = makeAuthority('etcd-ca', valid);
+  const { certificate: authority, issue } = createAuthority('etcd-ca', valid);
   return {
     authority,
     server: issue({ commonName: 'etcd', use: 'server', hosts: ['127.0.0.1', 'localhost'] }),

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { makeCertificates } from './certificates.ts';
+import { createCertificates } from './certificates.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 
 it('a kubeconfig leads to the cluster, as its admin or with a token', () => {
-  const certificates = makeCertificates(Date.now());
+  const certificates = createCertificates(Date.now());
   const user = { name: 'ada', token: 'a: "b"' };
   const config = parse(writeKubeconfig({ port: 6443, certificates, user }));
   const pem = (text: string) => Buffer.from(text, 'base64').toString();
@@ -23,7 +23,7 @@ it('a kubeconfig leads to the cluster, as its admin or with a token', () => {
 });
 
 it('the kubeconfigs of two clusters have nothing of the same name that kubectl would mix up', () => {
-  const certificates = makeCertificates(Date.now());
+  const certificates = createCertificates(Date.now());
   const user = { name: 'ada', token: 'secret' };
   const [home, away] = ['my-cluster', "it's: far"].map((name) =>
     parse(writeKubeconfig({ port: 6443, name, certificates, user })),

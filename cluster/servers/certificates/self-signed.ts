@@ -1,4 +1,4 @@
-import { makeKey, writeKey } from './authority.ts';
+import { encodePrivateKey, generateKey } from './authority.ts';
 import { issueCertificate } from './issue-certificate.ts';
 
 const dayMs = 24 * 3_600_000;
@@ -8,11 +8,11 @@ export function makeSelfSigned(
   commonName: string,
   host: string,
 ): { readonly cert: string; readonly key: string } {
-  const key = makeKey();
+  const key = generateKey();
   const valid = { notBefore: Date.now() - dayMs, notAfter: Date.now() + 365 * dayMs };
   const issuer = { commonName, key };
   return {
     cert: issueCertificate({ ...issuer, ...valid, use: 'server', hosts: [host] }, issuer),
-    key: writeKey(key),
+    key: encodePrivateKey(key),
   };
 }

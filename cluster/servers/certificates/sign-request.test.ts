@@ -6,7 +6,7 @@ import {
   isIssuedBy,
   parseCertificate,
 } from '../../../exercises/kit/crypto/certificate.ts';
-import { makeSigner } from './certificates.ts';
+import { createSigner } from './certificates.ts';
 import { signRequest } from './sign-request.ts';
 
 /** What openssl writes for `/O=dev/CN=ann`, and for a node with the names `node-1` and 127.0.0.1. */
@@ -16,7 +16,7 @@ const requests = {
 };
 
 const now = Date.parse('2026-12-01T12:00:00Z');
-const signer = makeSigner(now);
+const signer = createSigner(now);
 const client = 'kubernetes.io/kube-apiserver-client';
 
 type Wish = Partial<CertificateSigningRequest['spec']>;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { makeCertificates } from '../certificates/certificates.ts';
+import { createCertificates } from '../certificates/certificates.ts';
 import { makeEtcdCertificates } from '../certificates/etcd-certificates.ts';
 import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
 import type { Draft, Message, MessageName } from './protobuf/message-types.ts';
@@ -214,7 +214,7 @@ describe('etcd answers', () => {
     ['without TLS', undefined],
     ['without a certificate', { authority }],
     ['with one of another etcd', { authority, client: makeEtcdCertificates(Date.now()).client }],
-    ['with one for an apiserver', { authority, client: makeCertificates(Date.now()).admin }],
+    ['with one for an apiserver', { authority, client: createCertificates(Date.now()).admin }],
   ])('no client %s', async (_, given) => {
     expect(await ask(given)).toMatchObject({ code: 14 });
   });

@@ -6,7 +6,7 @@ import type { TLSSocket } from 'node:tls';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { parseCertificate } from '../../../exercises/kit/crypto/certificate.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
-import { makeCertificates } from '../certificates/certificates.ts';
+import { createCertificates } from '../certificates/certificates.ts';
 import { type HttpsServer, openHttpsServer } from './https-server.ts';
 import type { HttpAnswer } from './send-answer.ts';
 import { ask, askFully, certificates, keepAlive } from './testing/ask.ts';
@@ -71,7 +71,7 @@ describe('a request', () => {
 
   it('may bring a certificate of any authority: others decide what it is worth', async () => {
     const port = await open(({ clientCertificate }) => plain(clientCertificate ?? 'none'));
-    const { certificate: cert, key } = makeCertificates(Date.now()).admin;
+    const { certificate: cert, key } = createCertificates(Date.now()).admin;
     expect((await askFully(port, '/', { cert, key })).body).toBe(cert);
   });
 

@@ -9,7 +9,7 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { makeCertificates } from '../../../cluster/servers/certificates/certificates.ts';
+import { createCertificates } from '../../../cluster/servers/certificates/certificates.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: connections, because PostgreSQL is not installed');
@@ -54,7 +54,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
   });
 
   it('that proves itself by a certificate is trusted where that is known', async () => {
-    const { authority, server: own } = makeCertificates(Date.now());
+    const { authority, server: own } = createCertificates(Date.now());
     const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
     const file = join(folder, 'authority.pem');
     writeFileSync(file, authority);

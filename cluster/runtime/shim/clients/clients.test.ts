@@ -4,7 +4,7 @@ import type { AskName } from '../../../addons/cluster-dns/answer-packet.ts';
 import { answerDatagrams, answerStream } from '../../../addons/cluster-dns/listen.ts';
 import { hasProgram } from '../../images/has-program.ts';
 import { PodNetwork } from '../../network/pod-network.ts';
-import { inBothWorlds } from '../../testing/both-worlds.ts';
+import { describeBothModes } from '../../testing/both-worlds.ts';
 import { TestMachine } from '../../testing/test-machine.ts';
 
 const [web, address] = ['web.default.svc.cluster.local', '127.96.0.5'];
@@ -88,7 +88,7 @@ const busyboxCases: typeof cases = [
   ['getent hosts web', `${address}      ${web}\n`],
 ];
 
-inBothWorlds((isolated) => {
+describeBothModes((isolated) => {
   const network: PodNetwork = new PodNetwork((_, __, port) =>
     network.dialPod(port === 80 ? '127.244.1.1' : 'nowhere', 80),
   );

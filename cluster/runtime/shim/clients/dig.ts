@@ -33,9 +33,7 @@ export const dig: Client = {
   usageCode: 1,
   async run(args) {
     const options = new Options(table, args);
-    const { on: enabled, timeoutMs } = readSwitches(
-      options.operands.filter((arg) => arg[0] === '+'),
-    );
+    const { enabled, timeoutMs } = readSwitches(options.operands.filter((arg) => arg[0] === '+'));
     const questions = readQuestions(options);
     const serverArg = options.operands.findLast((arg) => arg[0] === '@')?.slice(1);
     const server = serverArg ? await findAddress(serverArg) : findNameServer();
@@ -55,15 +53,15 @@ export const dig: Client = {
   },
 };
 
-function readSwitches(args: readonly string[]): { on: Set<string>; timeoutMs?: number } {
-  const result: { on: Set<string>; timeoutMs?: number } = { on: new Set(outputSections) };
+function readSwitches(args: readonly string[]): { enabled: Set<string>; timeoutMs?: number } {
+  const result: { enabled: Set<string>; timeoutMs?: number } = { enabled: new Set(outputSections) };
   for (const arg of args) {
     const [, no, name = '', value = ''] = /^\+(no)?([^=]*)=?(.*)$/s.exec(arg)!;
     if (name === 'time' || name === 'timeout')
       result.timeoutMs = parseNumberOption(value, arg) * 1000;
     else if (!switches.includes(name)) throw new UnsupportedError(`the option ${arg}`);
     for (const each of name === 'all' ? outputSections : [name])
-      result.on[no ? 'delete' : 'add'](each);
+      result.enabled[no ? 'delete' : 'add'](each);
   }
   return result;
 }

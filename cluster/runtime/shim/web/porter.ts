@@ -1,6 +1,6 @@
 import { createServer, type RequestListener } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import { makeKey, writeKey } from '../../../servers/certificates/authority.ts';
+import { encodePrivateKey, generateKey } from '../../../servers/certificates/authority.ts';
 import { issueCertificate } from '../../../servers/certificates/issue-certificate.ts';
 import { getListenAddresses } from './serve-site.ts';
 import type { WebOptions } from './serve-web.ts';
@@ -32,7 +32,7 @@ export function servePorts(options: PorterOptions, asJson: boolean): void {
 
 /** A self-signed certificate is enough, because clients have no CA to verify it against. */
 function createSelfSignedCertificate(): { readonly cert: string; readonly key: string } {
-  const key = makeKey();
+  const key = generateKey();
   const issuer = { commonName: 'localhost', key };
   const validity = { notBefore: Date.now() - 3_600_000, notAfter: Date.now() + 365 * 86_400_000 };
   const request = {
@@ -41,5 +41,5 @@ function createSelfSignedCertificate(): { readonly cert: string; readonly key: s
     use: 'server',
     hosts: ['localhost', '127.0.0.1'],
   } as const;
-  return { cert: issueCertificate(request, issuer), key: writeKey(key) };
+  return { cert: issueCertificate(request, issuer), key: encodePrivateKey(key) };
 }

@@ -3,10 +3,10 @@ import type { IncomingMessage } from 'node:http';
 import { Agent, type RequestOptions, request } from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { ConnectionOptions } from 'node:tls';
-import { makeCertificates } from '../../certificates/certificates.ts';
+import { createCertificates } from '../../certificates/certificates.ts';
 
 /** Those of all doors in a test file. */
-export const certificates = makeCertificates(Date.now());
+export const certificates = createCertificates(Date.now());
 
 type Question = RequestOptions & ConnectionOptions & { readonly body?: string | Buffer };
 

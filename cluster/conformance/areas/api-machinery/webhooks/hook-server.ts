@@ -1,4 +1,4 @@
-import { makeAuthority } from '../../../../servers/certificates/authority.ts';
+import { createAuthority } from '../../../../servers/certificates/authority.ts';
 import type { CheckedCluster } from '../../../checked-cluster.ts';
 import { agnhost, makePod, startPod } from '../../../pods.ts';
 
@@ -55,6 +55,6 @@ function makeServer(program: string) {
 
 function makeCertificate(host: string) {
   const valid = { notBefore: Date.now() - day, notAfter: Date.now() + day };
-  const { certificate: authority, issue } = makeAuthority('hooks-ca', valid);
+  const { certificate: authority, issue } = createAuthority('hooks-ca', valid);
   return { authority, ...issue({ commonName: host, hosts: [host], use: 'server' }) };
 }

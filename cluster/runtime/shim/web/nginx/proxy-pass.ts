@@ -18,12 +18,12 @@ export async function proxyPass(
   request: IncomingMessage,
   { target, prefix, upstreams, headers }: ProxyOptions,
 ): Promise<Page> {
-  const [, authority = '', rest = ''] = /^https?:\/\/([^/]+)(.*)$/.exec(target) ?? [];
+  const [, authority = '', targetPath = ''] = /^https?:\/\/([^/]+)(.*)$/.exec(target) ?? [];
   const hosts = upstreams.get(authority) ?? [authority];
   const [host = '', port] = hosts[roundRobinCounter++ % hosts.length]!.split(':');
   // If the target has a path, it replaces the location's prefix.
   const { method = 'GET', url = '/' } = request;
-  const path = rest ? rest + url.slice(prefix.length) : url;
+  const path = targetPath ? targetPath + url.slice(prefix.length) : url;
   const extraHeaders = Object.fromEntries(headers.map(([key = '', value = '']) => [key, value]));
   const body = await buffer(request);
   const requestHeaders = {
