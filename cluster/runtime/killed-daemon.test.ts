@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import '../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { listDescendants } from '../../grader/sandbox/process-tree.ts';
-import { describeBothModes } from './testing/both-worlds.ts';
+import { describeBothModes } from './testing/isolation-modes.ts';
 
 /**
  * This has to be inside the course root, which the daemon searches for, but outside the packaged

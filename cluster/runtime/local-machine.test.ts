@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { findIsolation } from './isolation/find-isolation.ts';
 import { LogFolder } from './log/log-folder.ts';
-import { describeBothModes } from './testing/both-worlds.ts';
+import { describeBothModes } from './testing/isolation-modes.ts';
 import { TestMachine } from './testing/test-machine.ts';
 
 let host: TestMachine;

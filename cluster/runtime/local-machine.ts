@@ -22,7 +22,7 @@ import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { runProbe } from './probe/run-probe.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
-import { execInContainer } from './terminal/open-command.ts';
+import { execInContainer } from './terminal/exec-in-container.ts';
 
 export interface MachineOptions {
   /** The name of the machine's node. */

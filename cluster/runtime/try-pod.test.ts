@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { describeIsolated } from './testing/both-worlds.ts';
+import { describeIsolated } from './testing/isolation-modes.ts';
 import { tryPod } from './try-pod.ts';
 
 const { execPath } = process;

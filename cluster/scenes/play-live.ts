@@ -5,10 +5,10 @@ import { setTimeout } from 'node:timers/promises';
 import { partNames } from '#cluster';
 import type { Scene } from '#scene';
 import type { RunningCluster } from '../daemon/running-cluster.ts';
-import { StandaloneFiles } from './lone-file.ts';
 import { performScene, type SceneListener } from './perform-scene.ts';
-import { buildSceneBundle } from './scene-cast.ts';
+import { buildSceneBundle } from './scene-bundle.ts';
 import { describeMismatch, type SceneEnd } from './scene-event.ts';
+import { StandaloneFiles } from './standalone-files.ts';
 
 const pollIntervalMs = 100;
 const requestTimeoutMs = 3000;

@@ -8,10 +8,10 @@ import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { adminToken, beginDiagnosis } from '../diagnosis/begin-diagnosis.ts';
 import { storyId } from '../story/story-home.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
-import { StandaloneFiles } from './lone-file.ts';
-import { buildSceneBundle, type FallbackMode } from './scene-cast.ts';
+import { buildSceneBundle, type FallbackMode } from './scene-bundle.ts';
 import type { SceneEvent } from './scene-event.ts';
 import { type OnEvent, type SceneCluster, simulateScene } from './simulate-scene.ts';
+import { StandaloneFiles } from './standalone-files.ts';
 
 /**
  * Extends the sandbox's timeout, so that an infinite loop can throw with its line number before the

@@ -3,12 +3,12 @@ import { listNames, type Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import { performStandalone } from './perform-alone.ts';
 import { performScene } from './perform-scene.ts';
+import { performStandalone } from './perform-standalone.ts';
+import type { InstrumentedFile } from './reference-fallback.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import { describeMismatch, type SceneEnd, type SceneEvent } from './scene-event.ts';
 import { SceneMachine } from './scene-machine.ts';
-import type { InstrumentedFile } from './stand-in.ts';
 
 /**
  * A fresh simulated cluster that runs the learner's file. It must have been started with the

@@ -11,7 +11,7 @@ export const players = {
     'cluster/kubernetes/testing/test-cluster.ts',
     'cluster/kubernetes/etcd/testing/live-through-crashes.ts',
     'cluster/kubernetes/etcd/testing/reopen-at-random.ts',
-    'cluster/runtime/testing/both-worlds.ts',
+    'cluster/runtime/testing/isolation-modes.ts',
     'cluster/runtime/testing/test-machine.ts',
     'cluster/scenes/check-scene.ts',
     'cluster/scenes/testing/unfinished-files.ts',

@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
 import { PodNetwork } from '../../runtime/network/pod-network.ts';
-import { describeIsolated } from '../../runtime/testing/both-worlds.ts';
+import { describeIsolated } from '../../runtime/testing/isolation-modes.ts';
 import { TestMachine } from '../../runtime/testing/test-machine.ts';
 import type { AskName } from './answer-packet.ts';
 import { answerDatagrams, answerStream } from './listen.ts';

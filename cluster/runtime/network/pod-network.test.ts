@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
-import { describeIsolated } from '../testing/both-worlds.ts';
+import { describeIsolated } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 import { PodNetwork } from './pod-network.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { hasProgram } from '../images/has-program.ts';
-import { describeBothModes, describeIsolated } from '../testing/both-worlds.ts';
+import { describeBothModes, describeIsolated } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
 let harness: TestMachine;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { describeBothModes } from '../testing/both-worlds.ts';
+import { describeBothModes } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
 describeBothModes((isolated) => {

@@ -1,6 +1,6 @@
 import type { Probe } from 'course/kit';
 import { afterEach, expect, it } from 'vitest';
-import { describeBothModes } from '../testing/both-worlds.ts';
+import { describeBothModes } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
 let harness: TestMachine;

@@ -2,7 +2,7 @@ import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
 import type { TerminalConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { TerminalProcess } from '../machine.ts';
-import { describeBothModes } from '../testing/both-worlds.ts';
+import { describeBothModes } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
 let harness: TestMachine;

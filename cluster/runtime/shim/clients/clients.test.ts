@@ -4,7 +4,7 @@ import type { AskName } from '../../../addons/cluster-dns/answer-packet.ts';
 import { answerDatagrams, answerStream } from '../../../addons/cluster-dns/listen.ts';
 import { hasProgram } from '../../images/has-program.ts';
 import { PodNetwork } from '../../network/pod-network.ts';
-import { describeBothModes } from '../../testing/both-worlds.ts';
+import { describeBothModes } from '../../testing/isolation-modes.ts';
 import { TestMachine } from '../../testing/test-machine.ts';
 
 const [web, address] = ['web.default.svc.cluster.local', '127.96.0.5'];

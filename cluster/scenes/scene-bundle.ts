@@ -6,7 +6,11 @@ import { courseRoot } from '../../grader/index.ts';
 import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { fallbackModule, type InstrumentedFile, instrumentWithFallback } from './stand-in.ts';
+import {
+  fallbackModule,
+  type InstrumentedFile,
+  instrumentWithFallback,
+} from './reference-fallback.ts';
 
 /** How much of the learner's code the reference solution replaces. */
 export type FallbackMode = 'none' | 'unwritten' | 'all';
