@@ -20,7 +20,10 @@ export function formatBuiltMarkdown(
     `# ${words.pageTitle}`,
     words.written('I', passed.length, files),
     table.join('\n'),
-    [...(referenceCount > 0 ? [words.references(referenceCount)] : []), words.frame].join(' '),
+    [
+      ...(referenceCount > 0 ? [words.references(referenceCount)] : []),
+      words.providedByCourse,
+    ].join(' '),
     words.howToRun,
     '```sh\nnpx course cluster up\nnpx course cluster shell\n```',
   ];

@@ -60,6 +60,6 @@ function measureFile(workspace: Workspace, exercise: Exercise): FileStats {
   const passed = tests.filter(({ status }) => status === 'passed').length;
   return {
     lines: text === null ? null : text.split('\n').filter((line) => line.trim() !== '').length,
-    tests: tests.length > 0 ? { passed, all: tests.length } : null,
+    tests: tests.length > 0 ? { passed, total: tests.length } : null,
   };
 }

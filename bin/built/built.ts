@@ -32,7 +32,7 @@ export interface FileStats {
   /** The number of non-blank lines, or null if the file is missing. */
   readonly lines: number | null;
   /** Null if no verdict is saved. */
-  readonly tests: { readonly passed: number; readonly all: number } | null;
+  readonly tests: { readonly passed: number; readonly total: number } | null;
 }
 
 /** File statistics by exercise id. */

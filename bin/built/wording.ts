@@ -16,7 +16,7 @@ export const builtWords = {
     count === 1
       ? "The other component is the course's reference solution."
       : `The other ${count} components are the course's reference solutions.`,
-  frame: 'The course provides the tests and the code that connects the components.',
+  providedByCourse: 'The course provides the tests and the code that connects the components.',
   howToRun: 'The cluster runs on a single machine and works with the real `kubectl`:',
   nothingBuilt: "You haven't built any of your cluster's components yet.",
   saved: (path: string) => `Saved ${path}`,
@@ -24,8 +24,8 @@ export const builtWords = {
   lines: ({ lines }: FileStats) => (lines === null ? 'missing' : countNoun(lines, 'line')),
   tests: ({ tests }: FileStats) => {
     if (!tests) return 'passed earlier';
-    const total = countNoun(tests.all, 'test');
-    return tests.passed === tests.all ? total : `${tests.passed} of ${total}`;
+    const total = countNoun(tests.total, 'test');
+    return tests.passed === tests.total ? total : `${tests.passed} of ${total}`;
   },
 } as const;
 

@@ -32,7 +32,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { mapConcurrently } from '../map-concurrently.ts';
 import { printText } from '../terminal.ts';
-import { needsClone } from './needs-clone.ts';
+import { requireClone } from './needs-clone.ts';
 
 interface AuthorCheckOptions {
   readonly record?: boolean;
@@ -53,7 +53,7 @@ export async function authorCheck(
   ids: readonly string[],
   { record = false, mutants = true }: AuthorCheckOptions,
 ): Promise<ExitCode> {
-  needsClone();
+  requireClone();
   const catalog = readCatalog(courseRoot);
   const exercises = ids.filter((id) => id !== lessonsArgument);
   const selected = ids.length > 0 ? exercises.map((id) => findExercise(catalog, id)) : catalog;

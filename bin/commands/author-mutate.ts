@@ -3,14 +3,14 @@ import { courseRoot, mutateAccepted, mutateExercise, scoreThresholds } from '../
 import { countNoun } from '../../text/words.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { needsClone } from './needs-clone.ts';
+import { requireClone } from './needs-clone.ts';
 
 /** Runs mutation testing on each suite, then prints its score and the surviving mutants. */
 export async function authorMutate(
   ids: readonly string[],
   { accepted = false }: { readonly accepted?: boolean },
 ): Promise<ExitCode> {
-  needsClone();
+  requireClone();
   const catalog = readCatalog(courseRoot);
   const exercises = ids.length > 0 ? ids.map((id) => findExercise(catalog, id)) : catalog;
   return accepted ? mutateSolutions(exercises) : mutateReferences(exercises);

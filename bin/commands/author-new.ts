@@ -4,7 +4,7 @@ import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { printText } from '../terminal.ts';
-import { needsClone } from './needs-clone.ts';
+import { requireClone } from './needs-clone.ts';
 import { newExerciseFiles } from './new-exercise-files.ts';
 
 interface AuthorNewOptions {
@@ -17,7 +17,7 @@ interface AuthorNewOptions {
  * `author check` except for its mutants.
  */
 export function authorNew(id: string, { lesson, title }: AuthorNewOptions): void {
-  needsClone();
+  requireClone();
   if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
     throw new UsageError(
       `"${id}" isn't a valid exercise id.`,

@@ -20,23 +20,23 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const debug = (...args: string[]) => courseHere(workspace, ['debug', store.id, ...args]);
 
-it('a port that is taken is told at once', async () => {
-  const other = createServer().listen(0, '127.0.0.1');
-  await new Promise((resolve) => other.once('listening', resolve));
-  const { port } = other.address() as { port: number };
+it('fails immediately when the port is in use', async () => {
+  const otherServer = createServer().listen(0, '127.0.0.1');
+  await new Promise((resolve) => otherServer.once('listening', resolve));
+  const { port } = otherServer.address() as { port: number };
   const { code, err } = await debug('--port', String(port));
-  other.close();
+  otherServer.close();
   expect(code).toBe(2);
   expect(err).toContain(`Can't listen on port ${port}: another program is using it`);
 });
 
-it('without a failure, no debugger is waited for', async () => {
+it("doesn't wait for a debugger when all tests pass", async () => {
   const { code, out } = await debug('--port', '0');
   expect(code).toBe(0);
   expect(out).toContain("All tests pass, so there's no failing test to debug.");
 });
 
-it('a test that is not there is no reason to wait either, nor is a file that is no TypeScript', async () => {
+it("doesn't wait for a debugger when the test is unknown or the file has a syntax error", async () => {
   const { code, err } = await debug('--port', '0', '--test', 'no such test');
   expect([code, err]).toEqual([2, expect.stringContaining('matches "no such test"')]);
   writeFileSync(path, 'export class MvccStore {\n  put( {\n}\n');

@@ -20,40 +20,40 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, printText } from '../terminal.ts';
-import { orPortTaken, tellHowToConnect } from './debugger-words.ts';
+import { formatTestDebugInstructions, rethrowPortError } from './debugger-words.ts';
 import { gradeExercise } from './grade-exercise.ts';
-import { recordText } from './record-text.ts';
+import { formatRecord } from './record-text.ts';
 
 interface DebugOptions {
   readonly test?: string;
   readonly seed?: number;
   readonly port: number;
   readonly workspace?: string;
-  /** Wait for Enter at the end: the screens come back then. */
+  /** Wait for Enter before exiting, because the terminal UI takes over the screen afterwards. */
   readonly stay?: boolean;
 }
 
 /**
- * Runs a failing test again, with the learner's own file, for a debugger; then prints the verdict, which does not depend on what was
- * done there.
+ * Reruns a failing test against the learner's file with a debugger attached, then prints the
+ * verdict. The debugging session doesn't affect the verdict.
  */
 export async function debug(id: string | undefined, options: DebugOptions): Promise<ExitCode> {
-  // An unknown language is told before the session, not with the verdict at its end.
+  // Reject an unknown language now, rather than after the debugging session.
   chooseLanguage(undefined);
   const session = await openSession(options.workspace);
   const exercise = id ? findExercise(session.catalog, id) : findCurrentExercise(session);
-  const door = await openDebugPort(options.port, `My ${exercise.file}`).catch(
-    orPortTaken(options.port),
+  const debugPort = await openDebugPort(options.port, `My ${exercise.file}`).catch(
+    rethrowPortError(options.port),
   );
   try {
     const record = await grade(session, exercise, options.seed);
     const test = pickTest(record, options.test);
-    if (test) await runAgain({ session, exercise, record, test, door });
+    if (test) await rerunWithDebugger({ session, exercise, record, test, debugPort });
     printReport(record, exercise, session);
     if (options.stay) await waitForEnter();
     return record.status === 'passed' ? exitCode.success : exitCode.notPassed;
   } finally {
-    door.close();
+    debugPort.close();
   }
 }
 
@@ -66,9 +66,9 @@ async function grade(
   return gradeExercise(grader, session, exercise, { seed }).finally(() => grader.close());
 }
 
-function pickTest(record: ResultRecord, wanted: string | undefined): TestResult | undefined {
+function pickTest(record: ResultRecord, query: string | undefined): TestResult | undefined {
   if (record.problem?.kind === 'syntax' || record.tests.length === 0) return undefined;
-  if (wanted === undefined) {
+  if (query === undefined) {
     const failing = chooseFailing(record);
     if (!failing)
       printText(
@@ -76,33 +76,35 @@ function pickTest(record: ResultRecord, wanted: string | undefined): TestResult 
       );
     return failing;
   }
-  const test = chooseTest(record, wanted);
+  const test = chooseTest(record, query);
   if (test) return test;
   throw new UsageError(
-    `No test in ${record.exercise} matches "${wanted}".`,
+    `No test in ${record.exercise} matches "${query}".`,
     `Available tests:\n${record.tests.map(({ id }) => `  ${id}`).join('\n')}`,
   );
 }
 
-interface SecondRun {
+interface DebugRun {
   readonly session: LearnerSession;
   readonly exercise: Exercise;
   readonly record: ResultRecord;
   readonly test: TestResult;
-  readonly door: DebugPort;
+  readonly debugPort: DebugPort;
 }
 
-async function runAgain({
+async function rerunWithDebugger({
   session,
   exercise,
   record,
   test,
-  door: debugPort,
-}: SecondRun): Promise<void> {
-  const stop = new AbortController();
-  const end = () => stop.abort();
-  process.once('SIGINT', end).once('SIGTERM', end);
-  printText(`Debugging this test:\n  ${test.id}\n\n${tellHowToConnect(debugPort.port)}\n`);
+  debugPort,
+}: DebugRun): Promise<void> {
+  const controller = new AbortController();
+  const abort = () => controller.abort();
+  process.once('SIGINT', abort).once('SIGTERM', abort);
+  printText(
+    `Debugging this test:\n  ${test.id}\n\n${formatTestDebugInstructions(debugPort.port)}\n`,
+  );
   debugPort.onDebugger(() => printText('Debugger connected.\n'));
   try {
     await debugTest({
@@ -112,11 +114,11 @@ async function runAgain({
       seed: record.seed,
       sandbox: 'auto',
       debugPort,
-      signal: stop.signal,
+      signal: controller.signal,
     });
-    printText(stop.signal.aborted ? '\nStopped.\n\n' : 'The test has finished.\n\n');
+    printText(controller.signal.aborted ? '\nStopped.\n\n' : 'The test has finished.\n\n');
   } finally {
-    process.off('SIGINT', end).off('SIGTERM', end);
+    process.off('SIGINT', abort).off('SIGTERM', abort);
   }
 }
 
@@ -127,5 +129,5 @@ async function waitForEnter(): Promise<void> {
 }
 
 function printReport(record: ResultRecord, exercise: Exercise, session: LearnerSession): void {
-  printColored(recordText(record, exercise, { view: 'practice' }, session.progress.read()));
+  printColored(formatRecord(record, exercise, { view: 'practice' }, session.progress.read()));
 }

@@ -18,7 +18,10 @@ interface DiffOptions {
 
 const tones = { added: 'good', removed: 'bad', place: 'link', same: null } as const;
 
-/** Prints what the learner changed in the stub and, after a pass, what it has otherwise than the reference. */
+/**
+ * Prints the learner's changes to the stub and, once the exercise has passed, the differences from
+ * the reference solution.
+ */
 export async function diff(id: string, options: DiffOptions): Promise<void> {
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
@@ -26,20 +29,20 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
   const changes = unifiedText(
     diffWithStub(workspace, exercise),
     { before: `stub ${file}`, after: `yours ${file}` },
-    paintDiffLine,
+    colorDiffLine,
   );
   printColored(changes || `${file} is identical to the stub.\n`);
   if (!hasPassed(progress.read(), exercise.id)) return;
-  const against = diffWithText(workspace, exercise, referenceText(exercise));
-  const reference = unifiedText(
-    against,
+  const referenceDiff = diffWithText(workspace, exercise, referenceText(exercise));
+  const referenceOutput = unifiedText(
+    referenceDiff,
     { before: `reference ${file}`, after: `yours ${file}` },
-    paintDiffLine,
+    colorDiffLine,
   );
-  printColored(`\n${reference || 'Your file is identical to the reference solution.\n'}`);
+  printColored(`\n${referenceOutput || 'Your file is identical to the reference solution.\n'}`);
 }
 
-function paintDiffLine(kind: DiffLine['kind'], line: string): string {
+function colorDiffLine(kind: DiffLine['kind'], line: string): string {
   const tone = tones[kind];
   const text = makeVisible(line);
   return tone ? (shouldUseColor() ? ansiPaint : plainPaint)(tone, text) : text;

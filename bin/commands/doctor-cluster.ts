@@ -1,10 +1,10 @@
-// What `doctor` finds out about the live cluster.
+// The `doctor` checks for the live cluster.
 import { readFileSync } from 'node:fs';
 import { examinePods } from '../../cluster/index.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
-/** Starts a Pod, and asks it for a page. */
-export async function podsFinding(): Promise<DoctorFinding> {
+/** Starts a Pod and sends it an HTTP request. */
+export async function checkPods(): Promise<DoctorFinding> {
   const name = 'pods';
   const { walls, failure } = await examinePods();
   if (failure)
@@ -12,13 +12,13 @@ export async function podsFinding(): Promise<DoctorFinding> {
       name,
       state: 'bad',
       found: `a Pod failed to start: ${failure}`,
-      advice: mend(failure),
+      advice: suggestFix(failure),
     };
   const found = `a Pod started and responded. ${walls.description}`;
   return { name, state: walls.isAvailable ? 'good' : 'note', found, advice: walls.advice };
 }
 
-function mend(failure: string): string {
+function suggestFix(failure: string): string {
   if (/ENOSPC|EDQUOT|EROFS|EACCES|EPERM/.test(failure))
     return 'give Pods a writable directory: export XDG_STATE_HOME="$(mktemp -d)"';
   if (/EAGAIN|ENOMEM|EMFILE|did not respond/.test(failure))
@@ -26,16 +26,16 @@ function mend(failure: string): string {
   return 'use a Node build from https://nodejs.org, which depends on few system files: nvm install --lts';
 }
 
-/** Whether a Service can have its own address and port 80 on this computer. */
-export function servicesFinding(): DoctorFinding {
+/** Checks whether a Service can get its own address and port 80 on this machine. */
+export function checkServices(): DoctorFinding {
   const name = 'services';
-  const instead =
+  const workaround =
     'Inside npx course cluster shell, curl still reaches them. For other programs, look up the port with npx course cluster status';
   if (process.platform !== 'linux') {
-    const found = `Services use ports on 127.0.0.1, because this computer has no other loopback address. ${instead}`;
+    const found = `Services use ports on 127.0.0.1, because this computer has no other loopback address. ${workaround}`;
     return { name, state: 'note', found, advice: null };
   }
-  const lowest = findLowestPort();
+  const lowest = findLowestBindablePort();
   if (lowest <= 80)
     return {
       name,
@@ -46,13 +46,13 @@ export function servicesFinding(): DoctorFinding {
   return {
     name,
     state: 'note',
-    found: `Services with a port below ${lowest} are moved to another port, because only root can bind low ports. ${instead}`,
+    found: `Services with a port below ${lowest} are moved to another port, because only root can bind low ports. ${workaround}`,
     advice:
       'to use port 80 itself, allow it until the next reboot: sudo sysctl net.ipv4.ip_unprivileged_port_start=80',
   };
 }
 
-function findLowestPort(): number {
+function findLowestBindablePort(): number {
   if (process.getuid?.() === 0) return 0;
   try {
     return Number(readFileSync('/proc/sys/net/ipv4/ip_unprivileged_port_start', 'utf8'));

@@ -1,7 +1,7 @@
-/** One thing that was looked at. */
+/** The result of one `doctor` check, as printed by `--json`. */
 export interface DoctorFinding {
   readonly name: string;
-  /** `good`: as wished; `note`: works, with less; `bad`: something will not work. */
+  /** `good`: all is well. `note`: works, with limitations. `bad`: something won't work. */
   readonly state: 'good' | 'note' | 'bad';
   readonly found: string;
   readonly advice: string | null;

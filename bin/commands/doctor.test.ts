@@ -8,36 +8,36 @@ import { findOnPath, isRoot } from '../../grader/sandbox/host.ts';
 import { course } from '../testing/course-process.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
-// Each case plants one cause that stops a grading, and nothing else.
+// Each test breaks exactly one thing that grading depends on.
 const folder = mkdtempSync(join(tmpdir(), 'course-doctor-test-'));
 chmodSync(folder, 0o755);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function findings(env: Record<string, string> = {}): Record<string, DoctorFinding> {
+function runDoctor(env: Record<string, string> = {}): Record<string, DoctorFinding> {
   const { out, err } = course(folder, ['doctor', '--json'], env);
   expect(out, err).not.toBe('');
   const list = JSON.parse(out).findings as DoctorFinding[];
   return Object.fromEntries(list.map((finding) => [finding.name, finding]));
 }
 
-/** The PATH, with a program before it that refuses. */
-function pathWith(name: string, says: string): Record<string, string> {
+/** Returns an environment whose PATH starts with a fake program that prints `message` and fails. */
+function withFailingProgram(name: string, message: string): Record<string, string> {
   const bin = join(folder, `fake-${name}`);
   mkdirSync(bin, { recursive: true });
-  writeFileSync(join(bin, name), `#!/bin/sh\necho "${name}: ${says}" >&2\nexit 1\n`);
+  writeFileSync(join(bin, name), `#!/bin/sh\necho "${name}: ${message}" >&2\nexit 1\n`);
   chmodSync(join(bin, name), 0o755);
   return { PATH: `${bin}:${process.env.PATH}` };
 }
 
-it('grades a right answer, and names the box that it was graded in', () => {
-  const { grading, sandbox } = findings();
+it('grades a reference solution and names the sandbox it ran in', () => {
+  const { grading, sandbox } = runDoctor();
   expect(grading).toMatchObject({ state: 'good', advice: null });
   expect(grading!.found).toContain(`"${sandbox!.found.split('.')[0]}"`);
 });
 
-describe.runIf(process.platform === 'linux')('names what stops a grading:', () => {
-  it.each(['prlimit', 'setpriv'].filter(findOnPath))('%s refuses', (name) => {
-    const { grading, sandbox } = findings(pathWith(name, 'not allowed here'));
+describe.runIf(process.platform === 'linux')('explains why grading fails when', () => {
+  it.each(['prlimit', 'setpriv'].filter(findOnPath))('%s exits with an error', (name) => {
+    const { grading, sandbox } = runDoctor(withFailingProgram(name, 'not allowed here'));
     expect(grading).toMatchObject({
       state: 'bad',
       found: `${name}, which is used to sandbox graded code, failed: ${name}: not allowed here`,
@@ -47,7 +47,7 @@ describe.runIf(process.platform === 'linux')('names what stops a grading:', () =
   });
 
   it.runIf(isRoot() && findOnPath('setpriv') && findOnPath('prlimit'))(
-    'no processes are left',
+    'the process limit is reached',
     () => {
       const program = builtFile('course.js');
       const user = ['--reuid=60123', '--regid=60123', '--clear-groups'];
@@ -62,8 +62,8 @@ describe.runIf(process.platform === 'linux')('names what stops a grading:', () =
     },
   );
 
-  it('esbuild cannot be started', () => {
-    const { grading } = findings({ ESBUILD_BINARY_PATH: '/dev/null' });
+  it("esbuild can't be started", () => {
+    const { grading } = runDoctor({ ESBUILD_BINARY_PATH: '/dev/null' });
     expect(grading!.state).toBe('bad');
     expect(grading!.found).toContain('esbuild');
     expect(grading!.advice).not.toBeNull();
@@ -71,38 +71,42 @@ describe.runIf(process.platform === 'linux')('names what stops a grading:', () =
 });
 
 it.runIf(isRoot())(
-  'files that belong to root are named, with the command that gives them back',
+  'reports files owned by root, with the command that fixes their ownership',
   () => {
     const home = mkdtempSync(join(folder, 'workspace '));
     chownSync(home, 65534, 65534);
     expect(course(home, ['init'], {}, 65534).code).toBe(0);
-    const progress = join(home, 'my-cluster', '.course', 'verdicts');
-    mkdirSync(progress);
+    const verdictsDir = join(home, 'my-cluster', '.course', 'verdicts');
+    mkdirSync(verdictsDir);
     const { out } = course(home, ['doctor', '--json'], {}, 65534);
     const list = JSON.parse(out).findings as DoctorFinding[];
     expect(list.find(({ name }) => name === 'workspace')).toMatchObject({
       state: 'bad',
-      found: expect.stringContaining(`${progress} isn't writable`),
+      found: expect.stringContaining(`${verdictsDir} isn't writable`),
       advice: `sudo chown -R "$(id -un)" '${join(home, 'my-cluster')}'`,
     });
   },
 );
 
-it('a temporary folder that takes no files is named, and grading goes on', () => {
-  const found = findings({ TMPDIR: '/proc' });
-  expect(found['temporary files']).toMatchObject({
+it('reports an unwritable temporary directory, and grading still works', () => {
+  const findings = runDoctor({ TMPDIR: '/proc' });
+  expect(findings['temporary files']).toMatchObject({
     state: 'bad',
     found: expect.stringContaining("can't write to /proc"),
     advice: expect.stringContaining('export TMPDIR='),
   });
-  expect(found.grading!.state).toBe('good');
+  expect(findings.grading!.state).toBe('good');
 });
 
-it.runIf(findOnPath('bwrap'))('a weaker box comes with the reason that bubblewrap gave', () => {
-  const said = 'Creating new namespace failed: Operation not permitted';
-  const { grading, sandbox } = findings(pathWith('bwrap', said));
-  expect(grading!.state).toBe('good');
-  expect(sandbox).toMatchObject({ state: 'note', found: expect.stringContaining(said) });
-  const inside = findings(pathWith('bwrap', 'execvp node: No such file or directory')).sandbox!;
-  expect(inside.found).toContain('Node failed to start inside bubblewrap');
-});
+it.runIf(findOnPath('bwrap'))(
+  "includes bubblewrap's error when falling back to a weaker sandbox",
+  () => {
+    const bwrapError = 'Creating new namespace failed: Operation not permitted';
+    const { grading, sandbox } = runDoctor(withFailingProgram('bwrap', bwrapError));
+    expect(grading!.state).toBe('good');
+    expect(sandbox).toMatchObject({ state: 'note', found: expect.stringContaining(bwrapError) });
+    const inside = runDoctor(withFailingProgram('bwrap', 'execvp node: No such file or directory'))
+      .sandbox!;
+    expect(inside.found).toContain('Node failed to start inside bubblewrap');
+  },
+);

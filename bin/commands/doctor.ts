@@ -25,7 +25,7 @@ import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
 import { missingKubectl } from './cluster/kubectl-here.ts';
 import { adviseInstall } from './cluster/lesson-tools.ts';
-import { podsFinding, servicesFinding } from './doctor-cluster.ts';
+import { checkPods, checkServices } from './doctor-cluster.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
 interface DoctorOptions {
@@ -33,68 +33,72 @@ interface DoctorOptions {
   readonly workspace?: string;
 }
 
-const signs = { good: '✓', note: '-', bad: '✗' } as const;
+const symbols = { good: '✓', note: '-', bad: '✗' } as const;
 
-/** Says what this machine has, what that means and what to do. */
+/** Checks this machine's setup and prints each finding with advice on fixing it. */
 export async function doctor({ json, workspace }: DoctorOptions): Promise<void> {
-  const graded = await grading();
-  const unsupported = findRuntimeProblem();
+  const gradingFinding = await checkGrading();
+  const runtimeProblem = findRuntimeProblem();
   const findings = [
-    node(unsupported),
-    graded,
-    // What a box is like that does not start says nothing.
-    ...(graded.state === 'good' ? [await sandbox()] : []),
-    temporaryFolder(),
-    editor(),
-    await types(),
-    workspaceFinding(workspace),
+    checkNode(runtimeProblem),
+    gradingFinding,
+    // If grading doesn't work, the sandbox's strength is irrelevant.
+    ...(gradingFinding.state === 'good' ? [await checkSandbox()] : []),
+    checkTempDirectory(),
+    checkEditor(),
+    await checkTypeScript(),
+    checkWorkspace(workspace),
     ...(isWindows
       ? [clusterFinding]
-      : await clusterFindings(graded.state === 'good' && !unsupported)),
-    terminal(),
+      : await checkCluster(gradingFinding.state === 'good' && !runtimeProblem)),
+    checkTerminal(),
   ];
   if (json) printJson({ course: courseVersion, findings });
-  else printText(text(findings));
+  else printText(formatFindings(findings));
 }
 
-async function clusterFindings(canStartBoxes: boolean): Promise<DoctorFinding[]> {
+async function checkCluster(canStartSandboxes: boolean): Promise<DoctorFinding[]> {
   return [
-    // Where no box starts, a Pod would only be waited for.
-    ...(canStartBoxes ? [await podsFinding(), servicesFinding()] : []),
-    await tool(
+    // If sandboxes can't start, the Pod check would only time out.
+    ...(canStartSandboxes ? [await checkPods(), checkServices()] : []),
+    await checkTool(
       'kubectl',
       ['version', '--client'],
       `you need it to control your cluster, though npx course cluster get can list objects without it. To install it: ${missingKubectl() ?? 'reinstall kubectl'}`,
     ),
-    await tool('etcdctl', ['version'], `the etcd lessons need it: ${adviseInstall(['etcdctl'])}`),
-    await tool(
+    await checkTool(
+      'etcdctl',
+      ['version'],
+      `the etcd lessons need it: ${adviseInstall(['etcdctl'])}`,
+    ),
+    await checkTool(
       'curl',
       ['--version'],
       `the lessons use it to send requests to Services: ${adviseInstall(['curl'])}`,
     ),
-    await tool('dig', ['-v'], `the DNS lesson needs it: ${adviseInstall(['dig'])}`),
+    await checkTool('dig', ['-v'], `the DNS lesson needs it: ${adviseInstall(['dig'])}`),
   ];
 }
 
-function text(findings: readonly DoctorFinding[]): string {
+function formatFindings(findings: readonly DoctorFinding[]): string {
   const width = Math.max(...findings.map(({ name }) => name.length));
   const lines = findings.flatMap(({ name, state, found, advice }) => [
-    `${signs[state]} ${name.padEnd(width)}  ${found}`,
+    `${symbols[state]} ${name.padEnd(width)}  ${found}`,
     ...(advice ? [`  ${' '.repeat(width)}  To do: ${advice}`] : []),
   ]);
   return `course ${courseVersion}\n\n${lines.join('\n')}\n`;
 }
 
-function node(unsupported: ReturnType<typeof findRuntimeProblem>): DoctorFinding {
+function checkNode(runtimeProblem: ReturnType<typeof findRuntimeProblem>): DoctorFinding {
   return {
     name: 'node',
-    state: unsupported ? 'bad' : 'good',
-    found: unsupported?.message ?? `${process.versions.node} on ${process.platform}`,
-    advice: unsupported?.fix ?? null,
+    state: runtimeProblem ? 'bad' : 'good',
+    found: runtimeProblem?.message ?? `${process.versions.node} on ${process.platform}`,
+    advice: runtimeProblem?.fix ?? null,
   };
 }
 
-async function sandbox(): Promise<DoctorFinding> {
+async function checkSandbox(): Promise<DoctorFinding> {
   const { strength, meaning, advice } = await getSandboxReport();
   return {
     name: 'sandbox',
@@ -104,24 +108,24 @@ async function sandbox(): Promise<DoctorFinding> {
   };
 }
 
-/** Grades the reference of the shortest exercise, as a learner's file is graded. */
-async function grading(): Promise<DoctorFinding> {
+/** Grades the shortest exercise's reference solution the same way as a learner's file. */
+async function checkGrading(): Promise<DoctorFinding> {
   const name = 'grading';
   try {
-    const { status, problem, sandbox, durationMs } = await tryGrading();
+    const { status, problem, sandbox, durationMs } = await gradeSampleExercise();
     if (status === 'passed') {
       const found = `a reference solution passed in ${durationMs} ms in the "${sandbox}" sandbox`;
       return { name, state: 'good', found, advice: null };
     }
-    const [what, fix] = (problem?.message ?? 'a reference solution failed').split('\n');
-    return { name, state: 'bad', found: what!, advice: fix ?? null };
+    const [message, fix] = (problem?.message ?? 'a reference solution failed').split('\n');
+    return { name, state: 'bad', found: message!, advice: fix ?? null };
   } catch (error) {
-    const [what, fix] = (describeSystemError(error) ?? String(error)).split('\n');
-    return { name, state: 'bad', found: what!, advice: fix ?? null };
+    const [message, fix] = (describeSystemError(error) ?? String(error)).split('\n');
+    return { name, state: 'bad', found: message!, advice: fix ?? null };
   }
 }
 
-async function tryGrading(): Promise<ResultRecord> {
+async function gradeSampleExercise(): Promise<ResultRecord> {
   const exercise = readCatalog(courseRoot).toSorted((a, b) => a.minutes - b.minutes)[0]!;
   const grader = await openGrader();
   try {
@@ -132,8 +136,11 @@ async function tryGrading(): Promise<ResultRecord> {
   }
 }
 
-/** Type errors, the live cluster and classes need one. */
-function temporaryFolder(): DoctorFinding {
+/**
+ * Checks for a writable temporary directory, which type checking, the live cluster and class
+ * grading all need.
+ */
+function checkTempDirectory(): DoctorFinding {
   const name = 'temporary files';
   try {
     const folder = mkdtempSync(join(tmpdir(), 'course-doctor-'));
@@ -152,7 +159,7 @@ function temporaryFolder(): DoctorFinding {
   }
 }
 
-function editor(): DoctorFinding {
+function checkEditor(): DoctorFinding {
   try {
     const { command, why } = chooseEditor(restoreEditor(process.env));
     return { name: 'editor', state: 'good', found: `${command} (${why})`, advice: null };
@@ -162,7 +169,7 @@ function editor(): DoctorFinding {
   }
 }
 
-async function types(): Promise<DoctorFinding> {
+async function checkTypeScript(): Promise<DoctorFinding> {
   const compiler = await findCompiler();
   return compiler
     ? {
@@ -179,7 +186,7 @@ async function types(): Promise<DoctorFinding> {
       };
 }
 
-function workspaceFinding(flag?: string): DoctorFinding {
+function checkWorkspace(flag?: string): DoctorFinding {
   const name = 'workspace';
   try {
     const { dir } = findWorkspace({ from: process.cwd(), flag });
@@ -193,13 +200,13 @@ function workspaceFinding(flag?: string): DoctorFinding {
   }
 }
 
-async function tool(name: string, args: string[], advice: string): Promise<DoctorFinding> {
+async function checkTool(name: string, args: string[], advice: string): Promise<DoctorFinding> {
   const { stdout, stderr, failed } = await execa(name, args, { reject: false, timeout: 5000 });
   if (failed) return { name, state: 'note', found: 'not found', advice };
   return { name, state: 'good', found: String(stdout || stderr).split(/\n| \(/)[0]!, advice: null };
 }
 
-function terminal(): DoctorFinding {
+function checkTerminal(): DoctorFinding {
   const { columns, rows, colors, interactive } = getTerminalInfo();
   if (!interactive)
     return {
@@ -208,12 +215,12 @@ function terminal(): DoctorFinding {
       found: 'none: output goes to a pipe or a file',
       advice: null,
     };
-  const small = columns < 80 || rows < 24;
+  const isTooSmall = columns < 80 || rows < 24;
   const size = `${columns}x${rows}, ${colors} colors`;
   return {
     name: 'terminal',
-    state: small ? 'note' : 'good',
+    state: isTooSmall ? 'note' : 'good',
     found: size,
-    advice: small ? 'resize it to at least 80x24' : null,
+    advice: isTooSmall ? 'resize it to at least 80x24' : null,
   };
 }

@@ -10,7 +10,6 @@ import { keepGrading } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { printText } from '../terminal.ts';
 
-/** How one grading is done. */
 export interface GradeOptions {
   readonly seed?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -20,7 +19,10 @@ export interface GradeOptions {
   readonly onEarly?: ((early: ResultRecord) => void) | undefined;
 }
 
-/** Grades the learner's file of an exercise, because the learner asked for it, and keeps the verdict in the workspace. */
+/**
+ * Grades the learner's file for an exercise and saves the verdict in the workspace as an explicitly
+ * requested grading.
+ */
 export async function gradeExercise(
   grader: Grader,
   session: LearnerSession,
@@ -32,41 +34,41 @@ export async function gradeExercise(
   try {
     keepGrading(session, record, getExerciseSteps(exercise), { asked: true, now: Date.now() });
   } catch (error) {
-    // The verdict is what the learner asked for; that it was not kept is told beside it.
+    // The learner still wants the verdict, so a failure to save it is only a warning.
     if (!(error instanceof UsageError)) throw error;
     printText(`Couldn't save this verdict. ${error.message}\n${error.fix}\n`, process.stderr);
   }
   return record;
 }
 
-/** What the type checker says of a learner's file; see `typeErrors`. */
+/** Returns the type errors in a learner's file. See `ResultRecord.typeErrors`. */
 export type TypeCheck = () => Promise<ResultRecord['typeErrors']>;
 
-/** Checks the types of the learner's file when it is called. */
-export function typeCheck({ workspace }: LearnerSession, { file }: Exercise): TypeCheck {
+/** Returns a function that type-checks the learner's file each time it's called. */
+export function createTypeCheck({ workspace }: LearnerSession, { file }: Exercise): TypeCheck {
   return async () => (await findTypeErrors(workspace.dir, [file]))?.get(file) ?? null;
 }
 
 /**
- * Begins to check the types of all these exercises at once, in one go, beside the grading: no verdict waits for it.
- * Gives what is said of one of them.
+ * Starts one background type check for all these exercises, so that no verdict has to wait for it.
+ * Returns a function that looks up the result for one exercise.
  */
-export function typeCheckBeside(
+export function startTypeCheck(
   { workspace }: LearnerSession,
   exercises: readonly Exercise[],
 ): (exercise: Exercise) => TypeCheck {
-  const checked = findTypeErrors(
+  const pendingErrors = findTypeErrors(
     workspace.dir,
     exercises.map(({ file }) => file),
   );
-  // A grading that fails is told first; nobody asks for the types then.
-  checked.catch(() => {});
+  // If grading throws, nothing awaits this promise, so avoid an unhandled rejection.
+  pendingErrors.catch(() => {});
   return ({ file }) =>
     async () =>
-      (await checked)?.get(file) ?? null;
+      (await pendingErrors)?.get(file) ?? null;
 }
 
-/** The same record with what the type checker says; that comes a moment later. */
+/** Waits for the type check and returns the record with its type errors added. */
 export async function withTypeErrors(
   record: ResultRecord,
   check: TypeCheck,

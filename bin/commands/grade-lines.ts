@@ -4,20 +4,23 @@ import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchFile } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';
-import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';
+import { gradeExercise, startTypeCheck, withTypeErrors } from './grade-exercise.ts';
 import { waitForInterrupt } from './grade-watch.ts';
 
-/** For editors: grades whichever file is saved, and tells its failures at their lines. */
-export async function tellLinesOnSaves(
+/**
+ * Watch mode for editors: grades whichever file is saved and prints its failures with their line
+ * numbers.
+ */
+export async function watchWithLinesReporter(
   grader: Grader,
   session: LearnerSession,
   exercises: readonly Exercise[],
 ): Promise<ExitCode> {
-  // One after the other: an editor can save many files at once.
-  let last = Promise.resolve();
+  // Grade one file at a time, because an editor can save many at once.
+  let queue = Promise.resolve();
   const watches = exercises.map((exercise) =>
     watchFile(learnerFile(session.workspace, exercise), () => {
-      last = last.then(() => tellLines(grader, session, exercise));
+      queue = queue.then(() => gradeAndPrintLines(grader, session, exercise));
     }),
   );
   await waitForInterrupt();
@@ -25,11 +28,11 @@ export async function tellLinesOnSaves(
   return exitCode.success;
 }
 
-async function tellLines(grader: Grader, session: LearnerSession, exercise: Exercise) {
+async function gradeAndPrintLines(grader: Grader, session: LearnerSession, exercise: Exercise) {
   process.stdout.write(`Grading ${exercise.id}\n`);
   try {
-    const types = typeCheckBeside(session, [exercise])(exercise);
-    const record = await withTypeErrors(await gradeExercise(grader, session, exercise), types);
+    const typeCheck = startTypeCheck(session, [exercise])(exercise);
+    const record = await withTypeErrors(await gradeExercise(grader, session, exercise), typeCheck);
     process.stdout.write(formatLinesReport(record, getExerciseSteps(exercise)));
   } catch (error) {
     printText(`Grading failed: ${(error as Error).message}\n`, process.stderr);

@@ -1,14 +1,14 @@
 import type { Reporter, SandboxPolicy } from '../../grader/index.ts';
 
-/** What `course grade` was told. */
+/** The command-line options of `course grade`. */
 export interface GradeCommandOptions {
   readonly all?: boolean;
   readonly watch?: boolean;
   readonly json?: boolean;
-  /** The form of the verdicts; `json` is short for the reporter of that name. */
+  /** The output format. The `json` flag is shorthand for `--reporter json`. */
   readonly reporter: Reporter;
   readonly unfold?: boolean;
-  /** What is printed of a record: all of it, or what a class may see. */
+  /** Whether to print the full record or only what's visible in a class. */
   readonly view: 'practice' | 'class';
   readonly seed?: number;
   readonly sandbox: SandboxPolicy;

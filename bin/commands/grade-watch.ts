@@ -7,21 +7,24 @@ import { exitWithSighup } from '../exit-with-sighup.ts';
 import { isInBackground } from '../job-control.ts';
 import { printColored, printData } from '../terminal.ts';
 import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';
-import { gradeExercise, typeCheck, withTypeErrors } from './grade-exercise.ts';
+import { createTypeCheck, gradeExercise, withTypeErrors } from './grade-exercise.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-import { applyView, earlyText, recordText, verdictPaint } from './record-text.ts';
+import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './record-text.ts';
 
 const clearScreen = '\u001B[2J\u001B[3J\u001B[H';
 
-/** Grades after each save until Ctrl+C. Gives 0 when the last verdict was a pass, else 1. */
-export async function gradeOnSaves(
+/**
+ * Regrades on every save until Ctrl+C. Returns exit code 0 if the last verdict was a pass, and 1
+ * otherwise.
+ */
+export async function gradeOnSave(
   grader: Grader,
   session: LearnerSession,
   exercise: Exercise,
   options: GradeCommandOptions,
 ): Promise<ExitCode> {
   const path = learnerFile(session.workspace, exercise);
-  const paint = verdictPaint();
+  const paint = getVerdictPaint();
   let code: ExitCode = exitCode.notPassed;
   const show = (text: string, print = printColored) => {
     const { stdout } = process;
@@ -32,19 +35,20 @@ export async function gradeOnSaves(
     options.reporter === 'json'
       ? show(formatResultsJson([applyView(record, exercise, options)]), printData)
       : show(
-          recordText(record, exercise, options, session.progress.read()) +
+          formatRecord(record, exercise, options, session.progress.read()) +
             formatAfterPass(record, exercise, session, options) +
             formatAssignmentStatus([record], session, options),
         );
   const work = {
     grade: (signal: AbortSignal, onEarly: (early: ResultRecord) => void) =>
       gradeExercise(grader, session, exercise, { signal, onEarly, seed: options.seed }),
-    withTypeErrors: (record: ResultRecord) => withTypeErrors(record, typeCheck(session, exercise)),
+    withTypeErrors: (record: ResultRecord) =>
+      withTypeErrors(record, createTypeCheck(session, exercise)),
   };
   const watch = watchGrading(path, work, {
     started: () => {},
     early: (early) => {
-      if (options.reporter === 'text') show(earlyText(early, exercise, options));
+      if (options.reporter === 'text') show(formatEarlyFailure(early, exercise, options));
     },
     graded: (record) => {
       code = record.status === 'passed' ? exitCode.success : exitCode.notPassed;
@@ -58,7 +62,7 @@ export async function gradeOnSaves(
   return code;
 }
 
-/** Until Ctrl+C, or until the terminal is closed. */
+/** Resolves on Ctrl+C or SIGTERM, or when the terminal closes. */
 export function waitForInterrupt(): Promise<void> {
   process.once('SIGHUP', () => process.once('exit', exitWithSighup));
   return new Promise((resolve) => {

@@ -15,28 +15,28 @@ import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, printText } from '../terminal.ts';
 import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';
-import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';
-import { tellLinesOnSaves } from './grade-lines.ts';
+import { gradeExercise, startTypeCheck, withTypeErrors } from './grade-exercise.ts';
+import { watchWithLinesReporter } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-import { gradeOnSaves } from './grade-watch.ts';
+import { gradeOnSave } from './grade-watch.ts';
 import { printReport } from './print-report.ts';
-import { applyView, earlyText, recordText, verdictPaint } from './record-text.ts';
+import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './record-text.ts';
 
-/** Grades and prints verdicts; exit code 1 when one did not pass. */
-export async function grade(ids: readonly string[], given: GradeCommandOptions): Promise<ExitCode> {
-  const options = given.json ? { ...given, reporter: 'json' as const } : given;
+/** Grades the exercises and prints their verdicts. The exit code is 1 if any of them fails. */
+export async function grade(ids: readonly string[], flags: GradeCommandOptions): Promise<ExitCode> {
+  const options = flags.json ? { ...flags, reporter: 'json' as const } : flags;
   const grader = await openGrader(options.sandbox);
   try {
-    // The grader's thread and box start while the workspace is read.
+    // Start the grader's thread and sandbox while the workspace is being read.
     grader.warmUp();
     const session = await openSession(options.workspace);
-    // An unknown language is told before anything is graded.
+    // Reject an unknown language before grading anything.
     if (options.reporter === 'text') chooseLanguage(undefined);
     const exercises = chooseExercises(session, ids, options);
     if (options.watch && options.reporter === 'lines')
-      return await tellLinesOnSaves(grader, session, exercises);
-    if (options.watch) return await gradeOnSaves(grader, session, exercises[0]!, options);
-    return codeOf(await gradeEach(grader, session, exercises, options));
+      return await watchWithLinesReporter(grader, session, exercises);
+    if (options.watch) return await gradeOnSave(grader, session, exercises[0]!, options);
+    return getExitCode(await gradeEach(grader, session, exercises, options));
   } finally {
     await grader.close();
   }
@@ -81,24 +81,24 @@ async function gradeEach(
 ): Promise<ResultRecord[]> {
   const graded: GradedExercise[] = [];
   const asText = options.reporter === 'text';
-  const types = typeCheckBeside(session, exercises);
-  const how = {
+  const getTypeCheck = startTypeCheck(session, exercises);
+  const gradeOptions = {
     seed: options.seed,
     processor: exercises.length > 1 ? getCurrentProcessor() : undefined,
   };
   for (const exercise of exercises) {
     const onEarly = (early: ResultRecord) => {
-      if (asText) printText(`${earlyText(early, exercise, options)}\n`, process.stderr);
+      if (asText) printText(`${formatEarlyFailure(early, exercise, options)}\n`, process.stderr);
     };
-    const record = await gradeExercise(grader, session, exercise, { ...how, onEarly });
-    const print = (told: ResultRecord) =>
-      printColored(recordText(told, exercise, options, session.progress.read()));
+    const record = await gradeExercise(grader, session, exercise, { ...gradeOptions, onEarly });
+    const print = (result: ResultRecord) =>
+      printColored(formatRecord(result, exercise, options, session.progress.read()));
     if (asText) print(record);
-    const typed = await withTypeErrors(record, types(exercise));
-    if (asText) printTypeErrors(typed, options);
+    const recordWithTypes = await withTypeErrors(record, getTypeCheck(exercise));
+    if (asText) printTypeErrors(recordWithTypes, options);
     if (asText && exercises.length === 1)
       printText(formatAfterPass(record, exercise, session, options));
-    graded.push({ exercise, record: applyView(typed, exercise, options) });
+    graded.push({ exercise, record: applyView(recordWithTypes, exercise, options) });
   }
   const records = graded.map(({ record }) => record);
   if (asText) printText(formatAssignmentStatus(records, session, options));
@@ -106,13 +106,13 @@ async function gradeEach(
   return records;
 }
 
-/** The verdict has been printed at once; what the type checker says follows. */
+/** Prints the type errors, which arrive after the verdict has already been printed. */
 function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions): void {
-  const remarks = formatTypeErrors(record, { paint: verdictPaint(), unfold });
-  if (remarks) printColored(`\n${remarks}\n`);
+  const text = formatTypeErrors(record, { paint: getVerdictPaint(), unfold });
+  if (text) printColored(`\n${text}\n`);
 }
 
-function codeOf(records: readonly ResultRecord[]): ExitCode {
+function getExitCode(records: readonly ResultRecord[]): ExitCode {
   if (records.some(({ status }) => status === 'error')) return exitCode.internalError;
   if (records.some(({ status }) => status === 'not-gradable')) return exitCode.usage;
   return records.every(({ status }) => status === 'passed') ? exitCode.success : exitCode.notPassed;

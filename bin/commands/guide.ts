@@ -10,18 +10,21 @@ import { getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { printMarkdown } from './brief.ts';
 
-/** Prints an exercise's guide. It asks for no pass, so that a teacher can read it without a workspace. Throws UsageError. */
+/**
+ * Prints an exercise's guide. Doesn't require a pass, so that a teacher can read it without a
+ * workspace. Throws UsageError.
+ */
 export async function guide(name: string, options: { readonly answer?: boolean }): Promise<void> {
   const catalog = readCatalog(courseRoot);
   const exercise = findExercise(catalog, name);
-  const wanted = getCurrentLanguage();
-  const found = readGuide(exercise, wanted);
-  if (!found)
+  const preferredLanguage = getCurrentLanguage();
+  const content = readGuide(exercise, preferredLanguage);
+  if (!content)
     throw new UsageError(
       `${exercise.id} has no guide.`,
       `Exercises with a guide: ${listExercisesWithGuide(catalog).join(', ')}.`,
     );
-  const offer = `To see the answer: \`npx course guide ${exercise.id} --answer\``;
-  const { language } = readTextFile(exercise, 'guide', wanted);
-  await printMarkdown(`${found.text}\n${options.answer ? found.answer : offer}`, language);
+  const answerHint = `To see the answer: \`npx course guide ${exercise.id} --answer\``;
+  const { language } = readTextFile(exercise, 'guide', preferredLanguage);
+  await printMarkdown(`${content.text}\n${options.answer ? content.answer : answerHint}`, language);
 }

@@ -15,7 +15,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { courseHere } from '../testing/course-here.ts';
 
 const [store, taints] = ['etcd/mvcc-store', 'scheduler/taints-tolerations'].map(
-  (wanted) => readCatalog(courseRoot).find(({ id }) => id === wanted)!,
+  (exerciseId) => readCatalog(courseRoot).find(({ id }) => id === exerciseId)!,
 ) as [ReturnType<typeof readCatalog>[0], ReturnType<typeof readCatalog>[0]];
 const folder = mkdtempSync(join(tmpdir(), 'course-hand-in-'));
 const workspace = join(folder, 'my-cluster');
@@ -36,12 +36,12 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('nothing is handed in where nothing was begun', async () => {
+it('fails when no exercise has been started', async () => {
   const { code, err } = await courseHere(workspace, ['hand-in']);
   expect([code, err]).toEqual([2, expect.stringContaining("You haven't started any exercise")]);
 });
 
-it('a stub that was only formatted is not begun', async () => {
+it("doesn't count a reformatted stub as started", async () => {
   const path = `my-cluster/${store.file}`;
   const stub = readFileSync(join(folder, path), 'utf8');
   write(path, stub.replace(/from '(.*)';/g, 'from "$1"').replace(/^ +/gm, '\t'));
@@ -49,14 +49,14 @@ it('a stub that was only formatted is not begun', async () => {
   expect(err).toContain("You haven't started any exercise");
 });
 
-it('learners get the assignment without what concerns only the teacher', async () => {
+it('class assignment strips the teacher-only fields for learners', async () => {
   write('week-1.json', JSON.stringify({ ...assignment, excused: ['ada'], answerKeys: '.' }));
   const { out } = await courseHere(folder, ['class', 'assignment', 'week-1.json']);
   expect(JSON.parse(out)).toEqual(assignment);
   write('my-cluster/assignment.json', out);
 });
 
-it('a hand-in says what is in it and what is missing', async () => {
+it('lists the included and the missing exercises', async () => {
   const help = "import { help } from '../own/help.ts';\nvoid help;\n";
   write('my-cluster/own/help.ts', 'export const help = 1;\n');
   for (const { file, answerKey } of [store, taints])
@@ -69,7 +69,7 @@ it('a hand-in says what is in it and what is missing', async () => {
   expect(out).toContain(join('my-cluster', name));
 });
 
-it('a hand-in says whose it is, and the workspace remembers that', async () => {
+it('includes the --from name, which the workspace remembers', async () => {
   write('signed/assignment.json', JSON.stringify({ exercises: [taints.id] }));
   const handIn = (...flags: string[]) =>
     courseHere(workspace, [
@@ -89,18 +89,18 @@ it('a hand-in says whose it is, and the workspace remembers that', async () => {
   expect((await handIn('--from', 'x'.repeat(201))).code).toBe(2);
 });
 
-it('a class finds all of it, however a school system names and packs it', async () => {
-  const made = join(workspace, name);
+it('class grade finds every submission, however the LMS names and nests it', async () => {
+  const archive = join(workspace, name);
   const classFolder = join(folder, 'class');
-  const put = (path: string) => {
+  const copyArchiveTo = (path: string) => {
     mkdirSync(dirname(join(classFolder, path)), { recursive: true });
-    copyFileSync(made, join(classFolder, path));
+    copyFileSync(archive, join(classFolder, path));
   };
-  put(`lovelaceada_101_202_${name.replace('.zip', '-1.zip')}`);
-  put(`Grace Hopper_12345_assignsubmission_file_/${name}`);
-  put(`Week 1_turing_attempt_2026-12-19-10-00-00_${name}`);
-  put(`12345-678 - Ann Example - Dec 19, 2026 1117 PM/${name}`);
-  put(`Submitted files/Bo Example/Week 1/Version 1/${name}`);
+  copyArchiveTo(`lovelaceada_101_202_${name.replace('.zip', '-1.zip')}`);
+  copyArchiveTo(`Grace Hopper_12345_assignsubmission_file_/${name}`);
+  copyArchiveTo(`Week 1_turing_attempt_2026-12-19-10-00-00_${name}`);
+  copyArchiveTo(`12345-678 - Ann Example - Dec 19, 2026 1117 PM/${name}`);
+  copyArchiveTo(`Submitted files/Bo Example/Week 1/Version 1/${name}`);
   renameSync(join(folder, 'week-1.json'), join(classFolder, 'assignment.json'));
   write('class/assignment.json', JSON.stringify(assignment));
   const args = ['class', 'grade', classFolder, '--out', join(folder, 'results'), '--dry-run'];
@@ -121,7 +121,7 @@ it.each([
   ],
   ['class grade my-cluster --out my-cluster/README.md', 'README.md is not a folder'],
   ['class grade my-cluster --out my-cluster/README.md/results', 'README.md is not a folder'],
-])('a path that cannot be written to is no bug of the course: %s', async (command, told) => {
+])('reports an unwritable path as a usage error: %s', async (command, message) => {
   const { code, err } = await courseHere(folder, command.split(' '));
-  expect([code, err]).toEqual([2, expect.stringContaining(told)]);
+  expect([code, err]).toEqual([2, expect.stringContaining(message)]);
 });

@@ -33,27 +33,30 @@ interface HandInOptions {
   readonly workspace?: string;
 }
 
-/** Makes the one file to upload, after each exercise in it was graded once more, and says what is in it. */
+/**
+ * Regrades the started exercises, packs them into a single zip file to submit, and prints a summary
+ * of its contents.
+ */
 export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const session = await openSession(options.workspace);
   const { workspace } = session;
   const assignment = await findAssignment(session, options.assignment);
-  const wanted = assignment?.exercises.map(({ exercise }) => exercise) ?? session.catalog;
-  const begun = wanted.filter((exercise) => isBegun(workspace, exercise));
-  if (begun.length === 0)
+  const exercises = assignment?.exercises.map(({ exercise }) => exercise) ?? session.catalog;
+  const started = exercises.filter((exercise) => isStarted(workspace, exercise));
+  if (started.length === 0)
     throw new UsageError(
       `You haven't started any exercise${assignment ? ` from "${assignment.title}"` : ''} in ${workspace.dir}.`,
       assignment
-        ? `The assignment covers ${wanted.map(({ id }) => id).join(', ')}.`
+        ? `The assignment covers ${exercises.map(({ id }) => id).join(', ')}.`
         : 'To get started, run: npx course launch',
     );
-  const path = chooseTarget(options.out, `${nameFile(assignment)}.zip`);
+  const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
   const from = await findSignature(workspace, options.from);
-  const records = await gradeAll(session, begun);
-  const parts: HandInPart[] = wanted
-    .filter((exercise) => assignment || begun.includes(exercise))
+  const records = await gradeAll(session, started);
+  const parts: HandInPart[] = exercises
+    .filter((exercise) => assignment || started.includes(exercise))
     .map((exercise) => ({ exercise, record: records.get(exercise.id) ?? null }));
-  const files = begun.map(({ file }) => file);
+  const files = started.map(({ file }) => file);
   const now = new Date();
   const text = describeHandIn({ assignment, from, parts, now, courseVersion });
   await makeZip(path, {
@@ -71,17 +74,20 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
 
 async function findAssignment(
   { workspace, catalog }: LearnerSession,
-  given: string | undefined,
+  explicitPath: string | undefined,
 ): Promise<Assignment | null> {
-  const usual = join(workspace.dir, usualAssignment);
-  const path = given ?? (existsSync(usual) ? usual : undefined);
+  const defaultPath = join(workspace.dir, usualAssignment);
+  const path = explicitPath ?? (existsSync(defaultPath) ? defaultPath : undefined);
   return path === undefined ? null : readAssignment(readAssignmentFile(path), catalog);
 }
 
-/** Where the archive goes: `out` is its path, or a folder for it. Throws UsageError where that folder is missing. */
-function chooseTarget(out: string | undefined, name: string): string {
-  const given = resolve(out ?? '.');
-  const path = isFolder(given) || out?.endsWith('/') ? join(given, name) : given;
+/**
+ * Returns the archive's path. `out` may name the file or its directory. Throws UsageError if the
+ * directory doesn't exist.
+ */
+function resolveArchivePath(out: string | undefined, name: string): string {
+  const outPath = resolve(out ?? '.');
+  const path = isFolder(outPath) || out?.endsWith('/') ? join(outPath, name) : outPath;
   if (isFolder(path))
     throw new UsageError(`${path} is a directory.`, 'Pass a different name to --out.');
   if (isFolder(dirname(path))) return path;
@@ -95,7 +101,7 @@ function isFolder(path: string): boolean {
   return existsSync(path) && statSync(path).isDirectory();
 }
 
-function isBegun(workspace: Workspace, exercise: Exercise): boolean {
+function isStarted(workspace: Workspace, exercise: Exercise): boolean {
   return existsSync(learnerFile(workspace, exercise)) && !isUntouched(workspace, exercise);
 }
 
@@ -114,8 +120,8 @@ async function gradeAll(
   return records;
 }
 
-/** `hand-in-week-1`, in letters that every system keeps. */
-function nameFile(assignment: Assignment | null): string {
+/** Returns a portable base name for the archive, such as `hand-in-week-1`. */
+function getArchiveName(assignment: Assignment | null): string {
   const title = (assignment?.title ?? '')
     .normalize('NFKD')
     .toLowerCase()

@@ -21,34 +21,47 @@ interface HintOptions {
   readonly workspace?: string;
 }
 
-/** Prints the next rung of the ladder for the first group that fails, and remembers that it was shown. */
+/** Prints the next hint for the first failing group, and records that it was shown. */
 export async function hint(
   id: string,
-  wanted: string | undefined,
+  levelArg: string | undefined,
   options: HintOptions,
 ): Promise<void> {
   const session = await openSession(options.workspace);
   const exercise = findExercise(session.catalog, id);
   const { language } = readTextFile(exercise, 'hints', getCurrentLanguage(options.workspace));
-  const ladder = chooseLadder(session, exercise, language, options.group);
-  const seen = exerciseProgress(session.progress.read(), exercise.id).hints[ladder.group] ?? 0;
-  const rung =
-    wanted === undefined ? Math.min(seen + 1, ladder.rungs.length) : parseRung(wanted, ladder);
-  session.progress.update((before) => revealHint(before, exercise.id, ladder.group, rung));
-  printColored(rungText(ladder, rung, nextCommand(exercise, options), await loadWording(language)));
+  const groupHints = chooseGroupHints(session, exercise, language, options.group);
+  const seen = exerciseProgress(session.progress.read(), exercise.id).hints[groupHints.group] ?? 0;
+  const level =
+    levelArg === undefined
+      ? Math.min(seen + 1, groupHints.rungs.length)
+      : parseHintLevel(levelArg, groupHints);
+  session.progress.update((before) => revealHint(before, exercise.id, groupHints.group, level));
+  printColored(
+    formatHint(
+      groupHints,
+      level,
+      formatNextCommand(exercise, options),
+      await loadWording(language),
+    ),
+  );
 }
 
-/** The group asked for, else the first that the last verdict did not pass. Throws UsageError when there is none. */
-function chooseLadder(
+/**
+ * Returns the hints for the requested group, or else for the first group that failed in the last
+ * verdict. Throws UsageError if there is none.
+ */
+function chooseGroupHints(
   { workspace }: LearnerSession,
   exercise: Exercise,
   language: string,
-  asked: string | undefined,
+  requestedGroup: string | undefined,
 ): HintLadder {
-  const ladders = readHints(exercise, language);
-  if (asked !== undefined) return findLadder(ladders, resolveGroup(exercise.id, asked));
+  const allHints = readHints(exercise, language);
+  if (requestedGroup !== undefined)
+    return findGroupHints(allHints, resolveGroup(exercise.id, requestedGroup));
   const tests = lastVerdict(workspace, exercise.id)?.tests ?? [];
-  const failing = ladders.find(({ group }) => !isGroupPassed(tests, group));
+  const failing = allHints.find(({ group }) => !isGroupPassed(tests, group));
   if (failing) return failing;
   throw new UsageError(
     `Every test group in ${exercise.id} passed the last time it was graded.`,
@@ -56,40 +69,40 @@ function chooseLadder(
   );
 }
 
-function findLadder(ladders: readonly HintLadder[], asked: string): HintLadder {
-  const found = ladders.find(({ group }) => group.toLowerCase() === asked.toLowerCase());
+function findGroupHints(allHints: readonly HintLadder[], requestedGroup: string): HintLadder {
+  const found = allHints.find(({ group }) => group.toLowerCase() === requestedGroup.toLowerCase());
   if (found) return found;
   throw new UsageError(
-    `There's no test group named "${asked}".`,
-    `Available groups: ${ladders.map(({ group }) => group).join(', ')}.`,
+    `There's no test group named "${requestedGroup}".`,
+    `Available groups: ${allHints.map(({ group }) => group).join(', ')}.`,
   );
 }
 
-function parseRung(wanted: string, { group, rungs }: HintLadder): number {
-  const number = Number(wanted);
+function parseHintLevel(levelArg: string, { group, rungs }: HintLadder): number {
+  const number = Number(levelArg);
   if (Number.isInteger(number) && number >= 1 && number <= rungs.length) return number;
   throw new UsageError(
-    `There's no hint "${wanted}" for ${group}.`,
+    `There's no hint "${levelArg}" for ${group}.`,
     `Use a number from 1 to ${rungs.length}, or omit it to get the next hint.`,
   );
 }
 
-/** The words that ask for the next rung of the same ladder. */
-function nextCommand({ id }: Exercise, { group }: HintOptions): string {
+/** Returns the command that shows the same group's next hint. */
+function formatNextCommand({ id }: Exercise, { group }: HintOptions): string {
   return `npx course hint ${id}${group === undefined ? '' : ` --group ${JSON.stringify(group)}`}`;
 }
 
-function rungText(
+function formatHint(
   { group, rungs }: HintLadder,
-  rung: number,
+  level: number,
   next: string,
   wording?: Wording,
 ): string {
   const style = getPageStyle();
-  const more =
-    rung < rungs.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
-  const setting = printedSetting(style, wording);
-  const text = withNotice(typesetAll(parseMarkdown(rungs[rung - 1]!), setting), setting);
-  const title = line(`${group}, hint ${rung} of ${rungs.length}`);
-  return printLines(separatePieces([[title], text, [line(more)]]), style);
+  const footer =
+    level < rungs.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
+  const layout = printedSetting(style, wording);
+  const text = withNotice(typesetAll(parseMarkdown(rungs[level - 1]!), layout), layout);
+  const title = line(`${group}, hint ${level} of ${rungs.length}`);
+  return printLines(separatePieces([[title], text, [line(footer)]]), style);
 }

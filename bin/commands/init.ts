@@ -5,7 +5,9 @@ import { courseContents, createWorkspace, defaultWorkspace } from '../../learner
 import { countNoun } from '../../text/words.ts';
 import { printText } from '../terminal.ts';
 
-/** Makes the workspace, or completes one; never overwrites. */
+/**
+ * Creates the workspace, or adds the missing files to an existing one. Never overwrites anything.
+ */
 export function init(dir: string = defaultWorkspace): void {
   const { workspace, created, kept, progressFrom } = createWorkspace(
     resolve(dir),
@@ -19,13 +21,18 @@ export function init(dir: string = defaultWorkspace): void {
     ...(kept.length > 0 ? [`Left unchanged: ${kept.join(', ')}`] : []),
     ...(progressFrom ? [`Restored your progress from the copy in ${progressFrom}.`] : []),
     '',
-    `Next: npx course launch${nextFolder(workspace.dir)}`,
+    `Next: npx course launch${formatWorkspaceFlag(workspace.dir)}`,
   ];
   printText(`${lines.join('\n')}\n`);
 }
 
-/** `course launch` finds ./my-cluster by itself; another folder has to be named. */
-function nextFolder(dir: string): string {
-  const near = relative(process.cwd(), dir);
-  return near === defaultWorkspace || near === '' ? '' : ` --workspace ${JSON.stringify(near)}`;
+/**
+ * Returns the `--workspace` flag that `course launch` needs, unless it finds the workspace by
+ * itself, as it does ./my-cluster.
+ */
+function formatWorkspaceFlag(dir: string): string {
+  const relativePath = relative(process.cwd(), dir);
+  return relativePath === defaultWorkspace || relativePath === ''
+    ? ''
+    : ` --workspace ${JSON.stringify(relativePath)}`;
 }

@@ -12,14 +12,14 @@ const chinese = { LANG: 'zh_CN.UTF-8' };
 const english = { LANG: 'en_US.UTF-8' };
 const { notice } = readWording(courseRoot, 'zh-CN');
 const han = /\p{sc=Han}/u;
-const print = async (words: string, env: Record<string, string> = chinese) =>
-  (await courseHere(folder, words.split(' '), env)).out;
+const run = async (commandLine: string, env: Record<string, string> = chinese) =>
+  (await courseHere(folder, commandLine.split(' '), env)).out;
 
 beforeAll(() => {
   course(folder, ['init']);
   const reference = join(courseRoot, 'grader/answer-keys/etcd/mvcc-store/reference.ts');
-  const wrong = readFileSync(reference, 'utf8').replace(/\+ 1\b/g, '+ 2');
-  writeFileSync(join(folder, 'my-cluster/etcd/mvcc-store.ts'), wrong);
+  const buggy = readFileSync(reference, 'utf8').replace(/\+ 1\b/g, '+ 2');
+  writeFileSync(join(folder, 'my-cluster/etcd/mvcc-store.ts'), buggy);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -30,34 +30,34 @@ it.each([
   'hint etcd/mvcc-store 1',
   'guide etcd/mvcc-store --answer',
   'list',
-])('%s follows the locale, and says that a model translated', async (words) => {
-  const text = await print(words);
+])('%s follows the locale and shows the machine translation notice once', async (commandLine) => {
+  const text = await run(commandLine);
   expect(text.split(notice)).toHaveLength(2);
   expect(text.replace(notice, '')).toMatch(han);
   expect(text).not.toMatch(/translated by|^(More|Answer|Out of scope|Sources)$|^\s*[，。、）]/m);
-  expect(await print(words, english)).not.toMatch(han);
+  expect(await run(commandLine, english)).not.toMatch(han);
 });
 
 it.each(['read etcd/raft-logs', 'brief etcd/raft-log-replication'])(
-  '%s is English, and has no notice',
-  async (words) => {
-    const text = await print(words);
+  '%s has no translation, so it prints English without a notice',
+  async (commandLine) => {
+    const text = await run(commandLine);
     expect(text).toMatch(/Raft/);
-    expect(text).toBe(await print(words, english));
+    expect(text).toBe(await run(commandLine, english));
   },
 );
 
 it('list translates the titles of parts', async () => {
-  expect(await print('list')).toMatch(/^热身.*^全貌.*^etcd.*^附加组件/ms);
+  expect(await run('list')).toMatch(/^热身.*^全貌.*^etcd.*^附加组件/ms);
 });
 
-it('stores a language until auto takes it back', async () => {
-  expect(await print('language zh', english)).toContain(
+it("keeps the chosen language until it's reset with auto", async () => {
+  expect(await run('language zh', english)).toContain(
     "简体中文 (zh-CN), because that's your workspace",
   );
-  expect(await print('brief etcd/mvcc-store', english)).toContain(notice);
-  await print('language auto', english);
-  expect(await print('brief etcd/mvcc-store', english)).not.toMatch(han);
+  expect(await run('brief etcd/mvcc-store', english)).toContain(notice);
+  await run('language auto', english);
+  expect(await run('brief etcd/mvcc-store', english)).not.toMatch(han);
 });
 
 it.each([
@@ -65,13 +65,13 @@ it.each([
   [['read', 'etcd/revisions'], { COURSE_LANGUAGE: 'fr' }],
   [['grade', 'etcd/mvcc-store'], { COURSE_LANGUAGE: 'fr' }],
   [['debug', 'etcd/mvcc-store', '--test', 'no such test'], { COURSE_LANGUAGE: 'fr' }],
-])('%j names the languages when it is given an unknown one', async (args, env) => {
+])('%j rejects an unknown language and lists the available ones', async (args, env) => {
   const { code, err } = await courseHere(folder, args, env);
   expect(code).toBe(2);
   expect(err).toMatch(/isn't available in "fr"[\s\S]*en, zh-CN/);
 });
 
-it('quotes the same rules from the translated brief, and stores no translation', () => {
+it('quotes the same rules from the translated brief, and saves no translated text', () => {
   const grade = (env: Record<string, string>) =>
     course(folder, ['grade', 'etcd/mvcc-store', '--seed', '1'], env).out;
   const [original, translated] = [grade(english), grade(chinese)];
@@ -84,16 +84,18 @@ it('quotes the same rules from the translated brief, and stores no translation',
 
 it.each([
   'list --json',
-  ...['json', 'junit', 'lines'].map((form) => `grade etcd/mvcc-store --seed 1 --reporter ${form}`),
-])('%s is the same in each locale', (words) => {
+  ...['json', 'junit', 'lines'].map(
+    (reporter) => `grade etcd/mvcc-store --seed 1 --reporter ${reporter}`,
+  ),
+])('%s prints the same output in every locale', (commandLine) => {
   const run = (env: Record<string, string>) =>
-    course(folder, words.split(' '), env).out.replace(/(Ms": |time=")[\d.]+/g, '');
+    course(folder, commandLine.split(' '), env).out.replace(/(Ms": |time=")[\d.]+/g, '');
   const original = run(english);
   expect(original).not.toBe('');
   expect(run({ ...chinese, COURSE_LANGUAGE: 'zh-CN' })).toBe(original);
 });
 
-it('writes nothing translated for a class', () => {
+it('class grade writes no translated text', () => {
   const file = 'etcd/mvcc-store.ts';
   cpSync(join(folder, 'my-cluster', file), join(folder, 'handed-in/ada', file));
   const args = 'class grade handed-in --out results --sandbox auto'.split(' ');

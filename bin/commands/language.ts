@@ -12,7 +12,10 @@ import { findCharsetLimitation } from '../locale.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 
-/** Tells the language of the texts. With a tag it stores that in the workspace first; `auto` follows the locale again. Throws UsageError. */
+/**
+ * Prints the current language. Given a tag, saves it in the workspace first, and `auto` goes back
+ * to following the locale. Throws UsageError.
+ */
 export async function language(
   tag: string | undefined,
   { workspace }: { readonly workspace?: string },
@@ -22,9 +25,9 @@ export async function language(
     (await openSession(workspace)).progress.update((before) => setLanguage(before, setting));
   }
   const choice = chooseLanguage(readLanguageSetting(workspace));
-  const all = listLanguages(courseRoot).map(nameLanguage).join(', ');
+  const available = listLanguages(courseRoot).map(formatLanguage).join(', ');
   printText(
-    `${tellChoice(choice)}\nAvailable languages: ${all}. To switch: npx course language TAG (or auto)\n`,
+    `${describeChoice(choice)}\nAvailable languages: ${available}. To switch: npx course language TAG (or auto)\n`,
   );
 }
 
@@ -34,13 +37,13 @@ const reasons: Readonly<Record<LanguageChoice['source'], string>> = {
   locale: 'it follows your locale',
 };
 
-function tellChoice({ language, source, fallbackReason }: LanguageChoice): string {
-  const stands = `The course is shown in ${nameLanguage(language)}, because ${fallbackReason ?? reasons[source]}.`;
+function describeChoice({ language, source, fallbackReason }: LanguageChoice): string {
+  const summary = `The course is shown in ${formatLanguage(language)}, because ${fallbackReason ?? reasons[source]}.`;
   return fallbackReason
-    ? `${stands}\nIf your terminal can display non-Latin characters, set COURSE_ASCII=0.`
-    : stands;
+    ? `${summary}\nIf your terminal can display non-Latin characters, set COURSE_ASCII=0.`
+    : summary;
 }
 
-function nameLanguage(tag: string): string {
+function formatLanguage(tag: string): string {
   return findCharsetLimitation(process.env) ? tag : `${readWording(courseRoot, tag).name} (${tag})`;
 }

@@ -20,32 +20,37 @@ interface LaunchOptions {
   readonly workspace?: string;
 }
 
-/** Opens the terminal UI; without a terminal that can draw prints the outline and the command for every step. */
+/**
+ * Opens the terminal UI. Without a capable terminal, prints the course outline with the commands
+ * for each step instead.
+ */
 export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
-  if (isTerminal && canDraw(process.env)) {
+  if (isTerminal && supportsUi(process.env)) {
     const { launchUi } = await import('./launch/launch-ui.ts');
     return launchUi(workspace);
   }
   repairClonedWorkspace(workspace);
-  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
+  const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const course = await courseOutline(courseRoot, getCurrentLanguage(workspace));
-  const { outline } = found ? await followAssignment(course, found.dir) : course;
-  const why = isTerminal
+  const { outline } = existingWorkspace
+    ? await followAssignment(course, existingWorkspace.dir)
+    : course;
+  const reason = isTerminal
     ? "This terminal can't display the UI (TERM=dumb)"
     : 'No terminal detected';
-  const progress = found ? openProgress(found).read() : noProgress;
-  printText(stepsText(why, outline, progress, Boolean(found)));
+  const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
+  printText(formatPlainOutline(reason, outline, progress, Boolean(existingWorkspace)));
   return exitCode.success;
 }
 
-/** A screen reader needs no drawing. */
-function canDraw({ TERM, ACCESSIBLE }: NodeJS.ProcessEnv): boolean {
+/** Screen reader mode works even in a dumb terminal, because it draws nothing. */
+function supportsUi({ TERM, ACCESSIBLE }: NodeJS.ProcessEnv): boolean {
   return TERM !== 'dumb' || ACCESSIBLE === '1';
 }
 
-function stepsText(
-  why: string,
+function formatPlainOutline(
+  reason: string,
   outline: Outline,
   progress: Progress,
   hasWorkspace: boolean,
@@ -55,18 +60,18 @@ function stepsText(
     .filter(({ items }) => items.length > 0);
   const { assignment } = outline;
   const assigned = assignment?.leads ? [assignment] : [];
-  const parts = [...assigned, { title: 'The core path', items: shortWay(outline) }, ...rest].map(
+  const sections = [...assigned, { title: 'The core path', items: shortWay(outline) }, ...rest].map(
     ({ title, items }) =>
       [
         title,
-        ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${stepText(item)}`),
+        ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${formatStep(item)}`),
       ].join('\n'),
   );
-  const first = hasWorkspace ? [] : ['Create your workspace first:\n    npx course init'];
-  return `${[`${why}, so here is the course as a list of commands.`, ...first, ...parts].join('\n\n')}\n`;
+  const initHint = hasWorkspace ? [] : ['Create your workspace first:\n    npx course init'];
+  return `${[`${reason}, so here is the course as a list of commands.`, ...initHint, ...sections].join('\n\n')}\n`;
 }
 
-function stepText(item: OutlineItem): string {
+function formatStep(item: OutlineItem): string {
   if (item.kind === 'lesson')
     return `${item.lesson.title}\n      npx course read ${item.id}\n      npx course quiz ${item.id}`;
   return `${item.exercise.title}\n      npx course open ${item.id}\n      npx course grade ${item.id}\n      npx course hint ${item.id}`;

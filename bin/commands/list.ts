@@ -20,7 +20,7 @@ import {
 } from '../../learner/index.ts';
 import { getCurrentLanguage } from '../choose-language.ts';
 import { printColored, printJson, shouldUseColor } from '../terminal.ts';
-import { outlineText } from './outline-text.ts';
+import { formatOutline } from './outline-text.ts';
 
 interface ListOptions {
   readonly all?: boolean;
@@ -28,62 +28,71 @@ interface ListOptions {
   readonly workspace?: string;
 }
 
-/** Prints the course in order with the learner's progress; without a workspace nothing is done yet. */
+/**
+ * Prints the course outline with the learner's progress. Without a workspace, nothing is marked as
+ * done.
+ */
 export async function list({ all, json, workspace }: ListOptions): Promise<void> {
   const course = await courseOutline(courseRoot, json ? undefined : getCurrentLanguage(workspace));
-  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const { outline } = found ? await followAssignment(course, found.dir) : course;
-  const verdictOf: VerdictOf = (id) => (found ? lastVerdict(found, id) : null);
-  const progress = found ? openProgress(found).read() : noProgress;
+  const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
+  const { outline } = existingWorkspace
+    ? await followAssignment(course, existingWorkspace.dir)
+    : course;
+  const getVerdict: VerdictOf = (id) =>
+    existingWorkspace ? lastVerdict(existingWorkspace, id) : null;
+  const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
   if (json)
     return printJson({
-      ...describeOutline(outline, progress),
-      ...describeAssignment(outline, progress, verdictOf),
+      ...outlineToJson(outline, progress),
+      ...assignmentToJson(outline, progress, getVerdict),
     });
-  // A pipe gets everything, so that grep finds each lesson and exercise.
-  const isWhole = all || !process.stdout.isTTY || showsAll(outline, progress);
+  // Piped output includes everything, so that grep can find any lesson or exercise.
+  const showAll = all || !process.stdout.isTTY || showsAll(outline, progress);
   if (course.wording) printColored(`${course.wording.notice}\n\n`);
   printColored(
-    outlineText(outline, progress, isWhole, shouldUseColor() ? ansiPaint : plainPaint, verdictOf),
+    formatOutline(
+      outline,
+      progress,
+      showAll,
+      shouldUseColor() ? ansiPaint : plainPaint,
+      getVerdict,
+    ),
   );
 }
 
-function describeOutline(outline: Outline, progress: Progress): object {
+function outlineToJson(outline: Outline, progress: Progress): object {
   const items = outline.components.flatMap((component) => component.items);
   return {
     components: outline.components.map(({ id, title }) => ({ id, title })),
     lessons: items.flatMap((item) =>
-      item.kind === 'lesson' ? [describeLesson(item, progress)] : [],
+      item.kind === 'lesson' ? [lessonToJson(item, progress)] : [],
     ),
     exercises: items.flatMap((item) =>
-      item.kind === 'exercise' ? [describeExercise(item, progress)] : [],
+      item.kind === 'exercise' ? [exerciseToJson(item, progress)] : [],
     ),
     next: nextItem(outline, progress)?.id ?? null,
   };
 }
 
-function describeAssignment(
+function assignmentToJson(
   { assignment }: Outline,
   progress: Progress,
-  verdictOf: VerdictOf,
+  getVerdict: VerdictOf,
 ): object {
   if (!assignment) return {};
   const { title, dueMs, goals = [] } = assignment;
-  const { earned: points, worth: maxPoints } = scoreAssignment(assignment, verdictOf);
+  const { earned: points, worth: maxPoints } = scoreAssignment(assignment, getVerdict);
   const due = dueMs === null ? null : new Date(dueMs).toISOString();
   const left = listLeft(assignment, progress).map(({ kind, id }) => ({ kind, id }));
   return { assignment: { title, due, points, maxPoints, left, goals } };
 }
 
-function describeLesson(
-  item: Extract<OutlineItem, { kind: 'lesson' }>,
-  progress: Progress,
-): object {
+function lessonToJson(item: Extract<OutlineItem, { kind: 'lesson' }>, progress: Progress): object {
   const { title, minutes } = item.lesson;
   return { id: item.id, title, minutes, heart: item.heart, read: isDone(item, progress) };
 }
 
-function describeExercise(
+function exerciseToJson(
   { id, heart, exercise }: Extract<OutlineItem, { kind: 'exercise' }>,
   progress: Progress,
 ): object {

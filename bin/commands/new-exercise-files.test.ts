@@ -12,7 +12,7 @@ const files = newExerciseFiles({
 });
 const textOf = (path: string) => files.find((file) => file.path === path)!.text;
 
-it('both halves of a new exercise are made, and nothing else', () => {
+it("generates exactly the exercise's files and its answer key", () => {
   expect(files.map(({ path }) => path)).toEqual([
     'exercises/etcd/lease/exercise.json',
     'exercises/etcd/lease/brief.md',
@@ -24,7 +24,7 @@ it('both halves of a new exercise are made, and nothing else', () => {
   ]);
 });
 
-it('its facts and hints are of the right form and agree on the group', () => {
+it('generates valid metadata and hints that name the same group', () => {
   const { points } = parseExerciseMetadata(
     textOf('exercises/etcd/lease/exercise.json'),
     'exercise.json',
@@ -35,7 +35,7 @@ it('its facts and hints are of the right form and agree on the group', () => {
   ).toEqual(Object.keys(points));
 });
 
-it('its TypeScript is TypeScript', () => {
+it('generates syntactically valid TypeScript', () => {
   for (const { path, text } of files.filter((file) => file.path.endsWith('.ts')))
     expect(() => transformSync(text, { loader: 'ts' }), path).not.toThrow();
 });

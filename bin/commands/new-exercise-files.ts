@@ -7,24 +7,27 @@ interface NewExercise {
   readonly order: number;
 }
 
-/** A file to be written, its path relative to the course. */
+/** A file to write. Its path is relative to the course root. */
 export interface NewFile {
   readonly path: string;
   readonly text: string;
 }
 
-/** The files of a new exercise: one group, one test, each file in the form that the author check asks for. */
+/**
+ * Returns the template files for a new exercise with one group and one test, in the form that
+ * `author check` requires.
+ */
 export function newExerciseFiles({ id, lesson, title, order }: NewExercise): NewFile[] {
   const [component] = id.split('/');
-  const open = (name: string, text: string) => ({
+  const publicFile = (name: string, text: string) => ({
     path: `exercises/${id}/${name}`,
     text: `${text}\n`,
   });
-  const secret = (name: string, text: string) => ({
+  const secretFile = (name: string, text: string) => ({
     path: `grader/answer-keys/${id}/${name}`,
     text: `${text}\n`,
   });
-  const facts = {
+  const metadata = {
     id,
     component,
     title,
@@ -36,13 +39,13 @@ export function newExerciseFiles({ id, lesson, title, order }: NewExercise): New
     points: { Greeting: 100 },
   };
   return [
-    open(publicFiles.metadata, JSON.stringify(facts, null, 2)),
-    open(publicFiles.brief, brief(title)),
-    open(publicFiles.hints, hints),
-    open(publicFiles.stub, stub),
-    secret(secretFiles.suite, suite(id)),
-    secret(secretFiles.reference, reference),
-    secret(secretFiles.mutants, mutants),
+    publicFile(publicFiles.metadata, JSON.stringify(metadata, null, 2)),
+    publicFile(publicFiles.brief, brief(title)),
+    publicFile(publicFiles.hints, hints),
+    publicFile(publicFiles.stub, stub),
+    secretFile(secretFiles.suite, suite(id)),
+    secretFile(secretFiles.reference, reference),
+    secretFile(secretFiles.mutants, mutants),
   ];
 }
 

@@ -18,7 +18,10 @@ interface OpenOptions {
   readonly workspace?: string;
 }
 
-/** Opens the learner's file of an exercise in their editor, at the TODO of the current step; the exercise becomes the current one. */
+/**
+ * Opens an exercise's file in the learner's editor at the current step's TODO, and makes it the
+ * current exercise.
+ */
 export async function open(id: string, options: OpenOptions): Promise<void> {
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);

@@ -20,46 +20,51 @@ import { cutLine, makeVisible, plainText, span } from '../../text/index.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 
-/** The whole course by components, or only the core path in its own order: what is done, what is next, how long the rest takes. */
-export function outlineText(
+/**
+ * Formats the whole course by component, or only the core path in its own order. Shows what's done,
+ * what's next and the estimated time left.
+ */
+export function formatOutline(
   outline: Outline,
   progress: Progress,
-  isWhole: boolean,
+  showAll: boolean,
   paint: Paint,
-  verdictOf: VerdictOf = () => null,
+  getVerdict: VerdictOf = () => null,
 ): string {
-  const due = findDueEnding(outline, progress);
-  const next = due ? undefined : nextItem(outline, progress);
-  const mark = (item: OutlineItem) => markOf(item, progress, item === next, paint);
+  const dueEnding = findDueEnding(outline, progress);
+  const next = dueEnding ? undefined : nextItem(outline, progress);
+  const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
   const line = (item: OutlineItem) =>
-    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${factsOf(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
-  const assigned = assignedLines(outline, progress, mark, verdictOf);
+    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
+  const assigned = formatAssignment(outline, progress, mark, getVerdict);
   const leads = outline.assignment?.leads;
-  const parts = isWhole
+  const sections = showAll
     ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
     : leads
       ? []
-      : corePathLines(outline, mark, paint);
-  const end = [
-    `✓ done  > next${isWhole ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
+      : formatCorePath(outline, mark, paint);
+  const footer = [
+    `✓ done  > next${showAll ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
     ...(leads ? [] : [wayText(outline, progress)]),
-    ...(due ? [`Next: ${builtWords.endingTitles[due]}. Run npx course launch to see it.`] : []),
-    isWhole ? 'More practice: npx course cluster goal' : 'The full course: npx course list --all',
+    ...(dueEnding
+      ? [`Next: ${builtWords.endingTitles[dueEnding]}. Run npx course launch to see it.`]
+      : []),
+    showAll ? 'More practice: npx course cluster goal' : 'The full course: npx course list --all',
   ];
-  return `${[...parts, assigned, end]
+  return `${[...sections, assigned, footer]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
 }
 
-/** The core path, with a heading for each milestone. */
-function corePathLines(
+/** Formats the core path, with a heading for each milestone. */
+function formatCorePath(
   outline: Outline,
   mark: (item: OutlineItem) => string,
   paint: Paint,
 ): string[][] {
   const path = shortWay(outline);
-  const lines = shortLines(path, mark);
+  const lines = formatCompactRows(path, mark);
   const blocks = listMilestones(outline).map(({ number, title, items }) => [
     paint('strong', `Milestone ${number}: ${title}`),
     ...items.map((item) => lines[path.indexOf(item)]!),
@@ -67,55 +72,60 @@ function corePathLines(
   return blocks.length > 0 ? blocks : [[paint('strong', 'The core path'), ...lines]];
 }
 
-/** How the assignment stands, and its rows as long as it leads the way. */
-function assignedLines(
+/**
+ * Formats the assignment's status, plus its items while the assignment determines what comes next.
+ */
+function formatAssignment(
   outline: Outline,
   progress: Progress,
   mark: (item: OutlineItem) => string,
-  verdictOf: VerdictOf,
+  getVerdict: VerdictOf,
 ): string[] {
   const { assignment } = outline;
-  const [head, ...standing] = assignmentLines(outline, progress, verdictOf).map((text) =>
+  const [head, ...statusLines] = assignmentLines(outline, progress, getVerdict).map((text) =>
     makeVisible(text),
   );
-  if (!assignment?.leads) return head ? [head, ...standing] : [];
-  const { exercises } = scoreAssignment(assignment, verdictOf);
+  if (!assignment?.leads) return head ? [head, ...statusLines] : [];
+  const { exercises } = scoreAssignment(assignment, getVerdict);
   const note = ({ kind, id }: OutlineItem) =>
     kind === 'exercise' ? scoreText(exercises.get(id)!) : undefined;
   const goals = (assignment.goals ?? []).map((name) => makeVisible(words.goal(name)));
-  return [head!, ...shortLines(assignment.items, mark, note), ...goals, '', ...standing];
+  return [head!, ...formatCompactRows(assignment.items, mark, note), ...goals, '', ...statusLines];
 }
 
 const star = '★';
 
-/** A row for each item, which fits into 80 columns. A `note` takes the place of its title. */
-function shortLines(
+/**
+ * Formats one row per item, at most 80 columns wide. If `note` returns a string, it replaces the
+ * title.
+ */
+function formatCompactRows(
   items: readonly OutlineItem[],
   mark: (item: OutlineItem) => string,
   note?: (item: OutlineItem) => string | undefined,
 ): string[] {
-  const widest = Math.max(...items.map(({ id }) => id.length));
+  const idWidth = Math.max(...items.map(({ id }) => id.length));
   return items.map((item) => {
     const { title, minutes } = item.kind === 'lesson' ? item.lesson : item.exercise;
-    const facts = `${item.id.padEnd(widest)}  ${String(minutes).padStart(2)} min  ${note?.(item) ?? title}`;
-    return `${mark(item)}  ${plainText(cutLine([span(facts)], 80 - '✓ exercise  '.length))}`;
+    const details = `${item.id.padEnd(idWidth)}  ${String(minutes).padStart(2)} min  ${note?.(item) ?? title}`;
+    return `${mark(item)}  ${plainText(cutLine([span(details)], 80 - '✓ exercise  '.length))}`;
   });
 }
 
-function markOf(item: OutlineItem, progress: Progress, next: boolean, paint: Paint): string {
-  const sign = isDone(item, progress) ? paint('good', '✓') : next ? paint('warning', '>') : '·';
-  return `${sign} ${paint('quiet', item.kind.padEnd('exercise'.length))}`;
+function formatMarker(item: OutlineItem, progress: Progress, next: boolean, paint: Paint): string {
+  const symbol = isDone(item, progress) ? paint('good', '✓') : next ? paint('warning', '>') : '·';
+  return `${symbol} ${paint('quiet', item.kind.padEnd('exercise'.length))}`;
 }
 
-function factsOf(item: OutlineItem, progress: Progress): string {
-  return item.kind === 'lesson' ? lessonFacts(item) : exerciseFacts(item, progress);
+function formatDetails(item: OutlineItem, progress: Progress): string {
+  return item.kind === 'lesson' ? formatLessonDetails(item) : formatExerciseDetails(item, progress);
 }
 
-function lessonFacts({ lesson }: Extract<OutlineItem, { kind: 'lesson' }>): string {
+function formatLessonDetails({ lesson }: Extract<OutlineItem, { kind: 'lesson' }>): string {
   return `${lesson.title}, ${lesson.minutes} min`;
 }
 
-function exerciseFacts(
+function formatExerciseDetails(
   { id, exercise }: Extract<OutlineItem, { kind: 'exercise' }>,
   progress: Progress,
 ): string {

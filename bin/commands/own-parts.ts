@@ -5,45 +5,53 @@ import { findWorkspace, hasPassed, openProgress, tryFindWorkspace } from '../../
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../find-exercise.ts';
 
-/** How a learner says whose parts are to play. */
+/** The flags that choose which parts use the learner's code instead of the reference solutions. */
 export interface OwnPartsOptions {
   readonly with?: readonly string[];
   readonly references?: boolean;
   readonly workspace?: string;
 }
 
-/** The exercises that are played with the learner's file below `root`. */
+/**
+ * The ids of the exercises that use the learner's own files, and the workspace directory that
+ * contains them.
+ */
 export interface OwnParts {
   readonly own: readonly string[];
   readonly root: string | null;
 }
 
-/** The live cluster has the same parts as the story. */
-export const theCluster = { id: storyId, called: 'the cluster' };
+/**
+ * The target for `chooseOwnParts` when starting the live cluster, which has the same parts as the
+ * story.
+ */
+export const clusterTarget = { id: storyId, called: 'the cluster' };
 
-/** The exercises that were named or, without any, those that have passed. Throws UsageError. */
+/**
+ * Returns the exercises named by `--with`, or by default those that have passed. Throws UsageError.
+ */
 export function chooseOwnParts(
-  simulation: { readonly id: string; readonly called: string },
+  target: { readonly id: string; readonly label: string },
   catalog: readonly Exercise[],
-  { with: named, references, workspace }: OwnPartsOptions,
+  { with: requested, references, workspace }: OwnPartsOptions,
 ): OwnParts {
-  const parts = listSimulationParts(simulation.id);
+  const parts = listSimulationParts(target.id);
   const search = { from: process.cwd(), flag: workspace, courseVersion };
-  if (references && named)
+  if (references && requested)
     throw new UsageError("You can't combine --references with --with.", 'Use one or the other.');
   if (references) return { own: [], root: null };
-  if (named) {
-    const own = named.map((name) => findExercise(catalog, name).id);
-    const stranger = own.find((id) => !parts.includes(id));
-    if (stranger !== undefined)
+  if (requested) {
+    const own = requested.map((name) => findExercise(catalog, name).id);
+    const unusedId = own.find((id) => !parts.includes(id));
+    if (unusedId !== undefined)
       throw new UsageError(
-        `${stranger} isn't used in ${simulation.called}.`,
+        `${unusedId} isn't used in ${target.label}.`,
         `Choose from: ${parts.join(', ')}.`,
       );
     return { own: [...new Set(own)], root: findWorkspace(search).dir };
   }
-  const found = tryFindWorkspace(search);
-  const progress = found && openProgress(found).read();
+  const existingWorkspace = tryFindWorkspace(search);
+  const progress = existingWorkspace && openProgress(existingWorkspace).read();
   const own = progress ? parts.filter((id) => hasPassed(progress, id)) : [];
-  return { own, root: found?.dir ?? null };
+  return { own, root: existingWorkspace?.dir ?? null };
 }

@@ -8,20 +8,25 @@ import {
 } from '../../grader/index.ts';
 import { printData } from '../terminal.ts';
 
-/** Prints verdicts in the form of some other system. In a GitHub workflow the step's summary is written as well. */
+/**
+ * Prints verdicts in a machine-readable format. In a GitHub workflow, also writes the step summary.
+ */
 export async function printReport(
   reporter: Reporter,
   graded: readonly GradedExercise[],
   workspace: string,
 ): Promise<void> {
   const { GITHUB_WORKSPACE, GITHUB_STEP_SUMMARY } = process.env;
-  printData(await formatReport(reporter, graded, folderWithin(GITHUB_WORKSPACE, workspace)));
+  printData(await formatReport(reporter, graded, getRepositoryPrefix(GITHUB_WORKSPACE, workspace)));
   if (reporter === 'github' && GITHUB_STEP_SUMMARY)
     appendFileSync(GITHUB_STEP_SUMMARY, formatGithubSummary(graded));
 }
 
-/** The path of a folder in a checked out repository, as annotations need it: `course/my-cluster/`. */
-function folderWithin(repository: string | undefined, folder: string): string {
+/**
+ * Returns a directory's path relative to the checkout, as GitHub annotations need it:
+ * `course/my-cluster/`.
+ */
+function getRepositoryPrefix(repository: string | undefined, folder: string): string {
   const path = repository ? relative(repository, folder) : '';
   return path === '' || path.startsWith('..') ? '' : `${path}/`;
 }

@@ -8,37 +8,41 @@ import {
   simulationText,
 } from './simulation-text.ts';
 
-/** In which form it is wanted. */
 interface PrintOptions {
   readonly pictures?: boolean;
   readonly json?: boolean;
-  /** What a terminal says below a long text, of which it gets only the titles and the last chapter. */
+  /**
+   * If set, a terminal shows only the chapter titles and the last chapter, followed by this footer.
+   */
   readonly more?: string;
 }
 
-/** Prints what was played, for people or for programs. */
+/** Prints a simulation's frames as text or JSON. */
 export function printSimulation(
-  { title, about, ...facts }: SimulationFacts & { readonly title: string; readonly about: string },
+  { title, about, ...info }: SimulationFacts & { readonly title: string; readonly about: string },
   played: readonly Played[],
-  { pictures, json, more }: PrintOptions,
+  { pictures, json, more: footer }: PrintOptions,
 ): void {
   if (json) {
-    printData(simulationJson(facts, played));
+    printData(simulationJson(info, played));
     return;
   }
   const { interactive } = getTerminalInfo();
   const drawn = pictures ? 'all' : interactive ? 'last' : 'none';
-  const brief = interactive && !pictures && more !== undefined;
-  const looks = { pictures: drawn, brief, ...getPageStyle() } as const;
-  printColored(simulationText({ ...facts, title, about }, played, looks));
-  if (brief) printText(`\n${more}`);
+  const brief = interactive && !pictures && footer !== undefined;
+  const style = { pictures: drawn, brief, ...getPageStyle() } as const;
+  printColored(simulationText({ ...info, title, about }, played, style));
+  if (brief) printText(`\n${footer}`);
 }
 
-const withoutOwn = 'To run the simulation without your own files, add --references.';
+const referencesHint = 'To run the simulation without your own files, add --references.';
 
-/** Says why a part cannot play: a mistake in the learner's file is no wrong usage. Throws UsageError, and what is something else. */
-export function tellMissingPart(error: unknown): void {
+/**
+ * Prints why a part couldn't be loaded if the learner's file is at fault, since that isn't a usage
+ * error. Throws UsageError for any other missing part, and rethrows unrelated errors.
+ */
+export function reportMissingPart(error: unknown): void {
   if (!(error instanceof MissingPartError)) throw error;
   if (!error.isLearnerFile) throw new UsageError(error.message, error.fix);
-  printText(`${error.message}\n${error.fix}\n${withoutOwn}\n`, process.stderr);
+  printText(`${error.message}\n${error.fix}\n${referencesHint}\n`, process.stderr);
 }

@@ -30,7 +30,10 @@ interface QuizOptions {
 
 type Ask = (prompt: string) => Promise<string>;
 
-/** Asks a lesson's questions one by one and says why each answer is right or wrong; without a terminal it prints them. */
+/**
+ * Asks a lesson's questions one at a time and explains each answer. Without a terminal, prints the
+ * questions instead.
+ */
 export async function quiz(id: string, { answers, workspace }: QuizOptions): Promise<void> {
   const language = getCurrentLanguage(workspace);
   const head = findLesson(readLessonHeads(courseRoot, language), id);
@@ -46,12 +49,12 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
     return;
   }
   const { progress } = await openSession(workspace);
-  const lines = createInterface({ input: process.stdin, output: process.stdout });
-  handleSuspend(lines);
+  const readline = createInterface({ input: process.stdin, output: process.stdout });
+  handleSuspend(readline);
   try {
-    await askAll(lesson, progress, style, (prompt) => lines.question(prompt));
+    await askAll(lesson, progress, style, (prompt) => readline.question(prompt));
   } finally {
-    lines.close();
+    readline.close();
   }
 }
 
@@ -62,22 +65,22 @@ async function askAll(
   ask: Ask,
 ): Promise<void> {
   const questions = questionsOf(lesson);
-  let right = 0;
+  let correctCount = 0;
   if (lesson.wording) printText(`${lesson.wording.notice}\n\n`);
   for (const [index, question] of questions.entries()) {
     printColored(`${questionText(question, index + 1, style)}\n`);
-    const choice = await choiceFor(question, ask);
+    const choice = await promptForChoice(question, ask);
     progress.update((before) => answerQuestion(before, lesson.id, question.id, choice));
-    if (question.choices[choice]!.correct) right += 1;
+    if (question.choices[choice]!.correct) correctCount += 1;
     printColored(`\n${answerText(question, choice, style)}\n`);
   }
   printText(
-    `${right} of ${questions.length} correct. To try again: npx course quiz ${lesson.id}\n`,
+    `${correctCount} of ${questions.length} correct. To try again: npx course quiz ${lesson.id}\n`,
   );
 }
 
-/** Asks until the answer is a letter of the question. */
-async function choiceFor({ choices }: Question, ask: Ask): Promise<number> {
+/** Prompts until the answer is the letter of one of the choices, and returns its index. */
+async function promptForChoice({ choices }: Question, ask: Ask): Promise<number> {
   const letters = choices.map((_, index) => letterOf(index));
   for (;;) {
     const answer = (await ask(`Your answer (${letters.join(', ')}): `)).trim().toLowerCase();

@@ -19,12 +19,12 @@ import { chooseLanguage } from '../choose-language.ts';
 import { shouldUseColor } from '../terminal.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 
-/** How verdicts are colored on standard output. */
-export function verdictPaint(): Paint {
+/** Returns the function that colors verdicts on stdout. */
+export function getVerdictPaint(): Paint {
   return shouldUseColor() ? ansiPaint : plainPaint;
 }
 
-/** A record as the command was told to show it: whole, or what a class may see. */
+/** Applies `--view`: returns the full record, or one redacted to what's visible in a class. */
 export function applyView(
   record: ResultRecord,
   exercise: Exercise,
@@ -33,8 +33,10 @@ export function applyView(
   return view === 'class' ? redactForClass(record, (group) => exercise.shown[group]) : record;
 }
 
-/** The test that has failed or run out of time, in a few lines, while the grading goes on. */
-export function earlyText(
+/**
+ * Briefly describes a test that has failed or timed out while the other tests are still running.
+ */
+export function formatEarlyFailure(
   early: ResultRecord,
   exercise: Exercise,
   options: Pick<GradeCommandOptions, 'view'>,
@@ -43,10 +45,10 @@ export function earlyText(
   const { group, name, status, message, at, code } =
     tests.find((test) => test.status === 'timed-out') ??
     tests.findLast((test) => test.status === 'failed')!;
-  const what =
+  const outcome =
     status === 'failed' ? `failed. ${message}`.trim() : 'timed out. Check for an infinite loop.';
   const lines = [
-    `The test "${group}: ${name}" ${what}`,
+    `The test "${group}: ${name}" ${outcome}`,
     ...(at ? [`  Your code was at ${at.file}:${at.line}`] : []),
     ...(code ? [`    ${code.split('\n')[0]!.trim()}`] : []),
     'The other tests are still running.',
@@ -54,8 +56,11 @@ export function earlyText(
   return `${lines.join('\n')}\n`;
 }
 
-/** A record as text for a person: step by step for the learner, by groups for a class or where no test ran. */
-export function recordText(
+/**
+ * Formats a record for reading: by step in the practice view, and by group in the class view or if
+ * no test ran.
+ */
+export function formatRecord(
   record: ResultRecord,
   exercise: Exercise,
   options: Pick<GradeCommandOptions, 'view' | 'unfold'>,
@@ -64,24 +69,27 @@ export function recordText(
   const steps = getExerciseSteps(exercise);
   const passedBefore = workedSteps(progress, exercise.id, steps);
   const rules = listRules(exercise, chooseLanguage(progress.language).language);
-  const how = { paint: verdictPaint(), unfold: options.unfold, rules };
+  const reportOptions = { paint: getVerdictPaint(), unfold: options.unfold, rules };
   if (options.view === 'practice' && record.tests.length > 0)
-    return formatStepReport(record, { ...how, steps, passedBefore });
-  return formatTextReport(applyView(record, exercise, options), exercise, how);
+    return formatStepReport(record, { ...reportOptions, steps, passedBefore });
+  return formatTextReport(applyView(record, exercise, options), exercise, reportOptions);
 }
 
-/** What is left of 80 columns beside the indent and `Rule 10: `. */
+/** 80 columns, minus the indent and `Rule 10: `. */
 const ruleWidth = 67;
 
-/** A report breaks lines only at blanks, so a translation comes with its own breaks. */
+/**
+ * Returns the brief's rules. Translations are wrapped here, because the report only breaks lines at
+ * spaces.
+ */
 function listRules(exercise: Exercise, language: string): Rule[] {
-  const [original, shown] = [
+  const [original, localized] = [
     readTextFile(exercise, 'brief'),
     readTextFile(exercise, 'brief', language),
   ];
   const rules = parseRules(original.text, getExerciseSteps(exercise));
-  if (shown.language === original.language) return rules;
-  return translateRules(rules, shown.text).map(({ translation, ...rule }) => ({
+  if (localized.language === original.language) return rules;
+  return translateRules(rules, localized.text).map(({ translation, ...rule }) => ({
     ...rule,
     translation: translation && wrapLine(line(translation), ruleWidth).map(plainText).join('\n'),
   }));

@@ -10,7 +10,7 @@ interface ResetOptions {
   readonly workspace?: string;
 }
 
-/** Puts the stub back after saving the learner's file; asks first. */
+/** Asks for confirmation, backs up the learner's file and restores the stub. */
 export async function reset(id: string, { yes, workspace: flag }: ResetOptions): Promise<void> {
   const { workspace, catalog } = await openSession(flag);
   const exercise = findExercise(catalog, id);

@@ -10,49 +10,55 @@ import { UsageError } from '../../platform/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { chooseOwnParts, type OwnParts, type OwnPartsOptions } from './own-parts.ts';
-import { printSimulation, tellMissingPart } from './print-simulation.ts';
+import { printSimulation, reportMissingPart } from './print-simulation.ts';
 import type { Played } from './simulation-text.ts';
 
 interface SimulateOptions extends OwnPartsOptions {
   readonly seed: number;
   readonly steps: number;
-  readonly do?: readonly Interference[];
+  readonly do?: readonly ScheduledChoice[];
   readonly pictures?: boolean;
   readonly json?: boolean;
 }
 
-/** Something that the reader does after a step. */
-export interface Interference {
+/** A choice to make after the given step, from `--do`. */
+export interface ScheduledChoice {
   readonly step: number;
   readonly choice: string;
 }
 
-/** Plays a simulation and prints what happens as numbered sentences; exit code 1 when the learner's code ended it. */
+/**
+ * Runs a simulation and prints its events as numbered sentences. The exit code is 1 if the
+ * learner's code made it fail.
+ */
 export async function simulate(id: string, options: SimulateOptions): Promise<ExitCode> {
   const catalog = readCatalog(courseRoot);
   const exercise = findSimulatedExercise(catalog, id);
-  const parts = chooseOwnParts({ id: exercise.id, called: 'this simulation' }, catalog, options);
+  const parts = chooseOwnParts({ id: exercise.id, label: 'this simulation' }, catalog, options);
   const simulator = await openSimulator(exercise, catalog, parts);
   if (!simulator) return exitCode.notPassed;
   try {
-    const moments = await play(simulator, options);
-    const facts = { simulation: exercise.id, own: parts.own, seed: options.seed };
+    const frames = await runSimulation(simulator, options);
+    const info = { simulation: exercise.id, own: parts.own, seed: options.seed };
     const { title, about } = simulator;
-    printSimulation({ ...facts, title, about }, moments, options);
-    return moments.at(-1)?.moment.failed ? exitCode.notPassed : exitCode.success;
+    printSimulation({ ...info, title, about }, frames, options);
+    return frames.at(-1)?.moment.failed ? exitCode.notPassed : exitCode.success;
   } finally {
     await simulator.close();
   }
 }
 
-/** The exercise that has the simulation: the named one, or the one in whose simulation it takes part. Throws UsageError. */
+/**
+ * Returns the exercise that owns the simulation in which the named exercise takes part. Throws
+ * UsageError if there is none.
+ */
 function findSimulatedExercise(catalog: readonly Exercise[], id: string): Exercise {
-  const { simulation, id: named } = findExercise(catalog, id);
+  const { simulation, id: exerciseId } = findExercise(catalog, id);
   if (simulation !== null) return findExercise(catalog, simulation);
-  const others = catalog.filter((each) => each.simulation === each.id).map((each) => each.id);
+  const simulatedIds = catalog.filter((each) => each.simulation === each.id).map((each) => each.id);
   throw new UsageError(
-    `${named} has no simulation.`,
-    `Exercises with a simulation: ${others.join(', ')}.`,
+    `${exerciseId} has no simulation.`,
+    `Exercises with a simulation: ${simulatedIds.join(', ')}.`,
   );
 }
 
@@ -68,23 +74,23 @@ async function openSimulator(
       ...(root !== null && own.length > 0 && { own: { root, exercises: own } }),
     });
   } catch (error) {
-    tellMissingPart(error);
+    reportMissingPart(error);
     return null;
   }
 }
 
-async function play(simulator: Simulator, options: SimulateOptions): Promise<Played[]> {
+async function runSimulation(simulator: Simulator, options: SimulateOptions): Promise<Played[]> {
   const [first] = await simulator.begin(options.seed);
   const played: Played[] = [{ step: 0, did: null, moment: first! }];
   for (let step = 0; ; step++) {
     for (const { choice } of (options.do ?? []).filter((each) => each.step === step))
-      await addMoments(played, simulator, step, choice);
+      await advance(played, simulator, step, choice);
     if (step >= options.steps || isOver(played)) return played;
-    await addMoments(played, simulator, step + 1, null);
+    await advance(played, simulator, step + 1, null);
   }
 }
 
-async function addMoments(
+async function advance(
   played: Played[],
   simulator: Simulator,
   step: number,
@@ -105,11 +111,11 @@ function isOver(played: readonly Played[]): boolean {
 function requireChoice({ choices }: SimulationFrame, id: string, step: number): void {
   const choice = choices.find((each) => each.id === id);
   if (choice && choice.why === undefined) return;
-  const possible = choices.filter(({ why }) => why === undefined).map((each) => each.id);
+  const available = choices.filter(({ why }) => why === undefined).map((each) => each.id);
   throw new UsageError(
     choice
       ? `You can't choose ${id} after step ${step}: ${choice.why}`
       : `There's no choice "${id}" after step ${step}.`,
-    `Choices at that point: ${possible.join(', ') || 'none'}.`,
+    `Choices at that point: ${available.join(', ') || 'none'}.`,
   );
 }

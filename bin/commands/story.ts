@@ -5,7 +5,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';
 import { findCulprits } from './find-culprits.ts';
 import { chooseOwnParts, type OwnPartsOptions } from './own-parts.ts';
-import { printSimulation, tellMissingPart } from './print-simulation.ts';
+import { printSimulation, reportMissingPart } from './print-simulation.ts';
 import { findDivergence } from './story/divergence.ts';
 import { countChapters, type PlayedStory, playStory, type StoryCast } from './story/play-story.ts';
 import { culpritText, divergenceText, howToSeeAll } from './story/wording.ts';
@@ -21,7 +21,7 @@ interface StoryOptions extends OwnPartsOptions {
 export async function story(options: StoryOptions): Promise<ExitCode> {
   const { id } = storyOf(courseRoot);
   const catalog = readCatalog(courseRoot);
-  const parts = chooseOwnParts({ id, called: 'the story' }, catalog, options);
+  const parts = chooseOwnParts({ id, label: 'the story' }, catalog, options);
   const cast = { catalog, seed: options.seed, ...parts };
   try {
     const played = await playStory(cast);
@@ -35,7 +35,7 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
     if (cast.own.length > 0) await explain(cast, played.moments, options);
     return exitCode.notPassed;
   } catch (error) {
-    tellMissingPart(error);
+    reportMissingPart(error);
     return exitCode.notPassed;
   }
 }

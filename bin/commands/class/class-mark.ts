@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { openMarking } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
-import { orPortTaken } from '../debugger-words.ts';
+import { rethrowPortError } from '../debugger-words.ts';
 import { withClass } from './change-class.ts';
 import { openBrowser } from './open-browser.ts';
 
@@ -14,7 +14,7 @@ interface MarkOptions {
 /** Shows a class in the browser until somebody ends it. */
 export async function classMark({ out, port, browser }: MarkOptions): Promise<void> {
   return withClass(out, async (course) => {
-    const marking = await openMarking(course, port).catch(orPortTaken(port));
+    const marking = await openMarking(course, port).catch(rethrowPortError(port));
     const { address } = marking;
     printText(
       `Open this link to mark the class, and don't share it:\n\n  ${address}\n\nComments are saved immediately. Press Ctrl+C to stop.\n`,

@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
+import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import {
   blameText,
   failedBlame,
@@ -41,5 +41,5 @@ function chooseFiles(options: OwnPartsOptions, view: ClusterView | undefined): r
   if (view && !options.with)
     // A file with a note was put aside: it has stopped the cluster, or does not start.
     return view.parts.filter(({ own, note }) => own || note).map(({ exercise }) => exercise);
-  return chooseOwnParts(theCluster, readCatalog(courseRoot), options).own;
+  return chooseOwnParts(clusterTarget, readCatalog(courseRoot), options).own;
 }

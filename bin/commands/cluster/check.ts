@@ -12,7 +12,7 @@ import { UsageError } from '../../../platform/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { clearLine } from '../class/class-progress.ts';
-import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
+import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { checkReport, checkText } from './check-wording.ts';
 import { findRoot } from './cluster-here.ts';
 import { findBlame } from './find-blame.ts';
@@ -29,7 +29,7 @@ export async function check({ only, fresh, json, ...options }: CheckOptions): Pr
   const root = findRoot(options);
   const catalog = readCatalog(courseRoot);
   const view = options.with || options.references ? undefined : await viewCluster(root);
-  const own = view ? listOwn(view) : chooseOwnParts(theCluster, catalog, options).own;
+  const own = view ? listOwn(view) : chooseOwnParts(clusterTarget, catalog, options).own;
   const beside = fresh || !view ? await startFreshCluster(root, own) : undefined;
   try {
     const place = { root: beside?.root ?? root, only: areas };

@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { getPageStyle, printText } from '../../terminal.ts';
-import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
+import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { wrapOutput } from './wrap-output.ts';
 
 interface JoinOptions extends OwnPartsOptions {
@@ -22,7 +22,7 @@ export async function join({ kubeconfig, context, namespace, ...options }: JoinO
       'Use lowercase letters, digits and "-". For example: --namespace course',
     );
   const catalog = readCatalog(courseRoot);
-  const parts = chooseOwnParts(theCluster, catalog, options);
+  const parts = chooseOwnParts(clusterTarget, catalog, options);
   const stop = new AbortController();
   for (const signal of signals) process.once(signal, () => stop.abort());
   const problem = await joinCluster({

@@ -5,8 +5,8 @@ import { clusterPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
-import { clusterDebuggerText, downFirst } from '../debugger-words.ts';
-import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
+import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-words.ts';
+import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { aimCommands, aimFault, findRoot } from './cluster-here.ts';
 import { missingKubectl } from './kubectl-here.ts';
 import { alreadyUp, keepsNodes, upText } from './wording.ts';
@@ -20,7 +20,7 @@ interface UpOptions extends OwnPartsOptions {
 /** Starts the cluster in the background, and says what to do next. */
 export async function up({ nodes, debug, ...options }: UpOptions): Promise<void> {
   const root = findRoot(options);
-  const { own } = chooseOwnParts(theCluster, readCatalog(courseRoot), options);
+  const { own } = chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterPort : debug;
   const { running, remarks, isNew } = await startCluster({
     root,
@@ -34,7 +34,7 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
   for (const remark of remarks) printText(`${remark}\n`, process.stderr);
   if (!isNew) {
     const { debugPort: open } = running;
-    const more = open ? `\n${clusterDebuggerText(open)}` : downFirst;
+    const more = open ? `\n${formatClusterDebugInstructions(open)}` : notInDebugModeMessage;
     return void printText(aimCommands(alreadyUp(running) + (debugPort ? more : ''), options));
   }
   const view = await (await findCluster(root))?.view();
@@ -42,7 +42,7 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
     printText(`${aimCommands(keepsNodes(view.nodes.length), options)}\n`, process.stderr);
   const text = upText(view ?? { parts: [], addons: [] }, missingKubectl(), await examinePods());
   printText(aimCommands(text, options));
-  if (debugPort) printText(`\n${clusterDebuggerText(debugPort)}`);
+  if (debugPort) printText(`\n${formatClusterDebugInstructions(debugPort)}`);
 }
 
 /** What keeps a cluster from starting is this computer: a learner's file with which it does not start is left out. */

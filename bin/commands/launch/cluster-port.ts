@@ -2,7 +2,7 @@ import { connectCluster, readScore, startCluster, throwawayOf } from '../../../c
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import type { ClusterPort } from '../../tui/ports.ts';
-import { chooseOwnParts, theCluster } from '../own-parts.ts';
+import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** The running cluster of the learner's workspace. */
@@ -16,7 +16,9 @@ export function clusterPort(desk: Pick<LearnerDesk, 'path'>): ClusterPort {
       yield* playScene(desk.path, scene, signal);
     },
     async start() {
-      const own = chooseOwnParts(theCluster, readCatalog(courseRoot), { workspace: desk.path }).own;
+      const own = chooseOwnParts(clusterTarget, readCatalog(courseRoot), {
+        workspace: desk.path,
+      }).own;
       await startCluster({ root: desk.path, own });
     },
   };

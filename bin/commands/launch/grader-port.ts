@@ -1,7 +1,7 @@
 import { type Grader, openGrader, type ResultRecord } from '../../../grader/index.ts';
 import { importWatcher, learnerFile, traceTest } from '../../../learner/index.ts';
 import type { EarlyFailureCallback, GraderPort } from '../../tui/ports.ts';
-import { typeCheck, withTypeErrors } from '../grade-exercise.ts';
+import { createTypeCheck, withTypeErrors } from '../grade-exercise.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** A grader port that has to be closed at the end. */
@@ -43,7 +43,7 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
   };
 
   async function withTypes(id: string, record: ResultRecord): Promise<ResultRecord> {
-    return withTypeErrors(record, typeCheck(desk.sessionNow, desk.exercise(id)));
+    return withTypeErrors(record, createTypeCheck(desk.sessionNow, desk.exercise(id)));
   }
 }
 

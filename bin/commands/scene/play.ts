@@ -9,7 +9,7 @@ import {
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { chooseOwnParts, theCluster } from '../own-parts.ts';
+import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
 import { findFailing } from './find-failing.ts';
 import { makeHarmless } from './make-harmless.ts';
 import * as words from './wording.ts';
@@ -56,7 +56,7 @@ async function play(
   if (failing) return (await playUnfinished(scene, root, signal, emit)).at(-1)!;
   if (!(await findCluster(root))) {
     emit(words.starting);
-    const { own } = chooseOwnParts(theCluster, catalog, { workspace: root });
+    const { own } = chooseOwnParts(clusterTarget, catalog, { workspace: root });
     try {
       await startCluster({ root, own, goOn: true });
     } catch (error) {

@@ -21,7 +21,8 @@ export function shareLines(
   width: number,
 ): Line[] {
   const files = passed.flatMap(({ id }) => figures[id] ?? []);
-  const others = referenceCount > 0 ? builtWords.references(referenceCount) : builtWords.frame;
+  const others =
+    referenceCount > 0 ? builtWords.references(referenceCount) : builtWords.providedByCourse;
   const written = builtWords.written('You', passed.length, files);
   return wrapLine([span(written), span(` ${others}`, 'muted')], width);
 }
