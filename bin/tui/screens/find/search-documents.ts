@@ -60,7 +60,7 @@ function searchDocument(
   if (hits.length === 0 && !matchesTitle) return undefined;
   const excerpt = hits[0] ?? paragraphs[0] ?? '';
   return {
-    document: doc,
+    doc,
     words,
     excerpt,
     matchCount: hits.length,

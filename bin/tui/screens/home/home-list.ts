@@ -84,9 +84,9 @@ export function listLines(state: HomeState, context: ScreenContext, width: numbe
   const showsAll = isAllShown(state, context);
   const query = state.search?.query ?? '';
   const options = {
-    world: context,
+    context,
     width,
-    all: showsAll,
+    showsAll,
     query,
     selected: selectedEntry(state, context),
   };

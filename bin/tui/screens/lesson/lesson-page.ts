@@ -144,8 +144,8 @@ function partsOf(lesson: Lesson, context: Pick<ScreenContext, 'outline'>): Lesso
       ...main,
       ...toParts(exercisePromptBlocks(lesson, context)),
     ],
-    folded: toParts(collapsedMoreBlocks(topics, lesson)),
-    unfolded: [...toParts([moreHeading]), ...moreParts],
+    collapsed: toParts(collapsedMoreBlocks(topics, lesson)),
+    expanded: [...toParts([moreHeading]), ...moreParts],
   };
   partsByLesson.set(lesson, parts);
   return parts;

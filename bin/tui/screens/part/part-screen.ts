@@ -90,7 +90,7 @@ function begin({ component }: PartState, { outline, progress }: ScreenContext): 
 
 /** An end that was seen is no longer what comes next. */
 function markSeen({ component }: PartState) {
-  return component === null ? { world: { completed: null } } : {};
+  return component === null ? { context: { completed: null } } : {};
 }
 
 function drawStatus(state: PartState, context: ScreenContext): Line {
