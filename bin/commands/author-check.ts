@@ -32,7 +32,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { mapConcurrently } from '../map-concurrently.ts';
 import { printText } from '../terminal.ts';
-import { requireClone } from './needs-clone.ts';
+import { requireClone } from './require-clone.ts';
 
 interface AuthorCheckOptions {
   readonly record?: boolean;

@@ -3,7 +3,7 @@ import { courseRoot, mutateAccepted, mutateExercise, scoreThresholds } from '../
 import { countNoun } from '../../text/words.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { requireClone } from './needs-clone.ts';
+import { requireClone } from './require-clone.ts';
 
 /** Runs mutation testing on each suite, then prints its score and the surviving mutants. */
 export async function authorMutate(

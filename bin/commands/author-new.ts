@@ -4,8 +4,8 @@ import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { printText } from '../terminal.ts';
-import { requireClone } from './needs-clone.ts';
 import { newExerciseFiles } from './new-exercise-files.ts';
+import { requireClone } from './require-clone.ts';
 
 interface AuthorNewOptions {
   readonly lesson: string;

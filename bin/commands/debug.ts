@@ -20,9 +20,9 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, printText } from '../terminal.ts';
-import { formatTestDebugInstructions, rethrowPortError } from './debugger-words.ts';
+import { formatTestDebugInstructions, rethrowPortError } from './debugger-messages.ts';
+import { formatRecord } from './format-record.ts';
 import { gradeExercise } from './grade-exercise.ts';
-import { formatRecord } from './record-text.ts';
 
 interface DebugOptions {
   readonly test?: string;

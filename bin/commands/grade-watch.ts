@@ -7,9 +7,9 @@ import { exitWithSighup } from '../exit-with-sighup.ts';
 import { isInBackground } from '../job-control.ts';
 import { printColored, printData } from '../terminal.ts';
 import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';
+import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './format-record.ts';
 import { createTypeCheck, gradeExercise, withTypeErrors } from './grade-exercise.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './record-text.ts';
 
 const clearScreen = '\u001B[2J\u001B[3J\u001B[H';
 

@@ -15,12 +15,12 @@ import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, printText } from '../terminal.ts';
 import { formatAfterPass, formatAssignmentStatus } from './after-pass.ts';
+import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './format-record.ts';
 import { gradeExercise, startTypeCheck, withTypeErrors } from './grade-exercise.ts';
 import { watchWithLinesReporter } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { gradeOnSave } from './grade-watch.ts';
 import { printReport } from './print-report.ts';
-import { applyView, formatEarlyFailure, formatRecord, getVerdictPaint } from './record-text.ts';
 
 /** Grades the exercises and prints their verdicts. The exit code is 1 if any of them fails. */
 export async function grade(ids: readonly string[], flags: GradeCommandOptions): Promise<ExitCode> {

@@ -20,7 +20,7 @@ import {
 } from '../../learner/index.ts';
 import { getCurrentLanguage } from '../choose-language.ts';
 import { printColored, printJson, shouldUseColor } from '../terminal.ts';
-import { formatOutline } from './outline-text.ts';
+import { formatOutline } from './format-outline.ts';
 
 interface ListOptions {
   readonly all?: boolean;

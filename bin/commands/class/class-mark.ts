@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { openMarking } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
-import { rethrowPortError } from '../debugger-words.ts';
+import { rethrowPortError } from '../debugger-messages.ts';
 import { withClass } from './change-class.ts';
 import { openBrowser } from './open-browser.ts';
 

@@ -5,7 +5,7 @@ import { clusterPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
-import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-words.ts';
+import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { aimCommands, aimFault, findRoot } from './cluster-here.ts';
 import { missingKubectl } from './kubectl-here.ts';

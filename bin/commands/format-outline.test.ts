@@ -4,7 +4,7 @@ import { markLessonRead } from '../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../tui/fixture/outline.ts';
 import { passAll, stars } from '../tui/fixture/passes.ts';
 import { begunProgress } from '../tui/fixture/ports.ts';
-import { formatOutline } from './outline-text.ts';
+import { formatOutline } from './format-outline.ts';
 
 it('the short list shows only the core path and says how to see the rest', () => {
   const text = formatOutline(fixtureOutline, begunProgress, false, plainPaint);
