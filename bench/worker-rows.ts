@@ -61,7 +61,7 @@ export async function benchWorkers(
       ours!.push(await gradeWithWorkers(program, server.address));
     }
   } finally {
-    await server.end();
+    await server.destroy();
   }
   const [rate, peer] = [median(ours!), median(theirs!)];
   const name = `two workers, ${learners * exercises.length} gradings`;

@@ -199,7 +199,7 @@ describe.skipIf(!findPostgres())('a class in PostgreSQL', () => {
   beforeAll(async () => {
     server = await TestPostgres.start();
   });
-  afterAll(() => server.end());
+  afterAll(() => server.destroy());
 
   it("a colleague's change reaches the pages with the next one's own", async () => {
     const options = { database: server.address, title: 'Week 1' };

@@ -1,5 +1,5 @@
 import { isCanvasGradebook } from '../tables/canvas-gradebook.ts';
-import { kindOfColumn } from '../tables/column-kinds.ts';
+import { getColumnKind } from '../tables/column-kinds.ts';
 import { parseParticipantNumber } from './roster-cells.ts';
 
 /** A platform that assigns its own ids to students. */
@@ -34,7 +34,7 @@ export function listAccounts(header: readonly string[], cells: readonly string[]
  * `GitHub username`.
  */
 function getColumnPlatform(column: string): Platform | undefined {
-  if (kindOfColumn(column) === 'github') return 'GitHub';
+  if (getColumnKind(column) === 'github') return 'GitHub';
   const [, name] = /^(\w+?)[ _]?(?:user[ _]?)?id$/i.exec(column.trim()) ?? [];
   return (['Canvas', 'Moodle', 'Brightspace'] as const).find(
     (platform) => platform.toLowerCase() === name?.toLowerCase(),

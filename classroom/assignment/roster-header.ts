@@ -1,5 +1,5 @@
-import { isCanvasRemark } from '../tables/canvas-gradebook.ts';
-import { countColumnNames, identities, kindOfColumn } from '../tables/column-kinds.ts';
+import { isCanvasMetadataRow } from '../tables/canvas-gradebook.ts';
+import { countColumnNames, getColumnKind, identityKinds } from '../tables/column-kinds.ts';
 import { scanCells } from '../tables/scan-cells.ts';
 import { readTable, type Table } from '../tables/table.ts';
 import { isColumnMetadataRow } from './roster-cells.ts';
@@ -16,7 +16,7 @@ export interface RosterTable extends Pick<Table, 'path' | 'header' | 'rows'> {
 export function readRosterTable(bytes: Uint8Array, path: string): RosterTable {
   const { source, separator, rows, ...table } = readTable(bytes, path, countColumnNames);
   const top = source.encoding.decode(
-    bytes.subarray(source.encoding.mark, source.places[0]![0]!.from),
+    bytes.subarray(source.encoding.bomBytes, source.places[0]![0]!.from),
   );
   const lines = scanCells(top, separator).rows.map(({ cells }) =>
     cells.map(({ from, to }) =>
@@ -36,11 +36,11 @@ export function readRosterTable(bytes: Uint8Array, path: string): RosterTable {
 
 /** Merges two header rows into one. Returns undefined if the lower row isn't part of the header. */
 function mergeHeaderRows(upper: readonly string[], lower: readonly string[]): string[] | undefined {
-  if (isCanvasRemark(lower) || isColumnMetadataRow(lower, [])) return undefined;
+  if (isCanvasMetadataRow(lower) || isColumnMetadataRow(lower, [])) return undefined;
   const joined = lower.map((part, index) => {
     if (part === '' || part === upper[index]) return upper[index]!;
     const parent = upper.slice(0, index + 1).findLast(Boolean) ?? '';
-    return [`${part} ${parent}`, part].find(kindOfColumn) ?? `${parent} ${part}`.trim();
+    return [`${part} ${parent}`, part].find(getColumnKind) ?? `${parent} ${part}`.trim();
   });
   const isLabel = (part: string, index: number) =>
     joined[index] === upper[index] ||
@@ -53,10 +53,10 @@ function mergeHeaderRows(upper: readonly string[], lower: readonly string[]): st
 }
 
 function isIdColumn(name: string): boolean {
-  return identities.some((kind) => kind === kindOfColumn(name));
+  return identityKinds.some((kind) => kind === getColumnKind(name));
 }
 
 /** Returns whether a column contains ids or names. */
 export function isIdOrNameColumn(name: string): boolean {
-  return isIdColumn(name) || /name$/i.test(kindOfColumn(name) ?? '');
+  return isIdColumn(name) || /name$/i.test(getColumnKind(name) ?? '');
 }

@@ -1,4 +1,4 @@
-import { type ColumnKind, kindOfColumn } from '../tables/column-kinds.ts';
+import { type ColumnKind, getColumnKind } from '../tables/column-kinds.ts';
 import type { TableRow } from '../tables/table.ts';
 import { type Account, listAccounts } from './account.ts';
 import type { Answers } from './answers.ts';
@@ -36,13 +36,13 @@ export function classifyColumns(
   answers: Answers,
 ): RosterColumn[] {
   const kinds = titles.map((title, index) => {
-    const kind = kindOfColumn(title);
+    const kind = getColumnKind(title);
     return kind === 'group' && rows.every(({ cells }) => isNoGroup(cells[index]!))
       ? 'no group'
       : kind;
   });
   return titles.map((title, index) => {
-    const kind = kindOfColumn(title);
+    const kind = getColumnKind(title);
     const name =
       title && titles.indexOf(title) === index ? title : `${title} column ${index + 1}`.trim();
     const isDuplicate = singleValueKinds.includes(kinds[index]) && kinds.indexOf(kind) < index;

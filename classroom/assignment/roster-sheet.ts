@@ -1,4 +1,4 @@
-import { countColumnNames, findColumn, identities } from '../tables/column-kinds.ts';
+import { countColumnNames, findColumn, identityKinds } from '../tables/column-kinds.ts';
 import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
@@ -60,7 +60,7 @@ function findSheetByName(sheets: readonly Sheet[], name: string, path: string): 
 function listsLearners({ text, path }: Sheet): boolean {
   if (text === '') return false;
   const { header, rows } = readTable(Buffer.from(text), path, countColumnNames);
-  return rows.length > 0 && identities.some((kind) => findColumn(header, kind) >= 0);
+  return rows.length > 0 && identityKinds.some((kind) => findColumn(header, kind) >= 0);
 }
 
 function formatSheetNames(sheets: readonly Sheet[]): string {

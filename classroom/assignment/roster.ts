@@ -1,6 +1,15 @@
 import { distance } from 'fastest-levenshtein';
-import { isCanvasRemark, isTestStudent, scoreColumns } from '../tables/canvas-gradebook.ts';
-import { type ColumnKind, findColumn, identities, kindOfColumn } from '../tables/column-kinds.ts';
+import {
+  findScoreColumns,
+  isCanvasMetadataRow,
+  isTestStudent,
+} from '../tables/canvas-gradebook.ts';
+import {
+  type ColumnKind,
+  findColumn,
+  getColumnKind,
+  identityKinds,
+} from '../tables/column-kinds.ts';
 import type { TableRow } from '../tables/table.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
@@ -66,7 +75,7 @@ export function parseRoster(
   const idColumn = chooseIdColumn(table, rows);
   if (rows.length === 0)
     throw new ClassInputError(`${path} has a header but no students.`, 'Export it again.');
-  const scores = title === undefined ? [] : scoreColumns(table.header, title);
+  const scores = title === undefined ? [] : findScoreColumns(table.header, title);
   const lineById = new Map<string, number>();
   const parseWorksheetRow = createWorksheetParser({ ...table, rows }, clockZone, dueMs);
   const header = classifyColumns(table.header, rows, answers);
@@ -106,14 +115,14 @@ function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; cap
     cells.filter((_, index) => isIdOrNameColumn(header[index]!));
   const candidates = rows.filter(
     (row) =>
-      !isCanvasRemark(row.cells) &&
+      !isCanvasMetadataRow(row.cells) &&
       !isTestStudent(personalCells(row), header) &&
       !isColumnMetadataRow(row.cells, personalCells(row)) &&
       !row.cells.every((cell, index) => cell === header[index]) &&
       !row.cells.every((cell) => /^[-–—]*$/.test(cell)),
   );
   const isData = ({ cells }: TableRow) => {
-    const kind = kindOfColumn(header[cells.findIndex(Boolean)]!);
+    const kind = getColumnKind(header[cells.findIndex(Boolean)]!);
     return kind === 'extension' || kind === 'submitted' || kind === 'excused' || kind === 'entry';
   };
   const isLearner = (row: TableRow) =>
@@ -136,7 +145,7 @@ function rejectUncalculatedIds(
   { header, rows, path }: RosterTable,
   { annotations }: RosterExtras,
 ): void {
-  const hasIdentity = identities.some((kind) => findColumn(header, kind) >= 0);
+  const hasIdentity = identityKinds.some((kind) => findColumn(header, kind) >= 0);
   const formula = annotations?.find(
     ({ kind, column, line }) =>
       kind === 'uncalculated' &&
@@ -167,7 +176,9 @@ function toRosterLearner(
   const unparsedCells = row.listUnparsedCells(moodle);
   const submitted = row.get('submitted');
   const accounts = row.getAccounts();
-  const logins = identities.flatMap((kind) => row.getAll(kind).map((text) => parseId(text, where)));
+  const logins = identityKinds.flatMap((kind) =>
+    row.getAll(kind).map((text) => parseId(text, where)),
+  );
   return {
     id,
     name: getFullName(row).replace(/\s+/g, ' ') || id,
@@ -206,7 +217,7 @@ function getFullName(row: RosterRow): string {
  * cells.
  */
 function chooseIdColumn({ header, path }: RosterTable, rows: readonly TableRow[]): number {
-  const idColumns = identities
+  const idColumns = identityKinds
     .map((kind) => findColumn(header, kind))
     .filter((index) => index >= 0);
   if (idColumns.length === 0)
@@ -214,15 +225,15 @@ function chooseIdColumn({ header, path }: RosterTable, rows: readonly TableRow[]
       `${path} has no "id" column, only ${header.join(', ')}.`,
       `Use "id" as the header of the column that identifies students. Other recognized columns are ${standardColumns.slice(1).join(', ')}.`,
     );
-  if (kindOfColumn(header[idColumns[0]!]!) === 'id') return idColumns[0]!;
+  if (getColumnKind(header[idColumns[0]!]!) === 'id') return idColumns[0]!;
   return idColumns.find((index) => rows.every(({ cells }) => cells[index] !== '')) ?? idColumns[0]!;
 }
 
 /** Rejects misspelled headers, because an overlooked "extention" would cost a student points. */
 function rejectMisspelledHeaders({ header, path }: RosterTable, answers: Answers): void {
-  const presentKinds = new Set(header.map(kindOfColumn));
+  const presentKinds = new Set(header.map(getColumnKind));
   for (const name of header) {
-    if (kindOfColumn(name) || answers.has(name)) continue;
+    if (getColumnKind(name) || answers.has(name)) continue;
     const suggestion = standardColumns.find(
       (column) =>
         column.length > 4 &&

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { codePages } from '../tables/code-pages.ts';
-import { decodeAs, likelyReadings } from '../tables/likely-readings.ts';
+import { decodeAs, listLikelyDecodings } from '../tables/likely-readings.ts';
 
 /** One way to decode a file name. */
 export interface DecodedName {
@@ -51,7 +51,7 @@ export function encodePath(path: string): Buffer {
  */
 export function decodeName(bytes: Buffer): DecodedName[] {
   if (isUtf8(bytes)) return [{ name: bytes.toString() }];
-  const pages = new Set([...likelyReadings(bytes).map(({ page }) => page), ...codePages]);
+  const pages = new Set([...listLikelyDecodings(bytes).map(({ page }) => page), ...codePages]);
   return [...pages].flatMap((page) => {
     const name = decodeAs(page, bytes);
     return name === null || /[\x80-\x9f]/.test(name) ? [] : [{ name, encoding: page.name }];

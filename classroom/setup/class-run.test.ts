@@ -84,6 +84,6 @@ it.skipIf(!findPostgres())('keeps the setup when the class moves to a database',
     rmSync(inRoot('roster.csv'));
     expect((await enroll({})).status).toBe('ignore');
   } finally {
-    await server.end();
+    await server.destroy();
   }
 });

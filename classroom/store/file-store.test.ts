@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openFileCopy, openFileStore } from './file-store.ts';
-import { type TestedClass, testClassStore } from './testing/store-tests.ts';
+import { type StoreFixture, testClassStore } from './testing/store-tests.ts';
 
-async function createTestClass(): Promise<TestedClass> {
+async function createTestClass(): Promise<StoreFixture> {
   const out = mkdtempSync(join(tmpdir(), 'class-store-'));
   let now = 1000;
   return {
     open: async () => openFileStore(out, () => now),
     openCopy: async () => openFileCopy(out, () => now),
-    async pass(ms) {
+    async advanceTime(ms) {
       now += ms;
     },
-    async end() {
+    async destroy() {
       rmSync(out, { recursive: true });
     },
   };

@@ -11,7 +11,7 @@ import { openStore } from './open-store.ts';
 import { ClassDatabase } from './postgres/class-database.ts';
 import { Connection } from './postgres/connection.ts';
 import { PostgresDatabase } from './postgres/postgres-database.ts';
-import { classSteps } from './postgres/tables.ts';
+import { classMigrations } from './postgres/tables.ts';
 import { findPostgres, TestPostgres } from './postgres/testing/start-postgres.ts';
 import { StoreFile } from './store-file.ts';
 import { decemberGrades } from './testing/december-grades.ts';
@@ -31,7 +31,7 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
   beforeAll(async () => {
     server = await TestPostgres.start();
   });
-  afterAll(() => server?.end());
+  afterAll(() => server?.destroy());
   beforeEach(() => {
     out = mkdtempSync(join(tmpdir(), 'moved class '));
     writeFileSync(join(out, 'class.db'), file);
@@ -48,9 +48,9 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
     const connection = await Connection.open(server.address, { schema: `"class_${id}"` });
     const tables = new PostgresDatabase(connection);
     const rowsByTable = new Map<string, Record<string, unknown>[]>();
-    for (const [, table] of classSteps[0]!.matchAll(/create table (\w+)/g))
+    for (const [, table] of classMigrations[0]!.matchAll(/create table (\w+)/g))
       rowsByTable.set(table!, await tables.all(`select * from ${table}`));
-    const recreateSql = `drop schema "class_${id}" cascade; create schema "class_${id}"; ${classSteps[0]}`;
+    const recreateSql = `drop schema "class_${id}" cascade; create schema "class_${id}"; ${classMigrations[0]}`;
     await connection.withClient((client) => client.query(recreateSql));
     for (const [table, all] of rowsByTable) {
       const rows = all.map(({ author: _, rowid: __, ...row }) => row);

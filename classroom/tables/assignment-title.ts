@@ -1,5 +1,5 @@
 import { normalizeId } from '../matching/normalize.ts';
-import { kindOfColumn } from './column-kinds.ts';
+import { getColumnKind } from './column-kinds.ts';
 
 /** A title in two parts, such as `Week 5: Where a Pod fits`. */
 interface SplitTitle {
@@ -8,14 +8,17 @@ interface SplitTitle {
   readonly topic: string;
 }
 
-/** What follows a label in the name of a column that holds no grades, such as `Week 5 - Comments`. */
+/** Suffixes that mark a column as something other than grades, as in `Week 5 - Comments`. */
 const detailWords =
   /^(?:(?:max(?:imum)?|possible) points|comments?|feedback|notes|remarks|status|late(?:ness)?|days late|due|deadline|submission)(?: date| time| \(.*)?$/;
-/** Other work that is often graded in the same week. */
+/** Other kinds of work that are often graded in the same week. */
 const otherWork =
   /\b(?:quiz|exam|attendance|participation|discussion|reading|survey|reflection|bonus|extra credit|resubmission)\b/;
 
-/** Whether two names differ only in case, punctuation and leading zeros. `Week 1.1` is not `Week 11`. */
+/**
+ * Checks whether two titles differ only in case, punctuation and leading zeros. `Week 1.1` is not
+ * `Week 11`.
+ */
 export function isSameTitle(a: string, b: string): boolean {
   const normalize = (text: string) =>
     normalizeId(text)
@@ -25,7 +28,10 @@ export function isSameTitle(a: string, b: string): boolean {
   return normalize(a) !== undefined && normalize(a) === normalize(b);
 }
 
-/** Undefined if the first part has no number, or if the second continues the numbering, as in `Week 5 - 6`. */
+/**
+ * Splits a title into label and topic. Returns undefined if the first part has no number, or if the
+ * second continues the numbering, as in `Week 5 - 6`.
+ */
 function splitTitle(title: string): SplitTitle | undefined {
   const [, label, topic] =
     /^([^:]*?\d[^\s:]*?)(?: ?[:–—] ?| [-|·] |[.,] | ?\()(\P{N}.*?)\)?$/u.exec(normalizeId(title)) ??
@@ -35,19 +41,25 @@ function splitTitle(title: string): SplitTitle | undefined {
   return letters(label) === letters(topic) ? undefined : { label, topic };
 }
 
-/** Whether a column is named after one part of the title: `Week 5` or `Where a Pod fits`. */
+/** Checks whether a column is named after one part of the title: `Week 5` or `Where a Pod fits`. */
 export function isPartOfTitle(column: string, title: string): boolean {
   const { label = '', topic = '' } = splitTitle(title) ?? {};
-  return isSameTitle(column, label) || (isSameTitle(column, topic) && !kindOfColumn(column));
+  return isSameTitle(column, label) || (isSameTitle(column, topic) && !getColumnKind(column));
 }
 
-/** Whether a column adds a topic to the title, as `Week 5: Where a Pod fits` does to `Week 5`. */
+/**
+ * Checks whether a column is the title plus a topic, such as `Week 5: Where a Pod fits` for
+ * `Week 5`.
+ */
 export function addsTopic(column: string, title: string): boolean {
   const { label = '', topic = '' } = splitTitle(column) ?? {};
-  return isSameTitle(label, title) && !kindOfColumn(topic) && !detailWords.test(topic);
+  return isSameTitle(label, title) && !getColumnKind(topic) && !detailWords.test(topic);
 }
 
-/** Whether a column such as `Week 5: Quiz` is probably for other work than this title. It takes `--column` to choose it. */
+/**
+ * Checks whether a column such as `Week 5: Quiz` is probably for different work. Such a column can
+ * only be selected with `--column`.
+ */
 export function isOtherWork(column: string, title: string): boolean {
   return otherWork.test(normalizeId(column)) && !otherWork.test(normalizeId(title));
 }

@@ -1,24 +1,34 @@
 import { addsTopic, isOtherWork, isPartOfTitle, isSameTitle } from './assignment-title.ts';
 
-const assignmentNumber = / \(\d+\)$/;
+const assignmentIdSuffix = / \(\d+\)$/;
 
-/** Whether this is the header of Canvas' own gradebook, in which the column "ID" has Canvas' numbers: lib/gradebook_exporter.rb. */
+/**
+ * Checks for the header of a Canvas gradebook export, whose "ID" column holds Canvas's internal
+ * ids.
+ * Upstream: lib/gradebook_exporter.rb.
+ */
 export function isCanvasGradebook(header: readonly string[]): boolean {
   const has = (name: string) => header.includes(name);
   return has('ID') && has('Section') && (has('Student') || (has('LastName') && has('FirstName')));
 }
 
-/** Rows of a Canvas gradebook that are about no learner: lib/gradebook_importer.rb, check_for_non_student_row. */
-export function isCanvasRemark(cells: readonly string[]): boolean {
+/**
+ * Checks for a Canvas gradebook row that isn't a student.
+ * Upstream: lib/gradebook_importer.rb, check_for_non_student_row.
+ */
+export function isCanvasMetadataRow(cells: readonly string[]): boolean {
   return isPointsRow(cells) || cells.every((cell) => /^(?:muted|manual posting.*)?$/i.test(cell));
 }
 
-/** The row that says how many points each assignment is worth. */
+/** Checks for the "Points Possible" row. */
 export function isPointsRow([first]: readonly string[]): boolean {
   return /points\s+possible/i.test(first ?? '');
 }
 
-/** The accounts that teachers use to preview a course. In Canvas, its login is 40 hexadecimal digits; Blackboard adds a suffix. */
+/**
+ * Checks for the account that teachers use to preview a course. Its login is 40 hex digits in
+ * Canvas, and has a suffix in Blackboard.
+ */
 export function isTestStudent(cells: readonly string[], header: readonly string[] = []): boolean {
   return cells.some(
     (cell) =>
@@ -27,8 +37,11 @@ export function isTestStudent(cells: readonly string[], header: readonly string[
   );
 }
 
-/** The columns of an assignment: Canvas adds its number to the title, as in `Week 1 (98765)`. A partial title counts if only one column fits. */
-export function scoreColumns(header: readonly string[], title: string): number[] {
+/**
+ * Returns the indexes of an assignment's columns. Canvas appends its id to the title, as in
+ * `Week 1 (98765)`. A partial title only counts if it matches a single column.
+ */
+export function findScoreColumns(header: readonly string[], title: string): number[] {
   const exact = [...header.keys()].filter(
     (index) => header[index] === title || assignmentName(header[index]!) === title,
   );
@@ -38,13 +51,16 @@ export function scoreColumns(header: readonly string[], title: string): number[]
   return partial.length === 1 ? partial : [];
 }
 
-/** The assignments that have a part of the title, or the title and a topic: `Week 5` and `Week 5: Where a Pod fits`. */
+/**
+ * Returns the assignment columns that are named after part of the title, or the title plus a topic,
+ * such as `Week 5` and `Week 5: Where a Pod fits`.
+ */
 export function listPartialMatches(header: readonly string[], title: string): number[] {
   const matches = [...header.keys()].filter((index) => {
     const name = assignmentName(header[index]!);
-    // The totals of an assignment group have no number.
+    // Columns with an assignment group's totals have no id.
     return (
-      assignmentNumber.test(header[index]!) &&
+      assignmentIdSuffix.test(header[index]!) &&
       (isPartOfTitle(name, title) || addsTopic(name, title))
     );
   });
@@ -52,5 +68,5 @@ export function listPartialMatches(header: readonly string[], title: string): nu
 }
 
 function assignmentName(column: string): string {
-  return column.normalize('NFKC').replace(assignmentNumber, '');
+  return column.normalize('NFKC').replace(assignmentIdSuffix, '');
 }

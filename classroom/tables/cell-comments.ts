@@ -12,7 +12,7 @@ export interface CellComment {
 export function readComments(parts: Parts, sheetPath: string): CellComment[] {
   const threads = parseThreads(readLinkedPart(parts, sheetPath, 'threadedComment'));
   const threaded = new Set(threads.map(({ address }) => address));
-  // Excel also stores each thread as a note, for the benefit of older programs.
+  // Excel also stores each thread as a note, for older applications.
   const notes = parseNotes(readLinkedPart(parts, sheetPath, 'comments')).filter(
     ({ address }) => !threaded.has(address),
   );

@@ -40,8 +40,8 @@ const rangePattern = `${cellPattern}(?::${cellPattern})?|${columnPattern}:${colu
 const wordPattern = String.raw`[\p{L}\p{N}_.\\]+`;
 const bracketsPattern = String.raw`\[(?:'.|[^[\]']|\[(?:'.|[^[\]'])*\])*\]`;
 
-/** The strings, references and names of a formula. */
-const tokens = new RegExp(
+/** Matches the strings, references and names in a formula. */
+const tokenPattern = new RegExp(
   [
     '"[^"]*"',
     String.raw`(?:(?<sheet>(?:'[^']*')+|${wordPattern}(?::${wordPattern})?)!)?(?:(?<range>${rangePattern})(?![\p{L}\p{N}_.([])|(?<name>${wordPattern})(?<columns>${bracketsPattern})?)`,
@@ -53,27 +53,33 @@ const tokens = new RegExp(
 
 /** A reference in a formula: either a `range`, or the `name` of a function, a table or a defined name. */
 export interface FormulaReference {
-  /** Without quotes. It can be a span of sheets, such as `First:Last`. */
+  /** The unquoted sheet name. It may be a span of sheets, such as `First:Last`. */
   readonly sheet: string | undefined;
   readonly range: string | undefined;
   readonly name: string | undefined;
-  /** What follows the name of a table, such as `[[#This Row],[Week 1]]`. */
+  /** The selector after a table's name, such as `[[#This Row],[Week 1]]`. */
   readonly columns: string | undefined;
 }
 
-/** Lists what a formula refers to. Returns undefined if it computes its references, as in `INDIRECT(A1)` or `A1:INDEX(…)`. */
+/**
+ * Lists a formula's references. Returns undefined if they're computed, as in `INDIRECT(A1)` or
+ * `A1:INDEX(…)`.
+ */
 export function parseReferences(formula: string): FormulaReference[] | undefined {
-  const references = Array.from(formula.matchAll(tokens), ({ groups }) => {
+  const references = Array.from(formula.matchAll(tokenPattern), ({ groups }) => {
     const { sheet, range, name, columns } = groups!;
     return { sheet: sheet?.replace(/^'|'$/g, '').replaceAll("''", "'"), range, name, columns };
   });
   const isComputed =
-    /[:[]/.test(formula.replace(tokens, '')) ||
+    /[:[]/.test(formula.replace(tokenPattern, '')) ||
     references.some(({ name = '' }) => /^(?:indirect|offset)$/i.test(name));
   return isComputed ? undefined : references;
 }
 
-/** The formula that results from copying the one at `from` to `to`. References with a `$` stay put. */
+/**
+ * Returns the formula that results from copying the one at `from` to `to`. Absolute (`$`)
+ * references don't move.
+ */
 export function moveFormula(formula: string, from: Position, to: Position): string {
   const move = (part: string): string => {
     if (part.startsWith('$')) return part;
@@ -81,7 +87,7 @@ export function moveFormula(formula: string, from: Position, to: Position): stri
     const column = readAddress(part.toUpperCase()).column + to.column - from.column;
     return columnLetters(Math.max(1, column));
   };
-  return formula.replace(tokens, (token, sheet?: string, range?: string) =>
+  return formula.replace(tokenPattern, (token, sheet?: string, range?: string) =>
     range ? (sheet ? `${sheet}!` : '') + range.replace(/\$?(?:[A-Z]+|\d+)/gi, move) : token,
   );
 }

@@ -48,7 +48,7 @@ function isDateFormat(code: string): boolean {
   return /[ymdhs]/i.test(code) && !/[0#?]/.test(code.replace(/(?<=s\]?)[.,]0+/gi, ''));
 }
 
-/** Whether the properties of a font or of a rich-text run turn strikethrough on. */
+/** Checks whether the properties of a font or rich-text run enable strikethrough. */
 export function isStruckFont(font: string): boolean {
   return listElements(font, 'strike').some((strike) => isTrue(attribute(strike, 'val') ?? '1'));
 }

@@ -11,7 +11,7 @@ import {
   workbookPath,
 } from './workbook-parts.ts';
 
-/** What a cell shows. */
+/** A cell's displayed value. */
 export interface CellValue {
   readonly text: string;
   /** Some or all of the text is struck through. */
@@ -50,7 +50,8 @@ export function createCellReader({ parts, path }: Workbook): (cell: StoredCell) 
     if (type === 'inlineStr') return parseRichText(xml);
     const value = decodeText(xml).trim();
     if (type === 's') return readSharedString(Number(value), cell);
-    // A lookup returns #N/A for everybody who isn't in its list, such as learners without an extension.
+    // A lookup returns #N/A for anyone who isn't in its list, such as students without an
+    // extension.
     if (type === 'e' && value === '#N/A') return [];
     if (type === 'b') return [{ text: String(isTrue(value)) }];
     if (type === 'd') return [{ text: formatIsoDate(value, epoch) }];
@@ -70,7 +71,10 @@ export function createCellReader({ parts, path }: Workbook): (cell: StoredCell) 
   };
 }
 
-/** A spreadsheet keeps 15 digits. In exponential form, a longer number is rejected as an id. */
+/**
+ * Spreadsheets only keep 15 digits. Longer numbers are written in exponential form so that they're
+ * rejected as ids.
+ */
 function formatNumber(number: number): string {
   return number >= 1e15 ? number.toExponential() : String(number);
 }
@@ -81,7 +85,10 @@ function formatIsoDate(value: string, epoch: number): string {
   return formatDate(Date.parse(value.replace(/T[\d:.]+$/, '$&Z')) - epoch, epoch);
 }
 
-/** What the cell shows, without a time zone. A date alone stays one: it does not say when the day ends. */
+/**
+ * Formats a date as the cell shows it, without a time zone. A date without a time stays that way,
+ * because it doesn't say when the day ends.
+ */
 function formatDate(sinceEpochMs: number, epoch: number): string {
   const ms = Math.round(sinceEpochMs / 1000) * 1000;
   const date = new Date(epoch + ms);

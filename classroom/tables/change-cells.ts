@@ -3,14 +3,17 @@ import type { Table } from './table.ts';
 
 /** New text for a cell. */
 export interface CellChange {
-  /** The row's place among the table's rows; -1 is the header. */
+  /** The index in the table's rows, or -1 for the header. */
   readonly row: number;
-  /** One more than the header has adds a column at the end. */
+  /** An index just past the last header cell appends a column. */
   readonly column: number;
   readonly text: string;
 }
 
-/** The file of a table with some cells changed; all other bytes are as they were. Throws ClassInputError for a character that the file cannot hold. */
+/**
+ * Returns a CSV file's bytes with some cells changed and everything else untouched. Throws
+ * ClassInputError if the file's encoding can't represent a character.
+ */
 export function changeCells(table: Table, changes: readonly CellChange[]): Uint8Array {
   const { bytes, encoding, places } = table.source;
   const edits = changes.map(({ row, column, text }) => {
@@ -22,18 +25,18 @@ export function changeCells(table: Table, changes: readonly CellChange[]): Uint8
     return { from: end, to: end, text: missing + quote(text, table.separator, false) };
   });
   const parts: Uint8Array[] = [];
-  let at = 0;
+  let offset = 0;
   for (const { from, to, text } of edits.sort((a, b) => a.from - b.from)) {
-    const written = encoding.encode(text);
-    if (written === null)
+    const encoded = encoding.encode(text);
+    if (encoded === null)
       throw new ClassInputError(
         `${table.path} is stored in a code page that can't represent ${JSON.stringify(text)}.`,
         'Save it as "CSV UTF-8" and try again.',
       );
-    parts.push(bytes.subarray(at, from), written);
-    at = to;
+    parts.push(bytes.subarray(offset, from), encoded);
+    offset = to;
   }
-  return Buffer.concat([...parts, bytes.subarray(at)]);
+  return Buffer.concat([...parts, bytes.subarray(offset)]);
 }
 
 function quote(text: string, separator: string, always: boolean): string {

@@ -8,17 +8,18 @@ import { attribute, elements, isTrue, listElements, withoutAttribute } from './s
 import { readLinkedPart, readPart, type Workbook, workbookPath } from './workbook-parts.ts';
 import type { Worksheet } from './worksheets.ts';
 
-/** What a cell is, beyond the text that it shows. */
-export interface CellFacts {
+/** The properties of a cell other than its text. */
+export interface CellInfo {
   readonly isFormula: boolean;
   readonly isMerged: boolean;
-  /** It shows 0.75 as 75 %. */
+  /** Whether 0.75 is shown as 75%. */
   readonly isPercent: boolean;
 }
 
 /**
- * A sheet of an .xlsx file, into which numbers are written. Only the XML of these cells is replaced, because a library that
- * reads and writes whole workbooks loses what it does not know, such as charts. Rows and columns count from 1.
+ * Writes numbers into a sheet of an .xlsx file. It only replaces the XML of those cells, because
+ * libraries that rewrite whole workbooks drop what they don't support, such as charts. Rows and
+ * columns are one-based.
  */
 export class SheetEditor {
   readonly #workbook: Workbook;
@@ -37,7 +38,7 @@ export class SheetEditor {
     const toRange = (element: string) => parseRange(attribute(element, 'ref') ?? '');
     this.#columns = listElements(sheet.xml, 'col');
     this.#merges = listElements(sheet.xml, 'mergeCell').map(toRange);
-    // The cells of an array needn't be stored, except for the first.
+    // Only the first cell of an array formula has to be stored.
     this.#arrays = listElements(sheet.xml, 'f')
       .filter((f) => attribute(f, 't') === 'array')
       .map(toRange);
@@ -45,7 +46,7 @@ export class SheetEditor {
     for (const cell of sheet.cells) addTo(this.#rows, cell.row, cell);
   }
 
-  describe(row: number, column: number): CellFacts {
+  describe(row: number, column: number): CellInfo {
     const covers = (range: Range) => contains(range, { row, column });
     return {
       isFormula: this.#cellAt(row, column)?.formula !== undefined || this.#arrays.some(covers),
@@ -54,13 +55,17 @@ export class SheetEditor {
     };
   }
 
-  /** The file with numbers in one column, by row. Formulas keep their cached results, unless they depend on these cells. */
+  /**
+   * Returns the file with `numbers`, keyed by row, written to one column. Formulas keep their
+   * cached results unless they depend on these cells.
+   */
   write(column: number, numbers: ReadonlyMap<number, number>): Uint8Array {
     const { parts, bytes } = this.#workbook;
     if (numbers.size === 0) return bytes;
     const changed = [...numbers.keys()].map((row) => ({ row, column }));
     const dependents = findDependentCells(parts, this.#sheets, this.#sheet, changed);
-    // A formula without a result can still hold a placeholder, which LibreOffice would calculate with.
+    // A formula without a result may still hold a placeholder value, which LibreOffice would use in
+    // calculations.
     const isOutdated = (cell: StoredCell) =>
       dependents.has(cell) || (cell.formula !== undefined && !cell.result);
     const files = new Map(parts);
@@ -92,16 +97,16 @@ export class SheetEditor {
     return this.#rows.get(row)?.find((cell) => cell.column === column);
   }
 
-  /** A cell that is not stored looks like its row, or else like its column. */
+  /** A cell that isn't stored inherits its row's style, or else its column's. */
   #styleOf(row: number, column: number): string | undefined {
     const cell = this.#cellAt(row, column);
     if (cell) return attribute(cell.attributes, 's');
-    const ofRow = this.#rows.get(row)?.[0]?.rowAttributes ?? '';
-    if (isTrue(attribute(ofRow, 'customFormat'))) return attribute(ofRow, 's');
-    const ofColumn = this.#columns.find(
+    const rowAttributes = this.#rows.get(row)?.[0]?.rowAttributes ?? '';
+    if (isTrue(attribute(rowAttributes, 'customFormat'))) return attribute(rowAttributes, 's');
+    const columnElement = this.#columns.find(
       (one) => Number(attribute(one, 'min')) <= column && column <= Number(attribute(one, 'max')),
     );
-    return attribute(ofColumn ?? '', 'style');
+    return attribute(columnElement ?? '', 'style');
   }
 }
 
@@ -119,21 +124,24 @@ function applyEdits(xml: string, edits: Edit[]): string {
     edited += xml.slice(offset, edit.start) + edit.xml;
     offset = edit.end;
   }
-  // `spans` is an optional hint about the columns in a row, which a new cell can make wrong.
+  // `spans` is an optional hint about a row's columns, which a new cell can invalidate.
   return (edited + xml.slice(offset)).replace(/<(?:[\w.-]+:)?row\s[^<>]*/g, (tag) =>
     withoutAttribute(tag, 'spans'),
   );
 }
 
-/** The schema puts `calcPr` behind the last of these elements. */
+/** The schema requires `calcPr` to follow the last of these elements. */
 const beforeCalcPr = /^.*<\/(\w+:|)(?:sheets|functionGroups|externalReferences|definedNames)>/s;
 
-/** In manual mode, LibreOffice would show 0 for every cleared result, so that mode is turned off. */
+/**
+ * Makes the workbook recalculate when it's opened. Manual mode is turned off, because LibreOffice
+ * would show 0 for every cleared result.
+ */
 function calculateOnLoad(workbook: string): string {
   const element = (prefix: string, attributes = '') =>
     `<${prefix}calcPr${['fullCalcOnLoad', 'calcMode'].reduce(withoutAttribute, attributes)} fullCalcOnLoad="1"/>`;
   if (elements('calcPr').test(workbook))
-    return workbook.replace(elements('calcPr'), (_, prefix, given) => element(prefix, given));
+    return workbook.replace(elements('calcPr'), (_, prefix, existing) => element(prefix, existing));
   return workbook
     .replace(/<(?:\w+:)?definedNames\s*\/>/, '')
     .replace(beforeCalcPr, (before, prefix) => before + element(prefix));

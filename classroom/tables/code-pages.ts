@@ -1,12 +1,15 @@
-/** A code page of the time before UTF-8, and the letters beyond A to Z of each language that is written with it. */
+/**
+ * A legacy (pre-UTF-8) code page. `languages` lists the non-ASCII letters of each language that
+ * uses it.
+ */
 export interface CodePage {
-  /** As people and spreadsheets call it. */
+  /** The name that users and spreadsheet applications know it by. */
   readonly name: string;
-  /** The WHATWG label for TextDecoder, or the characters of the bytes 128 to 255. */
+  /** The WHATWG label for TextDecoder, or the characters for bytes 128 to 255. */
   readonly decoder: { readonly label: string } | { readonly upperHalf: string };
   readonly languages: readonly string[];
-  /** Where a character takes two bytes: the pairs of bytes of everyday characters. */
-  readonly everyday?: RegExp;
+  /** For double-byte code pages, matches the byte pairs of commonly used characters. */
+  readonly commonBytePairs?: RegExp;
 }
 
 const western = [
@@ -30,7 +33,7 @@ const centralEuropean = [
   'ćčđšž', // Croatian, Slovenian, Bosnian
   'ăâîşţ', // Romanian
   'äöüß', // German
-  'çëé', // Albanian, and the most frequent guest
+  'çëé', // Albanian, plus the common foreign letter é
 ];
 
 const cyrillic = [
@@ -41,7 +44,10 @@ const cyrillic = [
 
 const turkish = ['âçğıîöşüûi̇', 'äöüß'];
 
-/** Windows' code pages, then those of "CSV (Macintosh)" and "CSV (MS-DOS)" in Excel, then East Asia's. */
+/**
+ * The Windows code pages, then those of Excel's "CSV (Macintosh)" and "CSV (MS-DOS)", then the East
+ * Asian ones.
+ */
 export const codePages: readonly CodePage[] = [
   { name: 'Windows-1252', decoder: { label: 'windows-1252' }, languages: western },
   { name: 'Windows-1250', decoder: { label: 'windows-1250' }, languages: centralEuropean },
@@ -101,24 +107,24 @@ export const codePages: readonly CodePage[] = [
     name: 'Shift JIS',
     decoder: { label: 'shift_jis' },
     languages: [],
-    everyday: /^(?:[\x81-\x83\x88-\x97][\x40-\xfc])+$/,
+    commonBytePairs: /^(?:[\x81-\x83\x88-\x97][\x40-\xfc])+$/,
   },
   {
     name: 'GBK',
     decoder: { label: 'gb18030' },
     languages: [],
-    everyday: /^(?:[\xa1\xa3\xb0-\xd7][\xa1-\xfe])+$/,
+    commonBytePairs: /^(?:[\xa1\xa3\xb0-\xd7][\xa1-\xfe])+$/,
   },
   {
     name: 'Big5',
     decoder: { label: 'big5' },
     languages: [],
-    everyday: /^(?:[\xa1-\xc6][\x40-\x7e\xa1-\xfe])+$/,
+    commonBytePairs: /^(?:[\xa1-\xc6][\x40-\x7e\xa1-\xfe])+$/,
   },
   {
     name: 'EUC-KR',
     decoder: { label: 'euc-kr' },
     languages: [],
-    everyday: /^(?:[\xa1\xb0-\xc8][\xa1-\xfe])+$/,
+    commonBytePairs: /^(?:[\xa1\xb0-\xc8][\xa1-\xfe])+$/,
   },
 ];

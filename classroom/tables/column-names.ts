@@ -1,7 +1,10 @@
 /**
- * What a column holds, and the names that it has. Canvas: lib/gradebook_exporter.rb. Moodle: the strings `idnumber`, `username`,
- * `email`, `fullname`, `firstname`, `lastname`, `group` of its language packs, `recordid`, `maxgrade`, `lastmodifiedgrade` of
- * mod_assign, `pluginname` of assignfeedback_comments. Brightspace, Blackboard, Gradescope and GitHub Classroom: their exports.
+ * The known headers for each kind of column.
+ * Canvas: lib/gradebook_exporter.rb.
+ * Moodle: the language pack strings `idnumber`, `username`, `email`, `fullname`, `firstname`,
+ * `lastname` and `group`; `recordid`, `maxgrade` and `lastmodifiedgrade` in mod_assign;
+ * `pluginname` in assignfeedback_comments.
+ * Brightspace, Blackboard, Gradescope and GitHub Classroom: their exports.
  */
 export const columnNames = {
   id: ['id', 'learner id', 'user id'],
@@ -116,7 +119,7 @@ export const columnNames = {
     'adres e-mail',
   ],
   github: ['github', 'github username', 'github login', 'github name', 'github id'],
-  /** What a system calls its own row: Moodle's worksheet, GitHub Classroom's roster. */
+  /** A platform's own id for the row, as in Moodle's worksheet or GitHub Classroom's roster. */
   identifier: [
     'canvas id',
     'canvas user id',
@@ -138,7 +141,7 @@ export const columnNames = {
     '标识符',
     '식별자',
   ],
-  /** What single schools and their systems call a learner. It tells learners apart only where no other column does. */
+  /** School-specific names for a student id. Only used if no other column identifies students. */
   schoolId: [
     'unique user id',
     'unique id',
@@ -256,7 +259,7 @@ export const columnNames = {
     'nazwisko',
     '성',
   ],
-  /** Learners who hand in together: a plural such as "groups" is a list of something else. */
+  /** Students who submit together. A plural such as "groups" is a list of something else. */
   group: [
     'group',
     'team',

@@ -11,7 +11,7 @@ import { attribute, elements, listElements, type Position, unescapeXml } from '.
 import { listRelationships, type Parts, readPart, workbookPath } from './workbook-parts.ts';
 import type { Worksheet } from './worksheets.ts';
 
-/** Cells that a formula reads. Without a `sheet`, they can be on any sheet. */
+/** Cells that a formula reads. Without a `sheet`, they may be on any sheet. */
 interface Input {
   readonly sheet?: Worksheet;
   readonly range: Range;
@@ -25,7 +25,10 @@ interface NamedTable extends Input {
 
 const anyCell: Input = { range: parseRange('A:XFD') };
 
-/** Finds the formulas whose results may change, directly or not, when `changed` cells of `sheet` do. In doubt, a formula is included. */
+/**
+ * Finds the formulas that depend, directly or indirectly, on the `changed` cells of `sheet`. When
+ * in doubt, a formula is included.
+ */
 export function findDependentCells(
   parts: Parts,
   sheets: readonly Worksheet[],
@@ -35,17 +38,19 @@ export function findDependentCells(
   const dirty = new DirtyCells();
   for (const cell of changed) dirty.add(sheet, cell);
   const listInputs = createInputResolver(parts, sheets);
-  let pending = sheets.flatMap((home) =>
-    home.cells.flatMap((cell) =>
-      cell.formula === undefined ? [] : [{ home, cell, inputs: listInputs(cell.formula, home) }],
+  let pending = sheets.flatMap((formulaSheet) =>
+    formulaSheet.cells.flatMap((cell) =>
+      cell.formula === undefined
+        ? []
+        : [{ formulaSheet, cell, inputs: listInputs(cell.formula, formulaSheet) }],
     ),
   );
   const dependents = new Set<StoredCell>();
-  for (let found = -1; found < dependents.size; ) {
-    found = dependents.size;
-    for (const { home, cell, inputs } of pending) {
+  for (let previousSize = -1; previousSize < dependents.size; ) {
+    previousSize = dependents.size;
+    for (const { formulaSheet, cell, inputs } of pending) {
       if (!inputs.some((input) => dirty.overlaps(input))) continue;
-      dirty.add(home, cell);
+      dirty.add(formulaSheet, cell);
       dependents.add(cell);
     }
     // Alternating the direction resolves a long chain in one pass, whether it runs up or down.
@@ -78,7 +83,7 @@ class DirtyCells {
 function createInputResolver(
   parts: Parts,
   sheets: readonly Worksheet[],
-): (formula: string, home: Worksheet) => Input[] {
+): (formula: string, formulaSheet: Worksheet) => Input[] {
   const tables = sheets.flatMap((sheet) => listTables(parts, sheet));
   const definitions = Array.from(
     readPart(parts, workbookPath).matchAll(elements('definedName')),
@@ -88,23 +93,30 @@ function createInputResolver(
     }),
   );
 
-  // `home` is undefined within a defined name. `seen` holds the names that have been expanded.
-  function listInputs(formula: string, home?: Worksheet, seen = new Set<string>()): Input[] {
+  // `formulaSheet` is undefined inside a defined name. `seen` holds the names that are already
+  // expanded.
+  function listInputs(
+    formula: string,
+    formulaSheet?: Worksheet,
+    seen = new Set<string>(),
+  ): Input[] {
     // The cells of a what-if table have a formula element without text.
     const references = formula === '' ? undefined : parseReferences(formula);
-    return references?.flatMap((reference) => resolve(reference, home, seen)) ?? [anyCell];
+    return references?.flatMap((reference) => resolve(reference, formulaSheet, seen)) ?? [anyCell];
   }
 
   function resolve(
     reference: FormulaReference,
-    home: Worksheet | undefined,
+    formulaSheet: Worksheet | undefined,
     seen: Set<string>,
   ): Input[] {
     if (reference.range) {
       // In a defined name, a reference without `$` moves with the cell that uses the name.
-      if (!home && /(?:^|:)[^$]|[a-z]\d/i.test(reference.range)) return [anyCell];
+      if (!formulaSheet && /(?:^|:)[^$]|[a-z]\d/i.test(reference.range)) return [anyCell];
       const sheetName = reference.sheet?.toLowerCase();
-      const sheet = sheetName ? sheets.find(({ name }) => name.toLowerCase() === sheetName) : home;
+      const sheet = sheetName
+        ? sheets.find(({ name }) => name.toLowerCase() === sheetName)
+        : formulaSheet;
       return [{ ...(sheet && { sheet }), range: parseRange(reference.range) }];
     }
     const name = reference.name?.toLowerCase() ?? '';
@@ -135,7 +147,7 @@ function listTables(parts: Parts, sheet: Worksheet): NamedTable[] {
   });
 }
 
-/** The part of a table that a selector such as `[[#This Row],[Week 1]:[Week 3]]` covers. */
+/** Returns the part of a table that a selector such as `[[#This Row],[Week 1]:[Week 3]]` covers. */
 function selectColumns(table: NamedTable, selector = ''): Input {
   const indexes = Array.from(selector.matchAll(/\[(?!#)((?:'.|[^[\]'])+)\]/g), ([, name]) =>
     table.columns.indexOf(name!.replace(/'(.)/g, '$1').toLowerCase()),

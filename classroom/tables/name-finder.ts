@@ -1,44 +1,45 @@
 import { addTo } from '../../platform/index.ts';
 
-/** Finds whom a name means: nobody, one, or several when it is in doubt. */
+/** Returns everyone who matches a name: no one, one person, or several if it's ambiguous. */
 export type NameFinder<T> = (name: string) => readonly T[];
 
 /**
- * Compares ids, logins and addresses as people mean them: first letter for letter, then without regard to capitals, blanks and
- * the way in which accents are stored, then without leading zeros. A looser way counts only where the stricter ones find nobody.
+ * Creates a lookup for ids, logins and email addresses. It tries an exact match, then ignores case,
+ * whitespace and Unicode normalization, then also leading zeros. The first of these to match anyone
+ * wins.
  */
-export function nameFinder<T>(
+export function createNameFinder<T>(
   people: Iterable<T>,
   namesOf: (person: T) => readonly string[],
 ): NameFinder<T> {
   const all = [...people].map((person) => ({ person, names: namesOf(person) }));
-  const indexes = spellings.map((spell) => {
-    const found = new Map<string, T[]>();
+  const indexes = normalizers.map((normalize) => {
+    const byKey = new Map<string, T[]>();
     for (const { person, names } of all)
-      for (const key of new Set(names.map(spell))) if (key !== '') addTo(found, key, person);
-    return { spell, found };
+      for (const key of new Set(names.map(normalize))) if (key !== '') addTo(byKey, key, person);
+    return { normalize, byKey };
   });
   return (name) => {
-    for (const { spell, found } of indexes) {
-      const meant = found.get(spell(name));
-      if (meant) return meant;
+    for (const { normalize, byKey } of indexes) {
+      const matches = byKey.get(normalize(name));
+      if (matches) return matches;
     }
     return [];
   };
 }
 
-/** True when two names are the same but for capitals, blanks and the way in which accents are stored. */
-export function isSameName(one: string, other: string): boolean {
-  return foldName(one) === foldName(other);
+/** Checks whether two names are equal, ignoring case, whitespace and Unicode normalization. */
+export function isSameName(a: string, b: string): boolean {
+  return normalizeName(a) === normalizeName(b);
 }
 
-function foldName(name: string): string {
+function normalizeName(name: string): string {
   return name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim();
 }
 
-/** `00123` and `123`: spreadsheets take leading zeros away. */
-function foldNumber(name: string): string {
-  return foldName(name).replace(/^0+(?=\d+$)/, '');
+/** Also strips leading zeros, as spreadsheets do: `00123` matches `123`. */
+function normalizeNumber(name: string): string {
+  return normalizeName(name).replace(/^0+(?=\d+$)/, '');
 }
 
-const spellings = [(name: string) => name.trim(), foldName, foldNumber];
+const normalizers = [(name: string) => name.trim(), normalizeName, normalizeNumber];

@@ -4,7 +4,7 @@ import { contentOf, elements, listContents, unescapeXml } from './sheet-xml.ts';
 /** A piece of a string with uniform formatting. */
 export interface TextRun {
   readonly text: string;
-  /** Undefined if the run has no font of its own, and uses the cell's. */
+  /** Undefined if the run has no font of its own and inherits the cell's. */
   readonly isStruck?: boolean;
 }
 
@@ -24,7 +24,7 @@ export function joinRuns(runs: readonly TextRun[]): string {
   return runs.map(({ text }) => text).join('');
 }
 
-/** Besides XML's entities, workbooks escape control characters as `_x000D_`. */
+/** Decodes XML entities and the `_x000D_` escapes that workbooks use for control characters. */
 export function decodeText(xml: string): string {
   return unescapeXml(xml).replace(/_x([\da-f]{4})_/gi, (_, code) =>
     String.fromCharCode(Number.parseInt(code, 16)),

@@ -1,5 +1,5 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { type Encoding, findEncoding } from './encoding.ts';
+import { detectEncoding, type Encoding } from './encoding.ts';
 import { type Cell, type Row, type Scan, scanCells } from './scan-cells.ts';
 
 const separators = [',', ';', '\t', '|'];
@@ -39,13 +39,13 @@ export type CountKnown = (cells: readonly string[]) => number;
  * The row near the top that has the most names of columns is the header. Throws ClassInputError with line, value and remedy.
  */
 export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnown): Table {
-  const encoding = findEncoding(bytes, path);
-  const { unit, mark } = encoding;
-  const content = bytes.subarray(mark);
+  const encoding = detectEncoding(bytes, path);
+  const { unitBytes, bomBytes } = encoding;
+  const content = bytes.subarray(bomBytes);
   // Separators, quotes and line ends are the same single bytes in all encodings but UTF-16, so cells are found before they are decoded.
-  const text = unit === 2 ? encoding.decode(content) : Buffer.from(content).toString('latin1');
+  const text = unitBytes === 2 ? encoding.decode(content) : Buffer.from(content).toString('latin1');
   const textOf = ({ from, to, quoted }: Cell) => {
-    const cell = encoding.decode(content.subarray(from * unit, to * unit)).trim();
+    const cell = encoding.decode(content.subarray(from * unitBytes, to * unitBytes)).trim();
     return quoted ? cell.slice(1, -1).replaceAll('""', '"').trim() : cell;
   };
   const { scan, separator, place } = findHeader(text, textOf, countKnown);
@@ -65,7 +65,7 @@ export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnow
       encoding,
       places: [top, ...filled].map(({ cells }) =>
         cells.map(({ from, to, quoted }) => {
-          return { from: mark + from * unit, to: mark + to * unit, quoted };
+          return { from: bomBytes + from * unitBytes, to: bomBytes + to * unitBytes, quoted };
         }),
       ),
     },

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { countColumnNames, kindOfColumn } from './column-kinds.ts';
+import { countColumnNames, getColumnKind } from './column-kinds.ts';
 import { decodeFile } from './encoding.ts';
-import { nameFinder } from './name-finder.ts';
+import { createNameFinder } from './name-finder.ts';
 import { readTable } from './table.ts';
 
 /** A text as bytes: `hex` holds those of the characters beyond ASCII, in their order. */
@@ -127,12 +127,12 @@ it.each([
   ['Nom d’utilisateur', 'login'],
   ['Week 1 (98765)', undefined],
 ])('the column "%s" is %s', (name, kind) => {
-  expect(kindOfColumn(name)).toBe(kind);
+  expect(getColumnKind(name)).toBe(kind);
 });
 
 describe('names', () => {
   const people = [['00123', 'ann'], ['José'], ['0077'], ['77', 'ben'], ['Ben']];
-  const find = nameFinder(people, (names) => names);
+  const find = createNameFinder(people, (names) => names);
   const [ann, jose, zeros, , ben] = people;
 
   it.each([

@@ -3,7 +3,7 @@ import { findDurationUnit } from '../assignment/duration.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';
 import { NameSearch } from '../matching/name-search.ts';
-import { kindOfColumn } from '../tables/column-kinds.ts';
+import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
 import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
@@ -47,6 +47,6 @@ function impliedAnswer(
 ): { meaning: Meaning; isListed?: boolean }[] {
   if (origin !== 'roster' || aside || person.extension || !findDurationUnit(label)) return [];
   const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));
-  const isPlain = words.length === 2 && words.some((word) => kindOfColumn(word) === 'extension');
+  const isPlain = words.length === 2 && words.some((word) => getColumnKind(word) === 'extension');
   return isPlain ? [{ meaning: 'extension' }] : [];
 }

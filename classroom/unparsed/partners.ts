@@ -15,7 +15,7 @@ import type { SideFile } from '../intake/side-file.ts';
 import { splitWords } from '../matching/find-mentions.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import { kindOfColumn } from '../tables/column-kinds.ts';
+import { getColumnKind } from '../tables/column-kinds.ts';
 import { askOnce, type Doubt } from './doubts.ts';
 import { kindOfName } from './kind-of-file.ts';
 import { keepEnds, readFields } from './read-fields.ts';
@@ -119,7 +119,7 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
     // In JSON, the key and the object's own values come first.
     const row = around[around.length > 2 ? 2 : 0] ?? [];
     if (row.length < 50) teams.set(row, [row]);
-    if (kindOfColumn(label) === 'group') addTo(teams, value, row);
+    if (getColumnKind(label) === 'group') addTo(teams, value, row);
   }
   return [...teams.values()];
 }

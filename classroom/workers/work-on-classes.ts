@@ -22,7 +22,7 @@ export interface WorkOptions {
   /** Stops after the gradings under way. */
   readonly signal: AbortSignal;
   /** Hears what people should know: a class begins, one is refused, the database is gone. */
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
   /** How far the class is that is worked on, by all computers together. */
   readonly progress: (progress: ClassProgress) => void;
 }
@@ -93,7 +93,7 @@ class Worker {
   async #leave({ id, title }: ClassInfo, error: unknown): Promise<void> {
     if (error instanceof ClassRefused) {
       this.refused.add(id);
-      this.#options.tell(`This computer can't grade "${title}": ${error.message}`);
+      this.#options.log(`This computer can't grade "${title}": ${error.message}`);
     } else if (await this.#database.has(id)) throw error;
   }
 
@@ -111,12 +111,12 @@ class Worker {
     { data, queue, submissions }: ClassStore,
     isOnly: boolean,
   ): Promise<void> {
-    const { lanes: concurrency, sandbox, signal, tell, progress } = this.#options;
+    const { lanes: concurrency, sandbox, signal, log, progress } = this.#options;
     const demand = JSON.parse((await data.getMetadata('demand')) ?? 'null') as ClassDemand | null;
     // It is being begun.
     if (!demand) return;
     examineDemand(demand, getSandboxReport().strength);
-    if (!this.#told.has(entry.id)) tell(`Grading "${entry.title}" (${entry.id}).`);
+    if (!this.#told.has(entry.id)) log(`Grading "${entry.title}" (${entry.id}).`);
     this.#told.add(entry.id);
     const stop = pollProgress(data, progress, 'worker');
     await gradeJobs({

@@ -30,7 +30,7 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
     signal: stop.signal,
     exercises: await listExercises(options.assignment),
     lanes: options.jobs ?? availableParallelism(),
-    tell(line) {
+    log(line) {
       progress.end();
       tellLine(line);
     },

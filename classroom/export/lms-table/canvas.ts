@@ -2,14 +2,14 @@ import { distance } from 'fastest-levenshtein';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import {
-  isCanvasRemark,
+  findScoreColumns,
+  isCanvasMetadataRow,
   isPointsRow,
   listPartialMatches,
-  scoreColumns,
 } from '../../tables/canvas-gradebook.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
-import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers.ts';
+import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome } from '../outcome.ts';
@@ -35,7 +35,7 @@ export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult 
   const table = readTable(file.bytes, file.path, countColumnNames);
   requireCanvasGradebook(table);
   const rowIndexes = table.rows.flatMap(({ cells }, rowIndex) =>
-    isCanvasRemark(cells) ? [] : [rowIndex],
+    isCanvasMetadataRow(cells) ? [] : [rowIndex],
   );
   const named = gradebook.rows.map((row) => ({ row, names: file.getNames(row.learner) }));
   const { learners, remarks } = matchLearners(named, table, rowIndexes);
@@ -53,7 +53,7 @@ export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult 
     // Canvas uses EX for excused students, and N/A for those who weren't given the assignment.
     if (outcome === 'ungraded' || /^(?:ex|n\/a)$/i.test(current)) return [];
     if (outcome === 'excused') return [{ row: rowIndex, column: column.index, text: 'EX' }];
-    const score = writeNumber(outcome * scale, usesDecimalComma);
+    const score = formatTableNumber(outcome * scale, usesDecimalComma);
     if (parseNumber(current) === parseNumber(score)) return [];
     return [{ row: rowIndex, column: column.index, text: score }];
   });
@@ -72,7 +72,13 @@ export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult 
   return createExportResult(
     changeCells(
       table,
-      addColumn(table, changes, column.index, title, writeNumber(gradebook.of, usesDecimalComma)),
+      addColumn(
+        table,
+        changes,
+        column.index,
+        title,
+        formatTableNumber(gradebook.of, usesDecimalComma),
+      ),
     ),
     ungraded,
     [...remarks, added],
@@ -96,7 +102,8 @@ function findScoreColumn(table: Table, title: string, column: string | undefined
   const { header, path } = table;
   const formatColumns = (indexes: readonly number[]) =>
     indexes.map((i) => `"${header[i]}"`).join(', ');
-  const matches = column === undefined ? scoreColumns(header, title) : scoreColumns(header, column);
+  const matches =
+    column === undefined ? findScoreColumns(header, title) : findScoreColumns(header, column);
   if (matches.length > 1)
     throw new ClassInputError(
       `${path} has ${matches.length} columns for "${column ?? title}": ${formatColumns(matches)}.`,

@@ -6,7 +6,7 @@ import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { couldBeSamePerson } from '../../matching/name-words.ts';
 import { normalizeId } from '../../matching/normalize.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
-import { findColumn, identities, kindOfColumn } from '../../tables/column-kinds.ts';
+import { findColumn, getColumnKind, identityKinds } from '../../tables/column-kinds.ts';
 import type { Table } from '../../tables/table.ts';
 import type { TableFile } from './table-file.ts';
 
@@ -141,8 +141,8 @@ function listIdSources(
   gradeColumn: number,
 ): IdentifierSource[] {
   return header.flatMap((name, column): IdentifierSource[] => {
-    const kind = kindOfColumn(name);
-    const isLabeled = identities.includes(kind!);
+    const kind = getColumnKind(name);
+    const isLabeled = identityKinds.includes(kind!);
     if (column === gradeColumn || (kind && kind !== 'name' && !isLabeled)) return [];
     const find = (part: string) => {
       // A small number is a score or a row number.
@@ -163,7 +163,7 @@ function findId(index: RosterIndex, id: string): RosterLearner[] {
 
 /** Lists the possible name columns. A name is either in one column or split across two. */
 function listNameSources(index: RosterIndex, { header, rows }: Table): IdentifierSource[] {
-  const kinds = header.map(kindOfColumn);
+  const kinds = header.map(getColumnKind);
   const isName = (column: number) => /name$/i.test(kinds[column] ?? '');
   const candidateColumns = [...header.keys()].filter((column) => isName(column) || !kinds[column]);
   const pairs = candidateColumns.flatMap((first) =>

@@ -3,8 +3,8 @@ import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { couldBeSamePerson } from '../../matching/name-words.ts';
 import { formatNameList } from '../../pages/format-name-list.ts';
-import { type ColumnKind, identities, kindOfColumn } from '../../tables/column-kinds.ts';
-import { isSameName, nameFinder } from '../../tables/name-finder.ts';
+import { type ColumnKind, getColumnKind, identityKinds } from '../../tables/column-kinds.ts';
+import { createNameFinder, isSameName } from '../../tables/name-finder.ts';
 import type { Table } from '../../tables/table.ts';
 import type { KnownNames } from './known-names.ts';
 
@@ -75,10 +75,10 @@ function matchIds(
   table: Table,
   rowIndexes: readonly number[],
 ): RowPairs {
-  const find = nameFinder(namedRows, ({ names }) => names.logins);
+  const find = createNameFinder(namedRows, ({ names }) => names.logins);
   const getCell = (rowIndex: number, column: number) => table.rows[rowIndex]!.cells[column]!;
   const columns = table.header
-    .flatMap((name, column) => (identities.includes(kindOfColumn(name)!) ? [column] : []))
+    .flatMap((name, column) => (identityKinds.includes(getColumnKind(name)!) ? [column] : []))
     .map((column) => {
       const found = rowIndexes.map((rowIndex) => {
         const candidates = find(stripParticipantPrefix(getCell(rowIndex, column)));
@@ -155,7 +155,7 @@ function hasDifferentName({ learner }: GradebookRow, table: Table, rowIndex: num
 
 function getNameAndSection({ header, rows }: Table, rowIndex: number) {
   const cell = (kind: ColumnKind) =>
-    rows[rowIndex]!.cells[header.findIndex((name) => kindOfColumn(name) === kind)] ?? '';
+    rows[rowIndex]!.cells[header.findIndex((name) => getColumnKind(name) === kind)] ?? '';
   const name = cell('name') || `${cell('firstName')} ${cell('lastName')}`;
   return { name: toFirstLast(name), section: cell('section') };
 }
@@ -172,7 +172,7 @@ function noMatchError(
   rowIndexes: readonly number[],
 ): ClassInputError {
   const first = rows[rowIndexes[0] ?? -1];
-  const column = header.findIndex((name) => identities.includes(kindOfColumn(name)!));
+  const column = header.findIndex((name) => identityKinds.includes(getColumnKind(name)!));
   const tableExample = first
     ? `, whose first student is "${first.cells[Math.max(0, column)]}"`
     : '';

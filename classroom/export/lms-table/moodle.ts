@@ -5,7 +5,7 @@ import { formatNameList } from '../../pages/format-name-list.ts';
 import { words } from '../../pages/wording.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames, findColumn } from '../../tables/column-kinds.ts';
-import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers.ts';
+import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { formatCsv } from '../format-csv.ts';
@@ -43,7 +43,7 @@ export function fillMoodle(
     const grade = {
       row: rowIndex,
       column: columns.grade,
-      text: writeNumber(outcome * scale, usesDecimalComma),
+      text: formatTableNumber(outcome * scale, usesDecimalComma),
     };
     if (columns.comments < 0) return [grade];
     const comment = cells[columns.comments]!;

@@ -1,9 +1,9 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { changeCells } from '../../tables/change-cells.ts';
-import { type CellFacts, SheetEditor } from '../../tables/change-sheet.ts';
+import { type CellInfo, SheetEditor } from '../../tables/change-sheet.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
-import { hasDecimalCommas, writeNumber } from '../../tables/numbers.ts';
+import { formatTableNumber, hasDecimalCommas } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { type CellAnnotation, type Sheet, toSheets } from '../../tables/workbook.ts';
 import { unpackWorkbook } from '../../tables/workbook-parts.ts';
@@ -17,7 +17,7 @@ export interface EditableTable {
   readonly table: Table;
   /** The formulas that look empty in `table`, because the file has no cached results for them. */
   readonly uncalculated: readonly CellAnnotation[];
-  describe(rowIndex: number, column: number): CellFacts;
+  describe(rowIndex: number, column: number): CellInfo;
   /** Returns the whole file with these grades written to a column. */
   write(column: number, grades: ReadonlyMap<number, number>): Uint8Array;
 }
@@ -103,7 +103,7 @@ function openText(table: Table): EditableTable {
           return {
             row,
             column,
-            text: writeNumber(grade, usesDecimalComma) + percentSuffixes[column],
+            text: formatTableNumber(grade, usesDecimalComma) + percentSuffixes[column],
           };
         }),
       ),

@@ -4,7 +4,7 @@ import type { Row } from '../database.ts';
 import type { Job, JobQueue, NewJob, RecordOutcome, TryResult } from '../job-queue.ts';
 import { isCurrentJobSql, putJobs, recordTry, retryFailedJobs } from '../jobs.ts';
 import type { PostgresDatabase, Transaction } from './postgres-database.ts';
-import { now, queueSchema } from './tables.ts';
+import { nowSql, queueSchema } from './tables.ts';
 
 /** A pg-boss message: this submission has waiting jobs with this number of tries. */
 interface Message {
@@ -63,20 +63,20 @@ export class BossQueue implements JobQueue {
 
   claim(owner: string, leaseMs: number): Promise<Job[]> {
     return this.#database.transaction(async (transaction) => {
-      const expired = await releaseJobs(transaction, `state = 'claimed' and lease_ms < ${now}`);
+      const expired = await releaseJobs(transaction, `state = 'claimed' and lease_ms < ${nowSql}`);
       await this.#sendMessages(transaction, expired);
       return this.#claimNext(transaction, owner, leaseMs);
     });
   }
 
   async renew(jobs: readonly string[], owner: string, leaseMs: number): Promise<boolean> {
-    const sql = `update jobs set lease_ms = ${now} + ? where ${ownedJobsCondition}`;
+    const sql = `update jobs set lease_ms = ${nowSql} + ? where ${ownedJobsCondition}`;
     return (await this.#database.run(sql, leaseMs, owner, jobs)) === jobs.length;
   }
 
   record(id: string, owner: string, result: TryResult): Promise<RecordOutcome> {
     return this.#database.transaction(async (transaction) => {
-      const sql = `select tree, tries, ${now} as now from jobs where id = ? for update`;
+      const sql = `select tree, tries, ${nowSql} as now from jobs where id = ? for update`;
       const row = await transaction.get(sql, id);
       if (!row) return 'not-yours';
       const outcome = await recordTry(transaction, { id, owner, result, now: Number(row.now) });
@@ -103,7 +103,7 @@ export class BossQueue implements JobQueue {
       if (!message) return [];
       await this.#boss.deleteJob(this.#name, message.id, { db: transaction });
       const { tree, tries } = message.data;
-      const sql = `update jobs set state = 'claimed', owner = ?, lease_ms = ${now} + ?
+      const sql = `update jobs set state = 'claimed', owner = ?, lease_ms = ${nowSql} + ?
         where tree = ? and tries = ? and state = 'waiting' and ${isCurrentJobSql}
         returning id, exercise, tree, file, suite, tries, rowid as place`;
       const rows = await transaction.all(sql, owner, leaseMs, tree, tries);

@@ -10,9 +10,9 @@ import { BossQueue } from './boss-queue.ts';
 import { type ClassStatus, readStatus } from './class-status.ts';
 import { Connection, type ConnectionSettings } from './connection.ts';
 import { PostgresDatabase, type Transaction } from './postgres-database.ts';
-import { copyClass, freeClaimed, keepGradings } from './preview.ts';
+import { copyClass, mergePreviewResults, releaseClaimedJobs } from './preview.ts';
 import { DatabaseSubmissions } from './submissions.ts';
-import { classSteps, queueSchema, sharedTables, tablesVersion } from './tables.ts';
+import { classMigrations, queueSchema, schemaVersion, sharedTables } from './tables.ts';
 
 export interface ClassInfo {
   /** An id that's easy to type, such as `week-1-3f2a`. */
@@ -102,7 +102,7 @@ export class ClassDatabase {
     try {
       const tables = new PostgresDatabase(connection);
       await copyTables(from, tables);
-      await freeClaimed(tables, 'jobs');
+      await releaseClaimedJobs(tables, 'jobs');
     } finally {
       await connection.close();
     }
@@ -123,14 +123,14 @@ export class ClassDatabase {
    * teacher with an older version of the course.
    */
   async migrate(id: string): Promise<void> {
-    if ((await this.#require(id)).tables === tablesVersion) return;
+    if ((await this.#require(id)).tables === schemaVersion) return;
     await this.#changeTables(async (transaction) => {
       // Check again under the lock, since another command may have just migrated the class.
       const sql = 'select tables from classes where id = ? and tables < ?';
-      const old = await transaction.get(sql, id, tablesVersion);
+      const old = await transaction.get(sql, id, schemaVersion);
       if (!old) return;
       await applyMigrations(transaction, id, Number(old.tables));
-      await transaction.run('update classes set tables = ? where id = ?', tablesVersion, id);
+      await transaction.run('update classes set tables = ? where id = ?', schemaVersion, id);
     });
   }
 
@@ -160,7 +160,7 @@ export class ClassDatabase {
       ...this.#createStoreParts(copy, connection),
       close: async () => {
         await connection.close();
-        await keepGradings(this.#shared, schemaOf(copy), schemaOf(id));
+        await mergePreviewResults(this.#shared, schemaOf(copy), schemaOf(id));
         await this.#delete(copy);
       },
     };
@@ -223,7 +223,7 @@ export class ClassDatabase {
       const sql = 'insert into classes values (?, ?, ?, ?) on conflict do nothing';
       // If the row exists, this is a retry after the connection dropped before the response
       // arrived.
-      if ((await transaction.run(sql, id, title, tablesVersion, Date.now())) === 0) return;
+      if ((await transaction.run(sql, id, title, schemaVersion, Date.now())) === 0) return;
       await transaction.run(`create schema ${schemaOf(id)}`);
       await applyMigrations(transaction, id, 0);
       await populate(transaction);
@@ -242,7 +242,7 @@ export class ClassDatabase {
       );
     }
     const tables = Number(row.tables);
-    if (tables <= tablesVersion) return { id, title: row.title as string, tables };
+    if (tables <= schemaVersion) return { id, title: row.title as string, tables };
     throw new ClassInputError(
       `The class "${id}" was created by a newer version of the course.`,
       'Use that version or a newer one.',
@@ -271,7 +271,7 @@ async function applyMigrations(
   applied: number,
 ): Promise<void> {
   await transaction.run(`set local search_path to ${schemaOf(id)}`);
-  for (const migration of classSteps.slice(applied)) await transaction.executeSql(migration);
+  for (const migration of classMigrations.slice(applied)) await transaction.executeSql(migration);
   await transaction.run(`set local search_path to ${sharedSchema}`);
 }
 

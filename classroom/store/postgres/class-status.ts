@@ -1,7 +1,7 @@
 import type { Database } from '../database.ts';
 import type { ClassProgress } from '../job-queue.ts';
 import { countProgress } from '../jobs.ts';
-import { now } from './tables.ts';
+import { nowSql } from './tables.ts';
 
 /** A grading process and the exercises it has claimed. */
 export interface ActiveGrader {
@@ -20,13 +20,13 @@ export interface ClassStatus extends ClassProgress {
 const rateWindowMs = 60_000;
 
 export async function readStatus(database: Database): Promise<ClassStatus> {
-  const sql = `select count(*) as n, min(done_ms) as first, ${now} as now from jobs
-    where state = 'done' and done_ms > ${now} - ${rateWindowMs}`;
+  const sql = `select count(*) as n, min(done_ms) as first, ${nowSql} as now from jobs
+    where state = 'done' and done_ms > ${nowSql} - ${rateWindowMs}`;
   const row = (await database.get(sql))!;
   const seconds = (Number(row.now) - Number(row.first)) / 1000;
   const claimed =
     await database.all(`select owner, array_agg(distinct exercise order by exercise) as exercises
-    from jobs where state = 'claimed' and lease_ms > ${now} group by owner order by owner`);
+    from jobs where state = 'claimed' and lease_ms > ${nowSql} group by owner order by owner`);
   return {
     ...(await countProgress(database)),
     rate: Number(row.n) > 0 ? Number(row.n) / Math.max(1, seconds) : 0,

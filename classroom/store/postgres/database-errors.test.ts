@@ -5,53 +5,53 @@ import { ClassDatabase } from './class-database.ts';
 import { Connection } from './connection.ts';
 import { findPostgres, TestPostgres } from './testing/start-postgres.ts';
 
-describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
+describe.skipIf(!findPostgres())('database errors', () => {
   let server: TestPostgres;
   let admin: Connection;
-  const ask = (sql: string) => admin.withClient((client) => client.query(sql));
+  const query = (sql: string) => admin.withClient((client) => client.query(sql));
   const addressOf = (user: string) => server.address.replace('teacher', user);
 
   beforeAll(async () => {
     server = await TestPostgres.start();
     admin = await Connection.open(server.address);
-    await ask("create role ada login password 'secret'");
-    await ask('create role bob login');
-    await ask('create role carl login connection limit 1');
-    await ask('create database carls owner carl');
-    const file = (await ask('show hba_file')).rows[0].hba_file;
+    await query("create role ada login password 'secret'");
+    await query('create role bob login');
+    await query('create role carl login connection limit 1');
+    await query('create database carls owner carl');
+    const file = (await query('show hba_file')).rows[0].hba_file;
     const rules = `host all ada 127.0.0.1/32 scram-sha-256\n${readFileSync(file, 'utf8')}`;
     writeFileSync(file, rules);
-    await ask('select pg_reload_conf()');
+    await query('select pg_reload_conf()');
   });
   afterAll(async () => {
     await admin?.close();
-    await server?.end();
+    await server?.destroy();
   });
 
-  it('without a password reads where to give one, and the program can end', async () => {
+  it('explains where to set a missing password and closes the socket', async () => {
     const connect = vi.spyOn(Socket.prototype, 'connect');
     onTestFinished(() => connect.mockRestore());
     await expect(Connection.open(addressOf('ada'))).rejects.toMatchObject({
       message: expect.stringMatching(/postgres:\/\/ada@.* it requires a password\.$/),
       fix: expect.stringContaining('PGPASSWORD'),
     });
-    // The server itself would hang up only after a minute.
+    // The server wouldn't close it for another minute.
     await expect.poll(() => (connect.mock.contexts[0] as Socket).destroyed).toBe(true);
   });
 
-  it('without a right reads which one, also for classes that another user began', async () => {
-    const refusal = {
+  it('explains missing permissions, including for classes that another user created', async () => {
+    const expectedError = {
       fix: expect.stringContaining('Connect as the user that created the classes there'),
     };
-    await expect(ClassDatabase.open(addressOf('bob'))).rejects.toMatchObject(refusal);
+    await expect(ClassDatabase.open(addressOf('bob'))).rejects.toMatchObject(expectedError);
     await (await ClassDatabase.open(server.address)).close();
-    await ask('grant create on database postgres to bob');
-    await expect(ClassDatabase.open(addressOf('bob'))).rejects.toMatchObject(refusal);
+    await query('grant create on database postgres to bob');
+    await expect(ClassDatabase.open(addressOf('bob'))).rejects.toMatchObject(expectedError);
   });
 
-  it('each change, or takes too long for it, reads why', async () => {
-    await ask('create role reader login superuser');
-    await ask('alter role reader set default_transaction_read_only = on');
+  it('explains a read-only database and a statement timeout', async () => {
+    await query('create role reader login superuser');
+    await query('alter role reader set default_transaction_read_only = on');
     const reader = await Connection.open(addressOf('reader'));
     await expect(
       reader.withClient((client) => client.query('create table x ()')),
@@ -66,15 +66,15 @@ describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
     await expect(slow).rejects.toMatchObject({ fix: expect.stringContaining('statement_timeout') });
   });
 
-  it('because of the letters in a name reads how to make a better one', async () => {
-    await ask("create database latin encoding 'LATIN1' template template0");
+  it("explains how to create a UTF-8 database when a name can't be encoded", async () => {
+    await query("create database latin encoding 'LATIN1' template template0");
     const latin = await Connection.open(server.address.replace(/postgres$/, 'latin'));
     const name = latin.withClient((client) => client.query('select $1::text', ['王小明']));
     await expect(name).rejects.toMatchObject({ fix: expect.stringContaining('encoding=UTF8') });
     await latin.close();
   });
 
-  it('all connections but one still sees how far a class is', async () => {
+  it("reports a class's status without opening a second connection", async () => {
     const database = await ClassDatabase.open(addressOf('carl').replace(/postgres$/, 'carls'));
     const id = await database.add('Week 1');
     const connect = vi.spyOn(Socket.prototype, 'connect');

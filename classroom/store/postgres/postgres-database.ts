@@ -2,10 +2,10 @@ import type { ClientBase } from 'pg';
 import type { Database, Row } from '../database.ts';
 import type { Connection } from './connection.ts';
 
-/** So many lines come at once where there can be too many. */
-const linesAtOnce = 200;
+/** The number of rows that `iterate` fetches per query. */
+const pageSize = 200;
 
-/** The tables of a class in PostgreSQL. */
+/** The PostgreSQL implementation of `Database`. */
 export class PostgresDatabase implements Database {
   readonly #connection: Connection;
 
@@ -25,23 +25,26 @@ export class PostgresDatabase implements Database {
     return (await this.all(sql, ...values))[0];
   }
 
-  /** Lines with an id, in its order. Who reads slowly keeps no transaction open, and gets each line once while others change. */
+  /**
+   * Streams rows in pages ordered by `id`, which the query must select. A slow reader holds no
+   * transaction open, and sees each row once despite concurrent changes.
+   */
   async *iterate(sql: string, ...values: readonly unknown[]): AsyncGenerator<Row> {
-    for (let last = ''; ; ) {
-      const page = `select * from (${sql}) as line where id > ? order by id limit ${linesAtOnce}`;
-      const rows = await this.all(page, ...values, last);
+    for (let lastId = ''; ; ) {
+      const page = `select * from (${sql}) as line where id > ? order by id limit ${pageSize}`;
+      const rows = await this.all(page, ...values, lastId);
       yield* rows;
-      if (rows.length < linesAtOnce) return;
-      last = rows.at(-1)!.id as string;
+      if (rows.length < pageSize) return;
+      lastId = rows.at(-1)!.id as string;
     }
   }
 
-  transaction<T>(work: (database: Transaction) => Promise<T>): Promise<T> {
+  transaction<T>(callback: (database: Transaction) => Promise<T>): Promise<T> {
     return this.#connection.withClient(async (client) => {
-      // A database can have another level as its own.
+      // Be explicit, because the database may have a different default isolation level.
       await client.query('begin isolation level read committed');
       try {
-        const result = await work(new Transaction(client));
+        const result = await callback(new Transaction(client));
         await client.query('commit');
         return result;
       } catch (error) {
@@ -51,15 +54,17 @@ export class PostgresDatabase implements Database {
     });
   }
 
-  exclusiveTransaction<T>(work: (database: Transaction) => Promise<T>): Promise<T> {
+  exclusiveTransaction<T>(callback: (database: Transaction) => Promise<T>): Promise<T> {
     return this.transaction(async (transaction) => {
       await transaction.run('select pg_advisory_xact_lock(hashtextextended(current_schema(), 0))');
-      return work(transaction);
+      return callback(transaction);
     });
   }
 }
 
-/** Statements on one connection. pg-boss can take part in them. */
+/**
+ * Runs statements on a single connection. pg-boss can join the transaction through `executeSql`.
+ */
 export class Transaction implements Database {
   readonly #client: ClientBase;
 
@@ -68,11 +73,13 @@ export class Transaction implements Database {
   }
 
   async run(sql: string, ...values: readonly unknown[]): Promise<number> {
-    return (await this.#client.query(numberPlaces(sql), values.map(storable))).rowCount ?? 0;
+    return (
+      (await this.#client.query(numberPlaceholders(sql), values.map(sanitizeValue))).rowCount ?? 0
+    );
   }
 
   async all(sql: string, ...values: readonly unknown[]): Promise<Row[]> {
-    return (await this.#client.query(numberPlaces(sql), values.map(storable))).rows;
+    return (await this.#client.query(numberPlaceholders(sql), values.map(sanitizeValue))).rows;
   }
 
   async get(sql: string, ...values: readonly unknown[]): Promise<Row | undefined> {
@@ -83,27 +90,27 @@ export class Transaction implements Database {
     yield* await this.all(sql, ...values);
   }
 
-  transaction<T>(work: (database: Database) => Promise<T>): Promise<T> {
-    return work(this);
+  transaction<T>(callback: (database: Database) => Promise<T>): Promise<T> {
+    return callback(this);
   }
 
-  exclusiveTransaction<T>(work: (database: Database) => Promise<T>): Promise<T> {
-    return work(this);
+  exclusiveTransaction<T>(callback: (database: Database) => Promise<T>): Promise<T> {
+    return callback(this);
   }
 
-  /** The form in which pg-boss asks. */
+  /** The query interface that pg-boss expects. */
   executeSql(text: string, values: unknown[] = []): Promise<{ rows: Row[] }> {
     return this.#client.query(text, values);
   }
 }
 
-/** PostgreSQL has no place for the character 0 in a text, and what learners hand in can have it. */
-function storable(value: unknown): unknown {
+/** Replaces NUL characters, which can occur in submissions but not in PostgreSQL text. */
+function sanitizeValue(value: unknown): unknown {
   return typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value;
 }
 
-/** PostgreSQL calls the places of values $1, $2 and so on. */
-function numberPlaces(sql: string): string {
-  let last = 0;
-  return sql.replaceAll('?', () => `$${++last}`);
+/** Converts `?` placeholders to PostgreSQL's `$1`, `$2` and so on. */
+function numberPlaceholders(sql: string): string {
+  let count = 0;
+  return sql.replaceAll('?', () => `$${++count}`);
 }

@@ -2,32 +2,35 @@ import { commonTables } from '../copy-tables.ts';
 import type { Database } from '../database.ts';
 import type { PostgresDatabase, Transaction } from './postgres-database.ts';
 
-/** Copies all of a class into the empty tables of another one. Both are names of schemas. */
+/** Copies a class into the empty tables of another. `from` and `to` are schema names. */
 export async function copyClass(transaction: Transaction, from: string, to: string): Promise<void> {
   for (const table of [...commonTables, 'submissions'])
     await transaction.run(`insert into ${to}.${table} select * from ${from}.${table}`);
-  await freeClaimed(transaction, `${to}.jobs`);
+  await releaseClaimedJobs(transaction, `${to}.jobs`);
 }
 
-/** What somebody grades for the class that was copied is free in the copy. */
-export async function freeClaimed(database: Database, jobs: string): Promise<void> {
+/** Releases all claimed jobs in a copied table, since their owners are working on the original. */
+export async function releaseClaimedJobs(database: Database, jobs: string): Promise<void> {
   await database.run(
     `update ${jobs} set state = 'waiting', owner = null, lease_ms = null where state = 'claimed'`,
   );
 }
 
-/** The gradings of a copy are kept for the class that counts, as verdicts on files that nobody's work points to yet. */
-export async function keepGradings(
+/**
+ * Saves a preview's grading results to the real class, except for jobs that its students' work
+ * already points to.
+ */
+export async function mergePreviewResults(
   database: PostgresDatabase,
   copy: string,
-  counting: string,
+  original: string,
 ): Promise<void> {
   await database.transaction(async (transaction) => {
     const done = `${copy}.jobs as graded where state = 'done' and aside is null
-      and not exists (select 1 from ${counting}.works where job = graded.id)`;
-    await transaction.run(`delete from ${counting}.jobs where id in (select id from ${done})`);
+      and not exists (select 1 from ${original}.works where job = graded.id)`;
+    await transaction.run(`delete from ${original}.jobs where id in (select id from ${done})`);
     await transaction.run(
-      `insert into ${counting}.jobs select * from ${done} on conflict do nothing`,
+      `insert into ${original}.jobs select * from ${done} on conflict do nothing`,
     );
   });
 }

@@ -1,7 +1,7 @@
 import type { SharedSubmissions } from '../class-store.ts';
 import type { Database } from '../database.ts';
 
-/** The submissions of a class in its database. */
+/** Stores a class's packed submissions in its database. */
 export class DatabaseSubmissions implements SharedSubmissions {
   readonly #database: Database;
 

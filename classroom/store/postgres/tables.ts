@@ -1,10 +1,13 @@
-/** Where pg-boss keeps its tables. */
+/** The schema of pg-boss's tables. */
 export const queueSchema = 'course_queue';
 
-/** The clock of the database, in milliseconds since 1970. It stands still within a statement, so that an index can serve. */
-export const now = '(extract(epoch from statement_timestamp()) * 1000)::double precision';
+/**
+ * SQL for the database's clock, in milliseconds since the Unix epoch. It's constant within a
+ * statement, so comparisons can use an index.
+ */
+export const nowSql = '(extract(epoch from statement_timestamp()) * 1000)::double precision';
 
-/** Which classes a database holds. */
+/** The table that lists a database's classes. */
 export const sharedTables = `
 create table if not exists classes (
   id text primary key,
@@ -15,10 +18,11 @@ create table if not exists classes (
 `;
 
 /**
- * Those of one class as they were first, each in a schema of its own. The same as in a class's file (`../schema.ts`), besides
- * the submissions. `rowid` is what SQLite gives to each line by itself. Changes are steps below, never here.
+ * The original tables of a class, created in the class's own schema. They match the SQLite tables
+ * (`../schema.ts`), plus `submissions` and an explicit version of SQLite's implicit `rowid`. Never
+ * edit them: add a migration below.
  */
-const firstTables = `
+const initialSchema = `
 create table facts (name text primary key, value text not null);
 
 create table learners (
@@ -87,9 +91,12 @@ create table comments (
 create table submissions (tree text primary key, files bytea not null);
 `;
 
-/** What makes the tables of a class, in order. The column `tables` of `classes` says how many of these steps a class has. */
-export const classSteps: readonly string[] = [
-  firstTables,
+/**
+ * A class's migrations, in order. The `tables` column of `classes` is the number that have been
+ * applied.
+ */
+export const classMigrations: readonly string[] = [
+  initialSchema,
   `
 alter table overrides add column author text;
 alter table decisions add column author text;
@@ -115,5 +122,5 @@ create table extensions (
 `,
 ];
 
-/** A class of a higher number was made by a newer course. */
-export const tablesVersion = classSteps.length;
+/** A class with a higher version was created by a newer release of the course. */
+export const schemaVersion = classMigrations.length;

@@ -6,13 +6,19 @@ interface Learner {
   readonly exercises: readonly object[];
 }
 
-const exported = join(import.meta.dirname, 'class-of-december.json');
-const { learners, ...rest } = JSON.parse(readFileSync(exported, 'utf8'));
+const exportPath = join(import.meta.dirname, 'class-of-december.json');
+const { learners, ...rest } = JSON.parse(readFileSync(exportPath, 'utf8'));
 
-/** That version wrote 0 where there is no grade: for Cleo's broken archive, and for Dan, whose work can be Hal's, whom the roster does not know. */
+/**
+ * The old version exported 0 where there's no grade: for Cleo's broken archive, and for Dan, whose
+ * work may be the entry of Hal, who isn't on the roster.
+ */
 const withoutGrade = ['cleo', 'dan'];
 
-/** The grades of the class in `class-of-december.db.gz`, as that version exported them, but blank where there are none. */
+/**
+ * The expected grades of the old class in `class-of-december.db.gz`: its original export, but with
+ * null where there's no grade.
+ */
 export const decemberGrades = {
   ...rest,
   learners: learners.map((learner: Learner) =>

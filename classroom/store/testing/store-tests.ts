@@ -4,15 +4,15 @@ import type { ClassStore } from '../class-store.ts';
 import type { JobQueue, NewJob, TryResult } from '../job-queue.ts';
 import type { StoredLearner, StoredWork } from '../parse-rows.ts';
 
-/** A class whose store is tested. */
-export interface TestedClass {
-  /** The store of this class, each time another connection with the same. */
+/** A fixture that provides one class's store to the shared tests. */
+export interface StoreFixture {
+  /** Opens a new connection to the same store. */
   open(): Promise<ClassStore>;
   openCopy(): Promise<ClassStore>;
-  /** Lets time pass for the leases of jobs. */
-  pass(ms: number): Promise<void>;
-  /** Removes all of it. */
-  end(): Promise<void>;
+  /** Advances the clock that job leases use. */
+  advanceTime(ms: number): Promise<void>;
+  /** Deletes the class. */
+  destroy(): Promise<void>;
 }
 
 const minute = 60_000;
@@ -46,21 +46,21 @@ const learner = (id: string): StoredLearner => ({
   inRoster: true,
 });
 
-/** What every store of a class must do, whatever it is made of. */
-export function testClassStore(begin: () => Promise<TestedClass>): void {
-  let tested: TestedClass;
+/** Defines the contract tests that every `ClassStore` implementation must pass. */
+export function testClassStore(createFixture: () => Promise<StoreFixture>): void {
+  let fixture: StoreFixture;
   let store: ClassStore;
   let queue: JobQueue;
 
   beforeEach(async () => {
-    tested = await begin();
-    store = await tested.open();
+    fixture = await createFixture();
+    store = await fixture.open();
     queue = store.queue;
     await queue.put([job('a'), job('b')]);
     await enroll([learner('ada'), learner('bob')], [work('ada', 'a'), work('bob', 'b')]);
   });
 
-  /** Enrolls the class, and begins a run. */
+  /** Enrolls the class and starts a run. */
   async function enroll(learners: StoredLearner[], works: StoredWork[]): Promise<void> {
     await store.data.enroll(learners, works);
     await queue.startRun(() => true);
@@ -68,7 +68,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
 
   afterEach(async () => {
     await store.close();
-    await tested.end();
+    await fixture.destroy();
   });
 
   describe('a job', () => {
@@ -85,9 +85,9 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await store.data.progress()).toEqual({ all: 2, done: 1 });
     });
 
-    it('is claimed together with all others of its submission', async () => {
-      const own = [job('c'), job('d')].map((each) => ({ ...each, tree: 'tree of a' }));
-      await queue.put(own);
+    it('is claimed together with the other jobs of its submission', async () => {
+      const sameSubmission = [job('c'), job('d')].map((each) => ({ ...each, tree: 'tree of a' }));
+      await queue.put(sameSubmission);
       await enroll(
         [learner('ada')],
         [work('ada', 'a'), { ...work('ada', 'd'), exercise: 'etcd/lease' }],
@@ -96,27 +96,27 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await queue.claim('y', minute)).toEqual([]);
     });
 
-    it('is free again when its lease runs out, unless that was renewed', async () => {
+    it('can be claimed again when its lease expires, unless the lease was renewed', async () => {
       await queue.claim('x', minute);
       await queue.claim('x', minute);
-      await tested.pass(minute * 0.6);
+      await fixture.advanceTime(minute * 0.6);
       expect(await queue.renew(['a'], 'x', minute)).toBe(true);
-      await tested.pass(minute * 0.6);
+      await fixture.advanceTime(minute * 0.6);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'b' }]);
       expect(await queue.renew(['b'], 'x', minute)).toBe(false);
       expect(await queue.record('b', 'x', { record: createFakeRecord() })).toBe('not-yours');
     });
 
-    it('whose lease ran out comes before one that was tried, in the order of all', async () => {
+    it('with an expired lease is claimed before one that was already tried', async () => {
       await queue.claim('x', minute);
       await queue.claim('x', 1e9);
       expect(await queue.record('b', 'x', { failure: 'the power went' })).toBe('again');
-      await tested.pass(minute + 1);
+      await fixture.advanceTime(minute + 1);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'a', tries: 0 }]);
       expect(await queue.claim('y', minute)).toMatchObject([{ id: 'b', tries: 1 }]);
     });
 
-    it('is free at once when its owner is known to be gone', async () => {
+    it('is released immediately when its owner is known to be dead', async () => {
       await queue.claim('dead', 1e9);
       await queue.claim('alive', 1e9);
       await queue.startRun((owner) => owner === 'alive');
@@ -124,21 +124,21 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await queue.claim('y', minute)).toEqual([]);
     });
 
-    it('survives a store that was closed', async () => {
+    it('keeps its result after the store is reopened', async () => {
       await queue.claim('x', minute);
       await queue.record('a', 'x', { record: createFakeRecord() });
       await store.close();
-      store = await tested.open();
+      store = await fixture.open();
       expect(await store.data.getRecord('a')).toEqual(createFakeRecord());
     });
 
-    it('that nobody hands in any more is not graded', async () => {
+    it("isn't graded once no work points to it", async () => {
       await enroll([learner('ada')], [work('ada', 'a')]);
       await queue.claim('x', minute);
       expect(await queue.claim('x', minute)).toEqual([]);
     });
 
-    it('put again stays as it is', async () => {
+    it('is unchanged when it is added again', async () => {
       await queue.claim('x', minute);
       await queue.record('a', 'x', { record: createFakeRecord() });
       await queue.put([job('a')]);
@@ -146,27 +146,27 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     });
   });
 
-  describe('a try that decides nothing', () => {
-    const tryThree = async (result: TryResult) => {
+  describe('an inconclusive try', () => {
+    const tryThreeTimes = async (result: TryResult) => {
       await enroll([learner('ada')], [work('ada', 'a')]);
-      const ends: string[] = [];
+      const outcomes: string[] = [];
       for (let i = 0; i < 3; i += 1) {
         await queue.claim('x', minute);
-        ends.push(await queue.record('a', 'x', result));
+        outcomes.push(await queue.record('a', 'x', result));
       }
-      expect(ends).toEqual(['again', 'again', 'aside']);
+      expect(outcomes).toEqual(['again', 'again', 'aside']);
       return store.data.summary('a');
     };
 
-    it('comes after jobs that were not tried yet', async () => {
+    it('puts the job behind untried ones', async () => {
       await queue.claim('x', minute);
       await queue.record('a', 'x', { failure: 'the power went' });
       expect(await queue.claim('x', minute)).toMatchObject([{ id: 'b' }]);
       expect(await queue.claim('x', minute)).toMatchObject([{ id: 'a', tries: 1 }]);
     });
 
-    it('sets the job aside after the third time, without a grade when the trouble is ours', async () => {
-      expect(await tryThree({ failure: 'the power went' })).toMatchObject({
+    it('sets the job aside without a grade after three internal failures', async () => {
+      expect(await tryThreeTimes({ failure: 'the power went' })).toMatchObject({
         done: true,
         status: null,
         points: 0,
@@ -174,27 +174,27 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       });
     });
 
-    it('keeps the verdict of a submission that ended its own box each time', async () => {
-      expect(await tryThree({ record: createFakeRecord({ boxesEnded: 1 }) })).toMatchObject({
+    it('keeps the verdict of a submission that crashed its sandbox every time', async () => {
+      expect(await tryThreeTimes({ record: createFakeRecord({ boxesEnded: 1 }) })).toMatchObject({
         status: 'failed',
         points: 60,
         aside: 'it exited or crashed its sandbox (3 times)',
       });
     });
 
-    it('gets a new chance in the next run when the trouble was ours, not when there is a verdict', async () => {
-      await tryThree({ failure: 'the power went' });
-      expect(await store.data.listPendingTrees(), 'are shared before the run begins').toEqual([
+    it('is retried in the next run after an internal failure, but not if there is a verdict', async () => {
+      await tryThreeTimes({ failure: 'the power went' });
+      expect(await store.data.listPendingTrees(), 'shared before the run starts').toEqual([
         'tree of a',
       ]);
       await queue.startRun(() => true);
       expect(await store.data.summary('a')).toMatchObject({ done: false, aside: null });
-      await tryThree({ record: createFakeRecord({ boxesEnded: 1 }) });
+      await tryThreeTimes({ record: createFakeRecord({ boxesEnded: 1 }) });
       await queue.startRun(() => true);
       expect(await store.data.summary('a')).toMatchObject({ done: true });
     });
 
-    it('is followed by one that counts', async () => {
+    it('can be followed by a successful one', async () => {
       await queue.claim('x', minute);
       await queue.record('a', 'x', { record: createFakeRecord({ status: 'error', points: 0 }) });
       await enroll([learner('ada')], [work('ada', 'a')]);
@@ -208,7 +208,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     });
   });
 
-  it("a learner's earlier works are kept", async () => {
+  it("archives a student's replaced work", async () => {
     await enroll([learner('ada')], [work('ada', 'b')]);
     await enroll([learner('ada')], [work('ada', 'b')]);
     expect(await store.data.formerWorks('ada', 'etcd/watch')).toMatchObject([{ job: 'a' }]);
@@ -220,14 +220,14 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     ]);
   });
 
-  it('a work that was handed in at another time is the same work', async () => {
-    const again = { ...work('ada', 'a'), attempt: 1, submittedMs: 5, late: true };
-    await enroll([learner('ada')], [again]);
-    expect(await store.data.works()).toEqual([again]);
+  it("doesn't archive work when only its submission time changes", async () => {
+    const resubmitted = { ...work('ada', 'a'), attempt: 1, submittedMs: 5, late: true };
+    await enroll([learner('ada')], [resubmitted]);
+    expect(await store.data.works()).toEqual([resubmitted]);
     expect(await store.data.formerWorks('ada', 'etcd/watch')).toEqual([]);
   });
 
-  it('overrides are all kept, in order', async () => {
+  it('keeps every override, in order', async () => {
     await store.data.adjustments.override({
       learner: 'ada',
       exercise: 'etcd/watch',
@@ -248,9 +248,9 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
     ]);
   });
 
-  describe('a copy of the store', () => {
-    it('changes nothing that counts, but keeps what was graded in it', async () => {
-      const copy = await tested.openCopy();
+  describe('a preview copy', () => {
+    it('discards its changes but keeps its grading results', async () => {
+      const copy = await fixture.openCopy();
       await copy.queue.put([job('new')]);
       await copy.data.enroll([learner('ada')], [work('ada', 'new')]);
       await copy.queue.startRun(() => true);
@@ -269,8 +269,8 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await store.data.summary('new')).toMatchObject({ done: true, points: 60 });
     });
 
-    it('leaves the gradings that count as they are, also where it graded them', async () => {
-      const copy = await tested.openCopy();
+    it("doesn't overwrite jobs that the real class uses", async () => {
+      const copy = await fixture.openCopy();
       await copy.queue.claim('x', minute);
       await copy.queue.record('a', 'x', { record: createFakeRecord() });
       await copy.close();

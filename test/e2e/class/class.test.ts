@@ -82,7 +82,7 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
         expect(befell.end.out).toMatch(allDone);
         expect(await readGrades('shared')).toEqual(listPlantedGrades());
       } finally {
-        await server.end();
+        await server.destroy();
       }
     },
   );

@@ -86,7 +86,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
   afterAll(async () => {
     await ada?.close();
     await bob?.close();
-    await postgres?.end();
+    await postgres?.destroy();
     rmSync(folder, { recursive: true, force: true });
   });
 

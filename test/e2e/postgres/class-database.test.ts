@@ -5,7 +5,7 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
-import { type TestedClass, testClassStore } from '../../../classroom/store/testing/store-tests.ts';
+import { type StoreFixture, testClassStore } from '../../../classroom/store/testing/store-tests.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres)
@@ -15,21 +15,21 @@ let server: TestPostgres;
 beforeAll(async () => {
   if (hasPostgres) server = await TestPostgres.start();
 });
-afterAll(() => server?.end());
+afterAll(() => server?.destroy());
 
-async function beginInDatabase(): Promise<TestedClass> {
+async function beginInDatabase(): Promise<StoreFixture> {
   const database = await ClassDatabase.open(server.address);
   const id = await database.add('Week 1');
   return {
     open: () => database.open(id),
     openCopy: () => database.openCopy(id),
-    async pass(ms) {
+    async advanceTime(ms) {
       const connection = await Connection.open(server.address);
       const sql = `update "class_${id}".jobs set lease_ms = lease_ms - $1`;
       await connection.withClient((client) => client.query(sql, [ms]));
       await connection.close();
     },
-    async end() {
+    async destroy() {
       await database.remove(id);
       await database.close();
     },

@@ -43,7 +43,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
   beforeAll(async () => {
     server = await TestPostgres.start();
   });
-  afterAll(() => server?.end());
+  afterAll(() => server?.destroy());
 
   const ask = (connection: Connection) =>
     connection.withClient(async (client) => (await client.query('select 1 as one')).rows[0].one);
@@ -59,7 +59,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
     const file = join(folder, 'authority.pem');
     writeFileSync(file, authority);
     await server.stop();
-    server.allowTls(own);
+    server.enableTls(own);
     await server.run();
     const address = `${server.address}?sslmode=require`;
     await expect(Connection.open(address)).rejects.toThrow('its certificate is not trusted');

@@ -53,7 +53,7 @@ describe.skipIf(!hasPostgres)('over a network that breaks', () => {
   afterAll(async () => {
     await database?.close();
     network?.close();
-    await server?.end();
+    await server?.destroy();
   });
 
   async function losing<T>(work: () => Promise<T>): Promise<T> {

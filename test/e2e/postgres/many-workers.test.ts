@@ -60,7 +60,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
   });
   afterAll(async () => {
     await database?.close();
-    await server?.end();
+    await server?.destroy();
   });
 
   async function beginClass(size = learners.length): Promise<{ id: string; store: ClassStore }> {
@@ -101,7 +101,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
               owner,
             );
           if (fate <= 1) break;
-          const result = fate < 5 ? { trouble: 'the power went' } : { record: createFakeRecord() };
+          const result = fate < 5 ? { failure: 'the power went' } : { record: createFakeRecord() };
           await queue.record(job.id, owner, result);
         }
       }

@@ -16,7 +16,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
   beforeAll(async () => {
     server = await TestPostgres.start();
   });
-  afterAll(() => server?.end());
+  afterAll(() => server?.destroy());
 
   it('ends well when the class that it waits for is deleted, as a preview is', async ({
     signal,
@@ -39,7 +39,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
       lanes: 2,
       sandbox: 'none',
       signal,
-      tell: (line) => void told.push(line),
+      log: (line) => void told.push(line),
       progress: () => {},
     });
     while (told.length === 0) await sleep(20);

@@ -6,29 +6,29 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Where Debian's packages put the server's programs, the newest version first. */
-const debian = '/usr/lib/postgresql';
+/** Where Debian installs the server binaries, in one directory per version. */
+const debianRoot = '/usr/lib/postgresql';
 
-/** The folder of the server's programs; undefined where PostgreSQL is not installed. */
+/** Returns the directory of the newest PostgreSQL binaries, or undefined if none are installed. */
 export function findPostgres(): string | undefined {
-  if (!existsSync(debian)) return undefined;
-  return readdirSync(debian)
+  if (!existsSync(debianRoot)) return undefined;
+  return readdirSync(debianRoot)
     .sort((a, b) => Number(b) - Number(a))
-    .map((version) => join(debian, version, 'bin'))
+    .map((version) => join(debianRoot, version, 'bin'))
     .find((folder) => existsSync(join(folder, 'postgres')));
 }
 
-/** A PostgreSQL server of a test's own, on a free port of 127.0.0.1. */
+/** A throwaway PostgreSQL server for tests, on a free port of 127.0.0.1. */
 export class TestPostgres {
   readonly address: string;
-  readonly #programs: string;
+  readonly #binDir: string;
   readonly #folder: string;
   readonly #reservation: Socket;
   readonly #port: number;
   #server: ChildProcess | undefined;
 
-  private constructor(programs: string, folder: string, reservation: Socket) {
-    this.#programs = programs;
+  private constructor(binDir: string, folder: string, reservation: Socket) {
+    this.#binDir = binDir;
     this.#folder = folder;
     this.#reservation = reservation;
     this.#port = reservation.localPort!;
@@ -36,50 +36,50 @@ export class TestPostgres {
   }
 
   static async start(): Promise<TestPostgres> {
-    const programs = findPostgres()!;
+    const binDir = findPostgres()!;
     const folder = mkdtempSync(join(tmpdir(), 'postgres-'));
     const { uid, gid } = serverUser();
     if (uid !== undefined) chownSync(folder, uid, gid!);
     const options = ['--username=teacher', '--auth=trust', '--encoding=UTF8', '--locale=C'];
-    execFileSync(join(programs, 'initdb'), [...options, '--no-sync', join(folder, 'data')], {
+    execFileSync(join(binDir, 'initdb'), [...options, '--no-sync', join(folder, 'data')], {
       uid,
       gid,
       cwd: '/',
       stdio: 'ignore',
     });
-    const server = new TestPostgres(programs, folder, await reservePort());
+    const server = new TestPostgres(binDir, folder, await reservePort());
     await server.run();
     return server;
   }
 
-  /** Starts it. Resolves when it answers. */
-  async run(mostConnections = 60): Promise<void> {
+  /** Starts the server process and waits until it accepts connections. */
+  async run(maxConnections = 60): Promise<void> {
     const settings = [
       `port=${this.#port}`,
       'listen_addresses=127.0.0.1',
-      // Tests end the server, never the machine.
+      // Safe because tests only kill the server, never the machine.
       'fsync=off',
-      `max_connections=${mostConnections}`,
+      `max_connections=${maxConnections}`,
       `unix_socket_directories=${this.#folder}`,
     ];
-    const flags = settings.flatMap((each) => ['-c', each]);
+    const flags = settings.flatMap((setting) => ['-c', setting]);
     this.#server = spawn(
-      join(this.#programs, 'postgres'),
+      join(this.#binDir, 'postgres'),
       ['-D', join(this.#folder, 'data'), ...flags],
       { ...serverUser(), cwd: '/', stdio: 'ignore' },
     );
-    const ready = ['-h', '127.0.0.1', '-p', String(this.#port)];
+    const readyArgs = ['-h', '127.0.0.1', '-p', String(this.#port)];
     for (;;)
       try {
-        execFileSync(join(this.#programs, 'pg_isready'), ready, { stdio: 'ignore' });
+        execFileSync(join(this.#binDir, 'pg_isready'), readyArgs, { stdio: 'ignore' });
         return;
       } catch {
         await sleep(50);
       }
   }
 
-  /** Lets it speak TLS with this certificate from the next start on. */
-  allowTls({ certificate, key }: { readonly certificate: string; readonly key: string }): void {
+  /** Enables TLS with this certificate from the next start. */
+  enableTls({ certificate, key }: { readonly certificate: string; readonly key: string }): void {
     const { uid, gid } = serverUser();
     for (const [name, text] of Object.entries({ 'server.crt': certificate, 'server.key': key })) {
       const path = join(this.#folder, 'data', name);
@@ -89,24 +89,24 @@ export class TestPostgres {
     writeFileSync(join(this.#folder, 'data', 'postgresql.auto.conf'), 'ssl = on\n');
   }
 
-  /** Ends it as a restart does: whoever is connected loses the connection. */
+  /** Stops the server as a restart would, dropping all connections. */
   async stop(signal: 'SIGINT' | 'SIGQUIT' = 'SIGINT'): Promise<void> {
     const server = this.#server;
     if (!server) return;
     this.#server = undefined;
-    const gone = new Promise((resolve) => server.once('exit', resolve));
+    const exited = new Promise((resolve) => server.once('exit', resolve));
     server.kill(signal);
-    await gone;
+    await exited;
   }
 
-  async end(): Promise<void> {
+  async destroy(): Promise<void> {
     await this.stop();
     this.#reservation.destroy();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 }
 
-/** PostgreSQL does not run as root. Debian's package brings a user for it. */
+/** PostgreSQL won't run as root, so root uses the `postgres` user from Debian's package. */
 function serverUser(): { readonly uid?: number; readonly gid?: number } {
   if (process.getuid?.() !== 0) return {};
   const idOf = (flag: string) =>
@@ -115,8 +115,8 @@ function serverUser(): { readonly uid?: number; readonly gid?: number } {
 }
 
 /**
- * A connection whose own port is free for a server, and stays so between its runs: Linux gives a port with a connection to nobody
- * who asks for any port, but to one who names it.
+ * Reserves a port for the server, even across restarts, by holding a connection on it. Linux never
+ * picks such a port for a request for any free port, but still lets a process bind it explicitly.
  */
 async function reservePort(): Promise<Socket> {
   const listener = createServer().listen(0, '127.0.0.1');
