@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { codePages } from '../tables/code-pages.ts';
-import { decodeAs, listLikelyDecodings } from '../tables/likely-readings.ts';
+import { decodeAs, listLikelyDecodings } from '../tables/likely-decodings.ts';
 
 /** One way to decode a file name. */
 export interface DecodedName {

@@ -1,6 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CodePage } from './code-pages.ts';
-import { type Decoding, decodeAs, listLikelyDecodings } from './likely-readings.ts';
+import { type Decoding, decodeAs, listLikelyDecodings } from './likely-decodings.ts';
 
 /** A text file's character encoding. */
 export interface Encoding {

@@ -1,9 +1,9 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { changeCells } from '../../tables/change-cells.ts';
-import { type CellInfo, SheetEditor } from '../../tables/change-sheet.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
 import { formatTableNumber, hasDecimalCommas } from '../../tables/numbers.ts';
+import { type CellInfo, SheetEditor } from '../../tables/sheet-editor.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { type CellAnnotation, type Sheet, toSheets } from '../../tables/workbook.ts';
 import { unpackWorkbook } from '../../tables/workbook-parts.ts';
