@@ -50,7 +50,7 @@ export class OpenedClass {
       jobs: await data.jobs(),
       decisions: await data.adjustments.decisions(),
       extensions: getActiveExtensions(await data.adjustments.extensions()),
-      shareOf: (id, job, byHand) => {
+      getShare: (id, job, byHand) => {
         const record = (job?.done && records.get(job.id)) || null;
         const isPlain = byHand.length === 0 && (count === 'tests' || !record);
         return isPlain

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import {
   type Assignment,
-  handInNote,
+  handInFileName,
   readAssignment,
   readAssignmentFile,
 } from '../../classroom/index.ts';
@@ -62,7 +62,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   await makeZip(path, {
     root: workspace.dir,
     files: [...files, ...findImports(workspace.dir, files)],
-    notes: { [handInNote]: text },
+    notes: { [handInFileName]: text },
     now,
   });
   printText(`${text}\nUpload this file as is:\n  ${path}\n`);

@@ -9,14 +9,14 @@ export function applyLateMark(attempt: LoadedAttempt, seat: MatchedLearner): Loa
   const { relativePath: path, contents, matches, upload } = attempt;
   // A teaching assistant may leave a note such as `LATE.txt`.
   const notes = contents.notes.filter((name) => /^\p{L}+(?:\.txt)?$/u.test(name));
-  const paths = [path, contents.wrapper, upload, ...matches.files.values(), ...notes];
+  const paths = [path, contents.archivePrefix, upload, ...matches.files.values(), ...notes];
   const names = paths.flatMap((fullPath) => fullPath.split('/'));
   const lateName = names.find((name) => parseLateMark(stripLearnerName(name, seat)));
   if (lateName !== undefined) return { ...attempt, late: true, lateName };
   // Don't trust "on time" inside an archive or a repository, because the student chose those names.
   const [folder = ''] =
     attempt.kind === 'folder'
-      ? (contents.wrapper + (upload || [...matches.files.values()][0])).split('/')
+      ? (contents.archivePrefix + (upload || [...matches.files.values()][0])).split('/')
       : [];
   const isOnTime = [...path.split('/'), folder].some((name) => parseLateMark(name) === false);
   return isOnTime ? { ...attempt, late: false } : attempt;

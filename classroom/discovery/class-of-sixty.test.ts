@@ -8,7 +8,7 @@ import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
-import { groupHandIns } from '../intake/hand-in.ts';
+import { groupSubmissions } from '../intake/hand-in.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { matchLearners } from '../matching/match-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
@@ -159,7 +159,7 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
 
 async function listSubmissions(rootDir: string) {
   const directories = await findEntries(rootDir, [], createNameClues(null, '', []));
-  return groupHandIns(
+  return groupSubmissions(
     directories.flatMap(({ dir, entries }) => labelEntries(entries, { dir, timeZone: null })),
   );
 }

@@ -3,9 +3,9 @@ import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { DecodedName } from '../intake/file-name.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
-import type { HandInTime } from '../intake/hand-in-time.ts';
+import type { SourcedTime } from '../intake/hand-in-time.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import type { TakenIn } from '../intake/take-in.ts';
+import type { AttemptContents } from '../intake/take-in.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { UnreadValue } from '../unparsed/unread-value.ts';
 
@@ -22,14 +22,14 @@ export interface LoadedAttempt extends Attempt {
    */
   readonly upload: string;
   /** Only used to order attempts. Lateness is based on `time`. */
-  readonly orderingTime: HandInTime | null;
+  readonly orderingTime: SourcedTime | null;
   /** The folder or file name that marks the attempt as late. */
   readonly lateName?: string;
   /** The column or file that the late mark came from, according to the teacher's answer. */
   readonly lateMarkSource?: string;
   /** The submission time, or null if unknown. */
-  readonly time: HandInTime | null;
-  readonly contents: TakenIn;
+  readonly time: SourcedTime | null;
+  readonly contents: AttemptContents;
   readonly matches: FoundWork;
   /** Maps each exercise that was only worked on in an ungraded git branch to that branch. */
   readonly otherBranches: ReadonlyMap<string, string>;

@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { listModulePaths } from '../../grader/index.ts';
 import { listBareTokens } from '../../text/index.ts';
 import type { FileCommit } from '../intake/file-collector.ts';
-import type { HandInTime } from '../intake/hand-in-time.ts';
-import type { TakenIn } from '../intake/take-in.ts';
+import type { SourcedTime } from '../intake/hand-in-time.ts';
+import type { AttemptContents } from '../intake/take-in.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 type ReadText = (path: string) => string;
@@ -15,14 +15,14 @@ type ReadText = (path: string) => string;
  */
 export function dateByCommits(
   attempt: LoadedAttempt,
-  entryContents: TakenIn,
+  entryContents: AttemptContents,
   exercises: readonly string[],
   readText: ReadText,
 ): LoadedAttempt {
   const { time, contents } = attempt;
   if (time === null || time.source === 'platform' || contents.commits.size === 0) return attempt;
-  const commits: HandInTime[] = [];
-  const edits: HandInTime[] = [];
+  const commits: SourcedTime[] = [];
+  const edits: SourcedTime[] = [];
   for (const path of listGradedFiles(
     { ...attempt, contents: entryContents },
     exercises,
@@ -80,12 +80,15 @@ function listImports(code: string): string[] {
 }
 
 /** Finds a file's commit. A file extracted from a committed archive gets the archive's commit. */
-function findCommit({ commits, wrapper }: TakenIn, path: string): FileCommit | undefined {
+function findCommit(
+  { commits, archivePrefix }: AttemptContents,
+  path: string,
+): FileCommit | undefined {
   const isInside = (archive: string) =>
-    [path, wrapper + path].some((name) => `/${name}`.includes(`/${archive}/`));
+    [path, archivePrefix + path].some((name) => `/${name}`.includes(`/${archive}/`));
   return commits.get(path) ?? [...commits].find(([archive]) => isInside(archive))?.[1];
 }
 
-function findLatest(times: readonly HandInTime[]): HandInTime | undefined {
+function findLatest(times: readonly SourcedTime[]): SourcedTime | undefined {
   return times.toSorted((a, b) => a.ms - b.ms).at(-1);
 }

@@ -29,9 +29,9 @@ export function describeSkippedFiles(
   attempt: LoadedAttempt,
   exercises: readonly string[],
 ): string[] {
-  const { problem, leftOut, remarks } = attempt.contents;
+  const { problem, skippedFiles, remarks } = attempt.contents;
   const isUncertain = listMissing(attempt, exercises, 'not-gradable').length > 0;
-  return isUncertain && problem === null && leftOut.length > 0
+  return isUncertain && problem === null && skippedFiles.length > 0
     ? remarks.map((remark) => `${remark}.`)
     : [];
 }
@@ -120,9 +120,9 @@ function describeUnknownFiles(
   missing: readonly string[],
 ): string[] {
   const named = contents.notes.filter((note) => missing.some((id) => isNamedAfter(note, id)));
-  const others = [...contents.others, ...named];
+  const others = [...contents.ungradable, ...named];
   const unknown = `${formatQuotedList(matches.others)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
-  const hasNoTypeScript = contents.files.size === 0 && contents.leftOut.length === 0;
+  const hasNoTypeScript = contents.files.size === 0 && contents.skippedFiles.length === 0;
   const other = hasNoTypeScript
     ? `It contains no TypeScript, only ${formatQuotedList(others)}.`
     : `${formatQuotedList(others)} can't be graded, and ${formatMissing(missing)}.`;

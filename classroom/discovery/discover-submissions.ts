@@ -5,19 +5,19 @@ import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
-import type { Label } from '../intake/downloads/label.ts';
+import type { EntryLabel } from '../intake/downloads/label.ts';
 import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
 import { readFileLists } from '../intake/file-lists.ts';
 import { findEntries } from '../intake/find-entries.ts';
-import { bareName } from '../intake/find-work/bare-name.ts';
+import { normalizeFileName } from '../intake/find-work/bare-name.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
-import { findElsewhere } from '../intake/find-work/find-elsewhere.ts';
+import { findWorkOnOtherBranches } from '../intake/find-work/find-elsewhere.ts';
 import { findWork } from '../intake/find-work/find-work.ts';
-import { groupHandIns, type HandIn } from '../intake/hand-in.ts';
+import { groupSubmissions, type Submission } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import { takeIn } from '../intake/take-in.ts';
+import { ingestAttempt } from '../intake/take-in.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
@@ -77,8 +77,8 @@ export async function discoverSubmissions(
   );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
-  const handIns: HandIn[] = [];
-  for (const submission of groupHandIns(labels)) {
+  const handIns: Submission[] = [];
+  for (const submission of groupSubmissions(labels)) {
     for (const item of submission.attempts)
       uploadsByAttempt.set(item, await readUploads(item, { ...options, answers }, exercises));
     const works = submission.attempts.map((item) => uploadsByAttempt.get(item)!.combined.contents);
@@ -149,12 +149,12 @@ async function labelAllEntries(
     answers,
   }: DiscoveryOptions & { answers: Answers },
   title: string,
-): Promise<{ labels: Label[]; passedOver: string[]; ignored: string[] }> {
+): Promise<{ labels: EntryLabel[]; passedOver: string[]; ignored: string[] }> {
   const clues = createNameClues(roster, title, catalog);
   const { findLearner } = clues;
-  const exercises = new Set(catalog.map(({ file }) => bareName(file)));
+  const exercises = new Set(catalog.map(({ file }) => normalizeFileName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));
-  const labels: Label[] = [];
+  const labels: EntryLabel[] = [];
   const passedOver: string[] = [];
   const ignored: string[] = [];
   for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
@@ -209,9 +209,9 @@ async function readUploads(
   { dir, catalog, trees, timeZone, answers }: DiscoveryOptions & { answers: Answers },
   exercises: readonly string[],
 ): Promise<AttemptUploads> {
-  const ingested = await takeIn(attempt, trees, timeZone);
-  const others = ingested.others.filter((name) => !isIgnored(kindOfEnding(name), answers));
-  const contents = { ...ingested, others };
+  const ingested = await ingestAttempt(attempt, trees, timeZone);
+  const ungradable = ingested.ungradable.filter((name) => !isIgnored(kindOfEnding(name), answers));
+  const contents = { ...ingested, ungradable };
   const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
   const find = (paths: readonly string[]) => findWork(catalog, paths, readText);
   const matches = find([...contents.files.keys()]);
@@ -229,11 +229,11 @@ async function readUploads(
     kind: parts[0]!.entry.kind,
     contents,
     matches,
-    otherBranches: findElsewhere(catalog, matches, contents.elsewhere),
+    otherBranches: findWorkOnOtherBranches(catalog, matches, contents.branchFiles),
   };
   const asNotes = await readAsNotes(attempt);
   const noteFiles = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
-  const innerFiles = contents.sides.map(({ name, text }) => ({
+  const innerFiles = contents.sideFiles.map(({ name, text }) => ({
     name: `${combined.name}/${name}`,
     text,
   }));
@@ -251,7 +251,7 @@ async function readUploads(
 
 function hasWork({ combined: { contents }, isNotes, isDocument }: AttemptUploads): boolean {
   const isUnreadable = contents.problem !== null && !isNotes && !isDocument;
-  return contents.files.size > 0 || contents.leftOut.length > 0 || isUnreadable;
+  return contents.files.size > 0 || contents.skippedFiles.length > 0 || isUnreadable;
 }
 
 /**
@@ -266,8 +266,8 @@ function fingerprint(attempt: AttemptUploads, exercises: readonly string[]): str
 
 /** Detects an empty folder, which platforms create for students who submit nothing. */
 function isEmpty({ contents }: LoadedAttempt): boolean {
-  const { files, leftOut, others, notes, elsewhere, problem } = contents;
-  const counts = [leftOut, others, notes, elsewhere].map((list) => list.length);
+  const { files, skippedFiles, ungradable, notes, branchFiles, problem } = contents;
+  const counts = [skippedFiles, ungradable, notes, branchFiles].map((list) => list.length);
   return problem === null && files.size === 0 && counts.every((count) => count === 0);
 }
 

@@ -1,5 +1,5 @@
 import { getFileKind } from '../intake/entry.ts';
-import { bareName } from '../intake/find-work/bare-name.ts';
+import { normalizeFileName } from '../intake/find-work/bare-name.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 /**
@@ -24,13 +24,13 @@ export function findExerciseFiles(
   const mayContainAny =
     contents.problem !== null ||
     matches.others.length > 0 ||
-    contents.leftOut.some((name) => getFileKind(name) !== 'typescript') ||
+    contents.skippedFiles.some((name) => getFileKind(name) !== 'typescript') ||
     (listUngradableFiles(attempt).length > 0 &&
       listUngradableFiles(attempt).length >= missing.length) ||
-    (contents.files.size === 0 && contents.others.length > 0);
+    (contents.files.size === 0 && contents.ungradable.length > 0);
   const mayContain = (id: string) =>
     [matches.unclear, matches.unfit, otherBranches].some((uncertain) => uncertain.has(id)) ||
-    [...contents.leftOut, ...contents.others, ...contents.notes].some((name) =>
+    [...contents.skippedFiles, ...contents.ungradable, ...contents.notes].some((name) =>
       isNamedAfter(name, id),
     );
   const find = (id: string): ExerciseFileResult => {
@@ -43,14 +43,14 @@ export function findExerciseFiles(
 /** Lists the files that can't be graded but might be an exercise. */
 export function listUngradableFiles({ contents }: LoadedAttempt): string[] {
   return [
-    ...contents.others,
-    ...contents.leftOut.filter((name) => getFileKind(name) === 'typescript'),
+    ...contents.ungradable,
+    ...contents.skippedFiles.filter((name) => getFileKind(name) === 'typescript'),
   ];
 }
 
 /** Returns whether a file is named after an exercise, ignoring its extension: `lease.txt`. */
 export function isNamedAfter(file: string, exercise: string): boolean {
-  return bareName(file.replace(/(?<=.)\.\w+$/, '')) === bareName(exercise);
+  return normalizeFileName(file.replace(/(?<=.)\.\w+$/, '')) === normalizeFileName(exercise);
 }
 
 /**

@@ -14,7 +14,7 @@ export function createNameOwnerFinder(owners: readonly LearnerSubmissions[]): Ow
   const aliasLists = owners.map(listAliases);
   return ({ name, contents }) => {
     const topLevelNames = [...contents.files.keys()].map(
-      (path) => (contents.wrapper + path).split('/')[0]!,
+      (path) => (contents.archivePrefix + path).split('/')[0]!,
     );
     const runs = new Set(
       [name, ...new Set(topLevelNames), ...contents.signatures].flatMap(listWordRuns),

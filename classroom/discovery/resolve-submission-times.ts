@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { computeLateness, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { UncertainTimes } from '../gradebook/gradebook.ts';
-import type { HandInTime } from '../intake/hand-in-time.ts';
+import type { SourcedTime } from '../intake/hand-in-time.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /**
@@ -46,7 +46,7 @@ function resolveTime(
   attempt: LoadedAttempt,
   assignment: Assignment,
   storedMs: number | null,
-): HandInTime | null {
+): SourcedTime | null {
   if (person.submittedMs !== null) {
     const detail = person.sources?.submittedMs ?? `the roster's "submitted" column`;
     return { ms: person.submittedMs, source: 'platform', detail };

@@ -1,8 +1,8 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { getFileKind } from '../intake/entry.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
-import { chooseTime, type HandInTime } from '../intake/hand-in-time.ts';
-import type { TakenIn } from '../intake/take-in.ts';
+import { chooseTime, type SourcedTime } from '../intake/hand-in-time.ts';
+import type { AttemptContents } from '../intake/take-in.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 import { isNamedAfter } from './find-exercise-files.ts';
 import { compareUploads, copyWindowMs, parseUploadVersion } from './upload-order.ts';
@@ -25,7 +25,9 @@ export function splitUploads(
 ): LoadedAttempt[] {
   const { contents } = attempt;
   if (contents.problem !== null) return [attempt];
-  const uploadPaths = new Set([...contents.files.keys(), ...contents.leftOut].map(getUploadPath));
+  const uploadPaths = new Set(
+    [...contents.files.keys(), ...contents.skippedFiles].map(getUploadPath),
+  );
   const select = (uploadPath: string) =>
     selectFiles(attempt, uploadPath, (path) => getUploadPath(path) === uploadPath, matchFiles);
   const uploads = (uploadPaths.size > 1 ? [...uploadPaths].map(select) : []).filter((upload) =>
@@ -81,16 +83,18 @@ function selectFiles(
   matchFiles: MatchFiles,
 ): LoadedAttempt {
   const original = attempt.contents;
-  const leftOut = original.leftOut.filter(isSelected);
+  const skippedFiles = original.skippedFiles.filter(isSelected);
   const isAboutUnselected = (remark: string) =>
-    original.leftOut.some((name) => !isSelected(name) && remark.startsWith(JSON.stringify(name)));
-  const contents: TakenIn = {
+    original.skippedFiles.some(
+      (name) => !isSelected(name) && remark.startsWith(JSON.stringify(name)),
+    );
+  const contents: AttemptContents = {
     ...original,
     files: new Map([...original.files].filter(([path]) => isSelected(path))),
     times: new Map([...original.times].filter(([path]) => isSelected(path))),
-    leftOut,
+    skippedFiles,
     remarks: original.remarks.filter((remark) => !isAboutUnselected(remark)),
-    others: original.others.filter(isSelected),
+    ungradable: original.ungradable.filter(isSelected),
     notes: original.notes.filter(isSelected),
   };
   const newest = chooseTime([...contents.times.values()]);
@@ -108,7 +112,10 @@ function selectFiles(
 }
 
 /** Returns the time for a subset of files. A platform or commit time applies to all of them. */
-function getSubsetTime({ time }: LoadedAttempt, { files, times }: TakenIn): HandInTime | null {
+function getSubsetTime(
+  { time }: LoadedAttempt,
+  { files, times }: AttemptContents,
+): SourcedTime | null {
   if (time?.source !== 'archive' && time?.source !== 'files') return time;
   const subsetTime = chooseTime([...files.keys()].map((path) => times.get(path) ?? null)) ?? time;
   return subsetTime.source === time.source && subsetTime.ms > time.ms ? time : subsetTime;
@@ -125,8 +132,8 @@ function listContainedExercises(
 
 function mayContainWork(attempt: LoadedAttempt, exercises: readonly string[]): boolean {
   const { upload, contents, matches } = attempt;
-  const hasUnknownFiles = contents.leftOut.length + matches.others.length > 0;
-  const isNamed = contents.leftOut.some((name) => exercises.some((id) => isCopyOf(name, id)));
+  const hasUnknownFiles = contents.skippedFiles.length + matches.others.length > 0;
+  const isNamed = contents.skippedFiles.some((name) => exercises.some((id) => isCopyOf(name, id)));
   return (
     listContainedExercises(attempt, exercises).length > 0 ||
     isNamed ||
@@ -165,7 +172,7 @@ function splitDuplicates(
     if (file === undefined) return [];
     const others = [
       ...(matches.passedOver.get(id) ?? []),
-      ...contents.leftOut.filter((name) => isCopyOf(name, id)),
+      ...contents.skippedFiles.filter((name) => isCopyOf(name, id)),
     ];
     return others.filter((other) => !isOutdated(other, file, contents));
   });
@@ -175,10 +182,10 @@ function splitDuplicates(
     duplicates.includes(path) && ![...matches.files.values()].includes(path);
   const first = selectFiles(attempt, attempt.upload, (path) => !isDuplicate(path), matchFiles);
   const rest = selectFiles(attempt, duplicates[0]!, isDuplicate, matchFiles);
-  const leftOut = contents.leftOut.filter((name) => duplicates.includes(name));
+  const skippedFiles = contents.skippedFiles.filter((name) => duplicates.includes(name));
   return [
     { ...first, time: attempt.time, orderingTime: attempt.orderingTime },
-    { ...rest, contents: { ...rest.contents, leftOut }, orderingTime: null },
+    { ...rest, contents: { ...rest.contents, skippedFiles }, orderingTime: null },
   ];
 }
 
@@ -187,7 +194,7 @@ function isCopyOf(name: string, exercise: string): boolean {
   return /\.(?:ts|txt)$/i.test(name) && isNamedAfter(name, exercise);
 }
 
-function isOutdated(other: string, file: string, { times }: TakenIn): boolean {
+function isOutdated(other: string, file: string, { times }: AttemptContents): boolean {
   if (discardedPattern.test(other) && !discardedPattern.test(file)) return true;
   const [otherTime, chosenTime] = [times.get(other), times.get(file)];
   return (

@@ -1,8 +1,8 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
-import type { HandIn } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
-import { holdsCode, type SideFile } from '../intake/side-file.ts';
+import { containsCode, type SideFile } from '../intake/side-file.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
 
@@ -41,7 +41,7 @@ export async function readAsNotes({ parts }: LocatedAttempt): Promise<SideFile[]
   );
   const files = filesByPart.flat();
   const isNote = ({ name, text }: SideFile) =>
-    text !== null && !holdsCode(text) && !/\.(?:icloud|rtf|pdf|url|gdoc|webloc)$/i.test(name);
+    text !== null && !containsCode(text) && !/\.(?:icloud|rtf|pdf|url|gdoc|webloc)$/i.test(name);
   return files.length > 0 && files.every(isNote) ? files : null;
 }
 
@@ -97,7 +97,7 @@ export function listStrayEntries(
 ): MatchedLearner[] {
   const ownerWarnings = listOwnerWarnings(seats);
   const hasEveryoneSubmitted = seats.every(({ submissions }) => submissions.length > 0);
-  const isStray = (submission: HandIn) =>
+  const isStray = (submission: Submission) =>
     isUnlabeled(submission) &&
     (submission.attempts.every(isNotes) ||
       (submission.isDocument &&
@@ -118,6 +118,6 @@ function listOwnerWarnings(seats: readonly MatchedLearner[]): Set<string> {
 }
 
 /** Returns false if a platform's naming scheme shows that someone submitted it. */
-function isUnlabeled({ owners, isShared }: HandIn): boolean {
+function isUnlabeled({ owners, isShared }: Submission): boolean {
   return !isShared && owners.every(({ ids, name }) => ids[0] === name);
 }

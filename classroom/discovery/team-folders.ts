@@ -2,11 +2,11 @@ import { basename, dirname, relative } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
-import type { Label } from '../intake/downloads/label.ts';
+import type { EntryLabel } from '../intake/downloads/label.ts';
 import { listDirNames } from '../intake/entry.ts';
-import type { EntryPlace, NameClues } from '../intake/find-entries.ts';
+import type { EntryDirectory, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind } from '../intake/folder-names.ts';
-import type { HandIn } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/hand-in.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
@@ -34,11 +34,11 @@ interface GroupFolder {
 
 /** Labels the files next to the members' folders as the shared work of the enclosing folder. */
 export function labelSharedWork(
-  labels: readonly Label[],
-  { dir, entries }: EntryPlace,
+  labels: readonly EntryLabel[],
+  { dir, entries }: EntryDirectory,
   rootDir: string,
   { findLearner, isWorkspacePart }: NameClues,
-): readonly Label[] {
+): readonly EntryLabel[] {
   const members = entries.filter((entry) => entry.kind === 'folder' && !isWorkspacePart(entry));
   const kind = classifyFolder(basename(dir));
   const areEmpty = members.every(({ path }) => listDirNames(path).length === 0);
@@ -48,7 +48,7 @@ export function labelSharedWork(
   return labels.map((label) => {
     const { entry } = label;
     if (members.includes(entry) || findLearner(entry, entries)) return label;
-    return { entry, owners, file: entry.name, mark: '', isShared: true };
+    return { entry, owners, file: entry.name, attemptKey: '', isShared: true };
   });
 }
 
@@ -60,7 +60,7 @@ export function labelSharedWork(
 export function shareTeamFolders(
   seats: readonly MatchedLearner[],
   rootDir: string,
-  fingerprint: (submission: HandIn) => string,
+  fingerprint: (submission: Submission) => string,
   { answers, groups }: { readonly answers: Answers; readonly groups: GroupMeaning | undefined },
 ): MatchedLearner[] {
   const folders = listFolders(seats, rootDir, fingerprint);
@@ -82,7 +82,7 @@ export function shareTeamFolders(
 function listFolders(
   seats: readonly MatchedLearner[],
   rootDir: string,
-  fingerprint: (submission: HandIn) => string,
+  fingerprint: (submission: Submission) => string,
 ): GroupFolder[] {
   const present = seats.filter(({ submissions }) => submissions.length > 0);
   const byFolder = groupBy(present, ({ submissions }) =>

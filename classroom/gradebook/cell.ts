@@ -74,7 +74,7 @@ export interface CellInput {
   readonly overrides: readonly Override[];
   /** The number of the attempt that the teacher chose. */
   readonly chosen: number | null;
-  readonly shareOf: ShareCalculator;
+  readonly getShare: ShareCalculator;
   readonly evidence?: Evidence | undefined;
 }
 
@@ -94,18 +94,23 @@ export function computeCell(
   column: GradebookColumn,
   input: CellInput,
 ): GradebookCell {
-  const { learner, jobs, works, chosen, shareOf, evidence } = input;
+  const { learner, jobs, works, chosen, getShare, evidence } = input;
   const { count = 'tests' } = rules;
   const attempts = works.map((work): ScoredAttempt => {
     const job = work.job ? (jobs.get(work.job) ?? null) : null;
     const late = getAttemptLateness(work, learner, rules);
-    return { work, job, ...late, share: shareOf(column.id, job, []) * (1 - late.percentOff / 100) };
+    return {
+      work,
+      job,
+      ...late,
+      share: getShare(column.id, job, []) * (1 - late.percentOff / 100),
+    };
   });
   const selected = selectAttempt(attempts, rules.attempts ?? 'last', chosen);
   const job = selected?.job ?? null;
   const { lateMs, percentOff } = selected ?? { lateMs: 0, percentOff: 0 };
   const groups = listGroupOverrides(input.overrides);
-  const earned = roundPoints(shareOf(column.id, job, groups) * column.points);
+  const earned = roundPoints(getShare(column.id, job, groups) * column.points);
   const lastOverride = input.overrides.findLast(({ group }) => !group);
   const manual = lastOverride && lastOverride.points !== null ? lastOverride : null;
   const stubs = selected && evidence?.attempts[getAttemptNumber(selected.work) - 1]?.stubs;
@@ -115,7 +120,7 @@ export function computeCell(
     .map((candidate) => ({
       attempt: getAttemptNumber(candidate.work),
       time: findSubmissionTime(candidate.work, learner, evidence),
-      earned: roundPoints(shareOf(column.id, candidate.job, []) * column.points),
+      earned: roundPoints(getShare(column.id, candidate.job, []) * column.points),
       lateMs: candidate.lateMs,
       percentOff: candidate.percentOff,
     }))

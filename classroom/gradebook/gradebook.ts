@@ -94,7 +94,7 @@ export interface GradebookInput {
   /** By student id. */
   readonly evidence?: ReadonlyMap<string, Evidence>;
   /** Required if steps or exercises count, or if a test group has manual points. */
-  readonly shareOf?: ShareCalculator;
+  readonly getShare?: ShareCalculator;
 }
 
 /** Computes the gradebook from the stored results, overrides and decisions. */
@@ -117,7 +117,7 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
         learner,
         jobs,
         evidence,
-        shareOf: input.shareOf ?? ((_, job) => getShareByTests(job)),
+        getShare: input.getShare ?? ((_, job) => getShareByTests(job)),
         works: works.get(`${id}\n${column.id}`) ?? [],
         overrides: overrides.get(`${id}\n${column.id}`) ?? [],
         chosen: decisions.get(`${id}\nattempt`)?.value ?? null,

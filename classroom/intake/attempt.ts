@@ -1,4 +1,4 @@
-import type { ZoneDoubt } from './downloads/read-moment.ts';
+import type { ZoneAmbiguity } from './downloads/read-moment.ts';
 import type { SubmissionEntry } from './entry.ts';
 
 /** What someone submitted at one time. */
@@ -14,7 +14,7 @@ export interface Attempt {
   /** Whether the platform marked it as late. Undefined if the platform doesn't say. */
   readonly late?: boolean;
   /** Set if the time zone of the platform's timestamp is ambiguous. */
-  readonly zone?: ZoneDoubt | undefined;
+  readonly zone?: ZoneAmbiguity | undefined;
 }
 
 /** An attempt whose entries have been found but not read yet. */

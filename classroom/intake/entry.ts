@@ -87,7 +87,7 @@ export function readSubmissionsDir(
     doubtful: [] as SubmissionEntry[],
     passedOver: [] as string[],
   };
-  for (const { name, path, readings } of readDirectory(dir).sort((a, b) =>
+  for (const { name, path, decodings } of readDirectory(dir).sort((a, b) =>
     a.name < b.name ? -1 : 1,
   )) {
     const stat = lstatSync(encodePath(path));
@@ -101,7 +101,7 @@ export function readSubmissionsDir(
       continue;
     }
     const kind = getEntryKind(path, name, stat);
-    const entries = readings.map((reading): SubmissionEntry => {
+    const entries = decodings.map((reading): SubmissionEntry => {
       const stem = getStem(reading.name.replace(placeholderPattern, '$1'), kind);
       return { ...reading, stem, path, kind, modifiedMs: stat.mtimeMs };
     });

@@ -2,13 +2,13 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { makeVisible } from '../../text/index.ts';
 import { getFileKind } from './entry.ts';
-import type { HandInTime } from './hand-in-time.ts';
+import type { SourcedTime } from './hand-in-time.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
-import { isPassedOver, pathVerdict } from './safe-path.ts';
-import { holdsCode, isHarmless, type SideFile, textOf } from './side-file.ts';
-import { handInNote, readSignature } from './signature.ts';
+import { classifyPath, isInIgnoredFolder } from './safe-path.ts';
+import { containsCode, decodeIfText, isIrrelevantPath, type SideFile } from './side-file.ts';
+import { handInFileName, parseSignature } from './signature.ts';
 
 const maxRemarkLength = 300;
 const maxNames = 50;
@@ -26,7 +26,7 @@ export type FileSink = Pick<
  * HEAD.
  */
 export interface FileCommit {
-  readonly time: HandInTime;
+  readonly time: SourcedTime;
   readonly isModified: boolean;
 }
 
@@ -57,28 +57,28 @@ export class FileCollector {
    * The original names of skipped items that might contain work: TypeScript files, archives,
    * folders and links.
    */
-  readonly leftOut: string[] = [];
+  readonly skippedFiles: string[] = [];
   /** The names of files that can't be graded, such as an essay or an image. */
-  readonly others: string[] = [];
+  readonly ungradable: string[] = [];
   /** The names of the remaining files: notes and standard workspace files. */
   readonly notes: string[] = [];
   /**
    * Those ungraded files and any hidden ones, with their text. Excludes files that can't affect a
    * grade.
    */
-  readonly sides: SideFile[] = [];
-  readonly elsewhere: BranchFile[] = [];
+  readonly sideFiles: SideFile[] = [];
+  readonly branchFiles: BranchFile[] = [];
   /** The author names from the hand-in.txt files that `course hand-in` writes. */
   readonly signatures = new Set<string>();
   /** The modification times of stored and inspected files, by path. */
-  readonly times = new Map<string, HandInTime>();
+  readonly times = new Map<string, SourcedTime>();
   /** The commits of the stored files that are in a git repository, by path. */
   readonly commits = new Map<string, FileCommit>();
   /**
    * The names of the archives that wrap all the files, each followed by `/`. Not included in the
    * file paths.
    */
-  wrapper = '';
+  archivePrefix = '';
   /** The number of items found, not counting system files such as `.DS_Store`. */
   count = 0;
   private archives: NestedArchive[] = [];
@@ -138,10 +138,10 @@ export class FileCollector {
    * `bytes` is the size that the source claims. Throws IntakeProblem if there are too many entries.
    */
   offer(name: string, bytes: number): string | null {
-    if (!isPassedOver(name)) this.entryCount += 1;
+    if (!isInIgnoredFolder(name)) this.entryCount += 1;
     if (this.entryCount > intakeLimits.entries)
       throw new IntakeProblem(`it contains more than ${intakeLimits.entries} files and folders`);
-    const verdict = pathVerdict(name);
+    const verdict = classifyPath(name);
     if ('is' in verdict && verdict.is === 'trace') return this.offerSideFile(name, bytes);
     this.count += 1;
     if ('is' in verdict)
@@ -150,7 +150,7 @@ export class FileCollector {
       // Stop inspecting once the list of notes is full, because that many means a folder of data.
       const shouldInspect =
         bytes <= intakeLimits.fileBytes &&
-        (this.notes.length < maxNames || name.endsWith(handInNote));
+        (this.notes.length < maxNames || name.endsWith(handInFileName));
       return shouldInspect
         ? verdict.look
         : (this.recordName(name, bytes) ?? this.offerSideFile(name, bytes));
@@ -162,16 +162,16 @@ export class FileCollector {
   }
 
   /** Stores or inspects a file that `offer` accepted. Returns true if it was stored. */
-  add(path: string, content: Buffer, time: HandInTime | null = null): boolean {
+  add(path: string, content: Buffer, time: SourcedTime | null = null): boolean {
     const kind = getFileKind(path);
     if (kind === 'unknown') this.addSideFile(path, content);
     if (this.textOnly.has(path)) return false;
     if (time) this.times.set(path, time);
     if (kind === 'unknown') {
-      const signature = readSignature(path, content);
+      const signature = parseSignature(path, content);
       if (signature && this.signatures.size < maxNames) this.signatures.add(signature);
       const text = content.toString('latin1');
-      if (holdsCode(text)) this.skip(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
+      if (containsCode(text)) this.skip(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
       else this.recordName(path, content.length);
       return false;
     }
@@ -199,9 +199,10 @@ export class FileCollector {
    */
   skip(name: string, reason: string): void {
     this.count += 1;
-    if (isPassedOver(name)) return;
-    const verdict = pathVerdict(name);
-    if (!('is' in verdict) && this.leftOut.length < intakeLimits.files) this.leftOut.push(name);
+    if (isInIgnoredFolder(name)) return;
+    const verdict = classifyPath(name);
+    if (!('is' in verdict) && this.skippedFiles.length < intakeLimits.files)
+      this.skippedFiles.push(name);
     if (this.remarks.length < intakeLimits.remarks)
       this.remarks.push(
         makeVisible(`${JSON.stringify(name)} was left out: ${reason}`, maxRemarkLength),
@@ -209,7 +210,7 @@ export class FileCollector {
   }
 
   recordBranchFile(file: BranchFile): void {
-    this.elsewhere.push(file);
+    this.branchFiles.push(file);
   }
 
   recordCommit(path: string, commit: FileCommit): void {
@@ -217,7 +218,7 @@ export class FileCollector {
   }
 
   private recordName(name: string, bytes: number, kind: 'note' | 'other' | 'trace' = 'note'): null {
-    const names = kind === 'other' ? this.others : this.notes;
+    const names = kind === 'other' ? this.ungradable : this.notes;
     const isEmptyPlatformFile = bytes === 0 && platformTexts.test(name);
     // A folder that isn't opened is offered as `node_modules/.`.
     if (names.length < maxNames && !isEmptyPlatformFile) names.push(name.replace(/\/\.$/, ''));
@@ -226,10 +227,15 @@ export class FileCollector {
 
   /** Accepts an ungraded file for its text, as long as the total size of such texts stays small. */
   private offerSideFile(name: string, bytes: number): string | null {
-    if (bytes === 0 || isHarmless(name) || name.endsWith('/') || this.sides.length >= maxNames)
+    if (
+      bytes === 0 ||
+      isIrrelevantPath(name) ||
+      name.endsWith('/') ||
+      this.sideFiles.length >= maxNames
+    )
       return null;
     if (getFileKind(name) !== 'unknown' || this.sideFileBytes + bytes > intakeLimits.fileBytes) {
-      this.sides.push({ name, text: null });
+      this.sideFiles.push({ name, text: null });
       return null;
     }
     this.textOnly.add(name);
@@ -237,11 +243,11 @@ export class FileCollector {
   }
 
   private addSideFile(name: string, content: Buffer): void {
-    if (content.length === 0 || isHarmless(name) || this.sides.length >= maxNames) return;
+    if (content.length === 0 || isIrrelevantPath(name) || this.sideFiles.length >= maxNames) return;
     const text =
-      this.sideFileBytes + content.length > intakeLimits.fileBytes ? null : textOf(content);
+      this.sideFileBytes + content.length > intakeLimits.fileBytes ? null : decodeIfText(content);
     if (text !== null) this.sideFileBytes += content.length;
-    this.sides.push({ name, text });
+    this.sideFiles.push({ name, text });
   }
 
   private saveArchive(name: string, content: Buffer): void {

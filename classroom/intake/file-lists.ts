@@ -2,7 +2,7 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { addTo } from '../../platform/index.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { decodeName, encodePath } from './file-name.ts';
-import { fileName } from './find-work/bare-name.ts';
+import { getBaseName } from './find-work/bare-name.ts';
 import { intakeLimits } from './intake-limits.ts';
 
 const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;
@@ -18,9 +18,9 @@ export function readFileLists(
   const names = new Set(entries.map(({ name }) => name.normalize()));
   const rowsByName = new Map<string, string[]>();
   for (const cells of tables.flatMap(readRows)) {
-    const [name, other] = new Set(cells.map(fileName).filter((cell) => names.has(cell)));
+    const [name, other] = new Set(cells.map(getBaseName).filter((cell) => names.has(cell)));
     if (name === undefined || other !== undefined) continue;
-    const rest = cells.filter((cell) => fileName(cell) !== name).join('; ');
+    const rest = cells.filter((cell) => getBaseName(cell) !== name).join('; ');
     addTo(rowsByName, name, rest);
   }
   return new Map(

@@ -15,7 +15,7 @@ export interface DirectoryItem extends DecodedName {
   /** Pass this through `encodePath` before using it with `fs`. */
   readonly path: string;
   /** Every possible decoding of the name, most likely first. */
-  readonly readings: readonly DecodedName[];
+  readonly decodings: readonly DecodedName[];
 }
 
 /**
@@ -31,8 +31,8 @@ const escapedByte = /([\udc80-\udcff])/u;
  */
 export function readDirectory(dir: string): DirectoryItem[] {
   return readdirSync(encodePath(dir), 'buffer').map((bytes) => {
-    const readings = decodeName(bytes);
-    return { ...readings[0]!, readings, path: join(dir, escapeName(bytes)) };
+    const decodings = decodeName(bytes);
+    return { ...decodings[0]!, decodings, path: join(dir, escapeName(bytes)) };
   });
 }
 

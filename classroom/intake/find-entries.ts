@@ -13,129 +13,173 @@ import {
 import { classifyFolder } from './folder-names.ts';
 import { listZip } from './reading/read-zip.ts';
 
-/** A folder in which learners' entries lie side by side. */
-export interface EntryPlace extends EntryListing {
+/** A directory that directly contains students' entries. */
+export interface EntryDirectory extends EntryListing {
   readonly dir: string;
 }
 
-/** The id of the learner whose name an entry has; undefined where the roster knows nobody of it. `beside` are all entries of its folder. */
+/**
+ * Returns the id of the student an entry is named after, or undefined if no one on the roster
+ * matches. `siblings` are all the entries in its directory.
+ */
 export type FindLearner = (
   entry: SubmissionEntry,
-  beside?: readonly SubmissionEntry[],
+  siblings?: readonly SubmissionEntry[],
 ) => string | undefined;
 
-/** What the roster, the assignment and the course know about the names in a download. */
+/** What the roster, the assignment and the course reveal about the names in a download. */
 export interface NameClues {
   readonly hasRoster: boolean;
   readonly findLearner: FindLearner;
-  /** Whether a name only says what was submitted, such as "Week 1" or "Submissions". */
+  /**
+   * Returns whether a name only describes what was submitted, such as "Week 1" or "Submissions".
+   */
   readonly isGeneric: (name: string) => boolean;
-  /** Whether an entry is an exercise's file or a chapter's folder. */
+  /** Returns whether an entry is an exercise file or a chapter folder. */
   readonly isWorkspacePart: (entry: SubmissionEntry) => boolean;
 }
 
-interface Search extends NameClues {
-  readonly known: readonly string[];
+interface SearchContext extends NameClues {
+  readonly excludedPaths: readonly string[];
 }
 
-/** Enough for download, course, assignment, "Submissions", tutorial and team. */
+/** Deep enough for download, course, assignment, "Submissions", tutorial and team. */
 const maxDepth = 6;
 
 /**
- * Finds the folders that hold the learners' entries: `dir`, and the folders below it for an assignment, a tutorial or a team.
- * Throws ClassInputError if a download is still packed, or if two folders hold work of the same learner.
+ * Finds the directories that contain students' entries: `dir` itself, and its subdirectories for an
+ * assignment, a tutorial or a team. Throws ClassInputError if the download is still zipped, or if
+ * two directories have work from the same student.
  */
 export async function findEntries(
   dir: string,
-  known: readonly string[],
+  excludedPaths: readonly string[],
   clues: NameClues,
-): Promise<EntryPlace[]> {
-  const search = { ...clues, known };
-  const top = readPlace(dir, search);
-  const [only, ...more] = top.entries;
-  if (only?.kind === 'zip' && more.length === 0 && countOwners(await listZip(only.path)) > 0)
+): Promise<EntryDirectory[]> {
+  const context = { ...clues, excludedPaths };
+  const root = readEntryDirectory(dir, context);
+  const [only, ...others] = root.entries;
+  if (only?.kind === 'zip' && others.length === 0 && countOwners(await listZip(only.path)) > 0)
     throw new ClassInputError(
       `${only.path} contains a whole class's submissions.`,
       'Unpack it and pass the path of the new folder.',
     );
-  const places = expand(top, search, 1, true);
-  refuseTwice(places, clues.findLearner);
-  return places;
+  const directories = expand(root, context, 1, true);
+  rejectDuplicateLearners(directories, clues.findLearner);
+  return directories;
 }
 
-/** Returns `place` without the folders that hold other learners' entries, followed by the places in those folders. */
-function expand(place: EntryPlace, search: Search, depth: number, isRoot: boolean): EntryPlace[] {
-  const { findLearner, isGeneric } = search;
+/**
+ * Expands the subfolders that contain several students' entries. Returns `directory` without those
+ * subfolders, followed by the directories found in them.
+ */
+function expand(
+  directory: EntryDirectory,
+  context: SearchContext,
+  depth: number,
+  isRoot: boolean,
+): EntryDirectory[] {
+  const { findLearner, isGeneric } = context;
   const isOwned = (entry: SubmissionEntry) =>
-    findLearner(entry, place.entries) !== undefined || countOwners([entry.name]) > 0;
-  const hasOwners = place.entries.some(isOwned);
-  const entries = place.entries.filter(({ name }) => hasOwners || !draftsFolderPattern.test(name));
+    findLearner(entry, directory.entries) !== undefined || countOwners([entry.name]) > 0;
+  const hasOwners = directory.entries.some(isOwned);
+  const entries = directory.entries.filter(
+    ({ name }) => hasOwners || !draftsFolderPattern.test(name),
+  );
   const isOnly = isRoot && entries.filter(({ kind }) => kind !== 'unknown').length === 1;
-  // Beside a learner's entry, an unknown name is probably another learner, who chose the names inside.
+  // Next to a student's entry, an unknown name is probably another student, who controls the names
+  // inside it.
   const mayOpen = (entry: SubmissionEntry) =>
     entry.kind === 'folder' &&
     depth <= maxDepth &&
     (!hasOwners || ((classifyFolder(entry.name) || isGeneric(entry.name)) && !isOwned(entry))) &&
-    !search.isWorkspacePart(entry) &&
+    !context.isWorkspacePart(entry) &&
     (isOnly || listDirNames(entry.path).length <= downloadLimits.submissions);
-  const direct = new Set(listLearners([place], search));
+  const direct = new Set(listLearners([directory], context));
   const folders = entries.filter(mayOpen).flatMap((entry) => {
-    const places = expand(readPlace(entry.path, search), search, depth + 1, isOnly);
-    const learners = listLearners(places, search);
+    const directories = expand(readEntryDirectory(entry.path, context), context, depth + 1, isOnly);
+    const learners = listLearners(directories, context);
     if (learners.some((id) => direct.has(id))) return [];
-    return [{ entry, places, learners, isSure: holdsSubmissions(entry, places, search, isOnly) }];
+    return [
+      {
+        entry,
+        places: directories,
+        learners,
+        isSure: containsSubmissions(entry, directories, context, isOnly),
+      },
+    ];
   });
   const seen = new Set(folders.flatMap(({ isSure, learners }) => (isSure ? learners : [])));
   const singles = folders.filter(
-    ({ isSure, places, learners }) =>
+    ({ isSure, places: directories, learners }) =>
       !isSure &&
       learners.length === 1 &&
       !seen.has(learners[0]!) &&
-      places.every((one) => one.entries.every((entry) => findLearner(entry))),
+      directories.every((folder) => folder.entries.every((entry) => findLearner(entry))),
   );
-  // A folder with one learner in it can be a stranger's, unless the others show that folders hold learners here.
+  // A folder with just one student in it may be an unknown person's submission, unless its siblings
+  // show that folders are used for grouping.
   const singleLearners = new Set(singles.flatMap(({ learners }) => learners));
   const openSingles = seen.size > 0 || singleLearners.size > entries.length / 2;
-  const teams = search.hasRoster
+  const teams = context.hasRoster
     ? []
     : findTeams(
-        folders.map(({ places }) => places[0]!),
-        search,
+        folders.map(({ places: directories }) => directories[0]!),
+        context,
       );
   const opened = folders.filter(
-    (one) => one.isSure || teams.includes(one.places[0]!) || (openSingles && singles.includes(one)),
+    (folder) =>
+      folder.isSure ||
+      teams.includes(folder.places[0]!) ||
+      (openSingles && singles.includes(folder)),
   );
   const openedEntries = new Set(opened.map(({ entry }) => entry));
   const rest = entries.filter((entry) => !openedEntries.has(entry));
-  return [{ ...place, entries: rest }, ...opened.flatMap(({ places }) => places)];
+  return [
+    { ...directory, entries: rest },
+    ...opened.flatMap(({ places: directories }) => directories),
+  ];
 }
 
-/** Whether a folder holds submissions, rather than being one. `isOnly` means that it wraps the whole download. */
-function holdsSubmissions(
+/**
+ * Returns whether a folder contains submissions, rather than being one. `isOnly` means that it
+ * wraps the whole download.
+ */
+function containsSubmissions(
   { name }: SubmissionEntry,
-  places: readonly EntryPlace[],
-  search: Search,
+  directories: readonly EntryDirectory[],
+  context: SearchContext,
   isOnly: boolean,
 ): boolean {
-  const [{ entries, passedOver }, ...below] = places as [EntryPlace, ...EntryPlace[]];
-  const learners = new Set(listLearners(places, search)).size;
+  const [{ entries, passedOver }, ...subdirectories] = directories as [
+    EntryDirectory,
+    ...EntryDirectory[],
+  ];
+  const learners = new Set(listLearners(directories, context)).size;
   const owners = countOwners([...entries.map((entry) => entry.name), ...passedOver]);
   const iliasOwners = labelIlias(entries).filter(Boolean).length;
   if (learners > 1 || owners > 1) return true;
   if (classifyFolder(name) && learners + owners + iliasOwners > 0) return true;
-  if (below.length > 0 && (isOnly || (entries.length === 0 && learners === 0))) return true;
+  if (subdirectories.length > 0 && (isOnly || (entries.length === 0 && learners === 0)))
+    return true;
   if (!isOnly) return false;
   const clones = entries.filter(({ kind }) => kind === 'clone' || kind === 'repository');
   const groups = entries.filter((entry) => classifyFolder(entry.name));
   if (owners > 0 || Math.max(iliasOwners, clones.length, groups.length) > 1) return true;
-  return search.isGeneric(name) && entries.length > 1 && !entries.some(search.isWorkspacePart);
+  return context.isGeneric(name) && entries.length > 1 && !entries.some(context.isWorkspacePart);
 }
 
-/** Without a roster, members' folders stand out because no name occurs in two teams, and a partner's folder is empty. */
-function findTeams(siblings: readonly EntryPlace[], search: Search): EntryPlace[] {
-  const listMembers = ({ entries }: EntryPlace) =>
+/**
+ * Detects team folders without a roster: no member name appears in two teams, and a partner's
+ * folder is empty.
+ */
+function findTeams(siblings: readonly EntryDirectory[], context: SearchContext): EntryDirectory[] {
+  const listMembers = ({ entries }: EntryDirectory) =>
     entries.filter(
-      (one) => one.kind === 'folder' && !search.isWorkspacePart(one) && !search.isGeneric(one.name),
+      (entry) =>
+        entry.kind === 'folder' &&
+        !context.isWorkspacePart(entry) &&
+        !context.isGeneric(entry.name),
     );
   const teams = siblings.filter(
     (one) => classifyFolder(basename(one.dir)) && listMembers(one).length > 0,
@@ -150,22 +194,37 @@ function findTeams(siblings: readonly EntryPlace[], search: Search): EntryPlace[
   return hasPartner && new Set(names).size === names.length ? teams : [];
 }
 
-function listLearners(places: readonly EntryPlace[], { findLearner }: Search): string[] {
-  const ids = places.flatMap(({ entries }) =>
+function listLearners(
+  directories: readonly EntryDirectory[],
+  { findLearner }: SearchContext,
+): string[] {
+  const ids = directories.flatMap(({ entries }) =>
     entries.flatMap((entry) => findLearner(entry, entries) ?? []),
   );
   return [...new Set(ids)];
 }
 
-function readPlace(dir: string, { known, findLearner }: Search): EntryPlace {
+function readEntryDirectory(
+  dir: string,
+  { excludedPaths, findLearner }: SearchContext,
+): EntryDirectory {
   checkSubmissionCount(dir, listDirNames(dir));
-  return { ...readSubmissionsDir(dir, known, (entry) => findLearner(entry) !== undefined), dir };
+  return {
+    ...readSubmissionsDir(dir, excludedPaths, (entry) => findLearner(entry) !== undefined),
+    dir,
+  };
 }
 
-/** Throws ClassInputError when work of the same learner lies in two places: one of them can be drafts, or an older download. */
-function refuseTwice(places: readonly EntryPlace[], findLearner: FindLearner): void {
+/**
+ * Throws ClassInputError if a student has work in two directories, because one of them may be
+ * drafts or an older download.
+ */
+function rejectDuplicateLearners(
+  directories: readonly EntryDirectory[],
+  findLearner: FindLearner,
+): void {
   const seen = new Map<string, string>();
-  for (const { dir, entries } of places)
+  for (const { dir, entries } of directories)
     for (const learner of new Set(entries.flatMap((entry) => findLearner(entry, entries) ?? []))) {
       const other = seen.get(learner);
       if (other !== undefined)

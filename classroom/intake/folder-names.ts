@@ -3,9 +3,10 @@ import { mentions } from '../assignment/vocabulary.ts';
 /** A `team` shares its work and a `section` doesn't. A `group` can be either. */
 export type FolderKind = 'team' | 'group' | 'section';
 
-/** What a name such as "Team 4", "Gruppe 3" or "Tutorial B" says about the learners in a folder. */
+/** Classifies a folder name such as "Team 4", "Gruppe 3" or "Tutorial B". */
 export function classifyFolder(name: string): FolderKind | undefined {
-  // Plurals are folders of teams, or exports from Microsoft Teams. A "lab group" is often a pair.
+  // Ignore plurals, which are folders of teams or Microsoft Teams exports. A "lab group" is often a
+  // pair.
   const words = name.replace(/teams|groups|gruppen(?![a-z])|lab(?=[\s_-]*group)/gi, '');
   if (mentions(words, 'team')) return 'team';
   if (mentions(words, 'section', 'lab') || words.includes('班')) return 'section';

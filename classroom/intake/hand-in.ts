@@ -1,75 +1,82 @@
 import { dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import type { AttemptPart, LocatedAttempt } from './attempt.ts';
-import { keyOfOwner, type Label, type Owner } from './downloads/label.ts';
-import { bareName } from './find-work/bare-name.ts';
+import { type EntryLabel, getOwnerKey, type Owner } from './downloads/label.ts';
+import { normalizeFileName } from './find-work/bare-name.ts';
 
-/** All that the same people handed in, one attempt after the other. */
-export interface HandIn {
+/** Everything that one student or team submitted, as a sequence of attempts. */
+export interface Submission {
   readonly owners: readonly Owner[];
-  /** Names of its entries, as the class's folder shows them. */
+  /** The names of its entries in the submissions directory. */
   readonly names: readonly string[];
   readonly attempts: readonly LocatedAttempt[];
-  /** What lists in the download say of its entries. */
+  /** The rows about its entries in the download's file lists. */
   readonly rows?: readonly string[];
-  /** Whether it belongs to the folder that it is in, such as a team's. */
+  /** True if it belongs to its enclosing folder, such as a team's. */
   readonly isShared?: boolean;
-  /** Whether it has only documents or notes, once it was read. */
+  /** True if it only has documents or notes. Set after reading. */
   readonly isDocument?: boolean;
-  /** The paths of its TypeScript files, once it was read. */
+  /** The paths of its TypeScript files. Set after reading. */
   readonly files?: readonly string[];
-  /** Whose its archives say that they are, once they were read. */
+  /** The author names in its hand-in.txt files. Set after reading. */
   readonly signatures?: readonly string[];
 }
 
-/** Puts together what belongs to the same people. */
-export function groupHandIns(labels: readonly Label[]): HandIn[] {
-  return [...groupBy(labels, ownersKey).values()].map((own) => {
-    const attempts = [...groupBy(own, ({ mark }) => mark).values()]
+/** Groups labeled entries into submissions by owner. */
+export function groupSubmissions(labels: readonly EntryLabel[]): Submission[] {
+  return [...groupBy(labels, getOwnersKey).values()].map((ownerLabels) => {
+    const attempts = [...groupBy(ownerLabels, ({ attemptKey }) => attemptKey).values()]
       .flatMap(splitResubmissions)
-      .map(attemptOf)
-      .sort((a, b) => timeOf(a) - timeOf(b));
+      .map(toAttempt)
+      .sort((a, b) => getSortTime(a) - getSortTime(b));
     return {
-      // Not every label tells the name.
-      owners: (own.find(({ owners }) => owners.every(({ name }) => name)) ?? own[0]!).owners,
-      names: own.map(({ entry }) => entry.name),
-      ...(own[0]!.isShared && { isShared: true }),
-      rows: own.flatMap(({ row }) => row ?? []),
+      // Not every label includes the name.
+      owners: (
+        ownerLabels.find(({ owners }) => owners.every(({ name }) => name)) ?? ownerLabels[0]!
+      ).owners,
+      names: ownerLabels.map(({ entry }) => entry.name),
+      ...(ownerLabels[0]!.isShared && { isShared: true }),
+      rows: ownerLabels.flatMap(({ row }) => row ?? []),
       attempts: attempts.map((attempt, index) => ({ ...attempt, number: index + 1 })),
     };
   });
 }
 
-function ownersKey({ owners }: Label): string {
-  return JSON.stringify(owners.map(keyOfOwner));
+function getOwnersKey({ owners }: EntryLabel): string {
+  return JSON.stringify(owners.map(getOwnerKey));
 }
 
-/** Where a system counts the files, one of the same name as before is a newer attempt: `a.ts`, then `a-1.ts`. */
-function splitResubmissions(labels: readonly Label[]): (readonly Label[])[] {
+/**
+ * Splits numbered uploads into attempts. A repeated file name starts a new attempt: `a.ts`, then
+ * `a-1.ts`.
+ */
+function splitResubmissions(labels: readonly EntryLabel[]): (readonly EntryLabel[])[] {
   if (labels.some(({ serial }) => serial === undefined)) return [labels];
-  const attempts: Label[][] = [];
+  const attempts: EntryLabel[][] = [];
   const seen = new Map<string, number>();
   for (const label of [...labels].sort((a, b) => a.serial! - b.serial!)) {
-    const name = bareName(label.file!.replace(/\.[^.]+$/, ''));
-    const turn = (seen.get(name) ?? -1) + 1;
-    seen.set(name, turn);
-    attempts[turn] = [...(attempts[turn] ?? []), label];
+    const name = normalizeFileName(label.file!.replace(/\.[^.]+$/, ''));
+    const attemptIndex = (seen.get(name) ?? -1) + 1;
+    seen.set(name, attemptIndex);
+    attempts[attemptIndex] = [...(attempts[attemptIndex] ?? []), label];
   }
   return attempts;
 }
 
-function attemptOf(labels: readonly Label[]): LocatedAttempt {
+function toAttempt(labels: readonly EntryLabel[]): LocatedAttempt {
   const { submittedMs, late, serial, zone } = labels[0]!;
-  // A note of the system's own, such as a receipt, is only of interest where nothing else came.
+  // A platform's own note, such as a receipt, only matters if nothing else was submitted.
   const files = labels.filter(({ file }) => file !== null);
-  const own = files.length > 0 ? files : labels;
-  const { entry } = own[0]!;
-  const parts = own.map(({ entry, file }): AttemptPart => ({ entry, file: file ?? entry.name }));
+  const partLabels = files.length > 0 ? files : labels;
+  const { entry } = partLabels[0]!;
+  const parts = partLabels.map(
+    ({ entry, file }): AttemptPart => ({ entry, file: file ?? entry.name }),
+  );
   return {
-    // A store takes no bytes that are not UTF-8.
+    // The database only accepts valid UTF-8.
     path: join(Buffer.from(dirname(entry.path)).toString(), entry.name),
     parts,
-    notes: labels.filter((label) => !own.includes(label)).map((label) => label.entry),
+    notes: labels.filter((label) => !partLabels.includes(label)).map((label) => label.entry),
     ...(zone && { zone }),
     ...(serial !== undefined && { serial }),
     ...(submittedMs !== undefined && { submittedMs }),
@@ -77,8 +84,8 @@ function attemptOf(labels: readonly Label[]): LocatedAttempt {
   };
 }
 
-/** For the order only: an attempt without a time of its own stays where it is. */
-function timeOf({ submittedMs, parts }: LocatedAttempt): number {
+/** Returns a time that is only used for sorting. Attempts without a time keep their order. */
+function getSortTime({ submittedMs, parts }: LocatedAttempt): number {
   return submittedMs === undefined
     ? Math.max(...parts.map(({ entry }) => entry.modifiedMs))
     : (submittedMs ?? 0);

@@ -1,9 +1,15 @@
-/** A learner's entry cannot be read at all. The message says what was found; it is shown to the teacher. */
+/**
+ * Thrown when a student's submission can't be read at all. The message describes the problem and is
+ * shown to the teacher.
+ */
 export class IntakeProblem extends Error {
   override readonly name: string = 'IntakeProblem';
 }
 
-/** Somebody ended the program that read an entry: that says nothing of the entry, which can be read again. */
+/**
+ * Thrown when the process reading a submission was killed. That says nothing about the submission,
+ * so it can be retried.
+ */
 export class IntakeInterrupted extends IntakeProblem {
   override readonly name = 'IntakeInterrupted';
 }

@@ -13,22 +13,22 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(trees, { recursive: true }));
 
-const treeOf = (files: Record<string, string>) =>
+const hashFiles = (files: Record<string, string>) =>
   hashTree(
     new Map(Object.entries(files).map(([path, text]) => [path, hashBytes(Buffer.from(text))])),
   );
 
-it('a submission comes out as it went in, below the name of its content', () => {
+it('round-trips a submission into a directory named after its hash', () => {
   const files = { 'etcd/lease.ts': 'export {};\r\n', 'own/ünter.ts': '\uFEFF// ü' };
   const from = join(trees, 'from');
   writeFiles(from, files);
-  const tree = treeOf(files);
+  const tree = hashFiles(files);
   unpackTree(packTree(from), trees, tree);
   for (const [path, text] of Object.entries(files))
     expect(readFileSync(join(trees, tree, path), 'utf8')).toBe(text);
 });
 
-it('other files than those of the name are refused, and so are paths that lead out', () => {
+it("rejects files that don't match the hash, and paths that escape the directory", () => {
   const pack = (files: Record<string, string>) =>
     gzipSync(
       JSON.stringify(
@@ -41,6 +41,6 @@ it('other files than those of the name are refused, and so are paths that lead o
   const inside = join(trees, 'inside');
   mkdirSync(inside);
   const outside = { '../a.ts': '1' };
-  expect(() => unpackTree(pack(outside), inside, treeOf(outside))).toThrow('../a.ts');
+  expect(() => unpackTree(pack(outside), inside, hashFiles(outside))).toThrow('../a.ts');
   expect(existsSync(join(trees, 'a.ts'))).toBe(false);
 });

@@ -11,9 +11,9 @@ import {
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { hashBytes, hashTree } from './hash-tree.ts';
-import { pathVerdict } from './safe-path.ts';
+import { classifyPath } from './safe-path.ts';
 
-/** The kept files of a submission as one piece, to be sent to another computer. */
+/** Packs a submission's stored files into one buffer, for sending to another machine. */
 export function packTree(dir: string): Buffer {
   const files = readdirSync(dir, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -22,7 +22,10 @@ export function packTree(dir: string): Buffer {
   return gzipSync(JSON.stringify(Object.fromEntries(files)));
 }
 
-/** Puts them below `trees` again, in the folder that is named by their hash. Throws an Error for files that are not those. */
+/**
+ * Unpacks the output of `packTree` into `trees/<tree>`. Throws if the files don't match the hash
+ * `tree`.
+ */
 export function unpackTree(packed: Uint8Array, trees: string, tree: string): void {
   const files = new Map(
     Object.entries(JSON.parse(gunzipSync(packed).toString()) as Record<string, string>).map(
@@ -33,7 +36,7 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
   if (hashTree(hashes) !== tree)
     throw new Error(`the files of submission ${tree} don't match its hash`);
   for (const path of files.keys())
-    if (!('keep' in pathVerdict(path)))
+    if (!('keep' in classifyPath(path)))
       throw new Error(`submission ${tree} contains the invalid path ${path}`);
   const dir = mkdtempSync(join(trees, '.new-'));
   for (const [path, content] of files) {
@@ -44,7 +47,7 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
     renameSync(dir, join(trees, tree));
   } catch (error) {
     rmSync(dir, { recursive: true });
-    // Somebody else has brought it at the same time.
+    // Another process may have unpacked it at the same time.
     if (!existsSync(join(trees, tree))) throw error;
   }
 }

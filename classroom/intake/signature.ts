@@ -1,19 +1,25 @@
 import { makeVisible } from '../../text/index.ts';
 
-/** The note that `course hand-in` puts into its archive. */
-export const handInNote = 'hand-in.txt';
+/**
+ * The file that `course hand-in` adds to its archive. Its "From:" line, the signature, names the
+ * author.
+ */
+export const handInFileName = 'hand-in.txt';
 
-/** Characters of a signature that are read. */
-export const longestSignature = 200;
+/** Longer signatures are truncated to this many characters. */
+export const maxSignatureLength = 200;
 
-/** The line of the note that says whose hand-in it is. */
-export function writeSignature(from: string): string {
+/** Formats the line that names a submission's author. */
+export function formatSignature(from: string): string {
   return `From: ${from}`;
 }
 
-/** Whose a hand-in says that it is; undefined for any other file, and for a note without that line. */
-export function readSignature(path: string, content: Buffer): string | undefined {
-  if (path.split('/').at(-1) !== handInNote) return undefined;
+/**
+ * Returns the author named in a hand-in.txt, or undefined for any other file or if the line is
+ * missing.
+ */
+export function parseSignature(path: string, content: Buffer): string | undefined {
+  if (path.split('/').at(-1) !== handInFileName) return undefined;
   const [, from] = /^From: (.*\S)/m.exec(content.toString()) ?? [];
-  return from && makeVisible(from.slice(0, longestSignature));
+  return from && makeVisible(from.slice(0, maxSignatureLength));
 }

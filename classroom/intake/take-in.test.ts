@@ -25,9 +25,9 @@ import {
 } from '../testing/made-archives.ts';
 import { labelEntries } from './downloads/label-entries.ts';
 import { readSubmissionsDir } from './entry.ts';
-import { groupHandIns } from './hand-in.ts';
+import { groupSubmissions } from './hand-in.ts';
 import { intakeLimits } from './intake-limits.ts';
-import { type TakenIn, takeIn } from './take-in.ts';
+import { type AttemptContents, ingestAttempt } from './take-in.ts';
 
 const work: Files = { 'etcd/mvcc-store.ts': 'export class MvccStore {}', 'etcd/helper.ts': '1;' };
 const paths = Object.keys(work).sort();
@@ -45,38 +45,41 @@ beforeEach(() => {
 
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-function findHandIns() {
-  return groupHandIns(labelEntries(readSubmissionsDir(dir).entries, { dir, timeZone: null }));
+function findSubmissions() {
+  return groupSubmissions(labelEntries(readSubmissionsDir(dir).entries, { dir, timeZone: null }));
 }
 
-/** Takes in the only attempt in the class's folder. */
-async function takeInOnly(): Promise<TakenIn & { id: string }> {
-  const handIns = findHandIns();
-  expect(handIns.map(({ attempts }) => attempts.length)).toEqual([1]);
-  const { owners, attempts } = handIns[0]!;
-  return { id: owners[0]!.ids[0]!, ...(await takeIn(attempts[0]!, trees)) };
+/** Ingests the only attempt in the submissions directory. */
+async function ingestOnlyAttempt(): Promise<AttemptContents & { id: string }> {
+  const submissions = findSubmissions();
+  expect(submissions.map(({ attempts }) => attempts.length)).toEqual([1]);
+  const { owners, attempts } = submissions[0]!;
+  return { id: owners[0]!.ids[0]!, ...(await ingestAttempt(attempts[0]!, trees)) };
 }
 
-function readKept({ tree }: TakenIn, path: string): string {
+function readStoredFile({ tree }: AttemptContents, path: string): string {
   return readFileSync(join(trees, tree, path), 'utf8');
 }
 
-describe('a git that somebody ends', () => {
+describe('when git is killed', () => {
   const { PATH } = process.env;
   afterEach(() => {
     process.env.PATH = PATH;
   });
 
-  /** The first so many calls of git end by a signal: git itself, or the program that it starts to unpack a bundle. */
+  /**
+   * Makes the first `times` git calls die from a signal, either in git itself or in the helper that
+   * it starts to unpack a bundle.
+   */
   function killGit(times: number, victim: 'git' | 'its helper'): void {
     const [bin, helpers, calls] = [join(root, 'bin'), join(root, 'helpers'), join(root, 'calls')];
     for (const folder of [bin, helpers]) mkdirSync(folder);
-    const dies = 'kill -9 $$';
-    writeFileSync(join(helpers, 'git'), `#!/bin/sh\n${dies}\n`, { mode: 0o755 });
+    const killSelf = 'kill -9 $$';
+    writeFileSync(join(helpers, 'git'), `#!/bin/sh\n${killSelf}\n`, { mode: 0o755 });
     const script = `#!/bin/sh
 case "$*" in ${victim === 'git' ? '*' : '*unbundle*'}) echo >> '${calls}' ;; esac
 if [ "$(cat '${calls}' 2>/dev/null | wc -l)" -le ${times} ]; then
-  ${victim === 'git' ? dies : `export GIT_EXEC_PATH='${helpers}'`}
+  ${victim === 'git' ? killSelf : `export GIT_EXEC_PATH='${helpers}'`}
 fi
 PATH='${PATH}' exec git "$@"
 `;
@@ -89,27 +92,21 @@ PATH='${PATH}' exec git "$@"
     git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'HEAD');
   });
 
-  it.each(['git', 'its helper'] as const)(
-    'says nothing of the learner: the entry is read again (%s)',
-    async (victim) => {
-      killGit(2, victim);
-      expect(await takeInOnly()).toMatchObject({ problem: null });
-    },
-  );
+  it.each(['git', 'its helper'] as const)('retries the submission (%s)', async (victim) => {
+    killGit(2, victim);
+    expect(await ingestOnlyAttempt()).toMatchObject({ problem: null });
+  });
 
   it.each([
     ['git', 'git was killed by SIGKILL'],
     ['its helper', 'git reported: error: index-pack died of signal 9'],
-  ] as const)(
-    'is given up after three times, with a word to the teacher (%s)',
-    async (victim, problem) => {
-      killGit(99, victim);
-      expect(await takeInOnly()).toMatchObject({ tree: '', problem });
-    },
-  );
+  ] as const)('gives up after three tries and reports the cause (%s)', async (victim, problem) => {
+    killGit(99, victim);
+    expect(await ingestOnlyAttempt()).toMatchObject({ tree: '', problem });
+  });
 });
 
-describe('each kind of entry gives the same work', () => {
+describe('every kind of entry yields the same files', () => {
   const date = '2026-11-03T10:00:00Z';
   it.each<[string, (target: string) => void | Promise<void>]>([
     ['ada', (target) => writeFiles(target, work)],
@@ -142,7 +139,7 @@ describe('each kind of entry gives the same work', () => {
         git(root, date, 'init', '--quiet', '--bare', '--object-format=sha256', target);
         git(root, date, 'init', '--quiet', '--object-format=sha256', join(root, 'repo'));
         makeRepository(join(root, 'repo'), work, date);
-        // The HEAD of the server names a branch that nobody pushed.
+        // The server's HEAD points to a branch that was never pushed.
         git(join(root, 'repo'), date, 'push', '--quiet', target, 'HEAD:week-1');
       },
     ],
@@ -153,33 +150,33 @@ describe('each kind of entry gives the same work', () => {
         git(root, date, 'clone', '--quiet', '--bare', join(root, 'repo'), target);
       },
     ],
-  ])('%s', async (name, make) => {
-    await make(join(dir, name));
-    const taken = await takeInOnly();
-    expect(taken).toMatchObject({ id: 'ada', problem: null, remarks: [] });
-    expect([...taken.files.keys()]).toEqual(paths);
-    expect(readKept(taken, 'etcd/mvcc-store.ts')).toBe(work['etcd/mvcc-store.ts']);
+  ])('%s', async (name, create) => {
+    await create(join(dir, name));
+    const contents = await ingestOnlyAttempt();
+    expect(contents).toMatchObject({ id: 'ada', problem: null, remarks: [] });
+    expect([...contents.files.keys()]).toEqual(paths);
+    expect(readStoredFile(contents, 'etcd/mvcc-store.ts')).toBe(work['etcd/mvcc-store.ts']);
   });
 
-  it('the one archive in a folder, as Moodle packs them', async () => {
+  it('a single archive in a folder, as Moodle packs it', async () => {
     mkdirSync(join(dir, 'ada'));
     await writeZip(join(dir, 'ada', 'my-cluster.zip'), work);
-    expect([...(await takeInOnly()).files.keys()]).toEqual(paths);
+    expect([...(await ingestOnlyAttempt()).files.keys()]).toEqual(paths);
   });
 
-  it('equal work has one tree, whatever it came in', async () => {
+  it('identical files are stored once, regardless of the container', async () => {
     writeFiles(join(dir, 'ada'), work);
     await writeZip(join(dir, 'bob.zip'), work);
     const [ada, bob] = await Promise.all(
-      findHandIns().map(({ attempts }) => takeIn(attempts[0]!, trees)),
+      findSubmissions().map(({ attempts }) => ingestAttempt(attempts[0]!, trees)),
     );
     expect(ada!.tree).toBe(bob!.tree);
     expect(readdirSync(trees)).toEqual([ada!.tree]);
   });
 });
 
-describe('archives in a submission', () => {
-  it('are opened beside other files, several of them, and one in another', async () => {
+describe('archives inside a submission', () => {
+  it("are opened, even if there are several, they're nested, or they're next to other files", async () => {
     const taints = { 'taints-tolerations.ts': '1' };
     await writeZip(join(root, 'scheduler.zip'), taints);
     await writeZip(join(root, 'all.zip'), {
@@ -188,109 +185,109 @@ describe('archives in a submission', () => {
     writeFiles(join(dir, 'ada'), { 'etcd/lease.ts': '2' });
     await writeTarGz(join(dir, 'ada', 'more.tgz'), { 'watch.ts': '3' });
     renameSync(join(root, 'all.zip'), join(dir, 'ada', 'all.zip'));
-    const taken = await takeInOnly();
-    expect([...taken.files.keys()]).toEqual([
+    const contents = await ingestOnlyAttempt();
+    expect([...contents.files.keys()]).toEqual([
       'all.zip/scheduler.zip/taints-tolerations.ts',
       'etcd/lease.ts',
       'more.tgz/watch.ts',
     ]);
-    expect(readdirSync(trees)).toEqual([taken.tree]);
+    expect(readdirSync(trees)).toEqual([contents.tree]);
   });
 
-  it('that are not opened are named, with what to do', async () => {
+  it('are reported with advice if the format is unsupported', async () => {
     writeFiles(join(dir, 'ada'), { 'etcd/lease.ts': '1', 'work.7z': 'x', 'more.RAR': 'x' });
-    const { leftOut, remarks } = await takeInOnly();
-    expect([...leftOut].sort()).toEqual(['more.RAR', 'work.7z']);
+    const { skippedFiles, remarks } = await ingestOnlyAttempt();
+    expect([...skippedFiles].sort()).toEqual(['more.RAR', 'work.7z']);
     expect(remarks.join()).toContain('pack it as .zip');
   });
 
-  it('do not spoil the rest when they are broken', async () => {
+  it("don't affect the other files if they're corrupt", async () => {
     writeFiles(join(dir, 'ada'), { 'etcd/lease.ts': '1', 'work.zip': 'PK broken' });
-    expect(await takeInOnly()).toMatchObject({ problem: null, leftOut: ['work.zip'] });
+    expect(await ingestOnlyAttempt()).toMatchObject({ problem: null, leftOut: ['work.zip'] });
   });
 
-  it('made by programs for Windows may have backslashes for folders', async () => {
+  it('may use backslashes as separators, as some Windows tools do', async () => {
     await writeZip(join(dir, 'ada.zip'), { 'etcd/lease.ts': '1' });
     const archive = readFileSync(join(dir, 'ada.zip'));
     for (let at = archive.indexOf('etcd/'); at >= 0; at = archive.indexOf('etcd/'))
       archive.write('etcd\\', at);
     writeFileSync(join(dir, 'ada.zip'), archive);
-    expect([...(await takeInOnly()).files.keys()]).toEqual(['etcd/lease.ts']);
+    expect([...(await ingestOnlyAttempt()).files.keys()]).toEqual(['etcd/lease.ts']);
   });
 });
 
-it('takes a single file, with any spelling of its ending', async () => {
+it('accepts a single file with any spelling of its extension', async () => {
   writeFiles(dir, { 'lease.TS.txt': '1' });
-  expect([...(await takeInOnly()).files.keys()]).toEqual(['lease.ts']);
+  expect([...(await ingestOnlyAttempt()).files.keys()]).toEqual(['lease.ts']);
 });
 
-describe('the time of submission', () => {
+describe('the submission time', () => {
   const commitMs = Date.parse('2026-11-03T10:00:00Z');
 
-  it("is the commit's in a working copy, unless its files are newer", async () => {
+  it('is the commit time in a working copy, unless files were modified', async () => {
     makeRepository(join(dir, 'ada'), work, '2026-11-03T10:00:00Z');
     writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '1;'.replace('\n', '\r\n') });
-    expect((await takeInOnly()).time).toEqual({ ms: commitMs, source: 'commit' });
+    expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs, source: 'commit' });
     writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '2;' });
-    expect((await takeInOnly()).time).toMatchObject({ source: 'files' });
+    expect((await ingestOnlyAttempt()).time).toMatchObject({ source: 'files' });
   });
 
   it.each(['2026-11-03 11:00:00.123456 CET\n', '2026-11-03T10:00:00.123Z', '20261103100000123'])(
-    'is what nbgrader or Sakai wrote down: %j',
+    'is the timestamp recorded by nbgrader or Sakai: %j',
     async (text) => {
       writeFiles(dir, { 'ada/week1/lease.ts': '1', 'ada/week1/timestamp.txt': text });
-      expect((await takeInOnly()).time).toEqual({ ms: commitMs + 123, source: 'platform' });
+      expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs + 123, source: 'platform' });
     },
   );
 
-  it("is the commit's in a repository", async () => {
+  it('is the commit time in a repository', async () => {
     makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'main');
-    expect((await takeInOnly()).time).toEqual({ ms: commitMs, source: 'commit' });
+    expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs, source: 'commit' });
   });
 
   it.each(['ada.zip', 'ada.tar.gz'])(
-    'is that of the newest file in %s, not of its copy',
+    "is the time of the newest file in %s, not of the archive's copy",
     async (name) => {
       const write = name.endsWith('zip') ? writeZip : writeTarGz;
       await write(join(dir, name), work, undefined, new Date(commitMs));
-      expect((await takeInOnly()).time).toEqual({ ms: commitMs, source: 'archive' });
+      expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs, source: 'archive' });
       utimesSync(join(dir, name), 1_000_000_000, 1_000_000_000);
-      expect((await takeInOnly()).time, 'the clock that packed it was wrong').toEqual({
+      expect((await ingestOnlyAttempt()).time, 'the clock was wrong when it was packed').toEqual({
         ms: 1_000_000_000_000,
         source: 'archive',
       });
     },
   );
 
-  it("is that of a folder's newest file that counts", async () => {
+  it('is the time of the newest stored file in a folder', async () => {
     writeFiles(join(dir, 'ada'), { ...work, 'notes.txt': '' });
     for (const path of paths) utimesSync(join(dir, 'ada', path), 1000, 1000);
-    expect((await takeInOnly()).time).toEqual({ ms: 1_000_000, source: 'files' });
+    expect((await ingestOnlyAttempt()).time).toEqual({ ms: 1_000_000, source: 'files' });
   });
 });
 
-describe('what is left out', () => {
-  it('links in a folder are not followed, also not to a neighbour', async () => {
+describe('intake skips', () => {
+  it('symlinks in a folder, even to a neighboring directory', async () => {
     writeFiles(join(root, 'secret'), work);
     mkdirSync(join(dir, 'ada'));
     symlinkSync(join(root, 'secret'), join(dir, 'ada', 'etcd'));
     symlinkSync('/etc/passwd', join(dir, 'ada', 'a.ts'));
     execFileSync('mkfifo', [join(dir, 'ada', 'b.ts')]);
-    const taken = await takeInOnly();
-    expect([...taken.files.keys()]).toEqual([]);
-    expect(taken.remarks).toHaveLength(3);
-    expect([...taken.leftOut].sort()).toEqual(['a.ts', 'b.ts', 'etcd']);
+    const contents = await ingestOnlyAttempt();
+    expect([...contents.files.keys()]).toEqual([]);
+    expect(contents.remarks).toHaveLength(3);
+    expect([...contents.skippedFiles].sort()).toEqual(['a.ts', 'b.ts', 'etcd']);
   });
 
-  it('a link as the only thing in a folder is not opened as an archive', async () => {
+  it("a symlink to an archive, even if it's the only item in a folder", async () => {
     await writeZip(join(root, 'secret.zip'), work);
     mkdirSync(join(dir, 'ada'));
     symlinkSync(join(root, 'secret.zip'), join(dir, 'ada', 'mine.zip'));
-    expect((await takeInOnly()).files.size).toBe(0);
+    expect((await ingestOnlyAttempt()).files.size).toBe(0);
   });
 
-  it('names that lead out of a tar archive, links and devices in it', async () => {
+  it('links, devices and escaping paths in a tar archive', async () => {
     await writeTarGz(
       join(dir, 'ada.tar.gz'),
       {
@@ -308,23 +305,23 @@ describe('what is left out', () => {
         { name: 'f.ts', type: 'fifo' },
       ],
     );
-    const taken = await takeInOnly();
-    expect([...taken.files.keys()]).toEqual(paths);
-    expect(taken.remarks).toHaveLength(9);
-    expect(taken.remarks.join()).not.toContain('\u0007');
+    const contents = await ingestOnlyAttempt();
+    expect([...contents.files.keys()]).toEqual(paths);
+    expect(contents.remarks).toHaveLength(9);
+    expect(contents.remarks.join()).not.toContain('\u0007');
     expect(existsSync(join(trees, 'out.ts'))).toBe(false);
   });
 
-  it('links in a zip archive, and a name that leads out of it', async () => {
+  it('links and escaping paths in a zip archive', async () => {
     await writeZip(join(dir, 'ada.zip'), { ...work, 'xx/yy.ts': '' }, { 'l.ts': '/etc/passwd' });
     const archive = readFileSync(join(dir, 'ada.zip'));
-    // The library that writes archives refuses such a name.
+    // The zip library won't write such a name, so patch the bytes.
     for (let at = archive.indexOf('xx/yy'); at >= 0; at = archive.indexOf('xx/yy'))
       archive.write('../yy', at);
     writeFileSync(join(dir, 'ada.zip'), archive);
-    const taken = await takeInOnly();
-    expect([...taken.files.keys()]).toEqual(paths);
-    expect(taken.remarks).toHaveLength(2);
+    const contents = await ingestOnlyAttempt();
+    expect([...contents.files.keys()]).toEqual(paths);
+    expect(contents.remarks).toHaveLength(2);
   });
 
   it('links in a repository', async () => {
@@ -333,31 +330,31 @@ describe('what is left out', () => {
     symlinkSync('/etc/passwd', join(root, 'repo', 'l.ts'));
     makeRepository(join(root, 'repo'), work, date);
     git(join(root, 'repo'), date, 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'HEAD');
-    const taken = await takeInOnly();
-    expect([...taken.files.keys()]).toEqual(paths);
-    expect(taken.leftOut).toEqual(['l.ts']);
+    const contents = await ingestOnlyAttempt();
+    expect([...contents.files.keys()]).toEqual(paths);
+    expect(contents.skippedFiles).toEqual(['l.ts']);
   });
 
-  it('one of two names that a file system takes for the same', async () => {
+  it('paths that collide on a case-insensitive file system', async () => {
     await writeTarGz(join(dir, 'ada.tar.gz'), {
       'etcd/a.ts': '1',
       'ETCD/A.ts': '2',
       'etcd/a.ts/b.ts': '3',
     });
-    const taken = await takeInOnly();
-    expect([...taken.files.keys()]).toEqual(['etcd/a.ts']);
-    expect(taken.remarks).toHaveLength(2);
+    const contents = await ingestOnlyAttempt();
+    expect([...contents.files.keys()]).toEqual(['etcd/a.ts']);
+    expect(contents.remarks).toHaveLength(2);
   });
 
   it('a file that is too large', async () => {
     writeFiles(join(dir, 'ada'), { ...work, 'big.ts': 'x'.repeat(intakeLimits.fileBytes + 1) });
-    const taken = await takeInOnly();
-    expect(taken.remarks).toEqual([
+    const contents = await ingestOnlyAttempt();
+    expect(contents.remarks).toEqual([
       `"big.ts" was left out: it's ${intakeLimits.fileBytes + 1} bytes, over the limit of ${intakeLimits.fileBytes}`,
     ]);
   });
 
-  it('dependencies, hidden folders and what is not TypeScript, without a word', async () => {
+  it('dependencies, hidden folders and non-TypeScript files, silently', async () => {
     writeFiles(join(dir, 'ada'), {
       ...work,
       'node_modules/a/index.ts': '',
@@ -365,23 +362,23 @@ describe('what is left out', () => {
       'README.md': '',
       '.env': '',
     });
-    expect([...(await takeInOnly()).files.keys()]).toEqual(paths);
+    expect([...(await ingestOnlyAttempt()).files.keys()]).toEqual(paths);
   });
 });
 
-describe('what cannot be read', () => {
+describe('an unreadable or unsafe submission', () => {
   const expectProblem = (name: string, problem: RegExp) =>
-    takeInOnly().then((taken) => {
-      expect(taken, name).toMatchObject({ tree: '', files: new Map() });
-      expect(taken.problem).toMatch(problem);
+    ingestOnlyAttempt().then((contents) => {
+      expect(contents, name).toMatchObject({ tree: '', files: new Map() });
+      expect(contents.problem).toMatch(problem);
     });
 
-  it('a zip bomb', async () => {
+  it('rejects a zip bomb', async () => {
     await writeZip(join(dir, 'ada.zip'), { 'a.ts': 'x'.repeat(80_000_000) });
     await expectProblem('bomb', /which exceeds the compression limit/);
   });
 
-  it('a tar bomb', async () => {
+  it('rejects a tar bomb', async () => {
     const path = join(dir, 'ada.tar.gz');
     await writeTarGz(path, { 'a.txt': 'x'.repeat(intakeLimits.unpackedBytes + 1024) });
     await expectProblem('bomb', /it's more than \d+ bytes unpacked/);
@@ -394,13 +391,13 @@ describe('what cannot be read', () => {
     ['\n<!DOCTYPE html><title>Log in</title>', /a web page.*Download it again/],
     ['export const a = 1;', /it's text/],
     ['\0\0\0\0', /damaged or truncated/],
-  ])('%j with the name of a zip', async (bytes, problem) => {
+  ])('rejects a .zip file that contains %j', async (bytes, problem) => {
     writeFileSync(join(dir, 'ada.zip'), bytes, 'latin1');
     await expectProblem('ada', problem);
   });
 
   it.each(['ada.zip', 'ada.tar.gz', 'ada.bundle'])(
-    '%s that broke off, or is empty',
+    'rejects a truncated or empty %s',
     async (name) => {
       const path = join(dir, name);
       if (name.endsWith('zip')) await writeZip(path, work);
@@ -416,12 +413,12 @@ describe('what cannot be read', () => {
     },
   );
 
-  it('a file that is none of it', async () => {
+  it('rejects an unsupported file type', async () => {
     writeFileSync(join(dir, 'notes.docx'), 'x');
     await expectProblem('docx', /isn't a folder, a TypeScript file/);
   });
 
-  it('too many files', async () => {
+  it('rejects too many files', async () => {
     const many = Object.fromEntries(
       Array.from({ length: intakeLimits.entries + 1 }, (_, i) => [`${i}.txt`, '']),
     );
@@ -429,7 +426,7 @@ describe('what cannot be read', () => {
     await expectProblem('many', /more than 20000 files/);
   });
 
-  it('a repository whose objects lie elsewhere, or with nothing in it', async () => {
+  it('rejects a repository that is empty or uses alternates', async () => {
     const repo = join(dir, 'ada.git');
     git(root, '', 'init', '--quiet', '--bare', repo);
     await expectProblem('unborn', /its HEAD doesn't point to a commit/);
@@ -439,16 +436,16 @@ describe('what cannot be read', () => {
     await expectProblem('alternates', /objects are stored in another repository/);
   });
 
-  it('a configuration in a repository names a program: it is never run', async () => {
+  it("never runs a program named in a repository's config", async () => {
     const repo = join(dir, 'ada.git');
     makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     git(root, '', 'clone', '--quiet', '--bare', join(root, 'repo'), repo);
-    const mark = join(root, 'ran');
+    const markerFile = join(root, 'ran');
     writeFileSync(
       join(repo, 'config'),
-      `[core]\n\tbare = true\n\tpager = touch ${mark}\n\tfsmonitor = touch ${mark}\n[log]\n\tshowSignature = true\n[gpg]\n\tprogram = touch ${mark}\n`,
+      `[core]\n\tbare = true\n\tpager = touch ${markerFile}\n\tfsmonitor = touch ${markerFile}\n[log]\n\tshowSignature = true\n[gpg]\n\tprogram = touch ${markerFile}\n`,
     );
-    expect((await takeInOnly()).files.size).toBe(2);
-    expect(existsSync(mark)).toBe(false);
+    expect((await ingestOnlyAttempt()).files.size).toBe(2);
+    expect(existsSync(markerFile)).toBe(false);
   });
 });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
-import { groupHandIns } from '../intake/hand-in.ts';
+import { groupSubmissions } from '../intake/hand-in.ts';
 import { matchLearners } from './match-learners.ts';
 
 /**
@@ -24,7 +24,7 @@ function assign(
     }),
   );
   const learners = matchLearners(
-    groupHandIns(labelEntries(entries, { dir: '/nowhere', timeZone: null })),
+    groupSubmissions(labelEntries(entries, { dir: '/nowhere', timeZone: null })),
     parseRoster(['id,name,login', ...rows].join('\n'), 'roster.csv'),
     title,
   ).filter(({ inRoster }) => inRoster);

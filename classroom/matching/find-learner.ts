@@ -3,7 +3,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
 import type { FindLearner, NameClues } from '../intake/find-entries.ts';
-import { bareName } from '../intake/find-work/bare-name.ts';
+import { normalizeFileName } from '../intake/find-work/bare-name.ts';
 import { ClueExtractor } from './clue-extractor.ts';
 import { matchOwner } from './match-owner.ts';
 import { getNameWords, isGenericWord } from './name-words.ts';
@@ -48,13 +48,13 @@ export function createNameClues(
   catalog: readonly Exercise[],
 ): NameClues {
   const titleWords = new Set(getNameWords(title));
-  const parts = new Set(catalog.flatMap(({ file }) => file.split('/').map(bareName)));
+  const parts = new Set(catalog.flatMap(({ file }) => file.split('/').map(normalizeFileName)));
   return {
     hasRoster: roster !== null,
     findLearner: createLearnerFinder(roster, title),
     isGeneric: (name) =>
       /\p{L}{2}/u.test(name) &&
       getNameWords(name).every((word) => titleWords.has(word) || isGenericWord(word)),
-    isWorkspacePart: ({ name }) => parts.has(bareName(name)),
+    isWorkspacePart: ({ name }) => parts.has(normalizeFileName(name)),
   };
 }

@@ -1,6 +1,6 @@
 import type { Owner } from '../intake/downloads/label.ts';
 import { classifyFolder } from '../intake/folder-names.ts';
-import type { HandIn } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/hand-in.ts';
 import { createAccountResolver } from './account-resolver.ts';
 import { applyStatement, type Statement } from './apply-statement.ts';
 import { ClueExtractor } from './clue-extractor.ts';
@@ -10,7 +10,7 @@ import type { RosterIndex } from './roster-index.ts';
 
 /** One owner of a submission and the roster match for that owner, based on all clues. */
 export interface Claim {
-  readonly submission: HandIn;
+  readonly submission: Submission;
   readonly owner: Owner;
   readonly match: Match | null;
 }
@@ -21,7 +21,7 @@ export interface Claim {
  */
 export function listClaims(
   index: RosterIndex,
-  submissions: readonly HandIn[],
+  submissions: readonly Submission[],
   title: string,
 ): Claim[] {
   const owners = submissions.flatMap((one) => one.owners);
@@ -56,7 +56,7 @@ export function listClaims(
 }
 
 /** Splits an owner such as "Team 1 - Ann Lee, Ben Ott" into its members. */
-function listMembers(index: RosterIndex, owner: Owner, { names }: HandIn): Owner[] {
+function listMembers(index: RosterIndex, owner: Owner, { names }: Submission): Owner[] {
   const kind = classifyFolder(owner.name);
   if (!kind || kind === 'section' || !owner.ids.includes(owner.name)) return [owner];
   const isAssigned = [owner.name, ...names].some((name) => index.entries.find(name).size > 0);
@@ -67,9 +67,9 @@ function listMembers(index: RosterIndex, owner: Owner, { names }: HandIn): Owner
 
 function createStatementReader(
   index: RosterIndex,
-  submissions: readonly HandIn[],
+  submissions: readonly Submission[],
   title: string,
-): (submission: HandIn) => Statement[] {
+): (submission: Submission) => Statement[] {
   const allRows = submissions.flatMap(({ rows = [] }) => rows);
   const [rowExtractor, signatureExtractor] = [
     new ClueExtractor(index, title, allRows),

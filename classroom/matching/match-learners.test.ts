@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
-import { groupHandIns } from '../intake/hand-in.ts';
+import { groupSubmissions } from '../intake/hand-in.ts';
 import { matchLearners } from './match-learners.ts';
 
 /**
@@ -17,7 +17,7 @@ function match(names: readonly string[], ...roster: string[]) {
   });
   const learners = roster.length > 0 ? parseRoster(roster.join('\n'), 'roster.csv') : null;
   return matchLearners(
-    groupHandIns(labelEntries(entries, { dir: '/nowhere', timeZone: null })),
+    groupSubmissions(labelEntries(entries, { dir: '/nowhere', timeZone: null })),
     learners,
   );
 }

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { idOfOwner, keyOfOwner, type Owner } from '../intake/downloads/label.ts';
-import type { HandIn } from '../intake/hand-in.ts';
+import { getOwnerId, getOwnerKey, type Owner } from '../intake/downloads/label.ts';
+import type { Submission } from '../intake/hand-in.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
@@ -12,9 +12,9 @@ import { findSimilarNames } from './similar-names.ts';
 export interface MatchedLearner {
   readonly person: RosterLearner;
   readonly inRoster: boolean;
-  readonly submissions: readonly HandIn[];
+  readonly submissions: readonly Submission[];
   /** The submissions that name this student or their group, rather than just another member. */
-  readonly ownSubmissions?: readonly HandIn[];
+  readonly ownSubmissions?: readonly Submission[];
   /** A human-readable line per submission that explains how it was matched. */
   readonly matchReasons: readonly string[];
   /** Entries that might be this student's, each with the reason it's uncertain. */
@@ -29,7 +29,7 @@ export interface MatchedLearner {
  * either of two students goes to neither.
  */
 export function matchLearners(
-  submissions: readonly HandIn[],
+  submissions: readonly Submission[],
   roster: readonly RosterLearner[] | null,
   title = '',
 ): MatchedLearner[] {
@@ -164,9 +164,9 @@ function listUnknownOwners(
   const taken = new Set(roster?.map(({ id }) => id));
   const byOwner = new Map<string, MatchedLearner>();
   unassigned.forEach(({ submission, owner }, index) => {
-    const key = keyOfOwner(owner);
+    const key = getOwnerKey(owner);
     const existing = byOwner.get(key);
-    const ownerId = idOfOwner(owner);
+    const ownerId = getOwnerId(owner);
     const id =
       existing?.person.id ?? (taken.has(ownerId) ? `${ownerId} (${submission.names[0]})` : ownerId);
     taken.add(id);
@@ -188,7 +188,7 @@ function listUnknownOwners(
 function createUnknownLearner(
   id: string,
   { ids, name }: Owner,
-  { signatures = [] }: HandIn,
+  { signatures = [] }: Submission,
 ): RosterLearner {
   const defaults = { group: '', extension: null, submittedMs: null };
   const email = ids.find((one) => one.includes('@')) ?? '';

@@ -1,7 +1,7 @@
 import { addTo } from '../../platform/index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import type { HandIn } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/hand-in.ts';
 import { findMentions, type Mention, splitWords } from './find-mentions.ts';
 import { getNameWords } from './name-words.ts';
 import { normalizeId } from './normalize.ts';
@@ -16,10 +16,12 @@ export class NameSearch {
   readonly #byFirstName = new Map<string, string[]>();
   readonly #rows = new WeakMap<readonly string[], string[]>();
 
-  constructor(learners: readonly { person: RosterLearner; submissions?: readonly HandIn[] }[]) {
+  constructor(learners: readonly { person: RosterLearner; submissions?: readonly Submission[] }[]) {
     this.#index = new RosterIndex(learners.map(({ person }) => person));
     for (const { person, submissions = [] } of learners) {
-      const accounts = submissions.flatMap(({ owners }) => owners.flatMap((one) => one.accounts ?? []));
+      const accounts = submissions.flatMap(({ owners }) =>
+        owners.flatMap((one) => one.accounts ?? []),
+      );
       const entries = submissions.flatMap(({ names }) => names);
       const stems = entries.map((name) => name.replace(/(?:\.tar)?\.\w+$/, ''));
       for (const key of [...entries, ...stems, ...accounts.map(({ name }) => name)].map(

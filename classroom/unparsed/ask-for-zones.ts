@@ -19,7 +19,7 @@ export function askForZones({ learners }: ClassSubmissions, assignment: Assignme
       return [
         {
           subject: zone.subject,
-          question: `Which time zone are the download's times in? They say ${zone.says}, and the late penalty depends on the answer`,
+          question: `Which time zone are the download's times in? They say ${zone.statedZone}, and the late penalty depends on the answer`,
           learner,
           exercises,
           evidence: `"${name}"`,

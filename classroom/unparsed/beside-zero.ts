@@ -1,7 +1,7 @@
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { holdsCode, isExpected, type SideFile } from '../intake/side-file.ts';
+import { containsCode, isExpectedFile, type SideFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { askOnce, type Doubt } from './doubts.ts';
 import { kindOfEnding, kindOfName } from './kind-of-file.ts';
@@ -18,12 +18,12 @@ export function askBesideZeros(
   const zeros = new Map(learners.map((learner) => [learner, listZeros(learner, exercises)]));
   const isUsual = findUsual(learners.filter((learner) => zeros.get(learner)!.length === 0));
   const strays = looseFiles
-    .filter(({ name, text }) => holdsCode(text ?? '') && !name.includes('_assignfeedback_'))
+    .filter(({ name, text }) => containsCode(text ?? '') && !name.includes('_assignfeedback_'))
     .map(({ name }) => ({ name, subject: name.split('/')[0]! }));
   const doubts = learners.flatMap((learner) => {
     const own = listUngraded(learner).filter(
       ({ name, text }) =>
-        !(isExpected(name) || isUsual(kindOfName(name, [learner]))) || holdsCode(text ?? ''),
+        !(isExpectedFile(name) || isUsual(kindOfName(name, [learner]))) || containsCode(text ?? ''),
     );
     const files = [
       ...own.map(({ name }) => ({ name, subject: kindOfEnding(name) })),
@@ -51,7 +51,9 @@ export function askBesideZeros(
 /** The files of a learner that are neither graded nor known to be harmless. */
 export function listUngraded({ attempts, sideFiles }: LearnerSubmissions): SideFile[] {
   const names = attempts.flatMap(({ name, contents, matches }) =>
-    [...contents.others, ...contents.leftOut, ...matches.others].map((path) => `${name}/${path}`),
+    [...contents.ungradable, ...contents.skippedFiles, ...matches.others].map(
+      (path) => `${name}/${path}`,
+    ),
   );
   const files = [...names.map((name) => ({ name, text: null })), ...sideFiles];
   return [...new Map(files.map((file) => [file.name, file])).values()];

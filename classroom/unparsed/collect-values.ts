@@ -13,7 +13,7 @@ import {
   type LoadedAttempt,
 } from '../discovery/class-submissions.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
-import { isExpected, type SideFile } from '../intake/side-file.ts';
+import { isExpectedFile, type SideFile } from '../intake/side-file.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import { listUngraded } from './beside-zero.ts';
@@ -94,7 +94,7 @@ function readRoster(
 function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
   const { byId, search } = context;
   const fields = readFields(name, text ?? '');
-  const isGeneral = !isExpected(name) && search.inRow([name]).length === 0;
+  const isGeneral = !isExpectedFile(name) && search.inRow([name]).length === 0;
   const named = new Set(fields.flatMap((field) => search.inRow(rowOf(field))));
   const working = [...byId.values()].filter(hasAttempts);
   const namedWorking = working.filter(({ person }) => named.has(person.id));
@@ -214,7 +214,7 @@ function listNames(
   { person }: LearnerSubmissions,
 ): string[] {
   const { id, logins = [id] } = person;
-  const paths = [relativePath, contents.wrapper, upload, ...matches.files.values()];
+  const paths = [relativePath, contents.archivePrefix, upload, ...matches.files.values()];
   return [...new Set(paths.flatMap((path) => path.split('/')))].map((name) =>
     name.replace(/\d{5,}/g, (number) =>
       logins.some((login) => login.includes(normalizeId(number))) ? '' : number,

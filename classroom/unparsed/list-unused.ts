@@ -5,7 +5,7 @@ import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import { listMissing } from '../discovery/describe-attempt.ts';
 import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { isExpected } from '../intake/side-file.ts';
+import { isExpectedFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { listUngraded } from './beside-zero.ts';
 import { kindOfName } from './kind-of-file.ts';
@@ -24,7 +24,8 @@ export function listUnused(
     .map(({ subject }) => subject);
   const countKinds = (files: Iterable<readonly [name: string, kind: string]>) => {
     const unused = [...new Map(files)].filter(
-      ([name, kind]) => !isExpected(name) && !settled.has(kind) && !settled.has(kindOfName(name)),
+      ([name, kind]) =>
+        !isExpectedFile(name) && !settled.has(kind) && !settled.has(kindOfName(name)),
     );
     return [...groupBy(unused, ([, kind]) => kind)].map(([kind, { length }]) =>
       length > 1 ? `${kind} (${length})` : kind,

@@ -6,7 +6,7 @@ import { type RosterLearner, withSource } from '../assignment/roster-learner.ts'
 import { mentions } from '../assignment/vocabulary.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
-import { placeInZone } from '../intake/downloads/read-moment.ts';
+import { resolveTimeZone } from '../intake/downloads/read-moment.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';
 
@@ -123,7 +123,9 @@ export function listTimes(
   if (!date) return [];
   const times = date.timeMs === null ? defaults : [date.timeMs];
   return date.days
-    .flatMap((day) => times.map((ms) => placeInZone(day + ms, date.zone, { timeZone: clockZone })))
+    .flatMap((day) =>
+      times.map((ms) => resolveTimeZone(day + ms, date.zone, { timeZone: clockZone })),
+    )
     .flatMap(({ ms, zone }) => [ms, ...(zone?.othersMs ?? [])]);
 }
 

@@ -64,7 +64,7 @@ export function findPartners(
     const lines = [
       ...attempts.flatMap(({ contents, matches }) => [
         ...contents.signatures,
-        ...`${contents.wrapper}${[...matches.files.values()].join('/')}`.split('/'),
+        ...`${contents.archivePrefix}${[...matches.files.values()].join('/')}`.split('/'),
       ]),
       ...listComments(learner, assignment, trees),
       ...sideFiles.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),

@@ -1,4 +1,4 @@
-import { type Assignment, writeSignature } from '../../classroom/index.ts';
+import { type Assignment, formatSignature } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
 import { type Score, scoreAssignment, scoreText } from '../plan/assignment-standing.ts';
@@ -35,7 +35,7 @@ export function describeHandIn({
   const scores = assignment && scoreAssignment(assignment, verdictOf);
   return [
     assignment ? `${assignment.title}: your submission` : 'Your submission',
-    ...(from ? [writeSignature(from)] : []),
+    ...(from ? [formatSignature(from)] : []),
     '',
     ...parts.map(
       ({ exercise, record }) =>

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
-import { longestSignature } from '../../classroom/index.ts';
+import { maxSignatureLength } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
@@ -16,9 +16,9 @@ export async function findSignature({ dir }: Workspace, flag: string | undefined
   const given = flag ?? known ?? (await askForName());
   if (given === undefined) return '';
   const from = given.replace(/[\s\p{Cc}]+/gu, ' ').trim();
-  if (from.length > longestSignature)
+  if (from.length > maxSignatureLength)
     throw new UsageError(
-      `Your name is ${from.length} characters long, but the limit is ${longestSignature}.`,
+      `Your name is ${from.length} characters long, but the limit is ${maxSignatureLength}.`,
       'Pass only your name and student ID to --from.',
     );
   if (from !== known) onDisk(dir, () => replaceOwnFile(path, from));

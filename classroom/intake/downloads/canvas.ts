@@ -1,50 +1,61 @@
 import type { SubmissionEntry } from '../entry.ts';
-import { keyOfOwner, type Label } from './label.ts';
+import { type EntryLabel, getOwnerKey } from './label.ts';
 
-// lib/content_zipper.rb of instructure/canvas-lms: the sortable name without signs, LATE, the user's number, the file's number
-// and its name; a group's name in place of the person's; `anon_` and a short text where grading is anonymous. A number that comes
-// first is somebody else's, such as a student number.
-const upload = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(\d+)_(.+)$/;
-const typed = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(?:text|link)\.html$/;
+// Matches the sortable name without punctuation, an optional LATE, the user id, the file id and the
+// file name. Group submissions have the group's name instead, and anonymous grading has `anon_` and
+// a short id. A leading number, such as a student number, isn't the user id.
+// Upstream: lib/content_zipper.rb in instructure/canvas-lms.
+const uploadPattern = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(\d+)_(.+)$/;
+const textEntryPattern = /^(?:(.+?)_)??(LATE_)?((?<=_)\d+|anon_[A-Za-z0-9]+)_(?:text|link)\.html$/;
 
 /**
- * Canvas, "Download submissions": `exampleann_LATE_12345_678901_file-1.ts`. The archive's files carry the time of the download,
- * so only the mark LATE tells when they came.
+ * Labels entries from Canvas's "Download submissions": `exampleann_LATE_12345_678901_file-1.ts`.
+ * The files have the download's time, so LATE is the only information about when they were
+ * submitted.
  */
-export function labelCanvas(entries: readonly SubmissionEntry[]): (Label | null)[] {
-  const labels = entries.map(labelOne);
+export function labelCanvas(entries: readonly SubmissionEntry[]): (EntryLabel | null)[] {
+  const labels = entries.map(labelEntry);
   const serials = labels.flatMap((label) => label?.serial ?? []);
-  // Canvas numbers every file once. Where a number comes twice, the names only look alike: `lab_3_2_ann`, `lab_3_2_ben`.
+  // Canvas file ids are unique. If one repeats, the names only resemble Canvas's: `lab_3_2_ann`,
+  // `lab_3_2_ben`.
   const isCanvas = new Set(serials).size === serials.length && hasOneNameEach(labels);
   return isCanvas ? labels : entries.map(() => null);
 }
 
-/** A number that stands beside two names is no user's: `ann_20261219_1200_a.zip`, `ben_20261219_1300_a.zip`. */
-function hasOneNameEach(labels: readonly (Label | null)[]): boolean {
+/**
+ * A number that appears with two names can't be a user id: `ann_20261219_1200_a.zip`,
+ * `ben_20261219_1300_a.zip`.
+ */
+function hasOneNameEach(labels: readonly (EntryLabel | null)[]): boolean {
   const owners = labels.flatMap((label) => label?.owners ?? []);
-  const names = new Map(owners.map((owner) => [keyOfOwner(owner), owner.name]));
-  return owners.every((owner) => names.get(keyOfOwner(owner)) === owner.name);
+  const names = new Map(owners.map((owner) => [getOwnerKey(owner), owner.name]));
+  return owners.every((owner) => names.get(getOwnerKey(owner)) === owner.name);
 }
 
-function labelOne(entry: SubmissionEntry): Label | null {
-  const [, name = '', late, user, serial, file] = upload.exec(entry.name) ?? [];
+function labelEntry(entry: SubmissionEntry): EntryLabel | null {
+  const [, name = '', late, user, serial, file] = uploadPattern.exec(entry.name) ?? [];
   if (user !== undefined)
     return {
-      ...ownedBy(entry, user, name, late),
+      ...createBaseLabel(entry, user, name, late),
       file: file!,
       serial: Number(serial),
     };
-  const [, typist = '', typedLate, typedBy] = typed.exec(entry.name) ?? [];
-  return typedBy === undefined
+  const [, textName = '', textLate, textUser] = textEntryPattern.exec(entry.name) ?? [];
+  return textUser === undefined
     ? null
-    : { ...ownedBy(entry, typedBy, typist, typedLate), file: null };
+    : { ...createBaseLabel(entry, textUser, textName, textLate), file: null };
 }
 
-function ownedBy(entry: SubmissionEntry, user: string, name: string, late: string | undefined) {
+function createBaseLabel(
+  entry: SubmissionEntry,
+  user: string,
+  name: string,
+  late: string | undefined,
+) {
   return {
     entry,
     owners: [{ ids: [], name, accounts: [{ platform: 'Canvas' as const, name: user }] }],
-    mark: '',
+    attemptKey: '',
     submittedMs: null,
     late: late !== undefined,
   };

@@ -1,25 +1,28 @@
 import type { SubmissionEntry } from '../entry.ts';
-import { bareName } from '../find-work/bare-name.ts';
-import type { Label, LabelPlace } from './label.ts';
+import { normalizeFileName } from '../find-work/bare-name.ts';
+import type { EntryLabel, LabelContext } from './label.ts';
 
-/** Single files that are named for learner and exercise: `ann_mvcc-store.ts`, `mvcc-store - Ann Example.ts`. */
+/**
+ * Labels single files that are named after a student and an exercise: `ann_mvcc-store.ts`,
+ * `mvcc-store - Ann Example.ts`.
+ */
 export function labelExerciseFiles(
   entries: readonly SubmissionEntry[],
-  { exercises = new Set() }: LabelPlace,
-): (Label | null)[] {
+  { exercises = new Set() }: LabelContext,
+): (EntryLabel | null)[] {
   return entries.map((entry) => {
-    if (entry.kind !== 'typescript' || exercises.has(bareName(entry.stem))) return null;
+    if (entry.kind !== 'typescript' || exercises.has(normalizeFileName(entry.stem))) return null;
     const { stem } = entry;
-    for (const { index, 0: sign } of stem.matchAll(/[\s_-]+/g)) {
-      const [before, after] = [stem.slice(0, index), stem.slice(index + sign.length)];
-      if (exercises.has(bareName(after))) return labelFile(entry, before, after);
-      if (exercises.has(bareName(before))) return labelFile(entry, after, before);
+    for (const { index, 0: separator } of stem.matchAll(/[\s_-]+/g)) {
+      const [before, after] = [stem.slice(0, index), stem.slice(index + separator.length)];
+      if (exercises.has(normalizeFileName(after))) return labelFile(entry, before, after);
+      if (exercises.has(normalizeFileName(before))) return labelFile(entry, after, before);
     }
     return null;
   });
 }
 
-function labelFile(entry: SubmissionEntry, owner: string, exercise: string): Label {
+function labelFile(entry: SubmissionEntry, owner: string, exercise: string): EntryLabel {
   const owners = [{ ids: [owner], name: owner }];
-  return { entry, owners, file: `${exercise}.ts`, mark: '' };
+  return { entry, owners, file: `${exercise}.ts`, attemptKey: '' };
 }

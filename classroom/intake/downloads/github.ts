@@ -1,26 +1,28 @@
 import { basename } from 'node:path';
 import type { Account } from '../../assignment/account.ts';
 import type { SubmissionEntry } from '../entry.ts';
-import type { Label, LabelPlace } from './label.ts';
+import type { EntryLabel, LabelContext } from './label.ts';
 
 /**
- * GitHub Classroom: clones named `week-1-username`, in a folder `week-1-submissions` where `gh classroom clone` made it
- * (cmd/gh-classroom/clone/student-repos/student-repos.go of github/gh-classroom). Both parts can hold hyphens, so every user
- * name that the common beginning allows is offered, the longest first.
+ * Labels GitHub Classroom clones, which are named `week-1-username`. `gh classroom clone` puts them
+ * in a folder named `week-1-submissions`. Both parts may contain hyphens, so this lists every
+ * username that the common prefix allows, longest first.
+ * Upstream: cmd/gh-classroom/clone/student-repos/student-repos.go in github/gh-classroom.
  */
 export function labelGithub(
   entries: readonly SubmissionEntry[],
-  { dir }: LabelPlace,
-): (Label | null)[] {
+  { dir }: LabelContext,
+): (EntryLabel | null)[] {
   const clones = entries.filter(isRepository);
   const [, slug] = /^(.+)-submissions$/.exec(basename(dir)) ?? [];
-  const start = slug !== undefined && clones.every(({ stem }) => stem.startsWith(`${slug}-`));
-  const common = commonStart(clones.map(({ stem }) => stem));
+  const hasSlugPrefix =
+    slug !== undefined && clones.every(({ stem }) => stem.startsWith(`${slug}-`));
+  const prefixLength = getCommonPrefixLength(clones.map(({ stem }) => stem));
   return entries.map((entry) => {
     if (!isRepository(entry) || clones.length < 2) return null;
-    const names = start
+    const names = hasSlugPrefix
       ? [entry.stem, entry.stem.slice(slug.length + 1)]
-      : endsOf(entry.stem, common);
+      : listSuffixes(entry.stem, prefixLength);
     const accounts = names.map((name): Account => ({ platform: 'GitHub', name }));
     return { entry, owners: [{ ids: [], name: '', accounts }], file: '', mark: entry.name };
   });
@@ -30,15 +32,17 @@ function isRepository({ kind }: SubmissionEntry): boolean {
   return kind === 'clone' || kind === 'repository';
 }
 
-/** How many characters all names begin with. */
-function commonStart(names: readonly string[]): number {
+function getCommonPrefixLength(names: readonly string[]): number {
   const [first = '', ...rest] = names;
   let length = 0;
   while (length < first.length && rest.every((name) => name[length] === first[length])) length += 1;
   return length;
 }
 
-function endsOf(name: string, common: number): string[] {
+function listSuffixes(name: string, prefixLength: number): string[] {
   const starts = [...name.matchAll(/-/g)].map(({ index }) => index + 1);
-  return [name, ...starts.filter((start) => start <= common).map((start) => name.slice(start))];
+  return [
+    name,
+    ...starts.filter((start) => start <= prefixLength).map((start) => name.slice(start)),
+  ];
 }

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Files, writeFiles } from '../../testing/made-archives.ts';
 import { readSubmissionsDir } from '../entry.ts';
-import { groupHandIns } from '../hand-in.ts';
-import { idOfOwner } from './label.ts';
+import { groupSubmissions } from '../hand-in.ts';
+import { getOwnerId } from './label.ts';
 import { labelEntries } from './label-entries.ts';
 
 let dir: string;
@@ -15,26 +15,29 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(join(dir, '..'), { recursive: true, force: true }));
 
-/** Id and name of each owner -> the files of each attempt, with what is told of its time. */
+/**
+ * Labels the files. Returns each submission as its owners' ids and names, followed by each
+ * attempt's files and time.
+ */
 function summarize(files: Files | readonly string[]) {
   writeFiles(
     dir,
     Array.isArray(files) ? Object.fromEntries(files.map((name) => [name, ''])) : (files as Files),
   );
-  const place = { dir, timeZone: 'UTC', exercises: new Set(['mvccstore', 'lease']) };
-  const handIns = groupHandIns(labelEntries(readSubmissionsDir(dir).entries, place));
-  return handIns.map(({ owners, attempts }) => [
-    owners.map((owner) => `${idOfOwner(owner)} ${owner.name}`).join(' + '),
+  const context = { dir, timeZone: 'UTC', exercises: new Set(['mvccstore', 'lease']) };
+  const submissions = groupSubmissions(labelEntries(readSubmissionsDir(dir).entries, context));
+  return submissions.map(({ owners, attempts }) => [
+    owners.map((owner) => `${getOwnerId(owner)} ${owner.name}`).join(' + '),
     ...attempts.map(({ parts, submittedMs, late }) => {
       const time = submittedMs && new Date(submittedMs).toISOString();
-      const told = [time, late === true && 'late'].filter(Boolean).map((text) => ` ${text}`);
-      return parts.map(({ file }) => file).join(', ') + told.join('');
+      const timeInfo = [time, late === true && 'late'].filter(Boolean).map((text) => ` ${text}`);
+      return parts.map(({ file }) => file).join(', ') + timeInfo.join('');
     }),
   ]);
 }
 
 describe('Canvas', () => {
-  it('tells the learner, LATE, and which of two files is the newer one', () => {
+  it('detects the student, the LATE mark and the newer of two files', () => {
     expect(
       summarize([
         'exampleann_12345_678901_taints-tolerations.ts',
@@ -50,19 +53,19 @@ describe('Canvas', () => {
     ]);
   });
 
-  it('is not seen in names that only look alike', () => {
+  it('ignores names that only look similar', () => {
     expect(summarize({ 'lab_3_2_ann/a.ts': '', 'lab_3_2_ben/a.ts': '' })).toEqual([
       ['lab_3_2_ann lab_3_2_ann', ''],
       ['lab_3_2_ben lab_3_2_ben', ''],
     ]);
   });
 
-  it('can hide the names', () => {
+  it('handles anonymous grading', () => {
     expect(summarize(['anon_Ab1x9_678901_a.ts'])).toEqual([['anon_Ab1x9 ', 'a.ts']]);
   });
 });
 
-it('Moodle gives folders or single files, of a learner or a group', () => {
+it('labels Moodle folders and single files from a student or a group', () => {
   expect(
     summarize([
       'Ann Example_123456_assignsubmission_file_/a.ts',
@@ -79,7 +82,7 @@ it('Moodle gives folders or single files, of a learner or a group', () => {
   ]);
 });
 
-it('Gradescope tells submitters and times in a file of its own', () => {
+it('reads Gradescope submitters and times from the metadata file', () => {
   const metadata = `---
 submission_1:
   :submitters:
@@ -107,7 +110,7 @@ submission_2:
   ]);
 });
 
-it('Blackboard tells each attempt, and its receipt names learner and zone', () => {
+it('labels each Blackboard attempt, with the student and time zone from its receipt', () => {
   const start = (time: string) => `Week_1 lab_ann_attempt_2026-11-0${time}`;
   const receipt = (zone: string) =>
     `Name: Ann Example (ann)\nAssignment: Week_1 lab\nDate Submitted: Monday, November 2, 2026 10:11:12 AM ${zone}\n`;
@@ -127,7 +130,7 @@ it('Blackboard tells each attempt, and its receipt names learner and zone', () =
   ]);
 });
 
-it('Sakai and ILIAS give names with logins, also of several people', () => {
+it('reads names and logins from Sakai and ILIAS, including several per entry', () => {
   expect(
     summarize([
       'Example, Ann Marie(aexample)/a.ts',
@@ -147,7 +150,7 @@ it('Sakai and ILIAS give names with logins, also of several people', () => {
   ]);
 });
 
-it('Brightspace tells each attempt, and older versions the file too', () => {
+it('labels each Brightspace attempt, with the file name from older versions', () => {
   expect(
     summarize([
       '70001-81001 - Ann Example - Nov 28, 2026 900 AM/a.ts',
@@ -161,7 +164,7 @@ it('Brightspace tells each attempt, and older versions the file too', () => {
   ]);
 });
 
-it('single files can be named for learner and exercise', () => {
+it('labels single files that are named after a student and an exercise', () => {
   expect(
     summarize(['ann_mvcc-store.ts', 'ann_lease (1).ts', 'lease - Ben Muster.ts', 'cy.ts']),
   ).toEqual([
@@ -171,7 +174,7 @@ it('single files can be named for learner and exercise', () => {
   ]);
 });
 
-it('passes over what is no submission, but not an essay', () => {
+it("skips files that aren't submissions, but keeps an essay", () => {
   writeFiles(dir, {
     'assignment.json': '',
     'roster.csv': '',

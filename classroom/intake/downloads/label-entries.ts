@@ -6,12 +6,12 @@ import { labelExerciseFiles } from './exercise-files.ts';
 import { labelGithub } from './github.ts';
 import { labelGradescope } from './gradescope.ts';
 import { labelIlias } from './ilias.ts';
-import { keyOfOwner, type Label, type Labeller, type LabelPlace } from './label.ts';
+import { type EntryLabel, getOwnerKey, type LabelContext, type Labeler } from './label.ts';
 import { labelMoodle } from './moodle.ts';
 import { labelSakai } from './sakai.ts';
 
-/** Those that give names which nobody else would. */
-const platforms: readonly Labeller[] = [
+/** The platforms whose file names are distinctive. */
+const platforms: readonly Labeler[] = [
   labelMoodle,
   labelBlackboard,
   labelBrightspace,
@@ -19,8 +19,8 @@ const platforms: readonly Labeller[] = [
   labelCanvas,
 ];
 
-/** The surest signs first. */
-const labellers: readonly Labeller[] = [
+/** Ordered from the most to the least reliable. */
+const labelers: readonly Labeler[] = [
   labelGradescope,
   ...platforms,
   labelGithub,
@@ -28,33 +28,42 @@ const labellers: readonly Labeller[] = [
   labelExerciseFiles,
 ];
 
-/** How many people some names tell of, if they are those that a school's platform gives to submissions. */
+/**
+ * Counts the distinct owners in a list of names, if they follow a learning platform's naming
+ * scheme.
+ */
 export function countOwners(names: readonly string[]): number {
   const entries = names
-    // Receipts would be read.
+    // Skip receipts, which the labelers would try to read from disk.
     .filter((name) => !name.endsWith('.txt'))
     .map(
       (name): SubmissionEntry => ({ name, stem: name, path: name, kind: 'unknown', modifiedMs: 0 }),
     );
-  const place = { dir: '', timeZone: null };
+  const context = { dir: '', timeZone: null };
   const owners = platforms.map((label) => {
-    const found = label(entries, place).flatMap((one) => one?.owners ?? []);
-    return new Set(found.map(keyOfOwner)).size;
+    const found = label(entries, context).flatMap((entryLabel) => entryLabel?.owners ?? []);
+    return new Set(found.map(getOwnerKey)).size;
   });
   return Math.max(Number(names.includes('submission_metadata.yml')), ...owners);
 }
 
-/** Says of each entry whose it is and when it came, in the way of the system that it was downloaded from; else by its plain name. */
-export function labelEntries(entries: readonly SubmissionEntry[], place: LabelPlace): Label[] {
-  const ways = labellers.map((label) => label(entries, place));
+/**
+ * Labels each entry with its owner and submission time, using the naming scheme of the platform it
+ * came from. Falls back to the entry's plain name.
+ */
+export function labelEntries(
+  entries: readonly SubmissionEntry[],
+  context: LabelContext,
+): EntryLabel[] {
+  const labelsByLabeler = labelers.map((label) => label(entries, context));
   return entries.map((entry, index) => {
-    const found = ways.map((labels) => labels[index]).find((label) => label != null);
+    const found = labelsByLabeler.map((labels) => labels[index]).find((label) => label != null);
     return found ?? labelPlain(entry);
   });
 }
 
-/** The learner's id, login or name, with any ending. */
-function labelPlain(entry: SubmissionEntry): Label {
+/** Treats the name, without its extension, as the student's id, login or name. */
+function labelPlain(entry: SubmissionEntry): EntryLabel {
   const { stem, name } = entry;
-  return { entry, owners: [{ ids: [stem], name: stem }], file: '', mark: name };
+  return { entry, owners: [{ ids: [stem], name: stem }], file: '', attemptKey: name };
 }

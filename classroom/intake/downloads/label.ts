@@ -1,61 +1,75 @@
 import type { Account } from '../../assignment/account.ts';
 import type { SubmissionEntry } from '../entry.ts';
-import type { ZoneClues, ZoneDoubt } from './read-moment.ts';
+import type { ZoneAmbiguity, ZoneHints } from './read-moment.ts';
 
-/** Who handed something in, as the name of an entry tells it. */
+/** A submitter, as identified by an entry's name. */
 export interface Owner {
-  /** What their school calls them: a number, a login, an e-mail address. */
+  /** The school's identifiers for them: a student number, a login or an email address. */
   readonly ids: readonly string[];
-  /** Their own name or their group's, as far as the platform writes it; empty when it does not. */
+  /**
+   * Their name or their group's, as the platform writes it. Empty if the platform doesn't include
+   * it.
+   */
   readonly name: string;
-  /** What the platform calls them; several where the entry does not tell where that name begins, the longest first. */
+  /**
+   * Their platform accounts. If it's unclear where the username starts, lists each possibility,
+   * longest first.
+   */
   readonly accounts?: readonly Account[];
 }
 
-/** The same for two entries exactly when they tell the same person. */
-export function keyOfOwner({ ids, accounts = [], name }: Owner): string {
+/** Returns a key that is equal for two owners exactly when they identify the same person. */
+export function getOwnerKey({ ids, accounts = [], name }: Owner): string {
   return JSON.stringify([ids, accounts, ids.length + accounts.length === 0 ? name : '']);
 }
 
-/** What a learner is called whom no roster knows. */
-export function idOfOwner({ ids, accounts = [], name }: Owner): string {
+/** Returns the id to use for a student who isn't on any roster. */
+export function getOwnerId({ ids, accounts = [], name }: Owner): string {
   const [account] = accounts;
   if (ids[0] !== undefined || !account) return ids[0] ?? name;
-  // As the grading worksheet has it.
+  // Match the format in the grading worksheet.
   return account.platform === 'Moodle' ? `Participant ${account.name}` : account.name;
 }
 
-/** What the name of an entry tells in the way of the system that it was downloaded from. */
-export interface Label {
+/** The information encoded in an entry's name by the platform that it was downloaded from. */
+export interface EntryLabel {
   readonly entry: SubmissionEntry;
-  /** Several where people handed in together. */
+  /** Has several items for a group submission. */
   readonly owners: readonly Owner[];
-  /** The learner's own name for the file; empty for a folder as a whole, null for a note of the system's own. */
+  /**
+   * The student's original file name. Empty for a whole folder, and null for a platform's own note.
+   */
   readonly file: string | null;
-  /** Entries of the same owners with the same mark were handed in together. */
-  readonly mark: string;
-  /** When it was handed in, ms. Null: the download does not tell. Undefined: as the files say. */
+  /** Entries with the same owners and the same key were submitted together. */
+  readonly attemptKey: string;
+  /**
+   * The submission time in epoch ms. Null if the time is unknown, and undefined if the file times
+   * should be used.
+   */
   readonly submittedMs?: number | null;
-  readonly zone?: ZoneDoubt | undefined;
-  /** Whether the system calls it late; undefined when it does not say. */
+  readonly zone?: ZoneAmbiguity | undefined;
+  /** Whether the platform marked it as late. Undefined if the platform doesn't say. */
   readonly late?: boolean;
-  /** The order in which the system received the files, where it counts them. */
+  /** The platform's sequence number, if it numbers uploads. */
   readonly serial?: number;
-  /** Whether the entry belongs to the folder that it is in, such as a team's. */
+  /** True if the entry belongs to its enclosing folder, such as a team's. */
   readonly isShared?: boolean;
-  /** What a list in the download says of the entry. */
+  /** The row about this entry in the download's file list. */
   readonly row?: string | undefined;
 }
 
-/** The folder that entries lie in, and the time zone of the class where it has one. */
-export interface LabelPlace extends ZoneClues {
+/** The entries' directory, and the class's time zone if it has one. */
+export interface LabelContext extends ZoneHints {
   readonly dir: string;
-  /** Bare names of the course's exercises. */
+  /** The normalized file names of the course's exercises. */
   readonly exercises?: ReadonlySet<string>;
 }
 
-/** Reads the entries' names in one system's way; gives null for those that are not of this system. */
-export type Labeller = (
+/**
+ * Parses entry names according to one platform's naming scheme. Returns null for each entry that
+ * doesn't follow it.
+ */
+export type Labeler = (
   entries: readonly SubmissionEntry[],
-  place: LabelPlace,
-) => readonly (Label | null)[];
+  context: LabelContext,
+) => readonly (EntryLabel | null)[];

@@ -9,72 +9,87 @@ import {
 import { findDate } from '../../assignment/written-date.ts';
 import { offsetsByAbbreviation } from '../../assignment/zone-abbreviations.ts';
 
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 
-/** What tells in which zone a time is. */
-export interface ZoneClues {
-  /** Where the clocks of the class are; null where the assignment does not tell. */
+/** The information available for determining a timestamp's zone. */
+export interface ZoneHints {
+  /** The class's time zone, or null if the assignment doesn't specify one. */
   readonly timeZone: string | null;
   readonly answers?: Answers | undefined;
 }
 
-/** That a time can be in another zone than the one in which it was read. */
-export interface ZoneDoubt {
-  /** For the teacher's answer. */
+/** Records that a timestamp might be in a different zone than the one assumed. */
+export interface ZoneAmbiguity {
+  /** The subject of the `--answer` that resolves it. */
   readonly subject: string;
-  readonly says: string;
+  readonly statedZone: string;
   readonly likely: readonly string[];
-  /** The moment in the other zones. */
+  /** The timestamp in epoch ms for each of the other candidate zones. */
   readonly othersMs: readonly number[];
 }
 
-/** A moment in ms since 1970. */
-export interface Moment {
+/** A time in epoch ms. `zone` is set if its time zone is ambiguous. */
+export interface PlatformTime {
   readonly ms: number;
-  readonly zone?: ZoneDoubt;
+  readonly zone?: ZoneAmbiguity;
 }
 
-/** Sakai's older form, in UTC: `20261102101112123`. */
-const digits = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(\d{3})$/;
+/** Sakai's older format, in UTC: `20261102101112123`. */
+const sakaiPattern = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(\d{3})$/;
 
-/** A moment as learning platforms write it, `2026-11-02 10:11:12.123456 CET`; null when it is none. */
-export function readMoment(text: string, clues: ZoneClues = { timeZone: null }): Moment | null {
-  const plain = text.trim().replace(digits, '$1-$2-$3 $4:$5:$6.$7 UTC');
-  const date = /^\d{4}-.*$/.test(plain) ? findDate(plain) : null;
-  return date?.timeMs == null ? null : placeInZone(date.days[0]! + date.timeMs, date.zone, clues);
+/**
+ * Parses a timestamp as learning platforms write it: `2026-11-02 10:11:12.123456 CET`. Returns null
+ * if it's invalid.
+ */
+export function parsePlatformTime(
+  text: string,
+  hints: ZoneHints = { timeZone: null },
+): PlatformTime | null {
+  const normalized = text.trim().replace(sakaiPattern, '$1-$2-$3 $4:$5:$6.$7 UTC');
+  const date = /^\d{4}-.*$/.test(normalized) ? findDate(normalized) : null;
+  return date?.timeMs == null
+    ? null
+    : resolveTimeZone(date.days[0]! + date.timeMs, date.zone, hints);
 }
 
-/** The moment at which clocks show `wallMs`, in the zone that has these letters or this offset, or none. The class's zone settles what it can. */
-export function placeInZone(wallMs: number, letters: string, clues: ZoneClues): Moment {
-  if (parseOffsetMs(letters) !== null) return { ms: wallClockToEpochMs(wallMs, letters) };
-  const subject = letters || 'time zone';
-  const likely = listLikely(wallMs, letters, clues.timeZone);
+/**
+ * Converts a wall-clock time to epoch ms. `zoneText` is an abbreviation, an offset or empty. The
+ * class's time zone resolves ambiguities where possible.
+ */
+export function resolveTimeZone(wallMs: number, zoneText: string, hints: ZoneHints): PlatformTime {
+  if (parseOffsetMs(zoneText) !== null) return { ms: wallClockToEpochMs(wallMs, zoneText) };
+  const subject = zoneText || 'time zone';
+  const likely = listLikelyZones(wallMs, zoneText, hints.timeZone);
   const answer =
-    likely.length > 1 || offsetsByAbbreviation[letters]?.includes(' ')
-      ? readAnswer(subject, clues)
+    likely.length > 1 || offsetsByAbbreviation[zoneText]?.includes(' ')
+      ? getAnsweredZone(subject, hints)
       : undefined;
   const [ms, ...othersMs] = (answer ? [answer] : likely).map((zone) =>
     wallClockToEpochMs(wallMs, zone),
   );
   if (othersMs.every((other) => other === ms)) return { ms: ms! };
-  return { ms: ms!, zone: { subject, says: letters ? `"${letters}"` : 'none', likely, othersMs } };
+  return {
+    ms: ms!,
+    zone: { subject, statedZone: zoneText ? `"${zoneText}"` : 'none', likely, othersMs },
+  };
 }
 
-function listLikely(wallMs: number, letters: string, timeZone: string | null): string[] {
-  const known = offsetsByAbbreviation[letters]?.split(' ');
-  // Without a word from the assignment, its deadline is in UTC, and this computer's clock is the only other clue.
-  if (!known) return timeZone === null ? [getSystemTimeZone(), 'UTC'] : [timeZone];
+function listLikelyZones(wallMs: number, zoneText: string, timeZone: string | null): string[] {
+  const offsets = offsetsByAbbreviation[zoneText]?.split(' ');
+  // Without a zone from the assignment, its deadline is in UTC, and this machine's zone is the only
+  // other hint.
+  if (!offsets) return timeZone === null ? [getSystemTimeZone(), 'UTC'] : [timeZone];
   const distance = (zone: string) =>
     Math.abs(
       wallClockToEpochMs(wallMs, zone) -
         wallClockToEpochMs(wallMs, timeZone ?? getSystemTimeZone()),
     );
-  const same = known.filter((zone) => distance(zone) === 0);
-  const near = same.length > 0 ? same : known.filter((zone) => distance(zone) <= 3 * hour);
-  return near.length === 1 ? near : known;
+  const exact = offsets.filter((zone) => distance(zone) === 0);
+  const near = exact.length > 0 ? exact : offsets.filter((zone) => distance(zone) <= 3 * hourMs);
+  return near.length === 1 ? near : offsets;
 }
 
-function readAnswer(subject: string, { answers }: ZoneClues): string | undefined {
+function getAnsweredZone(subject: string, { answers }: ZoneHints): string | undefined {
   const answer = answers?.getText(subject);
   if (answer === undefined || parseOffsetMs(answer) !== null || isTimeZone(answer)) return answer;
   throw new ClassInputError(

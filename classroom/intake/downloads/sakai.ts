@@ -1,23 +1,28 @@
 import type { SubmissionEntry } from '../entry.ts';
-import type { Label } from './label.ts';
-
-/** `Example, Ann(aexample)`, several with `; ` between them; without folders, the kind and the name of the file behind it. */
-const upload = /^((?:[^,()]+,(?:[^()]*[^()\s])?\([^()\s]+\)(?:; )?)+)(?:_(?:[^_]*\)_)?(.+))?$/;
-/** Sakai's number behind a group's name. */
-const group = /^(.+) \([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\)$/;
-const person = /([^,();]+,[^()]*)\(([^()\s]+)\)/g;
+import type { EntryLabel } from './label.ts';
 
 /**
- * Sakai, "Download All" (zipSubmissions in AssignmentServiceImpl.java): a folder for each submission below one for the assignment,
- * with the time in `timestamp.txt`.
+ * Matches `Example, Ann(aexample)`, or several people separated by `; `. In a flat download, the
+ * attachment type and file name follow.
  */
-export function labelSakai(entries: readonly SubmissionEntry[]): (Label | null)[] {
+const uploadPattern =
+  /^((?:[^,()]+,(?:[^()]*[^()\s])?\([^()\s]+\)(?:; )?)+)(?:_(?:[^_]*\)_)?(.+))?$/;
+/** Matches a group's name followed by its Sakai UUID. */
+const groupPattern = /^(.+) \([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\)$/;
+const personPattern = /([^,();]+,[^()]*)\(([^()\s]+)\)/g;
+
+/**
+ * Labels entries from Sakai's "Download All", which has a folder per submission inside one for the
+ * assignment. The time is in `timestamp.txt`.
+ * Upstream: zipSubmissions in AssignmentServiceImpl.java.
+ */
+export function labelSakai(entries: readonly SubmissionEntry[]): (EntryLabel | null)[] {
   return entries.map((entry) => {
-    const [, people, file = ''] = upload.exec(entry.name) ?? [];
-    const [, team] = group.exec(entry.name) ?? [];
+    const [, people, file = ''] = uploadPattern.exec(entry.name) ?? [];
+    const [, team] = groupPattern.exec(entry.name) ?? [];
     if (team !== undefined) return { entry, owners: [{ ids: [], name: team }], file: '', mark: '' };
     if (people === undefined) return null;
-    const owners = [...people.matchAll(person)].map(([, name, login]) => {
+    const owners = [...people.matchAll(personPattern)].map(([, name, login]) => {
       return { ids: [login!], name: name!.trim() };
     });
     return { entry, owners, file, mark: '' };

@@ -1,11 +1,11 @@
-const declared =
+const declarationPattern =
   /^\s*export\s+(?:default\s+)?(?:abstract\s+|async\s+)*(?:class|function\s*\*?|const|let|var|enum)\s+([\w$]+)/gm;
-const listed = /^\s*export\s*\{([^}]*)\}/gm;
+const exportListPattern = /^\s*export\s*\{([^}]*)\}/gm;
 
-/** Names of the values that a TypeScript text exports; types are left out. */
-export function exportedNames(text: string): ReadonlySet<string> {
-  const names = [...text.matchAll(declared)].map(([, name]) => name!);
-  for (const [, list] of text.matchAll(listed))
+/** Returns the names of the values that TypeScript source code exports, excluding types. */
+export function getExportedNames(text: string): ReadonlySet<string> {
+  const names = [...text.matchAll(declarationPattern)].map(([, name]) => name!);
+  for (const [, list] of text.matchAll(exportListPattern))
     for (const item of list!.split(',')) {
       const name = item
         .trim()

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import { bareName, fileName } from './bare-name.ts';
-import { exportedNames } from './exported-names.ts';
+import { getBaseName, normalizeFileName } from './bare-name.ts';
+import { getExportedNames } from './exported-names.ts';
 import { isUntouched, stubOf } from './stubs.ts';
 import { whyUnfit } from './why-unfit.ts';
 
@@ -70,7 +70,7 @@ export function findWork(
   }
   const unclaimed = paths.filter((path) => !claimed.has(path));
   const imported = unclaimed.length > 0 ? importedNames(paths.map(readText)) : new Set();
-  return { ...found, others: unclaimed.filter((path) => !imported.has(bareName(path))) };
+  return { ...found, others: unclaimed.filter((path) => !imported.has(normalizeFileName(path))) };
 }
 
 function claimOf(
@@ -81,9 +81,11 @@ function claimOf(
 ): Claim | null {
   const placed = catalog.find(({ file }) => prefix !== null && path === prefix + file);
   if (placed) return { exercise: placed, path, rank: sureness.place };
-  const name = bareName(path);
+  const name = normalizeFileName(path);
   const named = catalog.filter((exercise) => nameOf(exercise) === name);
-  const alike = named.find(({ component }) => bareName(folderOf(path)) === bareName(component));
+  const alike = named.find(
+    ({ component }) => normalizeFileName(folderOf(path)) === normalizeFileName(component),
+  );
   if (alike) return { exercise: alike, path, rank: sureness.likePlace };
   if (named.length === 1) return { exercise: named[0]!, path, rank: sureness.name };
   const exercise = exerciseByExports(named.length > 0 ? named : catalog, readText(path));
@@ -92,14 +94,14 @@ function claimOf(
 
 /** A file that the exercise's text imports can export the same names. */
 function isHelper({ path, rank }: Claim, text: string): boolean {
-  return rank === sureness.exports && importedNames([text]).has(bareName(path));
+  return rank === sureness.exports && importedNames([text]).has(normalizeFileName(path));
 }
 
 const names = new WeakMap<Exercise, string>();
 
 /** An exercise's bare name. It is asked for with every file of every learner. */
 function nameOf(exercise: Exercise): string {
-  const name = names.get(exercise) ?? bareName(exercise.file);
+  const name = names.get(exercise) ?? normalizeFileName(exercise.file);
   names.set(exercise, name);
   return name;
 }
@@ -109,7 +111,7 @@ function importedNames(texts: readonly string[]): ReadonlySet<string> {
   return new Set(
     texts.flatMap((text) =>
       [...text.matchAll(/['"`]\.{1,2}\/([^'"`\n]+)['"`]/g)].map(([, path]) =>
-        bareName(path!.replace(/\.js$/, '')),
+        normalizeFileName(path!.replace(/\.js$/, '')),
       ),
     ),
   );
@@ -117,12 +119,12 @@ function importedNames(texts: readonly string[]): ReadonlySet<string> {
 
 /** The name of the folder that a file lies in; empty at the top. */
 function folderOf(path: string): string {
-  return fileName(path.slice(0, Math.max(0, path.lastIndexOf('/'))));
+  return getBaseName(path.slice(0, Math.max(0, path.lastIndexOf('/'))));
 }
 
 /** The one exercise of which the text exports at least half, and more than of any other. */
 function exerciseByExports(exercises: readonly Exercise[], text: string): Exercise | null {
-  const names = exportedNames(text);
+  const names = getExportedNames(text);
   if (names.size === 0) return null;
   const shares = exercises
     .map((exercise) => {

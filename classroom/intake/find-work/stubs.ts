@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 import { isSameIgnoringComments } from '../../../text/index.ts';
-import { exportedNames } from './exported-names.ts';
+import { getExportedNames } from './exported-names.ts';
 
 /** What learners get of an exercise before they begin. */
 export interface Stub {
@@ -17,7 +17,7 @@ export function stubOf({ dir }: Pick<Exercise, 'dir'>): Stub {
   const known = read.get(dir);
   if (known) return known;
   const text = readFileSync(join(dir, publicFiles.stub), 'utf8');
-  const stub = { text: plainText(text), exports: exportedNames(text) };
+  const stub = { text: plainText(text), exports: getExportedNames(text) };
   read.set(dir, stub);
   return stub;
 }

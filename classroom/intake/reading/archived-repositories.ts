@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { FileSink } from '../file-collector.ts';
-import type { HandInTime } from '../hand-in-time.ts';
+import type { SourcedTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { isPassedOver } from '../safe-path.ts';
+import { isInIgnoredFolder } from '../safe-path.ts';
 import { readGit } from './read-git.ts';
 import { noteNestedCommits, recordFiles, type WorkingFile } from './working-copy.ts';
 
@@ -39,7 +39,7 @@ export class ArchivedRepositories {
       ...sink,
       offer: (name, bytes) => {
         if (isGitFile(name)) return this.#wants(name, bytes) ? name : null;
-        this.#hasWorkingFiles ||= !isPassedOver(name);
+        this.#hasWorkingFiles ||= !isInIgnoredFolder(name);
         return sink.offer(name, bytes);
       },
       add: (path, content, time) =>
@@ -51,7 +51,7 @@ export class ArchivedRepositories {
    * Records when the collected files were committed. If the archive holds one repository and no working copy, collects the files of its
    * HEAD instead and returns that commit's time. Throws IntakeProblem.
    */
-  async read(): Promise<HandInTime | null> {
+  async read(): Promise<SourcedTime | null> {
     for (const [name, { dir, refs }] of this.#repositories) {
       const isBare = !/(?:^|\/)\.git$/.test(name);
       const isAlone =
@@ -108,5 +108,5 @@ export class ArchivedRepositories {
 /** Repositories in places such as `node_modules` aren't the learner's. */
 function isGitFile(name: string): boolean {
   const [, gitDir] = gitFile.exec(name) ?? [];
-  return gitDir !== undefined && !isPassedOver(gitDir);
+  return gitDir !== undefined && !isInIgnoredFolder(gitDir);
 }

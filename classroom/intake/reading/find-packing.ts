@@ -2,7 +2,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import type { EntryKind } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { packedAdvice } from '../safe-path.ts';
+import { unsupportedArchiveAdvice } from '../safe-path.ts';
 
 const headBytes = 1024;
 
@@ -42,7 +42,8 @@ export function findPacking(path: string, named: EntryKind): EntryKind {
   const head = readHead(path);
   const kind = opened.find(([begins]) => begins.test(head))?.[1];
   // A file that is called .gz need not hold a tar archive.
-  if (named === 'packed' && (!kind || kind === 'tar.gz')) throw new IntakeProblem(packedAdvice);
+  if (named === 'packed' && (!kind || kind === 'tar.gz'))
+    throw new IntakeProblem(unsupportedArchiveAdvice);
   if (kind) return kind;
   const refusal = refused.find(([begins]) => begins.test(head))?.[1];
   if (refusal) throw new IntakeProblem(refusal);

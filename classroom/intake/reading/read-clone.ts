@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
-import type { HandInTime } from '../hand-in-time.ts';
+import type { SourcedTime } from '../hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { GitObjects } from './git-objects.ts';
 import { noteElsewhere } from './read-elsewhere.ts';
@@ -17,7 +17,7 @@ import { blobIds, noteCommits, recordFiles, type WorkingFile } from './working-c
  * Collects the files of a repository's working copy, or those of its commit where nothing was checked out. Gives the commit's time:
  * the files carry that of the clone. Where the files are not those of the commit, their own time counts.
  */
-export async function readClone(root: string, files: FileSink): Promise<HandInTime | null> {
+export async function readClone(root: string, files: FileSink): Promise<SourcedTime | null> {
   const repository = join(root, '.git');
   if (listFolder(root).length === 1)
     return readRefs(repository).length > 0 ? readGit(repository, 'repository', files) : null;
@@ -40,7 +40,7 @@ async function readCommit(
   root: string,
   files: FileSink,
   kept: readonly WorkingFile[],
-): Promise<HandInTime | null> {
+): Promise<SourcedTime | null> {
   const [git, commit] = await GitObjects.ofRepository(join(root, '.git'));
   try {
     const entries = await listTree(git, commit);

@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync } from 'node:fs';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
-import { chooseTime, type HandInTime } from '../hand-in-time.ts';
+import { chooseTime, type SourcedTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 
@@ -9,8 +9,8 @@ const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLO
 const skippedFolders = new Set(['node_modules', '.git', '.course', '__MACOSX']);
 
 /** Collects the ordinary files below a folder. Links are never followed. Gives the time of the newest kept file, or null. */
-export function readFolder(root: string, files: FileSink): HandInTime | null {
-  const times: (HandInTime | null)[] = [];
+export function readFolder(root: string, files: FileSink): SourcedTime | null {
+  const times: (SourcedTime | null)[] = [];
   const visit = (folder: string, prefix: string, depth: number) => {
     const entries = prefix ? listInner(folder, prefix.slice(0, -1), files) : listFolder(folder);
     for (const entry of entries) {
@@ -60,7 +60,7 @@ function listInner(folder: string, name: string, files: FileSink): ListedItem[] 
 }
 
 /** Collects one file under a name of its own. Gives its time, or null when it is not kept. */
-export function readOne(path: string, name: string, files: FileSink): HandInTime | null {
+export function readOne(path: string, name: string, files: FileSink): SourcedTime | null {
   let fd: number;
   try {
     fd = openSync(encodePath(path), openFlags);
@@ -76,7 +76,7 @@ export function readOne(path: string, name: string, files: FileSink): HandInTime
     if (!stat.isFile()) return null;
     const kept = files.offer(name, stat.size);
     if (kept === null) return null;
-    const time: HandInTime = { ms: stat.mtimeMs, source: 'files' };
+    const time: SourcedTime = { ms: stat.mtimeMs, source: 'files' };
     return files.add(kept, readFileSync(fd), time) ? time : null;
   } finally {
     closeSync(fd);

@@ -1,5 +1,5 @@
 import type { FileSink } from '../file-collector.ts';
-import type { HandInTime } from '../hand-in-time.ts';
+import type { SourcedTime } from '../hand-in-time.ts';
 import { GitObjects } from './git-objects.ts';
 import { noteElsewhere } from './read-elsewhere.ts';
 import { dateBlobs, readCommitTime } from './read-history.ts';
@@ -10,7 +10,7 @@ export async function readGit(
   path: string,
   kind: 'repository' | 'bundle',
   files: FileSink,
-): Promise<HandInTime> {
+): Promise<SourcedTime> {
   const [git, commit] =
     kind === 'bundle' ? await GitObjects.ofBundle(path) : await GitObjects.ofRepository(path);
   try {

@@ -1,4 +1,4 @@
-import type { HandInTime } from '../hand-in-time.ts';
+import type { SourcedTime } from '../hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import type { GitObjects } from './git-objects.ts';
 import { listBranches } from './refs.ts';
@@ -9,7 +9,7 @@ const maxCommits = 2000;
 const rewrittenAfterSeconds = 3600;
 
 /** When `head` was committed. Throws IntakeProblem. */
-export async function readCommitTime(git: GitObjects, head: string): Promise<HandInTime> {
+export async function readCommitTime(git: GitObjects, head: string): Promise<SourcedTime> {
   // Unlike `git show`, this doesn't need the commit's parents.
   const [seconds] = (
     await git.text('rev-list', '--no-walk', '--timestamp', `${head}^{commit}`)
@@ -26,7 +26,7 @@ export async function dateBlobs(
   head: string,
   headBlobs: readonly string[],
   otherBlobs: readonly string[] = [],
-): Promise<ReadonlyMap<string, HandInTime>> {
+): Promise<ReadonlyMap<string, SourcedTime>> {
   const branches = listBranches(git.refs).map(({ commit }) => commit);
   // A damaged branch must not hide the history of HEAD.
   const log = (await listObjects(git, [head, ...branches])) ?? (await listObjects(git, [head]));
@@ -34,7 +34,7 @@ export async function dateBlobs(
   const undated = headBlobs.filter((id) => !times.has(id));
   if (undated.length === 0) return times;
   const detail = `commit ${head.slice(0, 7)}`;
-  const bound: HandInTime = { ...(await readCommitTime(git, head)), detail, isUpperBound: true };
+  const bound: SourcedTime = { ...(await readCommitTime(git, head)), detail, isUpperBound: true };
   for (const id of undated) times.set(id, bound);
   return times;
 }
@@ -66,10 +66,10 @@ function parseObjects(
   log: string,
   wanted: ReadonlySet<string>,
   shallow: readonly string[],
-): Map<string, HandInTime> {
-  const times = new Map<string, HandInTime>();
+): Map<string, SourcedTime> {
+  const times = new Map<string, SourcedTime>();
   const commits = new Set<string>();
-  let time: HandInTime | undefined;
+  let time: SourcedTime | undefined;
   for (const [, commit, header, object] of log.matchAll(/^commit (\w+)\n(.*)|^(\w+)$/gm)) {
     if (commit) {
       const [committed, authored, authorDay, ...parents] = header!.trimEnd().split(' ');

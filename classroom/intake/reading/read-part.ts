@@ -4,10 +4,10 @@ import type { AttemptPart } from '../attempt.ts';
 import { type EntryKind, getEntryKind } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
-import type { HandInTime } from '../hand-in-time.ts';
+import type { SourcedTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { pathVerdict } from '../safe-path.ts';
+import { classifyPath } from '../safe-path.ts';
 import { ArchivedRepositories } from './archived-repositories.ts';
 import { findPacking } from './find-packing.ts';
 import { readClone } from './read-clone.ts';
@@ -23,7 +23,7 @@ export function readPart(
   { entry, file }: AttemptPart,
   files: FileSink,
   timeZone: string | null,
-): Promise<HandInTime | null> | HandInTime | null {
+): Promise<SourcedTime | null> | SourcedTime | null {
   const { path, kind, name } = entry;
   if (kind === 'folder') return readLearnersFolder(path, files);
   if (kind === 'clone') return readClone(path, files);
@@ -41,7 +41,7 @@ export async function readArchive(
   named: EntryKind,
   files: FileSink,
   timeZone: string | null,
-): Promise<HandInTime | null> {
+): Promise<SourcedTime | null> {
   if (named === 'unknown') throw new IntakeProblem(whyUnknown(path));
   const { size, mtimeMs } = statSync(encodePath(path));
   requireReadable(path);
@@ -82,14 +82,14 @@ function requireReadable(path: string): void {
 }
 
 function whyUnknown(path: string): string {
-  const verdict = pathVerdict(basename(path));
+  const verdict = classifyPath(basename(path));
   if (lstatSync(encodePath(path)).isSymbolicLink()) return "it's only a link to another location";
   if ('refuse' in verdict) return verdict.refuse;
   return "it isn't a folder, a TypeScript file, a zip or tar.gz archive, a git bundle or a repository. Ask for the .ts files";
 }
 
 /** A repository can lie alone in the learner's folder. */
-async function readLearnersFolder(path: string, files: FileSink): Promise<HandInTime | null> {
+async function readLearnersFolder(path: string, files: FileSink): Promise<SourcedTime | null> {
   const [only, ...more] = listFolder(path).filter(({ name }) => !name.startsWith('.'));
   const kind = only && more.length === 0 ? getEntryKind(only.path, only.name) : 'folder';
   if (kind === 'clone') return readClone(only!.path, files);

@@ -5,7 +5,7 @@ import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { isHarmless, type SideFile, textOf } from '../side-file.ts';
+import { decodeIfText, isIrrelevantPath, type SideFile } from '../side-file.ts';
 
 /** The files at and below `path`, but for the paths in `used` and for what is known to be harmless. Links are not followed. */
 export async function readSideFiles(
@@ -13,11 +13,14 @@ export async function readSideFiles(
   name: string,
   used: ReadonlySet<string> = new Set(),
 ): Promise<SideFile[]> {
-  if (used.has(path) || isHarmless(name)) return [];
+  if (used.has(path) || isIrrelevantPath(name)) return [];
   try {
     const stat = lstatSync(encodePath(path));
     if (stat.isFile() && stat.size <= intakeLimits.listBytes) return await readFile(path, name);
-    if (name !== '' && (isOutputDir(path, stat) || (stat.isDirectory() && isHarmless(`${name}/.`))))
+    if (
+      name !== '' &&
+      (isOutputDir(path, stat) || (stat.isDirectory() && isIrrelevantPath(`${name}/.`)))
+    )
       return [];
     const isOpen =
       getEntryKind(path, name, stat) === 'folder' && !draftsFolderPattern.test(basename(name));
@@ -35,7 +38,7 @@ export async function readSideFiles(
 async function readFile(path: string, name: string): Promise<SideFile[]> {
   const bytes = readFileSync(encodePath(path));
   if (bytes.length === 0) return [];
-  if (!/\.xls[xm]$/i.test(name)) return [{ name, text: textOf(bytes) }];
+  if (!/\.xls[xm]$/i.test(name)) return [{ name, text: decodeIfText(bytes) }];
   return (await readSheets(bytes, name)).map((sheet) => ({ name, text: withComments(sheet) }));
 }
 

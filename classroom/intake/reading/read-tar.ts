@@ -5,7 +5,7 @@ import { createGunzip } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
-import { laterOf, packedTime } from '../hand-in-time.ts';
+import { getLaterMs, toArchiveTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { brokenArchive } from './find-packing.ts';
@@ -54,7 +54,7 @@ async function takeEntries(
     const chunks: Buffer[] = [];
     for await (const chunk of entry) chunks.push(chunk as Buffer);
     const ms = mtime?.getTime() ?? 0;
-    if (files.add(kept, Buffer.concat(chunks), packedTime(ms))) newest = laterOf(newest, ms);
+    if (files.add(kept, Buffer.concat(chunks), toArchiveTime(ms))) newest = getLaterMs(newest, ms);
   }
   return newest;
 }

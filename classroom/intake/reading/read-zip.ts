@@ -2,10 +2,10 @@ import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauz
 import { wallClockToEpochMs } from '../../assignment/time-zone.ts';
 import type { FileSink } from '../file-collector.ts';
 import { decodeName, encodePath } from '../file-name.ts';
-import { laterOf, packedTime } from '../hand-in-time.ts';
+import { getLaterMs, toArchiveTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { isPassedOver } from '../safe-path.ts';
+import { isInIgnoredFolder } from '../safe-path.ts';
 import { brokenArchive } from './find-packing.ts';
 
 /**
@@ -22,15 +22,15 @@ export async function readZip(
     let bytes = 0;
     let newest: number | null = null;
     for await (const entry of zip.eachEntry()) {
-      if (!isPassedOver(nameOf(entry))) refuseBomb(entry);
+      if (!isInIgnoredFolder(nameOf(entry))) refuseBomb(entry);
       const kept = offerEntry(entry, files);
       if (kept === null) continue;
       bytes += entry.uncompressedSize;
       if (bytes > intakeLimits.unpackedBytes)
         throw new IntakeProblem(`it's more than ${intakeLimits.unpackedBytes} bytes unpacked`);
       const ms = changedMs(entry, timeZone);
-      if (files.add(kept, await readContent(zip, entry), packedTime(ms)))
-        newest = laterOf(newest, ms);
+      if (files.add(kept, await readContent(zip, entry), toArchiveTime(ms)))
+        newest = getLaterMs(newest, ms);
     }
     return newest;
   } catch (error) {
