@@ -24,7 +24,7 @@ import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/
 import { applyManualExtensions, getActiveExtensions } from './gradebook/extensions.ts';
 import { toStoredQuestions } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
-import type { AttemptContents } from './intake/take-in.ts';
+import type { AttemptContents } from './intake/ingest-attempt.ts';
 import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';

@@ -8,7 +8,7 @@ import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
-import { groupSubmissions } from '../intake/hand-in.ts';
+import { groupSubmissions } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { matchLearners } from '../matching/match-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';

@@ -3,9 +3,9 @@ import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { DecodedName } from '../intake/file-name.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
-import type { SourcedTime } from '../intake/hand-in-time.ts';
+import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import type { AttemptContents } from '../intake/take-in.ts';
+import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { UnreadValue } from '../unparsed/unread-value.ts';
 

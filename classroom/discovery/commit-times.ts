@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { listModulePaths } from '../../grader/index.ts';
 import { listBareTokens } from '../../text/index.ts';
 import type { FileCommit } from '../intake/file-collector.ts';
-import type { SourcedTime } from '../intake/hand-in-time.ts';
-import type { AttemptContents } from '../intake/take-in.ts';
+import type { AttemptContents } from '../intake/ingest-attempt.ts';
+import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 type ReadText = (path: string) => string;

@@ -10,14 +10,14 @@ import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts'
 import type { SubmissionEntry } from '../intake/entry.ts';
 import { readFileLists } from '../intake/file-lists.ts';
 import { findEntries } from '../intake/find-entries.ts';
-import { normalizeFileName } from '../intake/find-work/bare-name.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
-import { findWorkOnOtherBranches } from '../intake/find-work/find-elsewhere.ts';
 import { findWork } from '../intake/find-work/find-work.ts';
-import { groupSubmissions, type Submission } from '../intake/hand-in.ts';
+import { findWorkOnOtherBranches } from '../intake/find-work/find-work-on-other-branches.ts';
+import { normalizeFileName } from '../intake/find-work/normalize-file-name.ts';
+import { ingestAttempt } from '../intake/ingest-attempt.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import { ingestAttempt } from '../intake/take-in.ts';
+import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';

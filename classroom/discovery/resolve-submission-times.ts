@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { computeLateness, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { UncertainTimes } from '../gradebook/gradebook.ts';
-import type { SourcedTime } from '../intake/hand-in-time.ts';
+import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { getFileKind } from '../intake/entry.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
-import { chooseTime, type SourcedTime } from '../intake/hand-in-time.ts';
-import type { AttemptContents } from '../intake/take-in.ts';
+import type { AttemptContents } from '../intake/ingest-attempt.ts';
+import { chooseTime, type SourcedTime } from '../intake/sourced-time.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 import { isNamedAfter } from './find-exercise-files.ts';
 import { compareUploads, copyWindowMs, parseUploadVersion } from './upload-order.ts';

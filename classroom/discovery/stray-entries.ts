@@ -1,8 +1,8 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
-import type { Submission } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import { containsCode, type SideFile } from '../intake/side-file.ts';
+import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
 

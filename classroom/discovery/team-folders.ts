@@ -6,7 +6,7 @@ import type { EntryLabel } from '../intake/downloads/label.ts';
 import { listDirNames } from '../intake/entry.ts';
 import type { EntryDirectory, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind } from '../intake/folder-names.ts';
-import type { Submission } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { thresholds } from '../unparsed/thresholds.ts';

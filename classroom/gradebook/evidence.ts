@@ -1,5 +1,5 @@
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
-import type { TimeSource } from '../intake/hand-in-time.ts';
+import type { TimeSource } from '../intake/sourced-time.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { getAttemptNumber } from './attempts.ts';
 

@@ -1,4 +1,4 @@
-import type { ZoneAmbiguity } from './downloads/read-moment.ts';
+import type { ZoneAmbiguity } from './downloads/parse-platform-time.ts';
 import type { SubmissionEntry } from './entry.ts';
 
 /** What someone submitted at one time. */

@@ -1,14 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { makeVisible } from '../../text/index.ts';
+import { classifyPath, isInIgnoredFolder } from './classify-path.ts';
 import { getFileKind } from './entry.ts';
-import type { SourcedTime } from './hand-in-time.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
-import { classifyPath, isInIgnoredFolder } from './safe-path.ts';
 import { containsCode, decodeIfText, isIrrelevantPath, type SideFile } from './side-file.ts';
 import { handInFileName, parseSignature } from './signature.ts';
+import type { SourcedTime } from './sourced-time.ts';
 
 const maxRemarkLength = 300;
 const maxNames = 50;

@@ -2,7 +2,7 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { addTo } from '../../platform/index.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { decodeName, encodePath } from './file-name.ts';
-import { getBaseName } from './find-work/bare-name.ts';
+import { getBaseName } from './find-work/normalize-file-name.ts';
 import { intakeLimits } from './intake-limits.ts';
 
 const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;

@@ -10,8 +10,8 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { classifyPath } from './classify-path.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
-import { classifyPath } from './safe-path.ts';
 
 /** Packs a submission's stored files into one buffer, for sending to another machine. */
 export function packTree(dir: string): Buffer {

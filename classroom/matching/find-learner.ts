@@ -3,7 +3,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
 import type { FindLearner, NameClues } from '../intake/find-entries.ts';
-import { normalizeFileName } from '../intake/find-work/bare-name.ts';
+import { normalizeFileName } from '../intake/find-work/normalize-file-name.ts';
 import { ClueExtractor } from './clue-extractor.ts';
 import { matchOwner } from './match-owner.ts';
 import { getNameWords, isGenericWord } from './name-words.ts';

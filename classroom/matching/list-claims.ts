@@ -1,6 +1,6 @@
 import type { Owner } from '../intake/downloads/label.ts';
 import { classifyFolder } from '../intake/folder-names.ts';
-import type { Submission } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/submission.ts';
 import { createAccountResolver } from './account-resolver.ts';
 import { applyStatement, type Statement } from './apply-statement.ts';
 import { ClueExtractor } from './clue-extractor.ts';

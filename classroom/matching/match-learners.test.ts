@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
-import { groupSubmissions } from '../intake/hand-in.ts';
+import { groupSubmissions } from '../intake/submission.ts';
 import { matchLearners } from './match-learners.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getOwnerId, getOwnerKey, type Owner } from '../intake/downloads/label.ts';
-import type { Submission } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/submission.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';

@@ -1,7 +1,7 @@
 import { addTo } from '../../platform/index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import type { Submission } from '../intake/hand-in.ts';
+import type { Submission } from '../intake/submission.ts';
 import { findMentions, type Mention, splitWords } from './find-mentions.ts';
 import { getNameWords } from './name-words.ts';
 import { normalizeId } from './normalize.ts';

@@ -6,7 +6,7 @@ import { type RosterLearner, withSource } from '../assignment/roster-learner.ts'
 import { mentions } from '../assignment/vocabulary.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
-import { resolveTimeZone } from '../intake/downloads/read-moment.ts';
+import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';
 

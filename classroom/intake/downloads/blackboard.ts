@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { SubmissionEntry } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { EntryLabel, LabelContext } from './label.ts';
-import { parsePlatformTime } from './read-moment.ts';
+import { parsePlatformTime } from './parse-platform-time.ts';
 
 /**
  * Matches `Week 1_ann_attempt_2026-11-02-10-11-12_file.ts`, and the attempt's receipt, which ends

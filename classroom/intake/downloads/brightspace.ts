@@ -1,7 +1,7 @@
 import { parseWallClock } from '../../assignment/written-date.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import type { EntryLabel, LabelContext, Owner } from './label.ts';
-import { resolveTimeZone } from './read-moment.ts';
+import { resolveTimeZone } from './parse-platform-time.ts';
 
 /** The name starts with the user id and the assignment id. */
 const uploadPattern = /^(\d+)-\d+ - (.+)$/;

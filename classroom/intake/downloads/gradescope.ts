@@ -4,7 +4,7 @@ import { parseAllDocuments } from 'yaml';
 import type { SubmissionEntry } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { EntryLabel, LabelContext, Owner } from './label.ts';
-import { parsePlatformTime } from './read-moment.ts';
+import { parsePlatformTime } from './parse-platform-time.ts';
 
 /** One submission in Gradescope's metadata file. The keys are Ruby symbols. */
 interface Metadata {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Files, writeFiles } from '../../testing/made-archives.ts';
 import { readSubmissionsDir } from '../entry.ts';
-import { groupSubmissions } from '../hand-in.ts';
+import { groupSubmissions } from '../submission.ts';
 import { getOwnerId } from './label.ts';
 import { labelEntries } from './label-entries.ts';
 

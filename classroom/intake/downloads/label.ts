@@ -1,6 +1,6 @@
 import type { Account } from '../../assignment/account.ts';
 import type { SubmissionEntry } from '../entry.ts';
-import type { ZoneAmbiguity, ZoneHints } from './read-moment.ts';
+import type { ZoneAmbiguity, ZoneHints } from './parse-platform-time.ts';
 
 /** A submitter, as identified by an entry's name. */
 export interface Owner {

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import { getBaseName, normalizeFileName } from './bare-name.ts';
 import { getExportedNames } from './exported-names.ts';
+import { getBaseName, normalizeFileName } from './normalize-file-name.ts';
 import { isUntouched, stubOf } from './stubs.ts';
 import { whyUnfit } from './why-unfit.ts';
 

@@ -1,10 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { isInIgnoredFolder } from '../classify-path.ts';
 import type { FileSink } from '../file-collector.ts';
-import type { SourcedTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { isInIgnoredFolder } from '../safe-path.ts';
+import type { SourcedTime } from '../sourced-time.ts';
 import { readGit } from './read-git.ts';
 import { noteNestedCommits, recordFiles, type WorkingFile } from './working-copy.ts';
 

@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync } from 'node:fs';
+import { unsupportedArchiveAdvice } from '../classify-path.ts';
 import type { EntryKind } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { unsupportedArchiveAdvice } from '../safe-path.ts';
 
 const headBytes = 1024;
 

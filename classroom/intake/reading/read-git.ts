@@ -1,5 +1,5 @@
 import type { FileSink } from '../file-collector.ts';
-import type { SourcedTime } from '../hand-in-time.ts';
+import type { SourcedTime } from '../sourced-time.ts';
 import { GitObjects } from './git-objects.ts';
 import { noteElsewhere } from './read-elsewhere.ts';
 import { dateBlobs, readCommitTime } from './read-history.ts';

@@ -1,5 +1,5 @@
-import type { SourcedTime } from '../hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
+import type { SourcedTime } from '../sourced-time.ts';
 import type { GitObjects } from './git-objects.ts';
 import { listBranches } from './refs.ts';
 

@@ -1,13 +1,13 @@
 import { accessSync, constants, lstatSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { AttemptPart } from '../attempt.ts';
+import { classifyPath } from '../classify-path.ts';
 import { type EntryKind, getEntryKind } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
-import type { SourcedTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { classifyPath } from '../safe-path.ts';
+import type { SourcedTime } from '../sourced-time.ts';
 import { ArchivedRepositories } from './archived-repositories.ts';
 import { findPacking } from './find-packing.ts';
 import { readClone } from './read-clone.ts';

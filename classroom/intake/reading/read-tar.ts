@@ -5,9 +5,9 @@ import { createGunzip } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
 import type { FileSink } from '../file-collector.ts';
 import { encodePath } from '../file-name.ts';
-import { getLaterMs, toArchiveTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
+import { getLaterMs, toArchiveTime } from '../sourced-time.ts';
 import { brokenArchive } from './find-packing.ts';
 
 const ordinary = new Set<Header['type'] | undefined>(['file', 'contiguous-file', undefined]);

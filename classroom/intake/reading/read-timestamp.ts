@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { parsePlatformTime } from '../downloads/read-moment.ts';
-import type { SourcedTime } from '../hand-in-time.ts';
+import { parsePlatformTime } from '../downloads/parse-platform-time.ts';
+import type { SourcedTime } from '../sourced-time.ts';
 import { listFolder } from './read-folder.ts';
 import { readSmallFile } from './read-small-file.ts';
 

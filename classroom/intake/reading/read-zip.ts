@@ -1,11 +1,11 @@
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl';
 import { wallClockToEpochMs } from '../../assignment/time-zone.ts';
+import { isInIgnoredFolder } from '../classify-path.ts';
 import type { FileSink } from '../file-collector.ts';
 import { decodeName, encodePath } from '../file-name.ts';
-import { getLaterMs, toArchiveTime } from '../hand-in-time.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { isInIgnoredFolder } from '../safe-path.ts';
+import { getLaterMs, toArchiveTime } from '../sourced-time.ts';
 import { brokenArchive } from './find-packing.ts';
 
 /**

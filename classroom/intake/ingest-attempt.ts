@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { LocatedAttempt } from './attempt.ts';
 import { getFileKind } from './entry.ts';
 import { type BranchFile, FileCollector, type FileCommit } from './file-collector.ts';
-import { chooseTime, type SourcedTime } from './hand-in-time.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './reading/read-part.ts';
 import type { SideFile } from './side-file.ts';
+import { chooseTime, type SourcedTime } from './sourced-time.ts';
 
 /**
  * The contents of one attempt. Its TypeScript files are stored in a directory named after their

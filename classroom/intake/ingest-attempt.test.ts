@@ -25,9 +25,9 @@ import {
 } from '../testing/made-archives.ts';
 import { labelEntries } from './downloads/label-entries.ts';
 import { readSubmissionsDir } from './entry.ts';
-import { groupSubmissions } from './hand-in.ts';
+import { type AttemptContents, ingestAttempt } from './ingest-attempt.ts';
 import { intakeLimits } from './intake-limits.ts';
-import { type AttemptContents, ingestAttempt } from './take-in.ts';
+import { groupSubmissions } from './submission.ts';
 
 const work: Files = { 'etcd/mvcc-store.ts': 'export class MvccStore {}', 'etcd/helper.ts': '1;' };
 const paths = Object.keys(work).sort();
