@@ -31,12 +31,12 @@ export { type SearchResult, searchDocuments } from './tui/screens/find/search-do
 export { moreHeading, referenceBlocks } from './tui/screens/lesson/generated-blocks.ts';
 export {
   type AnswerKey,
+  countCorrectAnswers,
+  isAnsweredCorrectly,
   isExplained,
-  isRight,
   type QuizState,
   resumeQuiz,
-  rightAnswers,
-  wasTaken,
+  wasTried,
 } from './tui/screens/lesson/quiz-state.ts';
 export { type Destination, findDestination, listDestinations } from './tui/session/addresses.ts';
 export { Session } from './tui/session/session.ts';

@@ -340,7 +340,7 @@ export type ShownCluster = ClusterPicture | 'coming' | undefined;
 /** Draws a picture of a cluster next to the UI. */
 export interface PicturePort {
   /** Returns whether the picture fits next to the UI at the current window size. */
-  isBeside(): boolean;
+  isVisible(): boolean;
   /** Called after every state change, even if the picture is the same. */
   show(cluster: ShownCluster): void;
 }

@@ -1,11 +1,11 @@
 /// <reference lib="dom" />
 import {
   type AnswerKey,
+  countCorrectAnswers,
+  isAnsweredCorrectly,
   isExplained,
-  isRight,
   type QuizState,
-  rightAnswers,
-  wasTaken,
+  wasTried,
 } from '../../bin/index.ts';
 import { say } from '../frame/say.ts';
 
@@ -36,17 +36,17 @@ export class Quiz {
     for (const question of this.questions)
       question.choices.forEach(({ box }, choice) => {
         box.open = isExplained(question, choice, state);
-        box.dataset.taken = String(wasTaken(question, choice, state));
+        box.dataset.taken = String(wasTried(question, choice, state));
       });
     const score = document.querySelector<HTMLElement>('.score');
     if (!score) return;
     score.hidden = false;
-    const right = rightAnswers(this.questions, state);
+    const right = countCorrectAnswers(this.questions, state);
     score.textContent = say('progress.score', { right, total: this.questions.length });
   }
 
   private choose(question: ShownQuestion, choice: number): void {
-    if (this.state && isRight(question, this.state)) return;
+    if (this.state && isAnsweredCorrectly(question, this.state)) return;
     this.answer(question.id, choice);
     const why = question.choices[choice]!.box.lastElementChild!.textContent;
     question.box.querySelector('[role=status]')!.textContent = why;

@@ -23,7 +23,7 @@ export class PicturePane implements PicturePort {
   }
 
   /** A narrow window has one pane at a time. */
-  isBeside(): boolean {
+  isVisible(): boolean {
     return findHost().offsetLeft > findHost().offsetWidth / 2;
   }
 

@@ -79,7 +79,7 @@ export type Action =
   | { readonly type: 'scene-beat' }
   /** A save has begun it anew. */
   | { readonly type: 'scene-begun' }
-  | { readonly type: 'built-measured'; readonly figures: StatsByExercise }
+  | { readonly type: 'built-measured'; readonly stats: StatsByExercise }
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
   /** None runs; `trouble` says why none could be started. */
   | { readonly type: 'cluster-absent'; readonly error: string | null }

@@ -1,7 +1,7 @@
 import { finaleId, storyId } from '../../../cluster/index.ts';
 import { itemsOf, titleOf } from '../../../learner/index.ts';
 import { createSceneState } from '../screens/scene/scene-state.ts';
-import { words as sceneWords } from '../screens/scene/wording.ts';
+import { messages as sceneMessages } from '../screens/scene/wording.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Navigation } from './outcome.ts';
@@ -34,10 +34,10 @@ export function listDestinations({ outline }: Pick<ScreenContext, 'outline'>): D
     return [
       { kind, id, title, open, address: id },
       ...(item.exercise.simulation === id ? [toSimulation(id, title)] : []),
-      ...(item.exercise.hasScene ? [toScene(id, `${sceneWords.title}: ${title}`)] : []),
+      ...(item.exercise.hasScene ? [toScene(id, `${sceneMessages.title}: ${title}`)] : []),
     ];
   });
-  const finale = { ...toScene(finaleId, sceneWords.finale), address: 'finale' };
+  const finale = { ...toScene(finaleId, sceneMessages.finale), address: 'finale' };
   return [map, ...fromItems, toSimulation(storyId, 'The whole cluster'), finale];
 }
 

@@ -2,7 +2,7 @@ import { importHighlighter } from '../../../content/index.ts';
 import { builtWords } from '../../built/wording.ts';
 import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
-import { messages as goalWords } from '../screens/goal/wording.ts';
+import { messages as goalMessages } from '../screens/goal/wording.ts';
 import { edit } from './edit.ts';
 import type { Effect } from './effect.ts';
 import type { Helpers } from './helpers.ts';
@@ -98,7 +98,7 @@ const answers: Answers = {
   'resume-scene': (_, { scenes }) => scenes.resume(),
   'stop-scene': (_, { scenes }) => scenes.stop(),
   'measure-built': (_, { ports, tell }) =>
-    tell({ type: 'built-measured', figures: ports.workspace.measureBuilt() }),
+    tell({ type: 'built-measured', stats: ports.workspace.measureBuilt() }),
   'save-built': (_, { ports, tell }) =>
     tell({ type: 'said', message: builtWords.savedInWorkspace(ports.workspace.saveBuilt()) }),
   'follow-cluster': ({ goal }, { live }) => live.follow(goal),
@@ -111,7 +111,7 @@ const answers: Answers = {
   'open-shell': ({ goal }, { ports, terminal }) => terminal.lend(() => ports.goals.runShell(goal)),
   'open-pane': async (_, { ports, tell }) => {
     await ports.goals.openPane();
-    tell({ type: 'said', message: goalWords.paneOpened });
+    tell({ type: 'said', message: goalMessages.paneOpened });
   },
   'keep-goal-hint': ({ goal, hints }, { keeping }) =>
     keeping.keepNow((progress) => progress.keepGoalHint(goal, hints)),

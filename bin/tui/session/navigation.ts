@@ -2,7 +2,7 @@ import { isJustFinished, isNew } from '../../../learner/index.ts';
 import type { ItemRef, Place } from '../ports.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
-import { createPartState } from '../screens/part/part-state.ts';
+import { createSummaryState } from '../screens/part/part-state.ts';
 import type { ForegroundOptions } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';
@@ -27,7 +27,7 @@ export function resumePlace(context: ScreenContext): Way {
   const item = findItem(context.outline, { kind: screen, id });
   if (!item) return showFront([createHomeState(selected)], context);
   if (context.completed && isJustFinished(item, context.progress))
-    return openScreen([createHomeState(next ?? item)], createPartState(null), context);
+    return openScreen([createHomeState(next ?? item)], createSummaryState(null), context);
   if (next && isJustFinished(item, context.progress))
     return openItem([createHomeState(next)], next, context);
   return openItem([createHomeState(item)], item, context, place);

@@ -38,7 +38,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): ScreenContext 
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,
     isEditorEmbedded: editor.isEmbedded,
-    isPictureVisible: () => ports.picture?.isBeside() === true,
+    isPictureVisible: () => ports.picture?.isVisible() === true,
     highlight: null,
     definition: (term) => content.definition(term),
     partsOf: (simulation) => simulator.parts(simulation),

@@ -9,7 +9,7 @@ import { getAdjacentSteps } from '../../input/navigation-keys.ts';
 import { findItem, hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
-import { showingOf, type WatchFacts } from '../scene/watch-key.ts';
+import { getWatchMode, type WatchKeyContext } from '../scene/watch-key.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
 import { getGroupHints } from './overlay-blocks.ts';
@@ -23,7 +23,7 @@ export interface ExerciseKeyContext
     SearchKeyContext,
     StepKeyContext,
     PlayKeyContext,
-    WatchFacts {
+    WatchKeyContext {
   /** Whether there is no verdict yet. */
   readonly untouched: boolean;
   readonly hasFailingTest: boolean;
@@ -63,7 +63,7 @@ export function getExerciseKeyContext(
     hasSimulation: exercise?.simulation != null,
     passed: hasPassed(context.progress, id),
     noShell: context.noShell,
-    showing: showingOf(id, context),
+    watchMode: getWatchMode(id, context),
     untouched: record === null,
     hasFailingTest: testToReplay(state) !== undefined,
     canUndo: state.canUndo,

@@ -12,7 +12,7 @@ import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
-import { leaveCompleted } from '../part/completed.ts';
+import { goBackWithReminder } from '../part/completed.ts';
 import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { openedTypes } from '../types/types-state.ts';
@@ -196,7 +196,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     press: (state, context) =>
       state.reading.search && !state.reading.search.isBrought
         ? searchBrief(state, context, { type: 'forget-search' })
-        : leaveCompleted(state, context),
+        : goBackWithReminder(state, context),
   },
   ...commonKeys,
 ];

@@ -7,7 +7,7 @@ import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
-import { type Showing, showingOf } from '../scene/watch-key.ts';
+import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
 import { overlayBlocks } from './overlay-blocks.ts';
@@ -70,7 +70,7 @@ function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   const { size, spoken, outline, pathOf, noShell, isTyping } = context;
   return layOutVerdict(
     ...([id, text, record, steps, folds, preview] as const),
-    ...([size, spoken, outline, pathOf, showingOf(id, context), noShell, isTyping] as const),
+    ...([size, spoken, outline, pathOf, getWatchMode(id, context), noShell, isTyping] as const),
     announceMilestone(outline, context.progress, id),
   );
 }
@@ -94,7 +94,7 @@ const layOutVerdict = rememberLast(
     spoken: boolean,
     outline: ScreenContext['outline'],
     pathOf: ScreenContext['pathOf'],
-    showing: Showing,
+    watchMode: WatchMode,
     noShell: ScreenContext['noShell'],
     isTyping: ScreenContext['isTyping'],
     milestone: string | undefined,
@@ -116,7 +116,7 @@ const layOutVerdict = rememberLast(
       groupsWithHints: new Set(text?.hints.map(({ group }) => group)),
       steps,
       preview,
-      showing,
+      watchMode,
       noShell,
       isTyping,
       spoken,

@@ -33,7 +33,7 @@ import {
 } from '../../session/world.ts';
 import { clampTop, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
-import { completedLine } from '../part/completed.ts';
+import { completionNotice } from '../part/completed.ts';
 import type { ScreenView } from '../screen.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
@@ -51,7 +51,7 @@ import { messages } from './wording.ts';
  */
 export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,
-  status: (state, context) => completedLine(context) ?? drawStatus(state, context),
+  status: (state, context) => completionNotice(context) ?? drawStatus(state, context),
   body: drawBody,
 };
 

@@ -26,7 +26,7 @@ import {
   totals,
 } from '../../session/world.ts';
 import { formatGoalSummary } from '../goal/goal-state.ts';
-import { messages as goalWords } from '../goal/wording.ts';
+import { messages as goalMessages } from '../goal/wording.ts';
 import { getAssignmentScores } from './assignment-lines.ts';
 import { type Entry, entryTitle } from './home-sections.ts';
 
@@ -54,7 +54,7 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
 
 function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
   const task = typesetAll(parseMarkdown(goal.task), { ...context, width });
-  return [...wrapLine([span(goalWords.onMap, 'muted')], width), [], ...task];
+  return [...wrapLine([span(goalMessages.onMap, 'muted')], width), [], ...task];
 }
 
 /** Renders the progress of the item's component, and the key that shows more. */
@@ -79,7 +79,7 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
 }
 
 function summaryOf(item: Entry, context: ScreenContext): string {
-  if (item.kind === 'goal') return goalWords.onMap;
+  if (item.kind === 'goal') return goalMessages.onMap;
   return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
 }
 

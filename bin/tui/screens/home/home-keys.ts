@@ -12,8 +12,8 @@ import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { componentOf, nextItem, type ScreenContext } from '../../session/world.ts';
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
-import { showCompleted } from '../part/completed.ts';
-import { createPartState } from '../part/part-state.ts';
+import { openCompletionSummary } from '../part/completed.ts';
+import { createSummaryState } from '../part/part-state.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import { applyHomeAction, findOfferedScene, toggleFullCourse } from './home-actions.ts';
 import { selectedEntry } from './home-list.ts';
@@ -71,7 +71,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
     footer: { rank: 2, label: 'continue' },
     disabledReason: ifAllFinished,
     press: (state, context) => {
-      const completion = showCompleted(state, context);
+      const completion = openCompletionSummary(state, context);
       if (completion) return completion;
       const item = nextItem(context.outline, context.progress)!;
       return { state, navigation: { to: 'item', item } };
@@ -146,5 +146,5 @@ function openSelected(state: HomeState, context: ScreenContext): Outcome<HomeSta
 }
 
 function openSummary(state: HomeState, component: string | null = null): Outcome<HomeState> {
-  return { state, navigation: { to: 'screen', screen: createPartState(component) } };
+  return { state, navigation: { to: 'screen', screen: createSummaryState(component) } };
 }

@@ -10,7 +10,7 @@ import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState, simulationsOf } from './lesson-state.ts';
-import { answerTo } from './quiz-state.ts';
+import { getAnswer } from './quiz-state.ts';
 import { termsInView } from './terms.ts';
 
 /** The values that the key bindings of a lesson and its quiz depend on. */
@@ -31,8 +31,8 @@ export interface LessonKeyContext
 
 export function getLessonKeyContext(state: LessonState, context: ScreenContext): LessonKeyContext {
   const page = lessonPage(state, context);
-  const question = getQuestions(state)[state.quiz.at ?? -1];
-  const answer = question && answerTo(question, state.quiz);
+  const question = getQuestions(state)[state.quiz.focused ?? -1];
+  const answer = question && getAnswer(question, state.quiz);
   return {
     ...edges(page, topOf(state.position, page)),
     ...getAdjacentSteps(state, context),
@@ -44,6 +44,6 @@ export function getLessonKeyContext(state: LessonState, context: ScreenContext):
     hasSimulation: simulationsOf(state).length > 0,
     isAnswered: answer !== undefined,
     isCorrect: question && answer !== undefined ? question.choices[answer]!.correct : false,
-    isLastQuestion: state.quiz.at === page.questions.length - 1,
+    isLastQuestion: state.quiz.focused === page.questions.length - 1,
   };
 }

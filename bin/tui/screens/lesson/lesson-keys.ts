@@ -5,7 +5,7 @@ import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import { applyLessonAction, leaveLesson, toggleMore } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
 import type { LessonState } from './lesson-state.ts';
-import { onwardKeys } from './onward-keys.ts';
+import { lessonNavigationKeys } from './onward-keys.ts';
 import { answerInViewKey, goToQuestion, previousQuestionKey } from './quiz-keys.ts';
 
 /** The bindings while reading a lesson. */
@@ -37,7 +37,7 @@ export const lessonKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = 
     footer: { rank: 9, label: 'more' },
     press: toggleMore,
   },
-  ...onwardKeys,
+  ...lessonNavigationKeys,
   languageKey,
   {
     ...backKey,

@@ -29,7 +29,7 @@ export const lessonMouse: MouseHandlers<LessonState> = {
   scroll: (state, context, lines) => {
     const page = lessonPage(state, context);
     const line = topOf(state.position, page) + lines;
-    const question = page.questions[state.quiz.at ?? -1];
+    const question = page.questions[state.quiz.focused ?? -1];
     const isOffScreen = question && (question.end <= line || question.start >= line + page.height);
     return applyLessonAction(isOffScreen ? leaveQuiz(state) : state, context, {
       type: 'show-line',
@@ -39,5 +39,5 @@ export const lessonMouse: MouseHandlers<LessonState> = {
 };
 
 function leaveQuiz(state: LessonState): LessonState {
-  return { ...state, quiz: { ...state.quiz, at: null } };
+  return { ...state, quiz: { ...state.quiz, focused: null } };
 }

@@ -21,7 +21,7 @@ import {
 import { lessonLayout } from './lesson-layout.ts';
 import { type LessonState, showsMore } from './lesson-state.ts';
 import { drawQuestion } from './quiz-lines.ts';
-import { answerTo, type QuizState } from './quiz-state.ts';
+import { getAnswer, type QuizState } from './quiz-state.ts';
 
 /** A laid-out lesson, with the positions of its sections, questions and simulations. */
 export interface LessonPage extends Page {
@@ -193,8 +193,8 @@ function drawQuestionCached(
   width: number,
 ): Line[] {
   const question = questions[index]!;
-  const choice = quiz.at === index ? quiz.choice : '';
-  const key = `${width} ${answerTo(question, quiz) ?? ''} ${choice} ${quiz.taken[question.id]}`;
+  const choice = quiz.focused === index ? quiz.choice : '';
+  const key = `${width} ${getAnswer(question, quiz) ?? ''} ${choice} ${quiz.tried[question.id]}`;
   const cached = typesetQuestions.get(question);
   if (cached?.key === key) return cached.lines;
   const lines = drawQuestion(question, index, questions.length, quiz, width);

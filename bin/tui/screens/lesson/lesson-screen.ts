@@ -25,7 +25,7 @@ export const lessonScreen: Screen<LessonState, LessonKeyContext, LessonMode> = {
   mode: ({ search, termsPopup, quiz }) => {
     if (search?.typing) return 'search';
     if (termsPopup) return 'terms';
-    return quiz.at === null ? 'lesson' : 'quiz';
+    return quiz.focused === null ? 'lesson' : 'quiz';
   },
   keyContext: getLessonKeyContext,
   open: (id, { progress }) => createLessonState(id, lessonProgress(progress, id)),

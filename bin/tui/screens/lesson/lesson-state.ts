@@ -8,7 +8,7 @@ import {
   startReading,
   updateSearch,
 } from '../../text/page-search.ts';
-import { type QuizAction, type QuizState, resumeQuiz, updateQuiz } from './quiz-state.ts';
+import { type QuizAction, type QuizState, quizReducer, resumeQuiz } from './quiz-state.ts';
 
 /** The state of the lesson screen. */
 export interface LessonState extends Reading {
@@ -68,7 +68,7 @@ export function lessonReducer(state: LessonState, action: LessonAction, page: Pa
     case 'fold-more':
       return { ...state, isMoreExpanded: !showsMore(state), search: null };
     case 'quiz':
-      return { ...state, quiz: updateQuiz(state.quiz, action.quiz, getQuestions(state)) };
+      return { ...state, quiz: quizReducer(state.quiz, action.quiz, getQuestions(state)) };
     default:
       return updateSearch(state, action, page);
   }

@@ -23,12 +23,12 @@ import {
 import { percent, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import { getAssignmentScores } from '../home/assignment-lines.ts';
-import { completedLine } from '../part/completed.ts';
+import { completionNotice } from '../part/completed.ts';
 import type { ScreenView } from '../screen.ts';
 import { type LessonLayout, lessonLayout, outlineGap } from './lesson-layout.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState } from './lesson-state.ts';
-import { rightAnswers } from './quiz-state.ts';
+import { countCorrectAnswers } from './quiz-state.ts';
 import { termLines, termsInView } from './terms.ts';
 
 /** Renders a lesson's text, with an outline next to it if there is space. */
@@ -56,7 +56,7 @@ function drawStatus(state: LessonState, context: ScreenContext): Line {
   const page = lessonPage(state, context);
   const { search } = state;
   const searchStatus = search ? searchLine(search, matchesIn(page.lines, search.query).length) : [];
-  const next = completedLine(context) ?? (isAtEnd(state, page) ? nextStep(state, context) : []);
+  const next = completionNotice(context) ?? (isAtEnd(state, page) ? nextStep(state, context) : []);
   if (search?.typing || next.length === 0) return searchStatus;
   return search ? [...next, span('   '), ...searchStatus] : next;
 }
@@ -150,7 +150,7 @@ function outlineLines(
 function quizLines(state: LessonState): Line[] {
   const allQuestions = getQuestions(state);
   if (allQuestions.length === 0) return [];
-  const correct = rightAnswers(allQuestions, state.quiz);
+  const correct = countCorrectAnswers(allQuestions, state.quiz);
   return [
     [],
     [span('Quiz', 'muted')],

@@ -11,24 +11,24 @@ const inLesson: FixtureFacts = {
 };
 const folder = import.meta.dirname;
 
-it('a lesson begins with its title and what it is about', async () => {
+it('starts a lesson with its title and summary', async () => {
   app = renderApp(inLesson, small);
   expectGolden(folder, 'top-80x24', await app.lastFrame());
 });
 
-it('where there is room, an outline stands beside the text', async () => {
+it('shows an outline next to the text in a wide terminal', async () => {
   app = renderApp(inLesson, large);
   app.press('space');
   expectGolden(folder, 'middle-120x40', await app.lastFrame());
 });
 
-it('callouts, tables and Chinese keep their columns', async () => {
+it('keeps callouts, tables and Chinese text aligned', async () => {
   app = renderApp(inLesson, large);
   app.press('space', 'space');
   expectGolden(folder, 'wide-characters-120x40', await app.lastFrame());
 });
 
-it('what stands under More is folded until m is pressed, and a search finds it', async () => {
+it('collapses the More section until m is pressed, but still searches it', async () => {
   app = renderApp(inLesson, small);
   app.press('G');
   expect(await app.lastFrame()).toContain('▸ Then and now, Sources. Press m to expand.');
@@ -40,29 +40,29 @@ it('what stands under More is folded until m is pressed, and a search finds it',
   expect(await app.lastFrame()).toContain('Older sources say');
 });
 
-it('a wrong answer says why, and nothing of the other choices', async () => {
+it('explains a wrong answer without revealing the other choices', async () => {
   app = renderApp(inLesson, large);
   app.press('tab', '1', 'enter');
   expectGolden(folder, 'wrong-answer-120x40', await app.lastFrame());
 });
 
-it('the right answer explains every choice', async () => {
+it('explains every choice after the correct answer', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'j', 'enter');
   expectGolden(folder, 'right-answer-80x24', await app.lastFrame());
 });
 
-it('the choice that was wrong keeps its mark when the right one is found, and no other gets one', async () => {
+it('keeps marking an earlier wrong choice after the correct answer, but no other choice', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
-  const picture = await app.lastFrame();
-  expect(picture).toContain('✗ 1. etcd compares');
-  expect(picture).toContain('✓ 2. A write');
-  expect(picture).toContain('┃   3. It does not');
-  expect(picture).toContain('✓ Correct. ✗ marks what you chose earlier.');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('✗ 1. etcd compares');
+  expect(frame).toContain('✓ 2. A write');
+  expect(frame).toContain('┃   3. It does not');
+  expect(frame).toContain('✓ Correct. ✗ marks what you chose earlier.');
 });
 
-it('at the end of the lesson Tab leads to the first question that is open', async () => {
+it('Tab at the end of the lesson goes to the first unsolved question', async () => {
   app = renderApp(inLesson, small);
   app.press('G', 'tab');
   expect(await app.lastFrame()).toContain('┃ Question 1 of');
@@ -70,7 +70,7 @@ it('at the end of the lesson Tab leads to the first question that is open', asyn
   expect(await app.lastFrame()).toContain('┃ Question 2 of');
 });
 
-it('after the last question Tab goes on with the text', async () => {
+it('Tab after the last question returns to the text', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'tab');
   expect(await app.lastFrame()).toContain('Question 2 of 2');
@@ -80,14 +80,14 @@ it('after the last question Tab goes on with the text', async () => {
   expect(await app.lastFrame()).toContain('] next');
 });
 
-it('from the last question ] goes on, as the last line says', async () => {
+it('] on the last question goes to the next item', async () => {
   app = renderApp(inLesson, small);
   app.press('G', 'tab', '2', 'tab', 'enter', ']');
   expect(await app.lastFrame()).toContain('MVCC store');
   expect(app.ports.done).toContain('keep place exercise etcd/mvcc-store brief');
 });
 
-it('an answer is kept, and can be taken again', async () => {
+it('saves each answer and allows another try', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
   expect(app.ports.done).toContain('keep answer same-value 0');
@@ -95,7 +95,7 @@ it('an answer is kept, and can be taken again', async () => {
   expect(await app.lastFrame()).toContain('✓ Correct.');
 });
 
-it('t explains the terms in view', async () => {
+it('t defines the terms on screen', async () => {
   app = renderApp(inLesson, small);
   app.press('t');
   expectGolden(folder, 'terms-80x24', await app.lastFrame());
@@ -103,7 +103,7 @@ it('t explains the terms in view', async () => {
   expect(await app.lastFrame()).not.toContain('Terms on screen');
 });
 
-it('a search shows how many lines it found, and Esc goes back to where it began', async () => {
+it('shows the number of matching lines, and Esc returns to where the search started', async () => {
   app = renderApp(inLesson, small);
   const before = await app.lastFrame();
   app.press('/', ...'compact');
@@ -112,7 +112,7 @@ it('a search shows how many lines it found, and Esc goes back to where it began'
   expect(await app.lastFrame()).toBe(before);
 });
 
-it('n and N go from match to match, around the end', async () => {
+it('n and N move between matches and wrap around', async () => {
   app = renderApp(inLesson, small);
   app.press('/', ...'guarantees', 'enter');
   expect(await app.lastFrame()).toContain('/guarantees  match 1 of 2');
@@ -124,13 +124,13 @@ it('n and N go from match to match, around the end', async () => {
   expect(await app.lastFrame()).toContain('No matches.');
 });
 
-it('a reader hears the sentence of a diagram instead of the drawing', async () => {
+it('replaces a diagram with its description for screen readers', async () => {
   app = renderApp(inLesson, small, true);
   app.press('space');
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());
 });
 
-it('the place in the text is kept once the page stands still, and survives another width', async () => {
+it('saves the reading position once scrolling stops, and keeps it across a resize', async () => {
   app = renderApp(inLesson, small);
   app.press('space', 'space');
   expect(app.ports.done.join()).not.toContain('keep position');
@@ -141,7 +141,7 @@ it('the place in the text is kept once the page stands still, and survives anoth
   expect((await app.lastFrame()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
 });
 
-it('at its end a lesson counts as read', async () => {
+it('marks a lesson as read at its end', async () => {
   app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
@@ -150,7 +150,7 @@ it('at its end a lesson counts as read', async () => {
 });
 
 it.each([small, large])(
-  'whether a lesson counts as read does not depend on the size',
+  "doesn't mark a lesson as read just because it fits on the screen",
   async (size) => {
     const short = { screen: 'lesson', id: 'etcd/leases' } as const;
     app = renderApp(
@@ -164,7 +164,7 @@ it.each([small, large])(
   },
 );
 
-it('the result of an answer comes into view, and who is right is not asked again', async () => {
+it("scrolls an answer's result into view, and only offers a retry after a wrong one", async () => {
   app = renderApp(inLesson, narrow);
   app.press('tab', 'enter');
   expect(await app.lastFrame()).toContain('✗ Not quite.');
@@ -174,7 +174,7 @@ it('the result of an answer comes into view, and who is right is not asked again
   expect(await app.lastFrame()).not.toContain('r try again');
 });
 
-it('a lesson that was read says so', async () => {
+it('shows that a lesson has been read', async () => {
   app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
@@ -183,7 +183,7 @@ it('a lesson that was read says so', async () => {
   expect(await app.lastFrame()).toContain('✓ read');
 });
 
-it('a lesson without an exercise says so when one is asked for', async () => {
+it('x says so when the lesson has no exercise', async () => {
   app = renderApp({
     progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/what-etcd-is-for' } },
   });

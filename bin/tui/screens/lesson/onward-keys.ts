@@ -15,8 +15,8 @@ import type { LessonKeyContext } from './lesson-key-context.ts';
 import { lessonPage } from './lesson-page.ts';
 import { type LessonState, simulationsOf } from './lesson-state.ts';
 
-/** The keys that lead on from a lesson, from its text and from its questions. */
-export const onwardKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = [
+/** The bindings that navigate away from a lesson. They work in both the text and the quiz. */
+export const lessonNavigationKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = [
   {
     keys: ['x'],
     description: "Open the lesson's exercise",
@@ -34,7 +34,7 @@ export const onwardKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = 
   previousStepKey(leaveLesson),
 ];
 
-/** Plays the simulation in view or, without one, the next below, else the last. */
+/** Plays the simulation on screen, or else the next one below, or else the last one. */
 function playSimulation(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const page = lessonPage(state, context);
   const top = topOf(state.position, page);

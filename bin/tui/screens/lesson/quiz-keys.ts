@@ -7,8 +7,8 @@ import { applyLessonAction } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState, lessonReducer } from './lesson-state.ts';
-import { onwardKeys } from './onward-keys.ts';
-import { answerTo, isRight, type QuizAction } from './quiz-state.ts';
+import { lessonNavigationKeys } from './onward-keys.ts';
+import { getAnswer, isAnsweredCorrectly, type QuizAction } from './quiz-state.ts';
 
 type QuizKey = KeyBinding<LessonState, LessonKeyContext>;
 
@@ -21,7 +21,7 @@ export const previousQuestionKey: QuizKey = {
 
 const digits = ['1', '2', '3', '4', '5', '6'];
 
-/** A reader who sees a question can answer it without going there first. */
+/** Lets the reader answer a visible question without focusing it first. */
 export const answerInViewKey: QuizKey = {
   keys: digits,
   description: 'Answer the question on screen by number',
@@ -33,10 +33,10 @@ const chooseUpKey: QuizKey = {
   keys: ['up', 'k'],
   description: 'Previous choice',
   disabledReason: isAnswered,
-  press: (state, context) => actInQuiz(state, context, { type: 'choose-next', by: -1 }),
+  press: (state, context) => applyQuizAction(state, context, { type: 'choose-next', by: -1 }),
 };
 
-/** The keys while a question has them. */
+/** The bindings while a question has focus. */
 export const quizKeys: readonly QuizKey[] = [
   {
     keys: ['tab'],
@@ -54,13 +54,13 @@ export const quizKeys: readonly QuizKey[] = [
     footer: { rank: 1, label: 'choose' },
     pairedWith: chooseUpKey,
     disabledReason: isAnswered,
-    press: (state, context) => actInQuiz(state, context, { type: 'choose-next', by: 1 }),
+    press: (state, context) => applyQuizAction(state, context, { type: 'choose-next', by: 1 }),
   },
   chooseUpKey,
   {
     keys: digits,
     description: 'Answer by number',
-    disabledReason: (facts) => facts.isCorrect && isAnswered(facts),
+    disabledReason: (keyContext) => keyContext.isCorrect && isAnswered(keyContext),
     press: answerByDigit,
   },
   {
@@ -73,12 +73,12 @@ export const quizKeys: readonly QuizKey[] = [
   {
     keys: ['r'],
     description: 'Try this question again',
-    // Who is right need not try again, but may.
+    // Retrying a correct answer works, but the footer doesn't suggest it.
     footer: ({ isCorrect }) => (isCorrect ? null : { rank: 2, label: 'try again' }),
     disabledReason: ({ isAnswered }) => !isAnswered && "You haven't answered this question yet.",
-    press: (state, context) => actInQuiz(state, context, { type: 'try-again' }),
+    press: (state, context) => applyQuizAction(state, context, { type: 'try-again' }),
   },
-  ...onwardKeys,
+  ...lessonNavigationKeys,
   {
     ...backKey,
     press: (state, context) =>
@@ -87,46 +87,58 @@ export const quizKeys: readonly QuizKey[] = [
   ...appKeys,
 ];
 
-function isAnswered({ isAnswered: answered }: LessonKeyContext): DisabledReason {
-  return answered && 'Already answered. Press r to try again, or Tab to continue.';
+function isAnswered(keyContext: LessonKeyContext): DisabledReason {
+  return keyContext.isAnswered && 'Already answered. Press r to try again, or Tab to continue.';
 }
 
-/** From the text: to an open question; from a question: to its neighbor. */
+/**
+ * From the text, focuses an unsolved question. From a question, focuses the next or previous one.
+ */
 export function goToQuestion(
   state: LessonState,
   context: ScreenContext,
   by: 1 | -1,
 ): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const at = state.quiz.at === null ? chooseQuestion(state, page) : state.quiz.at + by;
-  if (at >= page.questions.length) return goPastQuestions(state, context);
-  if (at < 0) return { state, message: 'This is the first question.' };
-  return actInQuiz(state, context, { type: 'enter-question', at });
+  const index = state.quiz.focused === null ? chooseQuestion(state, page) : state.quiz.focused + by;
+  if (index >= page.questions.length) return goPastQuestions(state, context);
+  if (index < 0) return { state, message: 'This is the first question.' };
+  return applyQuizAction(state, context, { type: 'enter-question', at: index });
 }
 
-/** The first question that is not answered rightly: in view or below, but at the end of the lesson the first of all. */
+/**
+ * Picks the first unsolved question on screen or below. At the end of the lesson, considers all
+ * questions.
+ */
 function chooseQuestion(state: LessonState, page: LessonPage): number {
-  const all = getQuestions(state).map((_, at) => at);
-  const open = all.filter((at) => !isRight(getQuestions(state)[at]!, state.quiz));
+  const indexes = getQuestions(state).map((_, index) => index);
+  const unsolved = indexes.filter(
+    (index) => !isAnsweredCorrectly(getQuestions(state)[index]!, state.quiz),
+  );
   const top = topOf(state.position, page);
-  const ahead = isAtEnd(state, page) ? all : all.filter((at) => page.questions[at]!.end > top);
-  return ahead.find((at) => open.includes(at)) ?? open[0] ?? ahead[0] ?? 0;
+  const ahead = isAtEnd(state, page)
+    ? indexes
+    : indexes.filter((index) => page.questions[index]!.end > top);
+  return ahead.find((index) => unsolved.includes(index)) ?? unsolved[0] ?? ahead[0] ?? 0;
 }
 
-/** After the last question the text goes on below it. */
+/** Leaves the quiz and continues with the text below the last question. */
 function goPastQuestions(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const left = lessonReducer(state, { type: 'quiz', quiz: { type: 'leave-quiz' } }, page);
-  return applyLessonAction(left, context, { type: 'show-line', line: page.questions.at(-1)!.end });
+  const unfocused = lessonReducer(state, { type: 'quiz', quiz: { type: 'leave-quiz' } }, page);
+  return applyLessonAction(unfocused, context, {
+    type: 'show-line',
+    line: page.questions.at(-1)!.end,
+  });
 }
 
-function actInQuiz(
+function applyQuizAction(
   state: LessonState,
   context: ScreenContext,
   quiz: QuizAction,
 ): Outcome<LessonState> {
-  const after = lessonReducer(state, { type: 'quiz', quiz }, lessonPage(state, context));
-  return scrollToQuestion(after, context);
+  const next = lessonReducer(state, { type: 'quiz', quiz }, lessonPage(state, context));
+  return scrollToQuestion(next, context);
 }
 
 function answerByDigit(
@@ -134,13 +146,13 @@ function answerByDigit(
   context: ScreenContext,
   digit: string,
 ): Outcome<LessonState> {
-  const { length } = getQuestions(state)[state.quiz.at!]!.choices;
+  const { length } = getQuestions(state)[state.quiz.focused!]!.choices;
   const choice = Number(digit) - 1;
   if (choice >= length) return { state, message: `Choose a number from 1 to ${length}.` };
-  return answerQuestion(actInQuiz(state, context, { type: 'choose', choice }).state, context);
+  return answerQuestion(applyQuizAction(state, context, { type: 'choose', choice }).state, context);
 }
 
-/** Answers only where it is clear which question is meant. */
+/** Answers the question on screen, but only if exactly one unsolved question is visible. */
 function answerInView(
   state: LessonState,
   context: ScreenContext,
@@ -148,40 +160,46 @@ function answerInView(
 ): Outcome<LessonState> {
   const page = lessonPage(state, context);
   const top = topOf(state.position, page);
-  const [at, ...others] = page.questions.flatMap(({ start, end }, at) =>
-    start >= top && end <= top + page.height && !isRight(getQuestions(state)[at]!, state.quiz)
-      ? [at]
+  const [index, ...others] = page.questions.flatMap(({ start, end }, index) =>
+    start >= top &&
+    end <= top + page.height &&
+    !isAnsweredCorrectly(getQuestions(state)[index]!, state.quiz)
+      ? [index]
       : [],
   );
-  if (at === undefined || others.length > 0)
+  if (index === undefined || others.length > 0)
     return { state, message: 'Press Tab to go to a question, then a number to answer it.' };
   return answerByDigit(
-    actInQuiz(state, context, { type: 'enter-question', at }).state,
+    applyQuizAction(state, context, { type: 'enter-question', at: index }).state,
     context,
     digit,
   );
 }
 
-/** Keeps the answer as well. */
+/** Submits the selected choice and saves it. */
 function answerQuestion(state: LessonState, context: ScreenContext): Outcome<LessonState> {
-  const after = actInQuiz(state, context, { type: 'answer' });
-  const { id } = getQuestions(state)[state.quiz.at!]!;
-  const choice = after.state.quiz.answers[id];
-  if (choice === undefined) return after;
-  const kept = { effect: 'keep-answer', lesson: state.id, question: id, choice } as const;
-  return { ...after, effects: [...(after.effects ?? []), kept] };
+  const next = applyQuizAction(state, context, { type: 'answer' });
+  const { id } = getQuestions(state)[state.quiz.focused!]!;
+  const choice = next.state.quiz.answers[id];
+  if (choice === undefined) return next;
+  const saveAnswer = { effect: 'keep-answer', lesson: state.id, question: id, choice } as const;
+  return { ...next, effects: [...(next.effects ?? []), saveAnswer] };
 }
 
-/** Scrolls so that the question that has the keys is seen, its end as well if it fits; once it is answered its end, where the result stands, comes first. */
+/**
+ * Scrolls the focused question into view. If it doesn't fit, prefers its start, or its end once
+ * it's answered, because that's where the result is.
+ */
 function scrollToQuestion(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const { start, end } = page.questions[state.quiz.at ?? 0] ?? { start: 0, end: 0 };
+  const { start, end } = page.questions[state.quiz.focused ?? 0] ?? { start: 0, end: 0 };
   const top = topOf(state.position, page);
-  const question = getQuestions(state)[state.quiz.at ?? -1];
-  // Of a question that is much taller than the screen the choices come first.
-  const answered =
-    question && answerTo(question, state.quiz) !== undefined && end - start <= page.height + 3;
-  const lowest = Math.max(0, answered ? end - page.height : Math.min(start, end - page.height));
-  const line = start < top && !answered ? start - 1 : Math.max(Math.min(top, start - 1), lowest);
+  const question = getQuestions(state)[state.quiz.focused ?? -1];
+  // If the question is much taller than the screen, keep showing the choices even after it's
+  // answered.
+  const showsResult =
+    question && getAnswer(question, state.quiz) !== undefined && end - start <= page.height + 3;
+  const minTop = Math.max(0, showsResult ? end - page.height : Math.min(start, end - page.height));
+  const line = start < top && !showsResult ? start - 1 : Math.max(Math.min(top, start - 1), minTop);
   return applyLessonAction(state, context, { type: 'show-line', line });
 }

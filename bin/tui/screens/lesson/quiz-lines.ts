@@ -8,9 +8,15 @@ import {
   wrapLine,
 } from '../../../../text/index.ts';
 import type { Question } from '../../ports.ts';
-import { answerTo, isExplained, isRight, type QuizState, wasTaken } from './quiz-state.ts';
+import {
+  getAnswer,
+  isAnsweredCorrectly,
+  isExplained,
+  type QuizState,
+  wasTried,
+} from './quiz-state.ts';
 
-/** One question as it is drawn: its choices, and after the answer why each is right or wrong. */
+/** Renders a question with its choices and, once it's answered, their explanations. */
 export function drawQuestion(
   question: Question,
   index: number,
@@ -18,7 +24,7 @@ export function drawQuestion(
   quiz: QuizState,
   width: number,
 ): Line[] {
-  const active = quiz.at === index;
+  const active = quiz.focused === index;
   const bar = span('┃ ', active ? 'focus' : 'border');
   const lines = [
     [span(`Question ${index + 1} of ${total}`, active ? 'accent' : 'muted')],
@@ -33,7 +39,7 @@ export function drawQuestion(
     ...question.choices.flatMap((_, choice) =>
       choiceLines(question, index, choice, quiz, active && quiz.choice === choice, width - 2),
     ),
-    ...verdictLines(question, quiz, active),
+    ...resultLines(question, quiz, active),
   ];
   return lines.map((text) => pickable([bar, ...text], 'question', index));
 }
@@ -48,22 +54,30 @@ function choiceLines(
 ): Line[] {
   const { text, why } = question.choices[choice]!;
   const lines = indentLines(wrapLine(inlineMarkdown(text), width - 6), [
-    markOf(question, choice, quiz, selected),
+    choiceMarker(question, choice, quiz, selected),
     span(`${choice + 1}. `, 'muted'),
   ]).map((row) => pickable(row, 'question', index, String(choice + 1)));
   if (!isExplained(question, choice, quiz)) return lines;
-  return [...lines, ...whyLines(why, width)];
+  return [...lines, ...explanationLines(why, width)];
 }
 
-/** Marks tell what the learner chose, so a wrong one keeps its mark when the right one is found. */
-function markOf(question: Question, choice: number, quiz: QuizState, selected: boolean): Span {
-  const answer = answerTo(question, quiz);
+/**
+ * Marks the choices that the learner picked. A wrong one stays marked after the correct one is
+ * found.
+ */
+function choiceMarker(
+  question: Question,
+  choice: number,
+  quiz: QuizState,
+  selected: boolean,
+): Span {
+  const answer = getAnswer(question, quiz);
   if (answer === undefined) return selected ? span('▸ ', 'accent') : span('  ');
-  if (choice !== answer && !wasTaken(question, choice, quiz)) return span('  ');
+  if (choice !== answer && !wasTried(question, choice, quiz)) return span('  ');
   return question.choices[choice]!.correct ? span('✓ ', 'pass') : span('✗ ', 'fail');
 }
 
-function whyLines(why: string, width: number): Line[] {
+function explanationLines(why: string, width: number): Line[] {
   const text = inlineMarkdown(why).map((part) => ({
     ...part,
     as: ['muted' as const, ...(part.as ?? [])],
@@ -71,19 +85,19 @@ function whyLines(why: string, width: number): Line[] {
   return indentLines(wrapLine(text, width - 8), '     ');
 }
 
-function verdictLines(question: Question, quiz: QuizState, active: boolean): Line[] {
-  if (answerTo(question, quiz) === undefined) return [];
-  if (isRight(question, quiz)) return [[], rightLine(question, quiz)];
-  const again = active ? ' Press r to try again.' : ' Press Tab to come back and try again.';
-  return [[], [span('✗ Not quite.', 'fail'), span(again, 'muted')]];
+function resultLines(question: Question, quiz: QuizState, active: boolean): Line[] {
+  if (getAnswer(question, quiz) === undefined) return [];
+  if (isAnsweredCorrectly(question, quiz)) return [[], correctLine(question, quiz)];
+  const retryPrompt = active ? ' Press r to try again.' : ' Press Tab to come back and try again.';
+  return [[], [span('✗ Not quite.', 'fail'), span(retryPrompt, 'muted')]];
 }
 
-function rightLine(question: Question, quiz: QuizState): Line {
-  const before = question.choices.some(
-    ({ correct }, choice) => !correct && wasTaken(question, choice, quiz),
+function correctLine(question: Question, quiz: QuizState): Line {
+  const hadWrongAnswer = question.choices.some(
+    ({ correct }, choice) => !correct && wasTried(question, choice, quiz),
   );
   return [
     span('✓ Correct.', 'pass'),
-    ...(before ? [span(' ✗ marks what you chose earlier.', 'muted')] : []),
+    ...(hadWrongAnswer ? [span(' ✗ marks what you chose earlier.', 'muted')] : []),
   ];
 }

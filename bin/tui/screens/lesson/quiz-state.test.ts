@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { Question } from '../../ports.ts';
 import {
-  answerTo,
+  countCorrectAnswers,
+  getAnswer,
   type QuizAction,
   type QuizState,
-  rightAnswers,
-  updateQuiz,
-  wasTaken,
+  quizReducer,
+  wasTried,
 } from './quiz-state.ts';
 
 const question = (id: string, correct: number): Question => ({
@@ -19,32 +19,32 @@ const question = (id: string, correct: number): Question => ({
   })),
 });
 const questions = [question('first', 1), question('second', 0)];
-const reading: QuizState = { at: null, choice: 0, answers: {}, taken: {} };
+const initial: QuizState = { focused: null, choice: 0, answers: {}, tried: {} };
 
-function after(...actions: QuizAction[]): QuizState {
-  return actions.reduce((quiz, action) => updateQuiz(quiz, action, questions), reading);
+function stateAfter(...actions: QuizAction[]): QuizState {
+  return actions.reduce((quiz, action) => quizReducer(quiz, action, questions), initial);
 }
 
-it('the selection stays among the choices', () => {
+it('keeps the selection within the choices', () => {
   const enter = { type: 'enter-question', at: 0 } as const;
   const down = { type: 'choose-next', by: 1 } as const;
-  expect(after(enter, down, down, down, down).choice).toBe(2);
-  expect(after(enter, { type: 'choose-next', by: -1 }).choice).toBe(0);
-  expect(after(enter, { type: 'choose', choice: 7 }).choice).toBe(0);
+  expect(stateAfter(enter, down, down, down, down).choice).toBe(2);
+  expect(stateAfter(enter, { type: 'choose-next', by: -1 }).choice).toBe(0);
+  expect(stateAfter(enter, { type: 'choose', choice: 7 }).choice).toBe(0);
 });
 
-it('an answer is remembered by its question, not by its place', () => {
-  const quiz = after(
+it('stores an answer by question id, not by index', () => {
+  const quiz = stateAfter(
     { type: 'enter-question', at: 1 },
     { type: 'choose', choice: 0 },
     { type: 'answer' },
   );
   expect(quiz.answers).toEqual({ second: 0 });
-  expect(rightAnswers(questions, quiz)).toBe(1);
+  expect(countCorrectAnswers(questions, quiz)).toBe(1);
 });
 
-it('who comes back to a question finds the choice that was taken', () => {
-  const quiz = after(
+it('selects the submitted choice when returning to a question', () => {
+  const quiz = stateAfter(
     { type: 'enter-question', at: 0 },
     { type: 'choose', choice: 2 },
     { type: 'answer' },
@@ -54,33 +54,39 @@ it('who comes back to a question finds the choice that was taken', () => {
   expect(quiz.choice).toBe(2);
 });
 
-it('trying again opens the question, others stay answered', () => {
-  const quiz = after(
+it("retrying clears that question's answer and keeps the others", () => {
+  const quiz = stateAfter(
     { type: 'enter-question', at: 1 },
     { type: 'answer' },
     { type: 'enter-question', at: 0 },
     { type: 'answer' },
     { type: 'try-again' },
   );
-  expect(answerTo(questions[0]!, quiz)).toBeUndefined();
-  expect(answerTo(questions[1]!, quiz)).toBe(0);
+  expect(getAnswer(questions[0]!, quiz)).toBeUndefined();
+  expect(getAnswer(questions[1]!, quiz)).toBe(0);
 });
 
-it('every choice that was taken is remembered, also after trying again', () => {
+it('remembers every submitted choice across retries', () => {
   const enter = { type: 'enter-question', at: 0 } as const;
   const answer = { type: 'answer' } as const;
-  const quiz = after(enter, answer, { type: 'try-again' }, { type: 'choose', choice: 1 }, answer);
-  expect([0, 1, 2].map((choice) => wasTaken(questions[0]!, choice, quiz))).toEqual([
+  const quiz = stateAfter(
+    enter,
+    answer,
+    { type: 'try-again' },
+    { type: 'choose', choice: 1 },
+    answer,
+  );
+  expect([0, 1, 2].map((choice) => wasTried(questions[0]!, choice, quiz))).toEqual([
     true,
     true,
     false,
   ]);
 });
 
-it('an answer of a quiz that was rewritten since does not count', () => {
-  expect(answerTo(questions[0]!, { ...reading, answers: { first: 9 } })).toBeUndefined();
+it('ignores a saved answer whose choice no longer exists', () => {
+  expect(getAnswer(questions[0]!, { ...initial, answers: { first: 9 } })).toBeUndefined();
 });
 
-it('nothing happens while nobody is asked', () => {
-  expect(after({ type: 'answer' })).toEqual(reading);
+it('ignores an answer while no question has focus', () => {
+  expect(stateAfter({ type: 'answer' })).toEqual(initial);
 });

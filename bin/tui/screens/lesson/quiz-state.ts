@@ -1,22 +1,25 @@
 import type { LessonProgress } from '../../../../learner/index.ts';
 import type { Question } from '../../ports.ts';
 
-/** What decides whether an answer is right. */
+/** The parts of a question that are needed to check an answer. */
 export interface AnswerKey {
   readonly id: string;
   readonly choices: readonly { readonly correct: boolean }[];
 }
 
-/** The questions of a lesson, as far as they are answered. */
+/** The state of a lesson's quiz. */
 export interface QuizState {
-  /** Index of the question that has the keys; null while the reader reads. */
-  readonly at: number | null;
-  /** Index of the selected choice. */
+  /** The index of the focused question, or null while the learner is reading. */
+  readonly focused: number | null;
+  /** The index of the selected choice. */
   readonly choice: number;
-  /** Question id -> index of the choice that was taken. */
+  /** The index of the submitted choice, by question id. */
   readonly answers: Readonly<Record<string, number>>;
-  /** Question id -> every choice that was ever taken, as far as is known. */
-  readonly taken: Readonly<Record<string, readonly number[]>>;
+  /**
+   * Every choice known to have been submitted, by question id. Saved progress only has the first
+   * and the last.
+   */
+  readonly tried: Readonly<Record<string, readonly number[]>>;
 }
 
 export type QuizAction =
@@ -27,26 +30,25 @@ export type QuizAction =
   | { readonly type: 'answer' }
   | { readonly type: 'try-again' };
 
-/** The quiz as the learner left it. */
+/** Restores the quiz from saved progress. */
 export function resumeQuiz({ answers }: LessonProgress): QuizState {
-  const given = Object.entries(answers);
+  const saved = Object.entries(answers);
   return {
-    at: null,
+    focused: null,
     choice: 0,
-    answers: Object.fromEntries(given.map(([id, { last }]) => [id, last])),
-    taken: Object.fromEntries(given.map(([id, { first, last }]) => [id, [first, last]])),
+    answers: Object.fromEntries(saved.map(([id, { last }]) => [id, last])),
+    tried: Object.fromEntries(saved.map(([id, { first, last }]) => [id, [first, last]])),
   };
 }
 
-/** The quiz after an action. */
-export function updateQuiz(
+export function quizReducer(
   quiz: QuizState,
   action: QuizAction,
   questions: readonly Question[],
 ): QuizState {
-  const question = quiz.at === null ? undefined : questions[quiz.at];
+  const question = quiz.focused === null ? undefined : questions[quiz.focused];
   if (action.type === 'enter-question') return enterQuestion(quiz, action.at, questions);
-  if (action.type === 'leave-quiz') return { ...quiz, at: null };
+  if (action.type === 'leave-quiz') return { ...quiz, focused: null };
   if (!question) return quiz;
   const last = question.choices.length - 1;
   switch (action.type) {
@@ -55,54 +57,59 @@ export function updateQuiz(
     case 'choose':
       return action.choice <= last ? { ...quiz, choice: action.choice } : quiz;
     case 'answer':
-      return takeAnswer(quiz, question.id);
+      return submitAnswer(quiz, question.id);
     case 'try-again':
-      return { ...quiz, answers: forgetAnswer(quiz.answers, question.id) };
+      return { ...quiz, answers: withoutAnswer(quiz.answers, question.id) };
   }
 }
 
-function enterQuestion(quiz: QuizState, at: number, questions: readonly Question[]): QuizState {
-  const question = questions[at];
+function enterQuestion(
+  quiz: QuizState,
+  focused: number,
+  questions: readonly Question[],
+): QuizState {
+  const question = questions[focused];
   if (!question) return quiz;
-  return { ...quiz, at, choice: quiz.answers[question.id] ?? 0 };
+  return { ...quiz, focused, choice: quiz.answers[question.id] ?? 0 };
 }
 
-function takeAnswer(quiz: QuizState, id: string): QuizState {
-  const taken = [...new Set([...(quiz.taken[id] ?? []), quiz.choice])];
+function submitAnswer(quiz: QuizState, id: string): QuizState {
+  const tried = [...new Set([...(quiz.tried[id] ?? []), quiz.choice])];
   return {
     ...quiz,
     answers: { ...quiz.answers, [id]: quiz.choice },
-    taken: { ...quiz.taken, [id]: taken },
+    tried: { ...quiz.tried, [id]: tried },
   };
 }
 
-function forgetAnswer(answers: QuizState['answers'], id: string): QuizState['answers'] {
+function withoutAnswer(answers: QuizState['answers'], id: string): QuizState['answers'] {
   return Object.fromEntries(Object.entries(answers).filter(([key]) => key !== id));
 }
 
-/** The choice that was taken; undefined while the question is open. */
-export function answerTo(question: AnswerKey, quiz: QuizState): number | undefined {
+/** Returns the submitted choice, or undefined if the question is unanswered. */
+export function getAnswer(question: AnswerKey, quiz: QuizState): number | undefined {
   const answer = quiz.answers[question.id];
   return answer !== undefined && question.choices[answer] ? answer : undefined;
 }
 
-/** Was this choice ever taken? */
-export function wasTaken(question: AnswerKey, choice: number, { taken }: QuizState): boolean {
-  return taken[question.id]?.includes(choice) ?? false;
+/** Returns whether this choice was ever submitted. */
+export function wasTried(question: AnswerKey, choice: number, { tried }: QuizState): boolean {
+  return tried[question.id]?.includes(choice) ?? false;
 }
 
-/** Is the question answered rightly? */
-export function isRight(question: AnswerKey, quiz: QuizState): boolean {
-  const answer = answerTo(question, quiz);
+export function isAnsweredCorrectly(question: AnswerKey, quiz: QuizState): boolean {
+  const answer = getAnswer(question, quiz);
   return answer !== undefined && question.choices[answer]!.correct;
 }
 
-/** A wrong answer explains itself; the right one explains them all. */
+/**
+ * Returns whether to show a choice's explanation. A wrong answer reveals its own, and the correct
+ * one reveals them all.
+ */
 export function isExplained(question: AnswerKey, choice: number, quiz: QuizState): boolean {
-  return choice === answerTo(question, quiz) || isRight(question, quiz);
+  return choice === getAnswer(question, quiz) || isAnsweredCorrectly(question, quiz);
 }
 
-/** How many questions are answered rightly. */
-export function rightAnswers(questions: readonly AnswerKey[], quiz: QuizState): number {
-  return questions.filter((question) => isRight(question, quiz)).length;
+export function countCorrectAnswers(questions: readonly AnswerKey[], quiz: QuizState): number {
+  return questions.filter((question) => isAnsweredCorrectly(question, quiz)).length;
 }

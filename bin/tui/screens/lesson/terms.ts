@@ -3,13 +3,13 @@ import type { ScreenContext } from '../../session/world.ts';
 import { type Page, topOf, visibleLines } from '../../text/page.ts';
 import type { LessonState } from './lesson-state.ts';
 
-/** A glossary term and what it means. */
+/** A glossary term and its definition. */
 export interface Term {
   readonly word: string;
   readonly definition: string;
 }
 
-/** The terms that stand in the visible part of a lesson, each once, as far as the glossary knows them; or the one that was clicked. */
+/** Returns the distinct glossary terms on screen, or only the one that was clicked. */
 export function termsInView(page: Page, state: LessonState, context: ScreenContext): Term[] {
   const words =
     typeof state.termsPopup === 'string'
@@ -21,12 +21,12 @@ export function termsInView(page: Page, state: LessonState, context: ScreenConte
   });
 }
 
-/** Each part of a term that is broken over two lines knows the whole. */
+/** Reads terms from the click data, which has the full term even if it wraps across lines. */
 function termsOf(spans: Line): string[] {
   return spans.flatMap(({ click }) => (click?.pick?.what === 'term' ? [click.pick.id] : []));
 }
 
-/** The terms and their definitions, wrapped. */
+/** Renders terms with their wrapped definitions. */
 export function termLines(terms: readonly Term[], width: number): Line[] {
   return terms.flatMap(({ word, definition }, index) => [
     ...(index > 0 ? [[]] : []),

@@ -3,28 +3,41 @@ import { type Line, span } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { createSceneState } from '../scene/scene-state.ts';
-import { titleFor } from './part-page.ts';
-import { createPartState } from './part-state.ts';
-import { words } from './wording.ts';
+import { summaryTitle } from './part-page.ts';
+import { createSummaryState } from './part-state.ts';
+import { messages } from './wording.ts';
 
-/** Tells that a pass completed a part, and the key that shows it; null when there is nothing to tell. */
-export function completedLine(context: ScreenContext): Line | null {
+/**
+ * Announces that a pass just completed a component, and which key shows the summary. Returns null
+ * if nothing was completed.
+ */
+export function completionNotice(context: ScreenContext): Line | null {
   const { completed } = context;
-  return completed && [span(words.completed(titleFor(completed.component, true, context)), 'pass')];
+  return (
+    completed && [
+      span(messages.completed(summaryTitle(completed.component, true, context)), 'pass'),
+    ]
+  );
 }
 
-/** Shows what a pass completed, and the end of a way with its scene first; null when there is nothing to show. */
-export function showCompleted<State>(state: State, context: ScreenContext): Outcome<State> | null {
+/**
+ * Opens the summary of what a pass just completed. The end of the core path or the course starts
+ * with the final scene. Returns null if nothing was completed.
+ */
+export function openCompletionSummary<State>(
+  state: State,
+  context: ScreenContext,
+): Outcome<State> | null {
   const { completed } = context;
   if (!completed) return null;
   const { component } = completed;
-  // The end of a way stays what comes next until its page was seen.
+  // Leave `completed` set, so that the summary stays the next step until it has been seen.
   if (component === null)
     return {
       state,
       navigation: { to: 'screen', screen: createSceneState(finaleId, context), closes: 'all' },
     };
-  const screen = createPartState(component);
+  const screen = createSummaryState(component);
   return {
     state,
     navigation: { to: 'screen', screen, closes: 'all' },
@@ -32,13 +45,13 @@ export function showCompleted<State>(state: State, context: ScreenContext): Outc
   };
 }
 
-/** Goes back, and tells once more what a pass completed. */
-export function leaveCompleted<State>(state: State, context: ScreenContext): Outcome<State> {
+/** Goes back, with a reminder of what a pass just completed. */
+export function goBackWithReminder<State>(state: State, context: ScreenContext): Outcome<State> {
   const { completed } = context;
   const leaving = { state, navigation: { to: 'back' } } as const;
   if (!completed) return leaving;
   const { component } = completed;
   const key = component === null ? 'I' : 'i';
-  const message = words.seenLater(titleFor(component, true, context), key);
+  const message = messages.summaryReminder(summaryTitle(component, true, context), key);
   return { ...leaving, message, context: { completed: component === null ? completed : null } };
 }

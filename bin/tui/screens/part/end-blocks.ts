@@ -11,55 +11,55 @@ import type { BuiltSummary, FileStats, StatsByExercise } from '../../../built/bu
 import { builtWords } from '../../../built/wording.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
-import { waysOn } from './ways-on.ts';
-import { words } from './wording.ts';
+import { suggestions } from './ways-on.ts';
+import { messages } from './wording.ts';
 
-/** How much the learner wrote, and what the course wrote. */
-export function shareLines(
+/** Describes how much of the cluster the learner wrote and how much the course provides. */
+export function authorshipLines(
   { passed, referenceCount }: BuiltSummary,
-  figures: StatsByExercise,
+  stats: StatsByExercise,
   width: number,
 ): Line[] {
-  const files = passed.flatMap(({ id }) => figures[id] ?? []);
+  const files = passed.flatMap(({ id }) => stats[id] ?? []);
   const others =
     referenceCount > 0 ? builtWords.references(referenceCount) : builtWords.providedByCourse;
   const written = builtWords.written('You', passed.length, files);
   return wrapLine([span(written), span(` ${others}`, 'muted')], width);
 }
 
-/** Each own part: its name, the learner's file, and what it does. */
-export function ownLines(
+/** Lists each file that the learner wrote and what it does. */
+export function learnerFileLines(
   { passed }: BuiltSummary,
-  figures: StatsByExercise,
+  stats: StatsByExercise,
   width: number,
 ): Line[] {
   return passed.flatMap((exercise) => [
-    ...nameLines(exercise, figures[exercise.id], width),
+    ...fileNameLines(exercise, stats[exercise.id], width),
     ...(exercise.does ? indentLines(wrapLine(line(exercise.does), width - 2), '  ') : []),
   ]);
 }
 
-/** The file stands for the part; its figures take a row of their own where both do not fit. */
-function nameLines(
+/** Renders a file name and its statistics, on two rows if they don't fit on one. */
+function fileNameLines(
   { file }: BuiltSummary['passed'][number],
-  figures: FileStats | undefined,
+  stats: FileStats | undefined,
   width: number,
 ) {
   const name = [span('● ', 'pass'), span(file, 'strong')];
-  if (!figures) return [name];
-  const note = line(`${builtWords.lines(figures)}, ${builtWords.tests(figures)}`, 'muted');
+  if (!stats) return [name];
+  const note = line(`${builtWords.lines(stats)}, ${builtWords.tests(stats)}`, 'muted');
   const fits = lineWidth(name) + lineWidth(note) + 2 <= width;
   return fits ? [spreadLine(name, note, width)] : [name, [span('  '), ...note]];
 }
 
-/** The ways to go on that are open. */
-export function waysOnLines(context: ScreenContext, width: number): Line[] {
-  const ways = waysOn.flatMap(({ title, text, command }) => {
-    const says = text(context);
-    if (says === null) return [];
-    const lines = wrapLine([span(title, 'strong'), span(` ${says}`)], width - 2);
+/** Lists the suggestions for what to do next that apply to this learner. */
+export function suggestionLines(context: ScreenContext, width: number): Line[] {
+  const items = suggestions.flatMap(({ title, text, command }) => {
+    const description = text(context);
+    if (description === null) return [];
+    const lines = wrapLine([span(title, 'strong'), span(` ${description}`)], width - 2);
     return [...indentLines(lines, '• '), ...(command ? commandLines(command, width) : [])];
   });
-  const note = context.noShell ? wrapLine(line(words.noShell, 'muted'), width) : [];
-  return [line(words.waysOn, 'heading'), ...note, ...ways];
+  const note = context.noShell ? wrapLine(line(messages.noShell, 'muted'), width) : [];
+  return [line(messages.suggestionsHeading, 'heading'), ...note, ...items];
 }

@@ -12,17 +12,17 @@ let app: TestApp;
 afterEach(() => app.unmount());
 
 const last = stars.at(-1)!;
-const complete = '✓ The core path is complete';
+const completeTitle = '✓ The core path is complete';
 
-function passAsLast(id: string, size = small, facts: FixtureFacts = {}): void {
+function passAsLast(id: string, size = small, options: FixtureFacts = {}): void {
   const others = stars.filter((star) => star !== id);
-  app = renderApp({ progress: passAll(others, id), ...facts }, size);
+  app = renderApp({ progress: passAll(others, id), ...options }, size);
   app.ports.save();
   app.ports.verdict({ ...passedRecord, exercise: id });
 }
 
 it.each(stars)(
-  'with %s as the last ★, ] leads to the last scene and then to the end',
+  'with %s as the last core path exercise, ] leads to the final scene and then the summary',
   async (id) => {
     passAsLast(id);
     expect(await app.lastFrame()).toContain('The core path is complete. Press ] for a summary.');
@@ -30,7 +30,7 @@ it.each(stars)(
     await app.lastFrame();
     expect(app.ports.done).toContain('play scene finale');
     app.press('enter');
-    expect(await app.lastFrame()).toContain(complete);
+    expect(await app.lastFrame()).toContain(completeTitle);
   },
 );
 
@@ -38,7 +38,7 @@ it.each([
   ['60x20', narrow],
   ['80x24', small],
   ['120x40', large],
-])('the end shows what was built and the ways to go on, at %s', async (name, size) => {
+])('the final summary shows what was built and what to do next at %s', async (name, size) => {
   passAsLast(last, size);
   app.press(']', 'enter');
   const top = await app.lastFrame();
@@ -46,32 +46,32 @@ it.each([
   expectGolden(import.meta.dirname, `end-${name}`, `${top}\n${await app.lastFrame()}`);
 });
 
-it('a last scene that fails does not keep the learner from the end', async () => {
+it('reaches the summary even if the final scene fails', async () => {
   passAsLast(last, small, { scene: [new Error('Port 6443 is in use.')] });
   app.press(']');
   expect(await app.lastFrame()).toContain('Port 6443 is in use.');
   app.press('enter');
-  expect(await app.lastFrame()).toContain(complete);
+  expect(await app.lastFrame()).toContain(completeTitle);
 });
 
-it('the scene of the last exercise leads to the end, too', async () => {
+it("also reaches the summary from the last exercise's scene", async () => {
   passAsLast(last);
   app.press('w', 'enter', 'enter');
-  expect(await app.lastFrame()).toContain(complete);
+  expect(await app.lastFrame()).toContain(completeTitle);
 });
 
-it('on the map, c leads to an end that was not seen, and I opens it again', async () => {
+it('on the home screen, c opens an unseen summary and I reopens it', async () => {
   passAsLast(last);
   app.press('esc', 'c', 'esc', 'c', 'enter');
-  expect(await app.lastFrame()).toContain(complete);
+  expect(await app.lastFrame()).toContain(completeTitle);
   app.press('esc', 'c');
   expect(app.session.current().screens.at(-1)!.kind).toBe('lesson');
   app.press('esc', 'I');
-  expect(await app.lastFrame()).toContain(complete);
+  expect(await app.lastFrame()).toContain(completeTitle);
 });
 
 it.each([narrow, small, large])(
-  'the map of $columns columns calls the end next until it was seen, and then still offers I',
+  "at $columns columns, offers the summary as the next step until it's seen, and I afterwards",
   async (size) => {
     passAsLast(last, size);
     app.press('esc', 'j');
@@ -83,14 +83,14 @@ it.each([narrow, small, large])(
   },
 );
 
-it('the map does not offer I before an end is reached', async () => {
+it("doesn't offer I before the core path is complete", async () => {
   app = renderApp({ progress: passAll(stars.slice(0, -1), last) });
   app.press('esc');
   expect(await app.lastFrame()).toContain('c continue');
   expect(await app.lastFrame()).not.toContain('I built');
 });
 
-it('c leads to the end of the course, though no lesson or exercise is left', async () => {
+it('c opens the course summary even though no lesson or exercise is left', async () => {
   const items = itemsOf(fixtureOutline);
   const idsOf = (wanted: string) => items.filter(({ kind }) => kind === wanted).map(({ id }) => id);
   const others = idsOf('exercise').filter((id) => id !== last);
@@ -106,7 +106,7 @@ it('c leads to the end of the course, though no lesson or exercise is left', asy
   expect(await app.lastFrame()).toContain('✓ Your cluster is complete');
 });
 
-it('the footer of a passed exercise leaves the room of T to other keys', async () => {
+it('drops T from the footer once the exercise passes', async () => {
   app = renderApp({ progress: passAll([], last) }, large);
   expect(await app.lastFrame()).toContain('T types');
   app.ports.save();
@@ -114,9 +114,9 @@ it('the footer of a passed exercise leaves the room of T to other keys', async (
   expect(await app.lastFrame()).not.toContain('T types');
 });
 
-it('a learner who quit after the last pass comes back to the end, until they go on', async () => {
+it('reopens on the summary after quitting right after the last pass, until the learner moves on', async () => {
   app = renderApp({ progress: passAll(stars, last) });
-  expect(await app.lastFrame()).toContain(complete);
+  expect(await app.lastFrame()).toContain(completeTitle);
   app.press('enter');
   await app.lastFrame();
   const progress = app.ports.progress.read();
@@ -125,14 +125,14 @@ it('a learner who quit after the last pass comes back to the end, until they go 
   expect(await app.lastFrame()).not.toContain('is complete');
 });
 
-it('s saves the page and names the file', async () => {
+it('s saves the summary and shows the file name', async () => {
   app = renderApp({ progress: passAll(stars, last) });
   app.press('s');
   expect(app.ports.done).toContain('save built');
   expect(await app.lastFrame()).toContain('Saved as what-i-built.md');
 });
 
-it('an end that was seen is not offered again after a restart', async () => {
+it("doesn't offer a summary that was already seen after a restart", async () => {
   passAsLast(last);
   app.press(']', 'enter', 'esc');
   await app.lastFrame();

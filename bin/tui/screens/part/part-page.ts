@@ -27,67 +27,72 @@ import {
 import { type Page, pageOf } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
-import { ownLines, shareLines, waysOnLines } from './end-blocks.ts';
-import type { PartState } from './part-state.ts';
-import { meanings, words } from './wording.ts';
+import { authorshipLines, learnerFileLines, suggestionLines } from './end-blocks.ts';
+import type { SummaryState } from './part-state.ts';
+import { componentDescriptions, messages } from './wording.ts';
 
-const measure = 76;
+const maxTextWidth = 76;
 
-/** Width of the text. */
-export function partWidth({ size }: Pick<ScreenContext, 'size'>): number {
-  return Math.min(measure, size.columns - 4);
+/** Returns the width of the summary's text. */
+export function summaryWidth({ size }: Pick<ScreenContext, 'size'>): number {
+  return Math.min(maxTextWidth, size.columns - 4);
 }
 
-/** What the screen is about, how it stands, what is in it. */
-export function partPage(state: PartState, context: ScreenContext): Page {
+/** Lays out the summary: the map, the progress, the exercises or components, and what's next. */
+export function summaryPage(state: SummaryState, context: ScreenContext): Page {
   const { component } = state;
   const height = bodyRows(context.size);
-  if (isEndPage(state, context)) return pageOf(endBlocks(state.figures, context), height);
-  const width = partWidth(context);
+  if (isFinalSummary(state, context))
+    return pageOf(finalSummaryBlocks(state.stats, context), height);
+  const width = summaryWidth(context);
   const items = itemsIn(component, context);
   const map = height >= largeMapSize.rows + 16 && !context.spoken ? drawMap : drawSmallMap;
   return pageOf(
     [
-      withoutEnd(map(context, component)).map((row) => cutLine(row, context.size.columns - 2)),
-      headLines(component, items, context, width),
-      component === null ? partLines(context, width) : exerciseLines(items, context, width),
+      trimTrailingBlanks(map(context, component)).map((row) =>
+        cutLine(row, context.size.columns - 2),
+      ),
+      headerLines(component, items, context, width),
+      component === null ? componentLines(context, width) : exerciseLines(items, context, width),
       nextLines(items, context, width),
     ],
     height,
   );
 }
 
-/** Does the screen show the end of a way? */
-export function isEndPage({ component }: PartState, { outline, progress }: ScreenContext): boolean {
+/** Returns whether the summary is for a finished core path or course. */
+export function isFinalSummary(
+  { component }: SummaryState,
+  { outline, progress }: ScreenContext,
+): boolean {
   return component === null && findEnding(outline, progress) !== null;
 }
 
-/** What was built, part by part, and the ways to go on. */
-function endBlocks(files: StatsByExercise, context: ScreenContext): Line[][] {
-  const width = partWidth(context);
-  const built = summarizeBuilt(context.outline, context.progress);
-  const items = built.ending === 'course' ? clusterItems(context.outline) : [];
+/** Renders the final summary: what was built, file by file, and what to do next. */
+function finalSummaryBlocks(files: StatsByExercise, context: ScreenContext): Line[][] {
+  const width = summaryWidth(context);
+  const summary = summarizeBuilt(context.outline, context.progress);
+  const items = summary.ending === 'course' ? clusterItems(context.outline) : [];
   const notes = [
-    ...(items.length > 0 ? [`${figures(items, context)}.`] : []),
-    words.files(context.storageName ?? context.workspace),
+    ...(items.length > 0 ? [`${formatStats(items, context)}.`] : []),
+    messages.files(context.storageName ?? context.workspace),
   ];
   return [
-    [titleLine(null, true, context), ...shareLines(built, files, width)],
-    ownLines(built, files, width),
-    waysOnLines(context, width),
+    [titleLine(null, true, context), ...authorshipLines(summary, files, width)],
+    learnerFileLines(summary, files, width),
+    suggestionLines(context, width),
     notes.flatMap((note) => wrapLine([span(note, 'muted')], width)),
   ];
 }
 
-function titleLine(component: string | null, built: boolean, context: ScreenContext): Line {
+function titleLine(component: string | null, isComplete: boolean, context: ScreenContext): Line {
   return [
-    span(built ? '✓ ' : '', 'pass'),
-    span(titleFor(component, built, context), built ? 'pass' : 'title', 'strong'),
+    span(isComplete ? '✓ ' : '', 'pass'),
+    span(summaryTitle(component, isComplete, context), isComplete ? 'pass' : 'title', 'strong'),
   ];
 }
 
-/** Without empty lines at the end. */
-function withoutEnd(lines: readonly Line[]): readonly Line[] {
+function trimTrailingBlanks(lines: readonly Line[]): readonly Line[] {
   return lines.slice(0, lines.findLastIndex((row) => row.length > 0) + 1);
 }
 
@@ -96,63 +101,64 @@ function itemsIn(component: string | null, { outline }: ScreenContext): readonly
   return outline.components.find(({ id }) => id === component)?.items ?? [];
 }
 
-function headLines(
+function headerLines(
   component: string | null,
   items: readonly OutlineItem[],
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const built = areAllExercisesPassed(items, context.progress);
-  const meaning = component === null ? courseMeaning(items, context) : (meanings[component] ?? '');
+  const isComplete = areAllExercisesPassed(items, context.progress);
+  const description =
+    component === null ? describeCluster(items, context) : (componentDescriptions[component] ?? '');
   return [
-    titleLine(component, built, context),
-    ...wrapLine([span(meaning)], width),
+    titleLine(component, isComplete, context),
+    ...wrapLine([span(description)], width),
     [],
-    ...wrapLine([span(figures(items, context), 'muted')], width),
+    ...wrapLine([span(formatStats(items, context), 'muted')], width),
   ];
 }
 
-/** Counts as `cluster status` does. */
-function courseMeaning(items: readonly OutlineItem[], context: ScreenContext): string {
+/** Counts parts the same way as `cluster status`. */
+function describeCluster(items: readonly OutlineItem[], context: ScreenContext): string {
   const parts = items.filter(({ id }) => isClusterPart(id, context));
   const { passed, exercises } = totals(parts, context.progress);
-  return words.courseMeaning(passed, exercises);
+  return messages.clusterProgress(passed, exercises);
 }
 
-/** The name of the part, or that it is complete. */
-export function titleFor(
+/** Returns the title of a component or the cluster, or of its completion if `isComplete` is set. */
+export function summaryTitle(
   component: string | null,
-  built: boolean,
+  isComplete: boolean,
   { outline, progress }: ScreenContext,
 ): string {
   if (component === null) {
-    const end = built && findEnding(outline, progress);
+    const end = isComplete && findEnding(outline, progress);
     return end ? builtWords.endings[end] : 'Your cluster';
   }
   const title = outline.components.find(({ id }) => id === component)?.title ?? component;
-  return built ? words.partDone(title) : title;
+  return isComplete ? messages.componentComplete(title) : title;
 }
 
-function figures(items: readonly OutlineItem[], { progress }: ScreenContext): string {
-  const { passed, exercises, points, maxPoints: most } = totals(items, progress);
+function formatStats(items: readonly OutlineItem[], { progress }: ScreenContext): string {
+  const { passed, exercises, points, maxPoints: totalPoints } = totals(items, progress);
   const lessons = items.filter(({ kind }) => kind === 'lesson');
   const read = lessons.filter((item) => isDone(item, progress)).length;
-  const each = items
+  const exerciseProgresses = items
     .filter(({ kind }) => kind === 'exercise')
     .map(({ id }) => exerciseProgress(progress, id));
-  const hints = sum(each.flatMap((one) => Object.values(one.hints)));
+  const hints = sum(exerciseProgresses.flatMap((entry) => Object.values(entry.hints)));
   return [
     `${passed} of ${exercises} exercises`,
-    `${points} of ${most} points`,
+    `${points} of ${totalPoints} points`,
     `${read} of ${lessons.length} lessons read`,
-    countNoun(sum(each.map(({ attempts }) => attempts)), 'attempt'),
+    countNoun(sum(exerciseProgresses.map(({ attempts }) => attempts)), 'attempt'),
     hints === 0 ? 'no hints' : countNoun(hints, 'hint'),
-    ...daysOf(each.flatMap(({ firstPassedAt }) => firstPassedAt ?? [])),
+    ...formatDateRange(exerciseProgresses.flatMap(({ firstPassedAt }) => firstPassedAt ?? [])),
   ].join(', ');
 }
 
-/** From the first pass to the last. */
-function daysOf(passes: readonly number[]): string[] {
+/** Formats the date range from the first pass to the last. */
+function formatDateRange(passes: readonly number[]): string[] {
   if (passes.length === 0) return [];
   const [first, last] = [Math.min(...passes), Math.max(...passes)].map((time) =>
     new Date(time).toISOString().slice(0, 10),
@@ -173,18 +179,18 @@ function exerciseLines(
 function exerciseLine(item: ExerciseItem, context: ScreenContext, width: number): Line {
   const { bestPoints } = exerciseProgress(context.progress, item.id);
   const points = `${bestPoints} of ${maxPoints(item.exercise)}`;
-  const sign = statusSymbol(standingOf(item, context.progress));
-  return tableLine(sign, [titleOf(item), item.exercise.file, points], width);
+  const symbol = statusSymbol(standingOf(item, context.progress));
+  return tableLine(symbol, [titleOf(item), item.exercise.file, points], width);
 }
 
-function partLines(context: ScreenContext, width: number): Line[] {
+function componentLines(context: ScreenContext, width: number): Line[] {
   return context.outline.components.flatMap(({ id, title, items }) => {
-    const { passed, exercises, points, maxPoints: most } = totals(items, context.progress);
+    const { passed, exercises, points, maxPoints: totalPoints } = totals(items, context.progress);
     if (exercises === 0 || id === warmUp) return [];
     return [
       tableLine(
         statusSymbol(areAllExercisesPassed(items, context.progress) ? 'done' : 'open'),
-        [title, `${passed} of ${exercises} built`, `${points} of ${most}`],
+        [title, `${passed} of ${exercises} built`, `${points} of ${totalPoints}`],
         width,
       ),
     ];
@@ -192,39 +198,41 @@ function partLines(context: ScreenContext, width: number): Line[] {
 }
 
 function tableLine(
-  sign: Span,
-  [title, note, end]: readonly [string, string, string],
+  symbol: Span,
+  [title, note, points]: readonly [string, string, string],
   width: number,
 ): Line {
-  const left = Math.floor(width * 0.46);
+  const titleWidth = Math.floor(width * 0.46);
   return [
-    sign,
+    symbol,
     span(' '),
-    ...fillLine([span(title)], left - 1),
+    ...fillLine([span(title)], titleWidth - 1),
     span(' '),
-    ...fillLine([span(note, 'muted')], width - left - 14),
-    span(end.padStart(12), 'muted'),
+    ...fillLine([span(note, 'muted')], width - titleWidth - 14),
+    span(points.padStart(12), 'muted'),
   ];
 }
 
 function nextLines(items: readonly OutlineItem[], context: ScreenContext, width: number): Line[] {
   const next = nextItem(context.outline, context.progress);
-  const built = areAllExercisesPassed(items, context.progress);
+  const isComplete = areAllExercisesPassed(items, context.progress);
   const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, context.progress));
   const texts = [
-    ...(unread.length > 0 && built ? [unreadText(unread.map(titleOf))] : []),
+    ...(unread.length > 0 && isComplete ? [unreadText(unread.map(titleOf))] : []),
     ...(next
       ? [
-          built && unread.length > 0 && next.id === unread[0]!.id
-            ? words.toUnread
-            : words.next(titleOf(next)),
+          isComplete && unread.length > 0 && next.id === unread[0]!.id
+            ? messages.keepReading
+            : messages.next(titleOf(next)),
         ]
       : []),
   ];
   return texts.flatMap((text) => wrapLine([span(text)], width));
 }
 
-/** By name as long as they are few. */
+/** Lists up to three unread lessons by title, and counts them if there are more. */
 function unreadText(titles: readonly string[]): string {
-  return titles.length > 3 ? words.unreadMany(titles.length, titles[0]!) : words.unread(titles);
+  return titles.length > 3
+    ? messages.unreadMany(titles.length, titles[0]!)
+    : messages.unread(titles);
 }

@@ -13,18 +13,18 @@ import { nextItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
-import { isEndPage, partPage, partWidth, titleFor } from './part-page.ts';
-import type { PartState } from './part-state.ts';
-import { words } from './wording.ts';
+import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './part-page.ts';
+import type { SummaryState } from './part-state.ts';
+import { messages } from './wording.ts';
 
-interface PartFacts extends MoveKeyContext, ContinueKeyContext {
-  /** Is this the end of a way, and has any part passed? */
-  readonly end: boolean;
-  readonly own: boolean;
+interface SummaryKeyContext extends MoveKeyContext, ContinueKeyContext {
+  /** Whether this is the final summary, and whether any exercise has passed. */
+  readonly isFinal: boolean;
+  readonly hasPassedAny: boolean;
 }
 
-/** What the learner has built: the map, how it stands, what is in it, what comes next. */
-export const partScreen: Screen<PartState, PartFacts> = {
+/** Summarizes what the learner has built, for one component or the whole cluster. */
+export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
   kind: 'part',
   modes: {
     part: {
@@ -44,15 +44,15 @@ export const partScreen: Screen<PartState, PartFacts> = {
         {
           keys: ['s'],
           description: 'Save this page as Markdown for a README',
-          footer: ({ end }) => ({ rank: end ? 2 : 8, label: 'save' }),
-          disabledReason: ({ own }) => !own && builtWords.nothingBuilt,
+          footer: ({ isFinal }) => ({ rank: isFinal ? 2 : 8, label: 'save' }),
+          disabledReason: ({ hasPassedAny }) => !hasPassedAny && builtWords.nothingBuilt,
           press: (state) => ({ state, effects: [{ effect: 'save-built' }] }),
         },
         {
           keys: ['w'],
           description: 'Watch a Pod travel through your components (after the last ★)',
           footer: { rank: 3, label: 'watch' },
-          disabledReason: ({ end }) => !end && words.noEnd,
+          disabledReason: ({ isFinal }) => !isFinal && messages.sceneUnavailable,
           press: (state, context) => ({
             state,
             navigation: { to: 'screen', screen: createSceneState(finaleId, context) },
@@ -71,46 +71,55 @@ export const partScreen: Screen<PartState, PartFacts> = {
   },
   mode: () => 'part',
   keyContext: (state, context) => ({
-    ...edges(partPage(state, context), state.top),
+    ...edges(summaryPage(state, context), state.top),
     hasUnfinished: nextItem(context.outline, context.progress) !== undefined,
-    end: isEndPage(state, context),
-    own: summarizeBuilt(context.outline, context.progress).passed.length > 0,
+    isFinal: isFinalSummary(state, context),
+    hasPassedAny: summarizeBuilt(context.outline, context.progress).passed.length > 0,
   }),
-  initialEffects: begin,
-  reducers: { 'built-measured': (state, { figures }) => ({ ...state, figures }) },
+  initialEffects,
+  reducers: { 'built-measured': (state, { stats }) => ({ ...state, stats }) },
   view: { header: drawHeader, status: drawStatus, body: drawBody },
 };
 
-/** That an end was shown is kept, so that the next start does not lead there again. */
-function begin({ component }: PartState, { outline, progress }: ScreenContext): Effect[] {
+/**
+ * Loads the file statistics, and records that the final summary was shown so that the next launch
+ * doesn't open it again.
+ */
+function initialEffects(
+  { component }: SummaryState,
+  { outline, progress }: ScreenContext,
+): Effect[] {
   if (component !== null) return [];
   const end = findEnding(outline, progress);
   return [{ effect: 'measure-built' }, ...(end ? [{ effect: 'keep-seen-end', end } as const] : [])];
 }
 
-/** An end that was seen is no longer what comes next. */
-function markSeen({ component }: PartState) {
+/** Stops offering the final summary as the next step. */
+function markSeen({ component }: SummaryState) {
   return component === null ? { context: { completed: null } } : {};
 }
 
-function drawStatus(state: PartState, context: ScreenContext): Line {
-  if (!isEndPage(state, context)) return [];
-  const { atEnd } = edges(partPage(state, context), state.top);
-  return [span(atEnd ? words.save : words.below, 'accent')];
+function drawStatus(state: SummaryState, context: ScreenContext): Line {
+  if (!isFinalSummary(state, context)) return [];
+  const { atEnd } = edges(summaryPage(state, context), state.top);
+  return [span(atEnd ? messages.save : messages.scrollPrompt, 'accent')];
 }
 
-function scroll(state: PartState, context: ScreenContext, to: Movement) {
-  return { state: { ...state, top: moveTop(to, state.top, partPage(state, context)) } };
+function scroll(state: SummaryState, context: ScreenContext, to: Movement) {
+  return { state: { ...state, top: moveTop(to, state.top, summaryPage(state, context)) } };
 }
 
-function drawHeader({ component }: PartState, context: ScreenContext): readonly [Line, Line] {
-  return [[span('my-cluster › ', 'muted'), span(titleFor(component, false, context), 'title')], []];
+function drawHeader({ component }: SummaryState, context: ScreenContext): readonly [Line, Line] {
+  return [
+    [span('my-cluster › ', 'muted'), span(summaryTitle(component, false, context), 'title')],
+    [],
+  ];
 }
 
-function drawBody(state: PartState, context: ScreenContext): Line[] {
+function drawBody(state: SummaryState, context: ScreenContext): Line[] {
   const { columns } = context.size;
-  const page = partPage(state, context);
-  const left = ' '.repeat(Math.max(1, Math.floor((columns - partWidth(context)) / 2)));
-  const lines = indentLines(visibleLines(page, clampTop(state.top, page)), left);
+  const page = summaryPage(state, context);
+  const margin = ' '.repeat(Math.max(1, Math.floor((columns - summaryWidth(context)) / 2)));
+  const lines = indentLines(visibleLines(page, clampTop(state.top, page)), margin);
   return fillBlock(lines, columns, bodyRows(context.size));
 }

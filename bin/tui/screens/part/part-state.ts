@@ -1,17 +1,19 @@
 import type { StatsByExercise } from '../../../built/built.ts';
 
-/** What the learner has built: one part of the cluster, or all of it, which becomes the end of a way once that is reached. */
-export interface PartState {
+/**
+ * The state of the summary screen. The whole cluster's summary becomes the final one once the core
+ * path or the course is finished.
+ */
+export interface SummaryState {
   readonly kind: 'part';
-  /** Id of the component; null for the whole cluster. */
+  /** The component's id, or null for the whole cluster. */
   readonly component: string | null;
-  /** Of the learner's files, once they are measured. */
-  readonly figures: StatsByExercise;
-  /** First line that is visible. */
+  /** Statistics for the learner's files. Empty until they've been measured. */
+  readonly stats: StatsByExercise;
+  /** The first visible line. */
   readonly top: number;
 }
 
-/** The screen as it is when it opens. */
-export function createPartState(component: string | null): PartState {
-  return { kind: 'part', component, figures: {}, top: 0 };
+export function createSummaryState(component: string | null): SummaryState {
+  return { kind: 'part', component, stats: {}, top: 0 };
 }

@@ -12,10 +12,10 @@ let app: TestApp;
 afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
-const may = Date.UTC(2026, 4, 1);
-const day = 86_400_000;
+const startDate = Date.UTC(2026, 4, 1);
+const dayMs = 86_400_000;
 
-/** Everything passed, one exercise a day, but for these. */
+/** Returns progress in which all other exercises have passed, one per day. */
 function passAllBut(...missing: string[]): Progress {
   const exercises = itemsOf(fixtureOutline).filter(
     ({ kind, id }) => kind === 'exercise' && !missing.includes(id),
@@ -25,13 +25,13 @@ function passAllBut(...missing: string[]): Progress {
       recordGrading(
         progress,
         { exercise: id, status: 'passed', points: 100, maxPoints: 100 },
-        may + index * day,
+        startDate + index * dayMs,
       ),
     begunProgress,
   );
 }
 
-/** At work on the last exercise of etcd, or of the whole course. */
+/** Opens the one remaining exercise of a component or the course, and passes it. */
 function passLast(progress: Progress, id: string, size = small) {
   app = renderApp({ progress: { ...progress, place: { screen: 'exercise', id } } }, size);
   app.ports.start();
@@ -47,7 +47,7 @@ it.each([
   ['80x24', small],
   ['120x40', large],
 ])(
-  'a part that has just been completed is shown when the learner moves on, at %s',
+  'shows the summary of a just-completed component when the learner moves on, at %s',
   async (name, size) => {
     passLast(passAllBut(last, 'apiserver/patch'), last, size);
     expect(await app.lastFrame()).toContain('✓ Passed');
@@ -61,20 +61,20 @@ it.each([
   ['60x20', narrow],
   ['80x24', small],
   ['120x40', large],
-])('the last exercise of all leads to the last screen, at %s', async (name, size) => {
+])('leads to the final summary after the last unpassed exercise at %s', async (name, size) => {
   passLast(passAllBut(last), last, size);
   app.press(']', 'enter');
   expectGolden(folder, `course-${name}`, await app.lastFrame());
 });
 
-it('after the very last exercise ] leads there too', async () => {
+it('] leads to the final summary from the exercise that is last in course order', async () => {
   passLast(passAllBut('addons/cluster-dns'), 'addons/cluster-dns');
   expect(await app.lastFrame()).toContain('] next');
   app.press(']', 'enter');
   expect(await app.lastFrame()).toContain('Your cluster is complete');
 });
 
-it('whoever plays first with what has passed sees it afterwards', async () => {
+it('still offers the summary after the learner plays a simulation first', async () => {
   const { 'etcd/mvcc-store': _, ...exercises } = passAllBut('apiserver/registry').exercises;
   passLast({ ...begunProgress, exercises }, 'etcd/mvcc-store');
   app.press('p');
@@ -86,7 +86,7 @@ it('whoever plays first with what has passed sees it afterwards', async () => {
   expect(await app.lastFrame()).toContain('✓ etcd is complete');
 });
 
-it('it is shown once: Enter goes on with what is next, and Esc home', async () => {
+it('shows the summary once, with Enter going to the next item and Esc going home', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
   app.press(']', 'enter');
   expect(await app.lastFrame()).toContain('etcd › Watching');
@@ -94,7 +94,7 @@ it('it is shown once: Enter goes on with what is next, and Esc home', async () =
   expect(await app.lastFrame()).toContain('my-cluster');
 });
 
-it('Esc leads up from a pass that completed something, and tells the key that shows it', async () => {
+it('Esc after completing a component goes home and names the key for its summary', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
   app.press('esc');
   expect(await app.lastFrame()).toContain('etcd is complete. Press i on the map for a summary.');
@@ -105,7 +105,7 @@ it('Esc leads up from a pass that completed something, and tells the key that sh
   expect(await app.lastFrame()).not.toContain('on the map for a summary');
 });
 
-it('a failure completes nothing', async () => {
+it("doesn't complete anything on a failure", async () => {
   app = renderApp({ progress: { ...passAllBut(last), place: { screen: 'exercise', id: last } } });
   app.ports.save();
   app.ports.verdict({ ...failedRecord, exercise: last });
@@ -114,7 +114,7 @@ it('a failure completes nothing', async () => {
   expect(await app.lastFrame()).not.toContain('complete');
 });
 
-it('i at home says how far a part is, I how far the cluster is', async () => {
+it('on the home screen, i summarizes a component and I the whole cluster', async () => {
   app = renderApp({ progress: begunProgress }, small);
   app.press('i');
   expectGolden(folder, 'begun-80x24', await app.lastFrame());
@@ -122,14 +122,14 @@ it('i at home says how far a part is, I how far the cluster is', async () => {
   expect(await app.lastFrame()).toContain('Your cluster');
 });
 
-it('I says how many parts the learner has written, and the warm-up is none', async () => {
-  const warm = {
+it('I counts the parts that the learner wrote, excluding the warm-up', async () => {
+  const warmUpPass = {
     exercise: 'start/warm-up',
     status: 'passed',
     points: 100,
     maxPoints: 100,
   } as const;
-  const progress = recordGrading(noProgress, warm, may);
+  const progress = recordGrading(noProgress, warmUpPass, startDate);
   app = renderApp({ progress }, small);
   app.press('I');
   expect(await app.lastFrame()).toContain("You haven't built any components yet.");
@@ -143,7 +143,7 @@ it('I says how many parts the learner has written, and the warm-up is none', asy
   expect(await app.lastFrame()).toContain('You wrote 24 components');
 });
 
-it('an exercise that the cluster does not run is no part of it, as in cluster status', async () => {
+it("doesn't count exercises that the cluster doesn't run, like cluster status", async () => {
   const simulator = {
     parts: () => ['etcd/mvcc-store', 'etcd/watch', 'etcd/transactions'],
     open: () => Promise.reject(new Error('nothing is played here')),
@@ -153,7 +153,7 @@ it('an exercise that the cluster does not run is no part of it, as in cluster st
   expect(await app.lastFrame()).toContain("You've written 1 of its 3 components.");
 });
 
-it('who listens hears it in sentences', async () => {
+it('renders the summary as sentences for screen readers', async () => {
   app = renderApp({ progress: passAllBut() }, small, true);
   app.press('I');
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());

@@ -2,17 +2,17 @@ import { titleOf } from '../../../../learner/index.ts';
 import { findEnding } from '../../../built/built.ts';
 import { nextItem, type ScreenContext } from '../../session/world.ts';
 
-/** Something to do after an end. */
-export interface WayOn {
+/** Something to do after finishing the core path or the course. */
+export interface Suggestion {
   readonly title: string;
-  /** What it is and how it begins; null where it is not open to this learner. */
+  /** Returns the description, or null if the suggestion doesn't apply to this learner. */
   readonly text: (context: ScreenContext) => string | null;
-  /** What to type in the workspace. */
+  /** A command to run in the workspace. */
   readonly command?: string;
 }
 
-/** The ways to go on, in the order in which an end offers them. */
-export const waysOn: readonly WayOn[] = [
+/** In the order the final summary lists them. */
+export const suggestions: readonly Suggestion[] = [
   {
     title: 'Continue the course.',
     text: ({ outline, progress }) => {

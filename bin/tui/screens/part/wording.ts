@@ -1,5 +1,5 @@
-/** What the rest of the cluster has from each part. */
-export const meanings: Readonly<Record<string, string>> = {
+/** What each component does for the rest of the cluster. */
+export const componentDescriptions: Readonly<Record<string, string>> = {
   start: "A first function, before you start on the cluster's components.",
   course: 'What the components are and which ones talk to each other.',
   etcd: "It stores all of the cluster's state.",
@@ -11,15 +11,15 @@ export const meanings: Readonly<Record<string, string>> = {
   addons: 'They add DNS, ingress for browsers, autoscaling, packages and logs.',
 };
 
-/** All that the screen about a part says. */
-export const words = {
-  partDone: (title: string) => `${title} is complete`,
-  waysOn: 'Where to go next',
+/** User-facing text for the summary screen. */
+export const messages = {
+  componentComplete: (title: string) => `${title} is complete`,
+  suggestionsHeading: 'Where to go next',
   noShell: 'The commands below require the installed course.',
-  below: 'Press Space for next steps, or s to save this page.',
+  scrollPrompt: 'Press Space for next steps, or s to save this page.',
   save: 'Press s to save this page as Markdown for a README.',
-  noEnd: "This scene plays from the whole cluster's page, after the last ★.",
-  courseMeaning: (passed: number, exercises: number) => {
+  sceneUnavailable: "This scene plays from the whole cluster's page, after the last ★.",
+  clusterProgress: (passed: number, exercises: number) => {
     if (passed === 0)
       return "You haven't built any components yet. Each exercise you pass becomes part of your cluster.";
     return `You've written ${passed} of its ${exercises} components. Each exercise you pass adds another.`;
@@ -28,8 +28,9 @@ export const words = {
     `Your code is in ${folder}. To see this page again, press I on the map.`,
   unread: (titles: readonly string[]) => `Still unread: ${titles.join(', ')}.`,
   unreadMany: (count: number, title: string) => `Still unread: ${title} and ${count - 1} more.`,
-  toUnread: 'Press Enter to keep reading.',
-  completed: (what: string) => `${what}. Press ] for a summary.`,
-  seenLater: (what: string, key: string) => `${what}. Press ${key} on the map for a summary.`,
+  keepReading: 'Press Enter to keep reading.',
+  completed: (title: string) => `${title}. Press ] for a summary.`,
+  summaryReminder: (title: string, key: string) =>
+    `${title}. Press ${key} on the map for a summary.`,
   next: (title: string) => `Next: ${title} (press Enter)`,
 } as const;

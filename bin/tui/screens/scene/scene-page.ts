@@ -4,61 +4,71 @@ import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { type SceneState, shownEvents, shownPicture } from './scene-state.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-const measure = 96;
-/** The picture keeps its size, unless a caption needs more rows than these. */
+const maxTextWidth = 96;
+/** Rows reserved for the caption, so that the picture only shrinks for a longer one. */
 const captionRows = 6;
-const mostPictureRows = 16;
-/** A call needs so many beats for its way. */
+const maxPictureRows = 16;
+/** The number of animation ticks that a call takes to cross the picture. */
 const travelBeats = 4;
 
-/** Width of the text. */
+/** Returns the width of the scene's text. */
 export function sceneWidth({ size }: Pick<ScreenContext, 'size'>): number {
-  return Math.min(measure, size.columns - 4);
+  return Math.min(maxTextWidth, size.columns - 4);
 }
 
-/** Whose code decides, the picture, and its caption. */
+/** Renders a line about whose code is running, the picture and its caption. */
 export function scenePage(state: SceneState, context: ScreenContext): Line[] {
   const columns = sceneWidth(context);
   const shown = shownEvents(state);
-  const head = [...wrapLine(line(tellCast(shown), 'muted'), columns), []];
+  const head = [...wrapLine(line(describeWhoseCode(shown), 'muted'), columns), []];
   if (state.showsCommands) return [...head, ...listCommands(state, columns)];
   const caption = captionEvents(shown).flatMap((event) => sceneLines(event, columns));
   const picture = shownPicture(state);
   if (!picture) return [...head, ...caption];
   if (context.isPictureVisible?.() && !context.spoken)
-    return [...head, ...tellSoFar(shown, columns, bodyRows(context.size) - head.length)];
-  const room = bodyRows(context.size) - head.length - Math.max(captionRows, caption.length) - 1;
-  const rows = Math.max(3, Math.min(mostPictureRows, room));
-  const isMoving = !state.paused && !state.still && state.beats < travelBeats;
+    return [...head, ...recentEventLines(shown, columns, bodyRows(context.size) - head.length)];
+  const available =
+    bodyRows(context.size) - head.length - Math.max(captionRows, caption.length) - 1;
+  const rows = Math.max(3, Math.min(maxPictureRows, available));
+  const isMoving = !state.paused && !state.reducedMotion && state.beats < travelBeats;
   const travel = isMoving ? state.beats / travelBeats : undefined;
-  const drawn = scenePictureLines(picture, { columns, rows, travel, spoken: context.spoken });
-  if (context.spoken) return [...head, ...caption, [], ...drawn];
-  return [...head, ...drawn, [], ...caption];
+  const pictureLines = scenePictureLines(picture, {
+    columns,
+    rows,
+    travel,
+    spoken: context.spoken,
+  });
+  if (context.spoken) return [...head, ...caption, [], ...pictureLines];
+  return [...head, ...pictureLines, [], ...caption];
 }
 
-function tellCast(shown: readonly SceneEvent[]): string {
-  const told = shown.filter((event) => event.kind === 'preparing').findLast(({ cast }) => cast);
-  if (told) return told.text;
-  return shown.some(({ kind }) => kind === 'step') ? words.living : '';
+function describeWhoseCode(shown: readonly SceneEvent[]): string {
+  const castEvent = shown
+    .filter((event) => event.kind === 'preparing')
+    .findLast(({ cast }) => cast);
+  if (castEvent) return castEvent.text;
+  return shown.some(({ kind }) => kind === 'step') ? messages.liveCluster : '';
 }
 
-/** What the scene does, and the last that came of it. */
+/** Returns the events for the caption: the current step and its latest result. */
 function captionEvents(shown: readonly SceneEvent[]): SceneEvent[] {
-  const worded = shown.filter(({ kind }) => kind !== 'picture');
-  const step = worded.findLast(({ kind }) => kind === 'step');
-  const last = worded.at(-1);
+  const textEvents = shown.filter(({ kind }) => kind !== 'picture');
+  const step = textEvents.findLast(({ kind }) => kind === 'step');
+  const last = textEvents.at(-1);
   if (last?.kind === 'preparing' && last.cast) return [];
   return [...new Set([step, last])].filter((event) => event !== undefined);
 }
 
-/** As many of the last events as fit. All but the newest are muted. */
-function tellSoFar(shown: readonly SceneEvent[], columns: number, rows: number): Line[] {
-  const worded = shown.filter(({ kind }) => kind !== 'picture' && kind !== 'preparing');
-  const blocks = worded.map((event, at) => {
+/** Renders as many recent events as fit, muting all but the newest. */
+function recentEventLines(shown: readonly SceneEvent[], columns: number, rows: number): Line[] {
+  const textEvents = shown.filter(({ kind }) => kind !== 'picture' && kind !== 'preparing');
+  const blocks = textEvents.map((event, index) => {
     const lines = [...sceneLines(event, columns), []];
-    return at === worded.length - 1 ? lines : lines.map((each) => line(plainText(each), 'muted'));
+    return index === textEvents.length - 1
+      ? lines
+      : lines.map((each) => line(plainText(each), 'muted'));
   });
   while (blocks.length > 1 && blocks.flat().length > rows) blocks.shift();
   return blocks.flat();
@@ -69,7 +79,7 @@ function listCommands({ events }: SceneState, columns: number): Line[] {
     events.flatMap((event) => (event.kind === 'step' ? event.commands : [])),
   );
   return [
-    ...wrapLine(line(words.commands, 'strong'), columns),
+    ...wrapLine(line(messages.commands, 'strong'), columns),
     ...[...commands].flatMap((command) => commandLines(command, columns)),
   ];
 }

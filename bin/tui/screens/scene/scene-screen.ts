@@ -7,72 +7,72 @@ import { getAdjacentSteps, nextStepKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
-import { createPartState } from '../part/part-state.ts';
+import { createSummaryState } from '../part/part-state.ts';
 import type { Screen } from '../screen.ts';
 import { scenePage, sceneWidth } from './scene-page.ts';
 import {
-  endOf,
-  hearBeat,
-  hearEvent,
+  advanceBeat,
+  getEndEvent,
+  initialPlayback,
   listStops,
+  receiveEvent,
   type SceneState,
   shownPicture,
-  unplayed,
 } from './scene-state.ts';
 import { watchLive } from './watch-key.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-interface SceneFacts {
-  readonly over: boolean;
+interface SceneKeyContext {
+  readonly isOver: boolean;
   readonly paused: boolean;
-  readonly still: boolean;
-  /** Is there an event to step to? */
-  readonly before: boolean;
-  readonly after: boolean;
-  /** Does the file not pass yet? */
-  readonly unfinished: boolean;
+  readonly reducedMotion: boolean;
+  /** Whether there is an earlier (or later) event to step to. */
+  readonly hasPrevious: boolean;
+  readonly hasNext: boolean;
+  /** Whether the learner's file doesn't pass yet. */
+  readonly isUnfinished: boolean;
   readonly showsCommands: boolean;
 }
 
-const stepBack: KeyBinding<SceneState, SceneFacts> = {
+const stepBackKey: KeyBinding<SceneState, SceneKeyContext> = {
   keys: ['left', 'h'],
   description: 'Step back',
   footer: { rank: 2, label: 'step' },
-  disabledReason: ({ before }) => !before && 'This is the start of the scene.',
+  disabledReason: ({ hasPrevious }) => !hasPrevious && 'This is the start of the scene.',
   press: (state) =>
-    stopAt(
+    pauseAt(
       state,
-      listStops(state).findLast((at) => at < state.at),
+      listStops(state).findLast((index) => index < state.index),
     ),
 };
 
-const sceneKeys: readonly KeyBinding<SceneState, SceneFacts>[] = [
-  stepBack,
+const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
+  stepBackKey,
   {
     keys: ['right', 'l'],
     description: 'Step forward',
     footer: { rank: 2, label: 'next' },
-    disabledReason: ({ after }) => !after && 'There are no more steps to show.',
+    disabledReason: ({ hasNext }) => !hasNext && 'There are no more steps to show.',
     press: (state) =>
-      stopAt(
+      pauseAt(
         state,
-        listStops(state).find((at) => at > state.at),
+        listStops(state).find((index) => index > state.index),
       ),
   },
   {
     keys: ['G', 'end'],
     description: 'Jump to the end of the scene',
     footer: { rank: 5, label: 'end' },
-    disabledReason: ({ after }) => !after && 'There are no more steps to show.',
-    press: (state) => ({ state: { ...state, at: state.events.length - 1, beats: 0 } }),
+    disabledReason: ({ hasNext }) => !hasNext && 'There are no more steps to show.',
+    press: (state) => ({ state: { ...state, index: state.events.length - 1, beats: 0 } }),
   },
   {
     keys: ['space'],
     description: 'Pause or resume',
     footer: ({ paused }) => ({ rank: 1, label: paused ? 'play' : 'pause' }),
-    disabledReason: ({ over, still }) =>
-      (over && 'The scene is over. Press r to replay it.') ||
-      (still && 'Autoplay is off. Use the arrow keys to step through the scene.'),
+    disabledReason: ({ isOver, reducedMotion }) =>
+      (isOver && 'The scene is over. Press r to replay it.') ||
+      (reducedMotion && 'Autoplay is off. Use the arrow keys to step through the scene.'),
     press: (state) => ({
       state: { ...state, paused: !state.paused },
       effects: [{ effect: 'resume-scene' }],
@@ -87,71 +87,75 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneFacts>[] = [
   {
     keys: ['enter', ']'],
     description: "Continue, or return to your file if it doesn't pass yet",
-    footer: ({ over, unfinished }) =>
-      unfinished ? null : { rank: 1, label: over ? 'done' : 'skip' },
-    press: goOn,
+    footer: ({ isOver, isUnfinished }) =>
+      isUnfinished ? null : { rank: 1, label: isOver ? 'done' : 'skip' },
+    press: continueAfterScene,
   },
   {
     keys: ['r'],
     description: 'Replay the scene',
-    footer: ({ over }) => (over ? { rank: 2, label: 'replay' } : null),
-    press: (state) => ({ state: { ...state, ...unplayed }, effects: play(state) }),
+    footer: ({ isOver }) => (isOver ? { rank: 2, label: 'replay' } : null),
+    press: (state) => ({ state: { ...state, ...initialPlayback }, effects: playEffects(state) }),
   },
   {
     keys: ['K'],
     description: 'Watch your live cluster (only you and your code)',
     needsShell: true,
-    footer: ({ unfinished }) => (unfinished ? null : { rank: 5, label: 'cluster' }),
-    disabledReason: ({ over }) => !over && "The scene is still playing. Press K when it's over.",
+    footer: ({ isUnfinished }) => (isUnfinished ? null : { rank: 5, label: 'cluster' }),
+    disabledReason: ({ isOver }) =>
+      !isOver && "The scene is still playing. Press K when it's over.",
     press: watchLive,
   },
   backKey,
   ...appKeys,
 ];
 
-/** A short scene: the picture of a cluster, and below it what is done, what the learner's file is asked, and what it answers. */
-export const sceneScreen: Screen<SceneState, SceneFacts> = {
+/**
+ * Plays a scene: an animated picture of a cluster, captioned with each call to the learner's code
+ * and its result.
+ */
+export const sceneScreen: Screen<SceneState, SceneKeyContext> = {
   kind: 'scene',
   modes: { scene: { title: 'Your code in action', keys: sceneKeys } },
   mode: () => 'scene',
   keyContext: (state, context) => ({
     ...state,
-    over: endOf(state) !== undefined,
-    before: listStops(state).some((at) => at < state.at),
-    after: listStops(state).some((at) => at > state.at),
-    unfinished: isUnfinished(state, context),
+    isOver: getEndEvent(state) !== undefined,
+    hasPrevious: listStops(state).some((index) => index < state.index),
+    hasNext: listStops(state).some((index) => index > state.index),
+    isUnfinished: isUnfinished(state, context),
   }),
-  initialEffects: play,
+  initialEffects: playEffects,
   reducers: {
-    'scene-told': (state, { event }) => hearEvent(state, event),
-    'scene-beat': hearBeat,
-    'scene-begun': (state) => ({ ...state, ...unplayed }),
+    'scene-told': (state, { event }) => receiveEvent(state, event),
+    'scene-beat': advanceBeat,
+    'scene-begun': (state) => ({ ...state, ...initialPlayback }),
   },
-  cluster: (state) => shownPicture(state) ?? (endOf(state) ? undefined : 'coming'),
+  cluster: (state) => shownPicture(state) ?? (getEndEvent(state) ? undefined : 'coming'),
   foreground: ({ id }) => ({ playsScene: true, ...(id !== finaleId && { watchedExercise: id }) }),
   view: { header: drawHeader, status: drawStatus, body: drawBody },
 };
 
-function play({ id, still }: SceneState): Effect[] {
-  return [{ effect: 'play-scene', scene: id, paced: !still }];
+function playEffects({ id, reducedMotion }: SceneState): Effect[] {
+  return [{ effect: 'play-scene', scene: id, paced: !reducedMotion }];
 }
 
-function stopAt(state: SceneState, at = state.at): Outcome<SceneState> {
-  return { state: { ...state, at, beats: 0, paused: true, showsCommands: false } };
+function pauseAt(state: SceneState, index = state.index): Outcome<SceneState> {
+  return { state: { ...state, index, beats: 0, paused: true, showsCommands: false } };
 }
 
-/** Until the scene has said where it plays, the progress tells. */
+/** Trusts the scene's outcome if it has one, and the saved progress otherwise. */
 function isUnfinished({ id, events }: SceneState, { progress }: ScreenContext): boolean {
   if (events.some((event) => event.kind === 'end' && event.outcome)) return true;
   return id !== finaleId && !hasPassed(progress, id);
 }
 
-/** After an exercise's scene comes what comes after the exercise. After the last scene comes the page of what was built. */
-function goOn(state: SceneState, context: ScreenContext): Outcome<SceneState> {
+/** Continues to whatever follows the scene's exercise, or to the summary after the final scene. */
+function continueAfterScene(state: SceneState, context: ScreenContext): Outcome<SceneState> {
   if (isUnfinished(state, context)) return { state, navigation: { to: 'back' } };
   const exercise = { kind: 'exercise', id: state.id } as const;
   if (state.id === finaleId || !getAdjacentSteps(exercise, context).hasNext)
-    return { state, navigation: { to: 'screen', screen: createPartState(null), closes: 'all' } };
+    return { state, navigation: { to: 'screen', screen: createSummaryState(null), closes: 'all' } };
   const { navigation, ...outcome } = nextStepKey().press(exercise, context, ']');
   return {
     ...outcome,
@@ -161,27 +165,30 @@ function goOn(state: SceneState, context: ScreenContext): Outcome<SceneState> {
 }
 
 function drawHeader({ id }: SceneState, { outline }: ScreenContext): readonly [Line, Line] {
-  const title = id === finaleId ? words.finale : (lookUpExercise(outline, id)?.title ?? id);
+  const title = id === finaleId ? messages.finale : (lookUpExercise(outline, id)?.title ?? id);
   return [
-    [span(id === finaleId ? 'my-cluster › ' : `${words.title} › `, 'muted'), span(title, 'title')],
+    [
+      span(id === finaleId ? 'my-cluster › ' : `${messages.title} › `, 'muted'),
+      span(title, 'title'),
+    ],
     [],
   ];
 }
 
 function drawStatus(state: SceneState): Line {
-  const end = endOf(state);
-  if (end?.outcome) return line(words.saveAgain, 'accent');
-  if (end) return end.ok ? line(words.over, 'muted') : line(words.failed, 'warning');
+  const end = getEndEvent(state);
+  if (end?.outcome) return line(messages.saveAgain, 'accent');
+  if (end) return end.ok ? line(messages.over, 'muted') : line(messages.failed, 'warning');
   const stops = listStops(state);
-  if (stops.length === 0) return line(words.preparing, 'accent');
-  const step = stops.filter((at) => at <= state.at).length;
-  if (state.paused) return line(words.paused(step, stops.length), 'accent');
-  return line(state.still ? words.playingStill : words.playing, 'accent');
+  if (stops.length === 0) return line(messages.preparing, 'accent');
+  const step = stops.filter((index) => index <= state.index).length;
+  if (state.paused) return line(messages.paused(step, stops.length), 'accent');
+  return line(state.reducedMotion ? messages.playingReducedMotion : messages.playing, 'accent');
 }
 
 function drawBody(state: SceneState, context: ScreenContext): Line[] {
   const { columns } = context.size;
-  const left = ' '.repeat(Math.floor((columns - sceneWidth(context)) / 2));
-  const lines = indentLines(scenePage(state, context), left);
+  const margin = ' '.repeat(Math.floor((columns - sceneWidth(context)) / 2));
+  const lines = indentLines(scenePage(state, context), margin);
   return fillBlock(lines, columns, bodyRows(context.size));
 }

@@ -3,71 +3,78 @@ import type { SceneEvent } from '../../ports.ts';
 import { beatsOf } from '../../session/scenes.ts';
 import type { ScreenContext } from '../../session/world.ts';
 
-/** A scene in which the learner's code works in a cluster. */
+/** The state of the scene screen, which shows the learner's code running in a cluster. */
 export interface SceneState {
   readonly kind: 'scene';
-  /** The exercise, or `finale`. */
+  /** The exercise's id, or `finale`. */
   readonly id: string;
-  /** What was told so far. The screen is behind, so that people can read along. */
+  /** The events received so far. Playback lags behind them, so that there is time to read. */
   readonly events: readonly SceneEvent[];
-  /** The event that is shown, and for how many beats it has been. */
-  readonly at: number;
+  /** The index of the event on screen. `beats` counts the animation ticks since it appeared. */
+  readonly index: number;
   readonly beats: number;
   readonly paused: boolean;
-  /** Do the commands stand in the place of the picture? */
+  /** Whether the equivalent commands are shown instead of the picture. */
   readonly showsCommands: boolean;
-  /** Nothing moves by itself: the end is shown once it has come. */
-  readonly still: boolean;
+  /** Disables playback, and shows the end of the scene as soon as it arrives. */
+  readonly reducedMotion: boolean;
 }
 
-/** What each playing begins with. */
-export const unplayed = { events: [], at: 0, beats: 0, paused: false } as const;
+/** The playback state at the start of a scene. */
+export const initialPlayback = { events: [], at: 0, beats: 0, paused: false } as const;
 
-/** The screen as it is when it opens. */
 export function createSceneState(id: string, { spoken, still }: ScreenContext): SceneState {
-  return { kind: 'scene', id, ...unplayed, showsCommands: false, still: spoken || still };
+  return {
+    kind: 'scene',
+    id,
+    ...initialPlayback,
+    showsCommands: false,
+    reducedMotion: spoken || still,
+  };
 }
 
-/** The events up to the one that is shown. */
-export function shownEvents({ events, at }: SceneState): readonly SceneEvent[] {
-  return events.slice(0, at + 1);
+/** Returns the events up to and including the current one. */
+export function shownEvents({ events, index }: SceneState): readonly SceneEvent[] {
+  return events.slice(0, index + 1);
 }
 
-/** The picture of the moment that is shown. A call is on its way only as long as its event is shown. */
+/** Returns the current picture. A call's arrow is only included while its event is on screen. */
 export function shownPicture(state: SceneState): ClusterPicture | undefined {
   const shown = shownEvents(state);
   const last = shown.findLast((event) => event.picture)?.picture;
   return last && { ...last, call: shown.at(-1)?.picture?.call };
 }
 
-/** How the scene ended, if that is what the screen shows. */
-export function endOf({
+/** Returns the scene's end event if it's the one on screen. */
+export function getEndEvent({
   events,
-  at,
+  index,
 }: SceneState): Extract<SceneEvent, { kind: 'end' }> | undefined {
-  const event = events[at];
+  const event = events[index];
   return event?.kind === 'end' ? event : undefined;
 }
 
-/** The screen after another event was told. */
-export function hearEvent(state: SceneState, event: SceneEvent): SceneState {
-  const heard = { ...state, events: [...state.events, event] };
-  if (!state.still) return catchUp(heard);
-  return event.kind === 'end' ? { ...heard, at: state.events.length } : heard;
+/** Appends an event, and advances playback if it's due. */
+export function receiveEvent(state: SceneState, event: SceneEvent): SceneState {
+  const next = { ...state, events: [...state.events, event] };
+  if (!state.reducedMotion) return catchUp(next);
+  return event.kind === 'end' ? { ...next, index: state.events.length } : next;
 }
 
-/** The screen a beat later. */
-export function hearBeat(state: SceneState): SceneState {
+/** Advances playback by one animation tick. */
+export function advanceBeat(state: SceneState): SceneState {
   return state.paused ? state : catchUp({ ...state, beats: state.beats + 1 });
 }
 
 function catchUp(state: SceneState): SceneState {
-  const { events, at, beats, paused } = state;
-  const isRead = !paused && at + 1 < events.length && beats >= beatsOf(events[at]!);
-  return isRead ? catchUp({ ...state, at: at + 1, beats: 0 }) : state;
+  const { events, index, beats, paused } = state;
+  const shouldAdvance = !paused && index + 1 < events.length && beats >= beatsOf(events[index]!);
+  return shouldAdvance ? catchUp({ ...state, index: index + 1, beats: 0 }) : state;
 }
 
-/** The events with words, to which one can step. */
+/** Returns the indexes of the events that have text, which are the ones the learner can step to. */
 export function listStops({ events }: SceneState): number[] {
-  return events.flatMap(({ kind }, at) => (kind === 'picture' || kind === 'preparing' ? [] : [at]));
+  return events.flatMap(({ kind }, index) =>
+    kind === 'picture' || kind === 'preparing' ? [] : [index],
+  );
 }

@@ -11,57 +11,64 @@ import {
 } from '../../session/world.ts';
 import { initialClusterState } from '../cluster/cluster-state.ts';
 import { createSceneState } from './scene-state.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-/** How an exercise's file can be seen at work. */
-export type Showing = keyof typeof words.passes;
+/** How the learner can watch an exercise's code run. */
+export type WatchMode = keyof typeof messages.byWatchMode;
 
-/** What the key looks at. */
-export interface WatchFacts {
-  readonly showing: Showing;
-  /** Has the file ever passed, and does it pass as it stands? */
+/** The values that the `w` key depends on. */
+export interface WatchKeyContext {
+  readonly watchMode: WatchMode;
+  /** Whether the file has ever passed, and whether it passes now. */
   readonly passed: boolean;
   readonly done: boolean;
-  /** Why no cluster can run here. */
+  /** The reason why no cluster can run here, if there is no shell. */
   readonly noShell?: string;
 }
 
-/** In a scene if the exercise has one, else on the live screen if the cluster runs the file. */
-export function showingOf(
+/** Picks the exercise's scene if it has one, or else the live cluster if that runs the file. */
+export function getWatchMode(
   id: string,
   context: Pick<ScreenContext, 'outline' | 'partsOf'>,
-): Showing {
+): WatchMode {
   const exercise = lookUpExercise(context.outline, id);
   if (exercise?.hasScene) return exercise.component === warmUp ? 'warmUp' : 'scene';
   return isClusterPart(id, context) ? 'live' : 'none';
 }
 
-/** Can it be watched before its pass? */
-export function playsEarly(showing: Showing): boolean {
-  return showing === 'scene' || showing === 'warmUp';
+export function canWatchBeforePass(watchMode: WatchMode): boolean {
+  return watchMode === 'scene' || watchMode === 'warmUp';
 }
 
-/** `w` shows a file at work: in a scene at any time, and else after its pass. */
-export function watchKey<State extends { readonly id: string }>(): KeyBinding<State, WatchFacts> {
+/**
+ * Binds `w` to watch the learner's code run. A scene can play at any time, but the live cluster
+ * requires a pass.
+ */
+export function watchKey<State extends { readonly id: string }>(): KeyBinding<
+  State,
+  WatchKeyContext
+> {
   return {
     keys: ['w'],
     description: 'Watch your code in action (exercises without a ★ must pass first)',
-    footer: ({ done, showing }) => ({
-      rank: done ? 1 : playsEarly(showing) ? 4 : 7,
+    footer: ({ done, watchMode }) => ({
+      rank: done ? 1 : canWatchBeforePass(watchMode) ? 4 : 7,
       label: 'watch',
     }),
-    disabledReason: ({ showing, passed, noShell }) =>
-      (showing === 'none' && words.notUsed) ||
-      (showing === 'live' && noShell) ||
-      (!passed && !playsEarly(showing) && words.notPassed),
+    disabledReason: ({ watchMode, passed, noShell }) =>
+      (watchMode === 'none' && messages.notUsed) ||
+      (watchMode === 'live' && noShell) ||
+      (!passed && !canWatchBeforePass(watchMode) && messages.notPassed),
     press: (state, context) =>
-      showingOf(state.id, context) === 'live'
+      getWatchMode(state.id, context) === 'live'
         ? watchLive(state, context)
         : { state, navigation: { to: 'screen', screen: createSceneState(state.id, context) } },
   };
 }
 
-/** Opens the live screen at what the learner and their code do. The cluster starts if it must. */
+/**
+ * Opens the live cluster, filtered to the learner and their code. Starts the cluster if necessary.
+ */
 export function watchLive<State extends { readonly id: string }>(
   state: State,
   { progress }: ScreenContext,
@@ -71,18 +78,20 @@ export function watchLive<State extends { readonly id: string }>(
   return { state, navigation: { to: 'screen', screen }, effects: [{ effect: 'start-cluster' }] };
 }
 
-/** The invitation to press the key, in a frame; nothing where there is nothing to see. */
-export function invitationLines(
-  invitation: string,
-  showing: Showing,
+/** Renders a framed prompt to press `w`, or nothing if there is nothing to watch. */
+export function watchPromptLines(
+  prompt: string,
+  watchMode: WatchMode,
   width: number,
   spoken: boolean,
   noShell?: string,
 ): Line[] {
-  const shows = noShell ? playsEarly(showing) && words.showsSimulated : words.passes[showing].shows;
-  if (!shows) return [];
-  const lines = wrapLine(line(shows), width - 2 - panelBorder.columns);
-  const title = [span(invitation, 'accent', 'strong')];
+  const description = noShell
+    ? canWatchBeforePass(watchMode) && messages.simulatedDescription
+    : messages.byWatchMode[watchMode].description;
+  if (!description) return [];
+  const lines = wrapLine(line(description), width - 2 - panelBorder.columns);
+  const title = [span(prompt, 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
   return indentLines(
     panel({ title, lines, width: width - 2, height, focused: true, spoken }),

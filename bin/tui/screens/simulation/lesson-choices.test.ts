@@ -6,8 +6,8 @@ import { simulationLayout } from './simulation-layout.ts';
 
 const catalog = readCatalog(courseRoot);
 
-/** What lessons ask their readers to choose. */
-const asked: readonly [simulation: string, ...labels: string[]][] = [
+/** The choices that lessons tell their readers to make. */
+const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
   ['etcd/mvcc-store', 'disconnect watcher 2', 'compact at 6, the latest'],
   ['etcd/raft-log-replication', 'stop node 3', 'disconnect node 3'],
   ['scheduler/node-resources-fit', 'delete Pod a on node-1', "halve Pod d's request"],
@@ -17,8 +17,8 @@ const asked: readonly [simulation: string, ...labels: string[]][] = [
   ['controllers/statefulset', 'disconnect the node of db-1', 'scale down by one Pod'],
 ];
 
-it.each(asked)(
-  '%s: what a lesson asks for is seen at once in a small terminal',
+it.each(choicesInLessons)(
+  '%s: the choices that lessons mention are visible without scrolling in a small terminal',
   async (id, ...labels) => {
     const player = await openSimulation({ owner: findExercise(catalog, id), catalog });
     const moments = await player.begin(

@@ -1,18 +1,22 @@
 import type { SimulationState } from './simulation-state.ts';
 
-/** Which parts may be the learner's own: all that have passed, none, each of a few alone. */
-export function ownSets({ passed }: SimulationState): (readonly string[])[] {
+/**
+ * Returns the sets of learner files that a simulation can use: all that pass, none, and each one
+ * alone if there are only a few.
+ */
+export function listLearnerPartSets({ passed }: SimulationState): (readonly string[])[] {
   if (passed.length === 0) return [[]];
-  const alone = passed.length > 1 && passed.length <= mostAlone ? passed.map((id) => [id]) : [];
-  return [passed, [], ...alone];
+  const singles =
+    passed.length > 1 && passed.length <= maxSingleSets ? passed.map((id) => [id]) : [];
+  return [passed, [], ...singles];
 }
 
-/** With more, the way back to all of them would be long. */
-const mostAlone = 4;
+/** With more than this, cycling back to the full set would take too long. */
+const maxSingleSets = 4;
 
-/** The set after the one that is played now. */
-export function nextOwn(state: SimulationState): readonly string[] {
-  const sets = ownSets(state);
-  const now = sets.findIndex((set) => set.join() === state.own.join());
-  return sets[(now + 1) % sets.length]!;
+/** Returns the set that follows the current one, wrapping around. */
+export function nextLearnerPartSet(state: SimulationState): readonly string[] {
+  const sets = listLearnerPartSets(state);
+  const current = sets.findIndex((set) => set.join() === state.own.join());
+  return sets[(current + 1) % sets.length]!;
 }

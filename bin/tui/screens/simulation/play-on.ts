@@ -15,102 +15,112 @@ import {
 } from './simulation-state.ts';
 import { words } from './wording.ts';
 
-type Played = Outcome<SimulationState>;
+type SimulationOutcome = Outcome<SimulationState>;
 
-/** To the next moment that is known, else one step on. */
-export function stepOn(state: SimulationState): Played {
+/** Moves to the next recorded frame, or requests a new step at the end. */
+export function stepForward(state: SimulationState): SimulationOutcome {
   if (!isAtEnd(state))
     return { state: updateSimulation(state, { type: 'go-to', at: state.at + 1 }) };
   const end = endOf(state);
   if (end !== null) return { state: updateSimulation(state, { type: 'pause' }), message: end };
-  return isBehind(state) ? { state } : give(state, { do: 'step' });
+  return hasTooManyPending(state) ? { state } : sendInput(state, { do: 'step' });
 }
 
-/** In a picture of the cluster, the call of a step by hand is seen on its way. */
-export function stepByHand(state: SimulationState, isStill: boolean): Played {
-  const after = stepOn(state);
-  if (isStill || state.running || after.message || !momentNow(state)?.cluster) return after;
-  const effects: Effect[] = [...(after.effects ?? []), { effect: 'run-simulation', everyMs: 50 }];
-  return { state: { ...after.state, travel: 0 }, effects };
+/** Steps in response to a key press. In a cluster picture, also animates the step's call. */
+export function stepManually(state: SimulationState, reducedMotion: boolean): SimulationOutcome {
+  const next = stepForward(state);
+  if (reducedMotion || state.running || next.message || !momentNow(state)?.cluster) return next;
+  const effects: Effect[] = [...(next.effects ?? []), { effect: 'run-simulation', everyMs: 50 }];
+  return { state: { ...next.state, travel: 0 }, effects };
 }
 
-/** The dot goes on, or has arrived. */
-function moveDot(state: SimulationState): Played {
+/** Advances the dot that animates a call, or removes it once it has arrived. */
+function advanceCallAnimation(state: SimulationState): SimulationOutcome {
   const { travel = 1, trouble } = state;
-  if (travel >= 1 || trouble !== null) return { state: withoutDot(state), effects: [stopClock] };
+  if (travel >= 1 || trouble !== null)
+    return { state: clearCallAnimation(state), effects: [stopClock] };
   return { state: countPending(state) > 0 ? state : { ...state, travel: travel + 1 / 8 } };
 }
 
-function withoutDot(state: SimulationState): SimulationState {
+function clearCallAnimation(state: SimulationState): SimulationState {
   return state.travel === undefined ? state : { ...state, travel: undefined };
 }
 
-/** Keys pressed faster than the part answers are kept, but not without end. */
-function isBehind(state: SimulationState): boolean {
-  return countPending(state) > mostPending;
+/** Input that arrives faster than the simulation responds is queued, up to a limit. */
+function hasTooManyPending(state: SimulationState): boolean {
+  return countPending(state) > maxPendingInputs;
 }
 
-const mostPending = 4;
+const maxPendingInputs = 4;
 
-function give(state: SimulationState, input: SimulationInput): Played {
-  const after = updateSimulation(state, { type: 'give', input });
-  const { id, own, seed, run, inputs } = after;
-  const ask: Effect =
+function sendInput(state: SimulationState, input: SimulationInput): SimulationOutcome {
+  const next = updateSimulation(state, { type: 'give', input });
+  const { id, own, seed, run, inputs } = next;
+  const effect: Effect =
     run === state.run
       ? { effect: 'play-on', run, inputs: [input] }
       : { effect: 'play', simulation: id, own, seed, run, inputs };
-  return { state: after, effects: [ask] };
+  return { state: next, effects: [effect] };
 }
 
-/** Gives the selected choice to the run. */
-export function doChoice(state: SimulationState): Played {
+/** Sends the selected choice to the simulation. */
+export function applyChoice(state: SimulationState): SimulationOutcome {
   const choice = selectedChoice(state);
   if (!choice) return { state, message: words.nothingToDo };
   if (choice.why !== undefined)
     return { state, message: words.notPossible(choice.label, choice.why) };
   const end = isAtEnd(state) ? endOf(state) : null;
   if (end !== null) return { state, message: end };
-  if (isBehind(state)) return { state };
-  return give(holdChoice(state, choice.id), { do: 'choose', id: choice.id });
+  if (hasTooManyPending(state)) return { state };
+  return sendInput(holdChoice(state, choice.id), { do: 'choose', id: choice.id });
 }
 
 const stopClock: Effect = { effect: 'run-simulation', everyMs: null };
 
-/** Lets it run by itself, or stops it. */
-export function runOrPause(state: SimulationState): Played {
+/** Starts or stops automatic stepping. */
+export function toggleRunning(state: SimulationState): SimulationOutcome {
   return state.running ? pauseRun(state) : startClock(updateSimulation(state, { type: 'run' }));
 }
 
-function startClock(state: SimulationState): Played {
+function startClock(state: SimulationState): SimulationOutcome {
   return {
-    state: withoutDot(state),
+    state: clearCallAnimation(state),
     effects: [{ effect: 'run-simulation', everyMs: paces[state.pace]! }],
   };
 }
 
-/** A step that comes by itself while it runs. */
-export function tickSimulation(state: SimulationState): Played {
-  if (!state.running) return moveDot(state);
-  const after = countPending(state) > 0 ? { state } : stepOn(state);
-  return after.state.running ? after : { ...after, effects: [...(after.effects ?? []), stopClock] };
+/**
+ * Handles a clock tick by stepping a running simulation, or else by advancing the call animation.
+ */
+export function tickSimulation(state: SimulationState): SimulationOutcome {
+  if (!state.running) return advanceCallAnimation(state);
+  const next = countPending(state) > 0 ? { state } : stepForward(state);
+  return next.state.running ? next : { ...next, effects: [...(next.effects ?? []), stopClock] };
 }
 
-export function changePace(state: SimulationState, by: 1 | -1): Played {
-  const after = updateSimulation(state, { type: 'change-pace', by });
-  const message = words.pace(paces[after.pace]!);
-  return after.running ? { ...startClock(after), message } : { state: after, message };
+export function changePace(state: SimulationState, by: 1 | -1): SimulationOutcome {
+  const next = updateSimulation(state, { type: 'change-pace', by });
+  const message = words.pace(paces[next.pace]!);
+  return next.running ? { ...startClock(next), message } : { state: next, message };
 }
 
-/** Looking back stops the run: otherwise it would run away under the reader. */
-export function pauseRun(state: SimulationState, then?: SimulationAction): Played {
-  const still = updateSimulation(withoutDot(state), { type: 'pause' });
-  return { state: then ? updateSimulation(still, then) : still, effects: [stopClock] };
+/**
+ * Pauses and then applies an optional action. Looking back pauses first, so that the run doesn't
+ * move on while the learner reads.
+ */
+export function pauseRun(state: SimulationState, action?: SimulationAction): SimulationOutcome {
+  const paused = updateSimulation(clearCallAnimation(state), { type: 'pause' });
+  return { state: action ? updateSimulation(paused, action) : paused, effects: [stopClock] };
 }
 
-/** Begins another run. */
-export function beginRun(state: SimulationState, seed: number, own: readonly string[]): Played {
-  const after = updateSimulation(withoutDot(state), { type: 'play-anew', seed, own });
-  const { id, run, inputs } = after;
+/** Starts a new run. */
+export function startRun(
+  state: SimulationState,
+  seed: number,
+  own: readonly string[],
+): SimulationOutcome {
+  const next = updateSimulation(clearCallAnimation(state), { type: 'play-anew', seed, own });
+  const { id, run, inputs } = next;
   const effects: Effect[] = [{ effect: 'play', simulation: id, own, seed, run, inputs }];
-  return { state: after, effects: after.running ? effects : [stopClock, ...effects] };
+  return { state: next, effects: next.running ? effects : [stopClock, ...effects] };
 }

@@ -1,6 +1,6 @@
 import { isWide } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import { ownSets } from './own-sets.ts';
+import { listLearnerPartSets } from './own-sets.ts';
 import { endOf, isAtEnd, momentNow, type SimulationState } from './simulation-state.ts';
 
 /** What the keys of a simulation look at. */
@@ -30,7 +30,7 @@ export function simulationFacts(state: SimulationState, context: ScreenContext):
     running: state.running,
     choices: now?.choices.length ?? 0,
     choosing: areChoicesSeen(state, context),
-    ownParts: ownSets(state).length > 1,
+    ownParts: listLearnerPartSets(state).length > 1,
     spoken: context.spoken,
     still: context.still,
   };

@@ -3,8 +3,15 @@ import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import { nextOwn } from './own-sets.ts';
-import { beginRun, changePace, doChoice, pauseRun, runOrPause, stepByHand } from './play-on.ts';
+import { nextLearnerPartSet } from './own-sets.ts';
+import {
+  applyChoice,
+  changePace,
+  pauseRun,
+  startRun,
+  stepManually,
+  toggleRunning,
+} from './play-on.ts';
 import { areChoicesSeen, type SimulationFacts } from './simulation-facts.ts';
 import { type SimulationState, selectedChoice, updateSimulation } from './simulation-state.ts';
 
@@ -23,7 +30,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: 'Step forward',
     footer: { rank: 1, label: 'step' },
     disabledReason: isOver,
-    press: (state, { still, spoken }) => stepByHand(hideChoices(state), still || spoken),
+    press: (state, { still, spoken }) => stepManually(hideChoices(state), still || spoken),
   },
   {
     keys: ['left', 'h'],
@@ -37,7 +44,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: 'Run or pause',
     footer: ({ running }) => ({ rank: 2, label: running ? 'pause' : 'run' }),
     disabledReason: cannotRun,
-    press: (state) => runOrPause(hideChoices(state)),
+    press: (state) => toggleRunning(hideChoices(state)),
   },
   { keys: ['+', '='], description: 'Faster', press: (state) => changePace(state, 1) },
   { keys: ['-'], description: 'Slower', press: (state) => changePace(state, -1) },
@@ -79,7 +86,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: 'Restart with a new seed for a different run',
     footer: ({ choices }) => (choices > 0 ? { rank: 4, label: 'new run' } : null),
     disabledReason: notReady,
-    press: (state) => beginRun(state, state.seed + 1, state.own),
+    press: (state) => startRun(state, state.seed + 1, state.own),
   },
   {
     keys: ['w'],
@@ -87,7 +94,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     footer: { rank: 4, label: 'switch code' },
     disabledReason: ({ ownParts }) =>
       !ownParts && 'You can use your own code here once it passes its exercise.',
-    press: (state) => beginRun(state, state.seed, nextOwn(state)),
+    press: (state) => startRun(state, state.seed, nextLearnerPartSet(state)),
   },
   { ...backKey, press: goBack },
   ...appKeys,
@@ -132,7 +139,7 @@ function showChoices(state: SimulationState): Outcome<SimulationState> {
 
 /** After a choice that is not possible now, the others stay in sight. */
 function takeChoice(state: SimulationState): Outcome<SimulationState> {
-  return doChoice(selectedChoice(state)?.why ? state : hideChoices(state));
+  return applyChoice(selectedChoice(state)?.why ? state : hideChoices(state));
 }
 
 /** The choices take the room of what happened, so they give way whenever there is something new to read. */

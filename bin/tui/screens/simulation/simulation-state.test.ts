@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { SimulationMoment } from '../../ports.ts';
 import { tellScreen } from '../../session/apply-action.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import { doChoice, stepByHand, tickSimulation } from './play-on.ts';
+import { applyChoice, stepManually, tickSimulation } from './play-on.ts';
 import {
   countPending,
   createSimulationState,
@@ -149,7 +149,7 @@ describe('a simulation', () => {
       each.id === 'cut-1' ? { id: 'connect-1', label: 'connect 1 again' } : each,
     );
     const open = then(begun, goOn({ ...moment('x.'), choices: cut }), { type: 'select', by: 1 });
-    const { state } = doChoice(open);
+    const { state } = applyChoice(open);
     const after = then(state, goOn({ ...moment('x.'), choices: joined }));
     expect(selectedChoice(after)?.id).toBe('connect-1');
     expect(selectedChoice(then(after, { type: 'select', by: 1 }))?.id).toBe('cut-2');
@@ -168,8 +168,8 @@ describe('a simulation', () => {
 it('after a step by hand, the dot of a call travels once, unless nothing may move', () => {
   const drawn = { ...moment('A Pod comes.'), cluster: { parts: [], nodes: [], waiting: [] } };
   const begun = then(createSimulationState('a/b'), begin(drawn));
-  expect(stepByHand(begun, true).state.travel).toBeUndefined();
-  const asked = stepByHand(begun, false).state;
+  expect(stepManually(begun, true).state.travel).toBeUndefined();
+  const asked = stepManually(begun, false).state;
   expect(tickSimulation(asked).state.travel, 'It waits for the answer').toBe(0);
   let played = tickSimulation(then(asked, hear('simulation-gone-on', [drawn])));
   const way: number[] = [];

@@ -9,8 +9,8 @@ import {
 } from '../../../../../grader/index.ts';
 import { widthOf } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
-import { playsEarly } from '../../scene/watch-key.ts';
-import { words as sceneWords } from '../../scene/wording.ts';
+import { canWatchBeforePass } from '../../scene/watch-key.ts';
+import { messages as sceneMessages } from '../../scene/wording.ts';
 import { messages } from '../wording.ts';
 import type { VerdictOptions } from './verdict-options.ts';
 
@@ -37,8 +37,8 @@ interface GroupStats {
  * Returns whether to suggest `w` (watch) before the exercise passes. An exercise with a preview
  * already shows the code running.
  */
-export function offersScene({ showing, preview }: VerdictOptions): boolean {
-  return playsEarly(showing) && !preview;
+export function offersScene({ watchMode, preview }: VerdictOptions): boolean {
+  return canWatchBeforePass(watchMode) && !preview;
 }
 
 /**
@@ -67,7 +67,7 @@ export function compactGroupSummaries(
   const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passedCount);
   const text =
     steps > 0 && offersScene(options)
-      ? ` ${messages.keyPrompt(sceneWords.soFar, options.isTyping)}`
+      ? ` ${messages.keyPrompt(sceneMessages.watchHint, options.isTyping)}`
       : '';
   return [{ ...summaries[0]!, title, text }, ...summaries.slice(passedCount)];
 }

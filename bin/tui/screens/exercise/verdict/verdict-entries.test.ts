@@ -53,7 +53,7 @@ function renderFirstScreen(
   const entries = verdictEntries(changed, initialFolds(changed), {
     width: 74,
     height,
-    showing: 'scene',
+    watchMode: 'scene',
     spoken: false,
     points,
     rules,

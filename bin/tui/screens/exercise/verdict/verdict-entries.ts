@@ -15,8 +15,8 @@ import {
   wrapLine,
 } from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
-import { invitationLines } from '../../scene/watch-key.ts';
-import { words as sceneWords } from '../../scene/wording.ts';
+import { watchPromptLines } from '../../scene/watch-key.ts';
+import { messages as sceneMessages } from '../../scene/wording.ts';
 import { getFocusedStep } from '../focused-step.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
 import { messages, problemAdvice, verdictHeadline } from '../wording.ts';
@@ -67,16 +67,16 @@ export function verdictEntries(
 const blankEntry: Fold = { id: null, lines: [[]] };
 
 function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
-  const { width, showing, isTyping } = options;
+  const { width, watchMode, isTyping } = options;
   const passed = record.status === 'passed';
   const next = getTestsState(record.tests) === 'waiting' ? nextText(record, options.steps) : null;
   const texts = [
-    ...(passed ? [span(sceneWords.passes[showing].works)] : []),
+    ...(passed ? [span(sceneMessages.byWatchMode[watchMode].passMessage)] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
     ...(next ? [span(messages.keyPrompt(next, isTyping))] : []),
     ...(next && suggestsWatchingEarly(record, options)
-      ? [span(messages.keyPrompt(sceneWords.early, isTyping), 'accent')]
+      ? [span(messages.keyPrompt(sceneMessages.watchSoFar, isTyping), 'accent')]
       : []),
   ];
   return [
@@ -96,17 +96,17 @@ function suggestsWatchingEarly(record: ResultRecord, options: VerdictOptions): b
 }
 
 function afterPassLines(options: VerdictOptions): Line[] {
-  const { width, showing, spoken, preview, noShell, isTyping } = options;
-  const title = messages.keyPrompt(sceneWords.invitation, isTyping);
-  const invitation = invitationLines(title, showing, width, spoken, noShell);
+  const { width, watchMode, spoken, preview, noShell, isTyping } = options;
+  const title = messages.keyPrompt(sceneMessages.watchPrompt, isTyping);
+  const watchPrompt = watchPromptLines(title, watchMode, width, spoken, noShell);
   const keys = line(messages.keyPrompt(messages.afterPass, isTyping), 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
   const offer = clickable(line(messages.keyPrompt(messages.guidePrompt, isTyping)), { key: 'o' });
   const guide = options.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
   // There is no space for a blank line below a preview.
   return [
-    ...(preview || invitation.length === 0 ? [] : [[]]),
-    ...invitation,
+    ...(preview || watchPrompt.length === 0 ? [] : [[]]),
+    ...watchPrompt,
     ...guide,
     ...solution,
   ];

@@ -1,5 +1,5 @@
 import type { EvaluatedStep, Rule } from '../../../../../grader/index.ts';
-import type { Showing } from '../../scene/watch-key.ts';
+import type { WatchMode } from '../../scene/watch-key.ts';
 import type { SimulationPreview } from '../exercise-state.ts';
 
 /** Everything that rendering a verdict depends on, apart from the result record. */
@@ -8,7 +8,7 @@ export interface VerdictOptions {
   /** The number of visible rows. */
   readonly height: number;
   /** How the learner can watch their code run after a pass. */
-  readonly showing: Showing;
+  readonly watchMode: WatchMode;
   /** Set when there is no shell, and therefore no cluster. */
   readonly noShell?: string;
   /** Whether the embedded editor has keyboard focus. */
