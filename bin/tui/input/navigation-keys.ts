@@ -3,7 +3,7 @@ import { warmUp } from '../../../content/index.ts';
 import type { ItemRef } from '../ports.ts';
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { initialFindState } from '../screens/find/find-state.ts';
-import { openCompletionSummary } from '../screens/part/completed.ts';
+import { openCompletionSummary } from '../screens/part/completion.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Navigation, Outcome } from '../session/outcome.ts';
 import { hasPassed, lookUpExercise, neighborOf, type ScreenContext } from '../session/world.ts';

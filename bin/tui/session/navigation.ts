@@ -2,7 +2,7 @@ import { isJustFinished, isNew } from '../../../learner/index.ts';
 import type { ItemRef, Place } from '../ports.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
-import { createSummaryState } from '../screens/part/part-state.ts';
+import { createSummaryState } from '../screens/part/summary-state.ts';
 import type { ForegroundOptions } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';

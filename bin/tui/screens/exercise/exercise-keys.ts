@@ -12,7 +12,7 @@ import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
-import { goBackWithReminder } from '../part/completed.ts';
+import { goBackWithReminder } from '../part/completion.ts';
 import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { openedTypes } from '../types/types-state.ts';

@@ -33,7 +33,7 @@ import {
 } from '../../session/world.ts';
 import { clampTop, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
-import { completionNotice } from '../part/completed.ts';
+import { completionNotice } from '../part/completion.ts';
 import type { ScreenView } from '../screen.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';

@@ -4,8 +4,8 @@ import { pagerKeys } from '../../input/move-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import { applyLessonAction, leaveLesson, toggleMore } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
+import { lessonNavigationKeys } from './lesson-navigation-keys.ts';
 import type { LessonState } from './lesson-state.ts';
-import { lessonNavigationKeys } from './onward-keys.ts';
 import { answerInViewKey, goToQuestion, previousQuestionKey } from './quiz-keys.ts';
 
 /** The bindings while reading a lesson. */

@@ -5,9 +5,9 @@ import type { ScreenContext } from '../../session/world.ts';
 import { topOf } from '../../text/page.ts';
 import { applyLessonAction } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
+import { lessonNavigationKeys } from './lesson-navigation-keys.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState, lessonReducer } from './lesson-state.ts';
-import { lessonNavigationKeys } from './onward-keys.ts';
 import { getAnswer, isAnsweredCorrectly, type QuizAction } from './quiz-state.ts';
 
 type QuizKey = KeyBinding<LessonState, LessonKeyContext>;

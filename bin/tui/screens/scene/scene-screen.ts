@@ -7,7 +7,7 @@ import { getAdjacentSteps, nextStepKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
-import { createSummaryState } from '../part/part-state.ts';
+import { createSummaryState } from '../part/summary-state.ts';
 import type { Screen } from '../screen.ts';
 import { scenePage, sceneWidth } from './scene-page.ts';
 import {

@@ -1,6 +1,6 @@
 import { isWide } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import { listLearnerPartSets } from './own-sets.ts';
+import { listLearnerPartSets } from './learner-part-sets.ts';
 import { endOf, isAtEnd, momentNow, type SimulationState } from './simulation-state.ts';
 
 /** What the keys of a simulation look at. */

@@ -3,7 +3,7 @@ import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import { nextLearnerPartSet } from './own-sets.ts';
+import { nextLearnerPartSet } from './learner-part-sets.ts';
 import {
   applyChoice,
   changePace,
@@ -11,7 +11,7 @@ import {
   startRun,
   stepManually,
   toggleRunning,
-} from './play-on.ts';
+} from './playback.ts';
 import { areChoicesSeen, type SimulationFacts } from './simulation-facts.ts';
 import { type SimulationState, selectedChoice, updateSimulation } from './simulation-state.ts';
 

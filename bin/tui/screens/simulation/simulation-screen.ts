@@ -1,5 +1,5 @@
 import type { Screen } from '../screen.ts';
-import { tickSimulation } from './play-on.ts';
+import { tickSimulation } from './playback.ts';
 import { type SimulationFacts, simulationFacts } from './simulation-facts.ts';
 import { simulationKeys } from './simulation-keys.ts';
 import { simulationMouse } from './simulation-mouse.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { SimulationMoment } from '../../ports.ts';
 import { tellScreen } from '../../session/apply-action.ts';
 import type { ScreenContext } from '../../session/world.ts';
-import { applyChoice, stepManually, tickSimulation } from './play-on.ts';
+import { applyChoice, stepManually, tickSimulation } from './playback.ts';
 import {
   countPending,
   createSimulationState,

@@ -3,8 +3,8 @@ import { type Line, span } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { createSceneState } from '../scene/scene-state.ts';
-import { summaryTitle } from './part-page.ts';
-import { createSummaryState } from './part-state.ts';
+import { summaryTitle } from './summary-page.ts';
+import { createSummaryState } from './summary-state.ts';
 import { messages } from './wording.ts';
 
 /**

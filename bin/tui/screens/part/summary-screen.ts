@@ -13,8 +13,8 @@ import { nextItem, type ScreenContext } from '../../session/world.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
-import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './part-page.ts';
-import type { SummaryState } from './part-state.ts';
+import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './summary-page.ts';
+import type { SummaryState } from './summary-state.ts';
 import { messages } from './wording.ts';
 
 interface SummaryKeyContext extends MoveKeyContext, ContinueKeyContext {

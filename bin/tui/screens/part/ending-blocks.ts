@@ -11,7 +11,7 @@ import type { BuiltSummary, FileStats, StatsByExercise } from '../../../built/bu
 import { builtWords } from '../../../built/wording.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
-import { suggestions } from './ways-on.ts';
+import { suggestions } from './suggestions.ts';
 import { messages } from './wording.ts';
 
 /** Describes how much of the cluster the learner wrote and how much the course provides. */

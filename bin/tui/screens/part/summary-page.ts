@@ -27,8 +27,8 @@ import {
 import { type Page, pageOf } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
-import { authorshipLines, learnerFileLines, suggestionLines } from './end-blocks.ts';
-import type { SummaryState } from './part-state.ts';
+import { authorshipLines, learnerFileLines, suggestionLines } from './ending-blocks.ts';
+import type { SummaryState } from './summary-state.ts';
 import { componentDescriptions, messages } from './wording.ts';
 
 const maxTextWidth = 76;
