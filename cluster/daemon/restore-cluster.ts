@@ -1,5 +1,5 @@
-import { readSaved } from '../kubernetes/etcd/saved/saved-state.ts';
-import { snapshotLines } from '../kubernetes/etcd/saved/snapshot.ts';
+import { parseSavedState } from '../kubernetes/etcd/saved/saved-state.ts';
+import { serializeSnapshot } from '../kubernetes/etcd/saved/snapshot.ts';
 import type { SnapshotContents } from '../servers/etcd/snapshot/read-snapshot-file.ts';
 import { StateFiles } from '../supervisor/store/state-files.ts';
 import { ClusterFolder } from './cluster-folder.ts';
@@ -26,10 +26,10 @@ export async function restoreCluster(
  */
 function replaceState(state: StateFiles, contents: SnapshotContents): void {
   try {
-    const { term, index, revision, writes } = readSaved(state.read());
+    const { term, index, revision, writes } = parseSavedState(state.read());
     // Each write has taken one revision at most.
     const next = Math.max(contents.revision, revision + writes.length) + 1;
-    state.replace(snapshotLines({ ...contents, term, index, revision: next }));
+    state.replace(serializeSnapshot({ ...contents, term, index, revision: next }));
   } finally {
     state.close();
   }

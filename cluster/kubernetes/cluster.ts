@@ -15,8 +15,8 @@ import { KubeScheduler } from './components/scheduler/kube-scheduler.ts';
 import { components } from './components.ts';
 import { EtcdCluster } from './etcd/etcd-cluster.ts';
 import type { SavedLines } from './etcd/saved/saved-state.ts';
-import { ClusterEvents } from './events/event-recorder.ts';
-import { type Told, tellWrites } from './events/tell.ts';
+import { ClusterEventRecorder } from './events/event-recorder.ts';
+import { narrateWrites, type WriteNarration } from './events/tell.ts';
 import type { WriteOptions } from './http/api-backend.ts';
 import type { Loaders } from './loaders.ts';
 import { Caches, type EventDelivery } from './manager/caches.ts';
@@ -117,7 +117,7 @@ export class Cluster {
 
   /** Writes down what somebody tells people. */
   eventsOf(who: string): EventRecorder {
-    return new ClusterEvents(who, this.clientOf(who), this.#given.clock);
+    return new ClusterEventRecorder(who, this.clientOf(who), this.#given.clock);
   }
 
   /** The names of all who have turns. */
@@ -224,8 +224,8 @@ export class Cluster {
   }
 
   /** The same in sentences. What people wrote is not told: they know it. */
-  tell(writes: readonly Write[]): Told[] {
-    return tellWrites(writes, (by) => findComponent(components, by));
+  tell(writes: readonly Write[]): WriteNarration[] {
+    return narrateWrites(writes, (by) => findComponent(components, by));
   }
 }
 

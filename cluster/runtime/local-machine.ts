@@ -4,7 +4,7 @@ import type { Duplex, Readable } from 'node:stream';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
 import { builtFile } from '../../grader/hosting.ts';
 import type {
-  ContainerPlace,
+  ContainerLocation,
   LogConnection,
   TerminalConnection,
 } from '../kubernetes/http/pod-connection.ts';
@@ -268,7 +268,7 @@ class LocalMachine implements Machine {
     return Math.min(maxLogFileBytes, this.#logBytes / (2 * logs));
   }
 
-  #findContainer({ uid, container }: ContainerPlace): { pod: LocalPod; run: ContainerRun } {
+  #findContainer({ uid, container }: ContainerLocation): { pod: LocalPod; run: ContainerRun } {
     const pod = this.#pods.get(uid);
     const run = pod?.getRuns(container)[0];
     // Matches the kubelet's message.

@@ -1,5 +1,5 @@
 import { type Client, type ManualClock, manualClock, type Random, seededRandom } from 'course/kit';
-import { bindRole, Cluster, type ClusterParts, groupSubject, type Told } from '#cluster';
+import { bindRole, Cluster, type ClusterParts, groupSubject, type WriteNarration } from '#cluster';
 import type { Write } from '#small-cluster';
 import { Machine } from './machine.ts';
 
@@ -61,7 +61,7 @@ export class StoryCluster {
     return this.#cluster.takeWrites();
   }
 
-  tell(writes: readonly Write[]): Told[] {
+  tell(writes: readonly Write[]): WriteNarration[] {
     return this.#cluster.tell(writes);
   }
 }

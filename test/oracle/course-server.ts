@@ -2,7 +2,7 @@ import { manualClock } from 'course/kit';
 import { testAccess } from '../../cluster/client/fake-access.ts';
 import { expressions } from '../../cluster/kubernetes/apiserver/cel/compile.ts';
 import { Cluster } from '../../cluster/kubernetes/cluster.ts';
-import { ApiFront } from '../../cluster/kubernetes/http/api-front.ts';
+import { ApiFrontend } from '../../cluster/kubernetes/http/api-front.ts';
 import type { ClusterParts } from '../../cluster/kubernetes/parts.ts';
 import { yaml } from '../../cluster/kubernetes/yaml/read-yaml.ts';
 import type { Server } from './server.ts';
@@ -22,11 +22,11 @@ export function openCourseServer(parts: ClusterParts): Server {
     loadExpressions: () => expressions,
     loadYaml: () => yaml,
   });
-  const front = new ApiFront(cluster.apiserver);
+  const front = new ApiFrontend(cluster.apiserver);
   return {
     async send({ method, url, headers, body }) {
       const all = Object.entries({ authorization: 'Bearer you', ...headers });
-      const answer = front.answer({
+      const answer = front.handle({
         method,
         url,
         headers: Object.fromEntries(all.map(([name, value]) => [name, [value]])),

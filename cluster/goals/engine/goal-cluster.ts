@@ -6,7 +6,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import type { ContainerPlace } from '../../kubernetes/http/pod-connection.ts';
+import type { ContainerLocation } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 import type { EtcdCall, EtcdResults } from '../../kubernetes/live/etcd-call.ts';
@@ -29,7 +29,7 @@ export interface ApiRequest {
 
 /** A command for a container; without one, its log is read. */
 export interface InsideRequest {
-  readonly at: ContainerPlace;
+  readonly at: ContainerLocation;
   readonly command?: readonly string[] | undefined;
 }
 

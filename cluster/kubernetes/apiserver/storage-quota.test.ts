@@ -3,7 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { EtcdCluster } from '../etcd/etcd-cluster.ts';
-import { newEtcd } from '../etcd/testing/reference-etcd.ts';
+import { createReferenceEtcd } from '../etcd/testing/reference-etcd.ts';
 import { handleEtcdCall } from '../live/handle-etcd-call.ts';
 import { FakeMachine } from '../node/runtime/fake-machine.ts';
 
@@ -46,7 +46,7 @@ it('a full cluster rejects new objects but still allows scaling down and deletin
 });
 
 it('a full etcd rejects puts from direct clients but accepts deletes', () => {
-  const etcd = newEtcd(manualClock());
+  const etcd = createReferenceEtcd(manualClock());
   etcd.put('a', 'x');
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
   const send = (call: Parameters<typeof handleEtcdCall>[1]) => handleEtcdCall(etcd, call, () => {});

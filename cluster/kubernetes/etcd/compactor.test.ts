@@ -2,13 +2,13 @@ import { type ManualClock, manualClock } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Compactor } from './compactor.ts';
 import type { EtcdCluster } from './etcd-cluster.ts';
-import { newEtcd } from './testing/reference-etcd.ts';
+import { createReferenceEtcd } from './testing/reference-etcd.ts';
 
 let clock: ManualClock;
 let etcd: EtcdCluster;
 beforeEach(() => {
   clock = manualClock();
-  etcd = newEtcd(clock);
+  etcd = createReferenceEtcd(clock);
 });
 
 /** Advances the clock with one write per minute. Returns the revisions of the writes. */

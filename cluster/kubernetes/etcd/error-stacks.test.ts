@@ -2,7 +2,7 @@ import { type ChangeHistory, EtcdError, manualClock, type WatchResponse } from '
 import { beforeEach, describe, expect, it } from 'vitest';
 import { WatchHub } from '#reference/etcd/watch';
 import type { EtcdCluster } from './etcd-cluster.ts';
-import { newEtcd } from './testing/reference-etcd.ts';
+import { createReferenceEtcd } from './testing/reference-etcd.ts';
 
 /** A buggy watch hub that requests compacted changes. */
 class LateHub extends WatchHub {
@@ -32,7 +32,7 @@ function getErrorStack(call: () => unknown): string {
 
 let etcd: EtcdCluster;
 beforeEach(() => {
-  etcd = newEtcd(manualClock(), { 'etcd/watch': { WatchHub: LateHub } });
+  etcd = createReferenceEtcd(manualClock(), { 'etcd/watch': { WatchHub: LateHub } });
   etcd.compact(etcd.put('a', 'x').revision);
 });
 

@@ -1,14 +1,14 @@
 import { type ManualClock, manualClock } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EtcdCluster } from './etcd-cluster.ts';
-import { liveThroughCrashes, valuesOf } from './testing/live-through-crashes.ts';
-import { newEtcd } from './testing/reference-etcd.ts';
+import { readAllValues, writeWithCrashes } from './testing/live-through-crashes.ts';
+import { createReferenceEtcd } from './testing/reference-etcd.ts';
 
 let clock: ManualClock;
 let etcd: EtcdCluster;
 beforeEach(() => {
   clock = manualClock();
-  etcd = newEtcd(clock);
+  etcd = createReferenceEtcd(clock);
 });
 
 /** Advances time without any client requests. */
@@ -172,8 +172,8 @@ describe('log truncation', () => {
   });
 
   it.each([1, 2, 3])('loses no writes under random crashes (seed %i)', (seed) => {
-    const written = liveThroughCrashes(etcd, clock, seed);
-    expect(valuesOf(etcd)).toEqual(written);
+    const written = writeWithCrashes(etcd, clock, seed);
+    expect(readAllValues(etcd)).toEqual(written);
     expect(distinctStates().size).toBe(1);
   });
 });

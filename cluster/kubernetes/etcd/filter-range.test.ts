@@ -1,9 +1,9 @@
 import { manualClock } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { newEtcd } from './testing/reference-etcd.ts';
+import { createReferenceEtcd } from './testing/reference-etcd.ts';
 
 describe('a range with revision bounds', () => {
-  const etcd = newEtcd(manualClock());
+  const etcd = createReferenceEtcd(manualClock());
   for (const key of ['q/c', 'q/a', 'q/b']) etcd.put(key, key);
   etcd.put('q/c', 'again');
   const keys = (options: Parameters<typeof etcd.range>[1]) =>

@@ -13,7 +13,7 @@ import {
 import type { EtcdParts } from './parts.ts';
 import type { CommitLog } from './saved/commit-log.ts';
 import type { SavedState } from './saved/saved-state.ts';
-import { snapshotLines } from './saved/snapshot.ts';
+import { serializeSnapshot } from './saved/snapshot.ts';
 import { type ApplyResult, type Proposal, StateMachine } from './state-machine.ts';
 
 /** etcd's defaults: an election after 10 ticks of 100 ms, and a heartbeat on every tick. */
@@ -189,5 +189,5 @@ export function createSnapshot({ term, state }: Member): string[] {
     return { id, ttl: state.leases.timeToLive(id, 0).grantedTtl };
   });
   const { kvs } = store.range(fromKey, { rangeEnd: fromKey });
-  return snapshotLines({ term, index, revision: store.revision, leases, kvs });
+  return serializeSnapshot({ term, index, revision: store.revision, leases, kvs });
 }

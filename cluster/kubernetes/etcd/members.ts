@@ -3,7 +3,7 @@ import { forceElection } from './force-election.ts';
 import { Member } from './member.ts';
 import type { EtcdParts } from './parts.ts';
 import { CommitLog } from './saved/commit-log.ts';
-import { readSaved, type SavedLines } from './saved/saved-state.ts';
+import { parseSavedState, type SavedLines } from './saved/saved-state.ts';
 import { getLogFullness, truncateLogs } from './truncate-logs.ts';
 import { EtcdUnavailableError } from './unavailable-error.ts';
 import type { Write } from './write.ts';
@@ -33,7 +33,7 @@ export class Members {
   #lastRequestId = 0;
 
   constructor(parts: EtcdParts, clock: Clock, random: Random, lines?: SavedLines) {
-    let saved = lines && readSaved(lines);
+    let saved = lines && parseSavedState(lines);
     const log = saved && new CommitLog(saved.index);
     const startMember = (id: number, previous?: Member) =>
       new Member({ parts, clock, voters, log }, id, previous, saved);

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { manualClock } from 'course/kit';
 import { expect, it } from 'vitest';
 import { Compactor } from './compactor.ts';
-import { newEtcd } from './testing/reference-etcd.ts';
+import { createReferenceEtcd } from './testing/reference-etcd.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -16,7 +16,7 @@ function heapUsedMb(): number {
 
 it('uses about as much memory after a day of ten writes per minute as after an hour', () => {
   const clock = manualClock();
-  const etcd = newEtcd(clock);
+  const etcd = createReferenceEtcd(clock);
   const compactor = new Compactor(etcd, clock);
   const watch = etcd.watch('node-', { rangeEnd: 'node.' });
   const runForHours = (hours: number) => {

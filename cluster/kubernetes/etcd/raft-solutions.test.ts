@@ -2,8 +2,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { manualClock, type ReplicationHalf, type SavedLog } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { liveThroughCrashes, valuesOf } from './testing/live-through-crashes.ts';
-import { newEtcd } from './testing/reference-etcd.ts';
+import { readAllValues, writeWithCrashes } from './testing/live-through-crashes.ts';
+import { createReferenceEtcd } from './testing/reference-etcd.ts';
 
 const answerKeyDir = join(
   import.meta.dirname,
@@ -37,12 +37,12 @@ describe('Raft log truncation', () => {
       (await import(join(answerKeyDir, file))) as ReplicationPart,
     );
     const clock = manualClock();
-    const etcd = newEtcd(clock, { 'etcd/raft-log-replication': part });
-    const written = liveThroughCrashes(etcd, clock, 1);
-    expect(valuesOf(etcd)).toEqual(written);
+    const etcd = createReferenceEtcd(clock, { 'etcd/raft-log-replication': part });
+    const written = writeWithCrashes(etcd, clock, 1);
+    expect(readAllValues(etcd)).toEqual(written);
     expect(stats.maxLength).toBeLessThan(1500);
     expect(new Set(etcd.status.map(({ index }) => index)).size).toBe(1);
     etcd.stop(etcd.leader.id);
-    expect(valuesOf(etcd)).toEqual(written);
+    expect(readAllValues(etcd)).toEqual(written);
   });
 });

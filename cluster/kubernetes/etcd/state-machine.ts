@@ -71,7 +71,7 @@ export class StateMachine {
     if (data === '') return undefined;
     const { id, write } = parseProposal(entry);
     const outcome = this.#tryExecute(write);
-    if ('value' in outcome) this.#log?.note({ index: this.applied, term, write });
+    if ('value' in outcome) this.#log?.record({ index: this.applied, term, write });
     return { id, ...outcome };
   }
 

@@ -4,7 +4,7 @@ import type { MultiVersionStore } from 'course/kit';
 import { expect, it, vi } from 'vitest';
 import { narrowExports } from '../../../grader/boundary/declared/narrow-exports.ts';
 import { declaredTypes } from '../../../grader/hosting.ts';
-import { expectSameAnswers } from './testing/reopen-at-random.ts';
+import { expectSameAsSingleStore } from './testing/reopen-at-random.ts';
 
 const folder = join(import.meta.dirname, '../../../grader/answer-keys/etcd/mvcc-store/accepted');
 const types = declaredTypes({
@@ -19,6 +19,6 @@ it.each(readdirSync(folder))(
     const part = (await import(join(folder, file))) as { MvccStore: new () => MultiVersionStore };
     expect(part.MvccStore).toBeDefined();
     // Load the module the same way as the cluster does.
-    expectSameAnswers(narrowExports(part, types).MvccStore, 4);
+    expectSameAsSingleStore(narrowExports(part, types).MvccStore, 4);
   },
 );

@@ -5,7 +5,7 @@ interface Watcher {
   readonly key: string;
   readonly options: WatchOptions;
   /** The first revision that it hasn't seen yet. */
-  next: number;
+  nextRevision: number;
   /** The member that currently serves it, and its watch id on that member. */
   member?: Member;
   watchId?: number;
@@ -27,7 +27,7 @@ export class Watchers {
     const { revision } = this.#leader().state.store;
     const nextRevision = options.startRevision || revision + 1;
     const id = ++this.#lastId;
-    this.#watchers.set(id, { key, options, next: nextRevision });
+    this.#watchers.set(id, { key, options, nextRevision });
     return id;
   }
 
@@ -38,7 +38,7 @@ export class Watchers {
     const responses = state.server.drain(watcher.watchId!);
     // Changes to other keys count as seen too. Otherwise a compaction would cancel a watcher whose
     // keys are idle.
-    watcher.next = Math.max(watcher.next, state.store.revision + 1);
+    watcher.nextRevision = Math.max(watcher.nextRevision, state.store.revision + 1);
     if (responses.some(({ canceled }) => canceled)) this.#watchers.delete(id);
     return responses.map((response) => ({ ...response, watchId: id }));
   }
@@ -49,7 +49,7 @@ export class Watchers {
    */
   deliveredRevision(id: number): number | undefined {
     const watcher = this.#watchers.get(id);
-    return watcher && watcher.next - 1;
+    return watcher && watcher.nextRevision - 1;
   }
 
   cancel(id: number): void {
@@ -63,7 +63,7 @@ export class Watchers {
     const leader = this.#leader();
     if (watcher.member === leader) return leader;
     detach(watcher);
-    const { key, options, next: nextRevision } = watcher;
+    const { key, options, nextRevision } = watcher;
     watcher.member = leader;
     watcher.watchId = leader.state.server.watch(key, { ...options, startRevision: nextRevision });
     return leader;

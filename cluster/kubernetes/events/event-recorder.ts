@@ -14,15 +14,18 @@ import { isWebhookPending } from '../apiserver/admission/external-calls.ts';
 import { tokenOf } from '../apiserver/users.ts';
 import { SpamFilter } from './spam-filter.ts';
 
-type Type = 'Normal' | 'Warning';
+type EventType = 'Normal' | 'Warning';
 
-/** So many events are remembered, the latest ones: one that happens again later than that becomes a new one. */
-const mostKnown = 4096;
-/** As long as the apiserver keeps an Event that does not happen again. */
-const livesMs = 3_600_000;
+/**
+ * Only this many recent events are cached. One that recurs after it was evicted becomes a new
+ * Event.
+ */
+const maxCachedEvents = 4096;
+/** How long the apiserver keeps an Event that doesn't recur. */
+const eventTtlMs = 3_600_000;
 
-/** What is remembered of an Event that was told. */
-interface KnownEvent {
+/** The cached details of a recorded Event. */
+interface CachedEvent {
   readonly namespace: string;
   readonly name: string;
   readonly count: number;
@@ -30,55 +33,59 @@ interface KnownEvent {
 }
 
 /**
- * Writes what a component tells people as Event objects. What happens again is counted in the Event that there is.
- * Upstream: client-go tools/record/events_cache.go, EventCorrelator, but for the grouping of similar messages.
+ * Records a component's events as Event objects. A repeated event increments the count of the
+ * existing object.
+ * Upstream: client-go tools/record/events_cache.go, EventCorrelator, without the aggregation of
+ * similar messages.
  */
-export class ClusterEvents implements EventRecorder {
+export class ClusterEventRecorder implements EventRecorder {
   readonly #source: { readonly component: string; readonly host?: string };
   readonly #client: Client;
   readonly #clock: Clock;
   readonly #filter: SpamFilter;
-  /** Those told last stand at the end. */
-  readonly #known = new Map<string, KnownEvent>();
-  #made = 0;
+  /** Ordered from least to most recently recorded. */
+  readonly #cache = new Map<string, CachedEvent>();
+  #createdCount = 0;
 
-  constructor(who: string, client: Client, clock: Clock) {
-    this.#source = sourceOf(who);
+  constructor(componentName: string, client: Client, clock: Clock) {
+    this.#source = getEventSource(componentName);
     this.#client = client;
     this.#clock = clock;
     this.#filter = new SpamFilter(clock);
   }
 
-  event(object: KubernetesObject, type: Type, reason: string, message: string): void {
+  event(object: KubernetesObject, type: EventType, reason: string, message: string): void {
     recorderArguments.event(object, type, reason, message);
     if (isWebhookPending(message)) return;
-    const about = `${object.kind} ${keyOf(object)} ${object.metadata?.uid}`;
-    if (!this.#filter.accepts(about)) return;
-    const key = [about, type, reason, message].join('\n');
+    const objectId = `${object.kind} ${keyOf(object)} ${object.metadata?.uid}`;
+    if (!this.#filter.accepts(objectId)) return;
+    const key = [objectId, type, reason, message].join('\n');
     try {
-      const known = this.#known.get(key);
-      const event = known ? this.#count(known) : this.#create(object, { type, reason, message });
-      this.#remember(key, event);
+      const cached = this.#cache.get(key);
+      const event = cached
+        ? this.#incrementCount(cached)
+        : this.#create(object, { type, reason, message });
+      this.#addToCache(key, event);
     } catch (error) {
-      // Nothing depends on events. Whoever tells one goes on, whatever becomes of it.
+      // Events are best effort, so an API error must not affect the caller.
       if (!(error instanceof ApiError)) throw error;
-      this.#known.delete(key);
+      this.#cache.delete(key);
     }
   }
 
-  #create(object: KubernetesObject, said: { type: Type; reason: string; message: string }) {
+  #create(object: KubernetesObject, fields: { type: EventType; reason: string; message: string }) {
     const { name = '', namespace, uid, resourceVersion } = object.metadata ?? {};
     const { kind, apiVersion } = object;
     const now = this.#clock.now();
     const time = formatTime(now);
-    this.#made += 1;
+    this.#createdCount += 1;
     return this.#client.create('events', {
       metadata: {
-        name: `${name}.${now.toString(16)}${this.#made.toString(16).padStart(4, '0')}`,
+        name: `${name}.${now.toString(16)}${this.#createdCount.toString(16).padStart(4, '0')}`,
         namespace: namespace ?? 'default',
       },
       involvedObject: { kind, apiVersion, name, namespace, uid, resourceVersion },
-      ...said,
+      ...fields,
       count: 1,
       firstTimestamp: time,
       lastTimestamp: time,
@@ -88,25 +95,33 @@ export class ClusterEvents implements EventRecorder {
     });
   }
 
-  #count({ namespace, name, count }: KnownEvent): Stored<StoredEvent> {
+  #incrementCount({ namespace, name, count }: CachedEvent): Stored<StoredEvent> {
     const patch = { count: count + 1, lastTimestamp: formatTime(this.#clock.now()) };
     return this.#client.patch('events', namespace, name, { type: 'merge', patch });
   }
 
-  #remember(key: string, { metadata, count = 1 }: Stored<StoredEvent>): void {
+  #addToCache(key: string, { metadata, count = 1 }: Stored<StoredEvent>): void {
     const { namespace = '', name } = metadata;
     const now = this.#clock.now();
-    this.#known.delete(key);
-    this.#known.set(key, { namespace, name, count, at: now });
-    for (const [oldest, { at }] of this.#known) {
-      if (this.#known.size <= mostKnown && now - at < livesMs) break;
-      this.#known.delete(oldest);
+    this.#cache.delete(key);
+    this.#cache.set(key, { namespace, name, count, at: now });
+    for (const [oldest, { at }] of this.#cache) {
+      if (this.#cache.size <= maxCachedEvents && now - at < eventTtlMs) break;
+      this.#cache.delete(oldest);
     }
   }
 }
 
-/** How people know a component: the kubelet of a node, and a scheduler with the name that Pods ask for. */
-function sourceOf(who: string): { readonly component: string; readonly host?: string } {
-  if (who.startsWith('node-')) return { component: 'kubelet', host: who };
-  return { component: who === 'scheduler' ? 'default-scheduler' : tokenOf(who) };
+/**
+ * Returns the Event source for a component: the kubelet with its node, or the scheduler under the
+ * name that Pods use.
+ */
+function getEventSource(componentName: string): {
+  readonly component: string;
+  readonly host?: string;
+} {
+  if (componentName.startsWith('node-')) return { component: 'kubelet', host: componentName };
+  return {
+    component: componentName === 'scheduler' ? 'default-scheduler' : tokenOf(componentName),
+  };
 }

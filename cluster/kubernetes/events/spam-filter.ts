@@ -4,12 +4,13 @@ const burst = 25;
 const refillMs = 5 * 60 * 1000;
 
 interface Bucket {
-  left: number;
+  tokens: number;
   at: number;
 }
 
 /**
- * Lets 25 events about one object through, then one in five minutes: a component that repeats itself must not fill etcd.
+ * A token bucket that allows 25 events per object and then one every five minutes, so that a
+ * repetitive component can't fill up etcd.
  * Upstream: client-go tools/record/events_cache.go, EventSourceObjectSpamFilter.
  */
 export class SpamFilter {
@@ -20,20 +21,20 @@ export class SpamFilter {
     this.#clock = clock;
   }
 
-  /** Whether one more event about this object is let through. Asking counts. */
-  accepts(about: string): boolean {
+  /** Returns true and consumes a token if another event for this object is allowed. */
+  accepts(objectId: string): boolean {
     const now = this.#clock.now();
-    this.#forgetFull(now);
-    const { left, at } = this.#buckets.get(about) ?? { left: burst, at: now };
-    const refilled = Math.min(burst, left + (now - at) / refillMs);
+    this.#dropFullBuckets(now);
+    const { tokens, at } = this.#buckets.get(objectId) ?? { tokens: burst, at: now };
+    const refilled = Math.min(burst, tokens + (now - at) / refillMs);
     const accepted = refilled >= 1;
-    this.#buckets.set(about, { left: accepted ? refilled - 1 : refilled, at: now });
+    this.#buckets.set(objectId, { tokens: accepted ? refilled - 1 : refilled, at: now });
     return accepted;
   }
 
-  /** A full bucket is as good as none. */
-  #forgetFull(now: number): void {
-    for (const [about, { left, at }] of this.#buckets)
-      if (left + (now - at) / refillMs >= burst) this.#buckets.delete(about);
+  /** Drops full buckets, which are equivalent to missing ones. */
+  #dropFullBuckets(now: number): void {
+    for (const [objectId, { tokens, at }] of this.#buckets)
+      if (tokens + (now - at) / refillMs >= burst) this.#buckets.delete(objectId);
   }
 }

@@ -3,63 +3,63 @@ import { canMergeSummaries, formatSummaries, type WriteSummary } from '#small-cl
 import type { ComponentFacts } from '../component.ts';
 import type { PartName } from '../parts.ts';
 
-/** A sentence about one write or several of one sender. */
-export interface Told {
+/** A sentence that describes one or more writes by the same component. */
+export interface WriteNarration {
   readonly by: string;
-  /** Whose work it was, as far as the sender tells. */
+  /** The exercise responsible for the writes, according to the component. */
   readonly part: PartName;
   readonly sentence: string;
   readonly label: string;
-  /** Of the last write. */
+  /** The revision of the last write. */
   readonly revision: number;
-  /** Of all writes that are told. */
+  /** The revisions of all the writes that it describes. */
   readonly revisions: readonly number[];
 }
 
-/** Finds the component that a sender is; undefined for people. */
+/** Finds the component that made a write. Returns undefined for a user. */
 export type FindSender = (by: string) => ComponentFacts | undefined;
 
 interface Group {
   readonly by: string;
   readonly sender: ComponentFacts;
   readonly part: PartName;
-  readonly remarks: WriteSummary[];
+  readonly summaries: WriteSummary[];
   readonly revisions: number[];
 }
 
 /**
- * The writes of one round in sentences. What one sender says of several things in the same words is said once. What changes
- * nothing that a reader follows is passed over.
+ * Describes one round's writes in sentences. Similar writes by the same component are merged, and
+ * writes that a reader wouldn't care about are skipped.
  */
-export function tellWrites(writes: readonly Write[], findSender: FindSender): Told[] {
+export function narrateWrites(writes: readonly Write[], findSender: FindSender): WriteNarration[] {
   const groups: Group[] = [];
   for (const write of writes) {
     const { by, revision } = write;
     const sender = findSender(by);
-    const remark = sender?.tells[write.resource]?.(write);
-    if (!sender || !remark) continue;
-    const same = groups.find(
-      (group) => group.by === by && canMergeSummaries(group.remarks[0]!, remark),
+    const summary = sender?.tells[write.resource]?.(write);
+    if (!sender || !summary) continue;
+    const existing = groups.find(
+      (group) => group.by === by && canMergeSummaries(group.summaries[0]!, summary),
     );
-    if (same) {
-      same.remarks.push(remark);
-      same.revisions.push(revision);
+    if (existing) {
+      existing.summaries.push(summary);
+      existing.revisions.push(revision);
     } else {
       const part = sender.partOf?.(write) ?? sender.parts[0]!;
-      groups.push({ by, sender, part, remarks: [remark], revisions: [revision] });
+      groups.push({ by, sender, part, summaries: [summary], revisions: [revision] });
     }
   }
-  return groups.map(({ by, sender, part, remarks, revisions }) => ({
+  return groups.map(({ by, sender, part, summaries, revisions }) => ({
     by,
     part,
     revisions,
     revision: revisions.at(-1)!,
-    label: remarks[0]!.label,
-    sentence: `The ${senderText(by, sender)} ${formatSummaries(remarks)}.`,
+    label: summaries[0]!.label,
+    sentence: `The ${formatSender(by, sender)} ${formatSummaries(summaries)}.`,
   }));
 }
 
-/** Kubelets are told apart by their nodes. */
-function senderText(by: string, { name }: ComponentFacts): string {
+/** Formats a component's name, adding the node for a kubelet. */
+function formatSender(by: string, { name }: ComponentFacts): string {
   return by === name ? name : `${name} on ${by}`;
 }

@@ -2,13 +2,13 @@ import type { RequestInfo } from 'course/kit';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import { openApiDocument, openApiIndex } from '../objects/openapi/openapi.ts';
 import { openApiV2Document } from '../objects/openapi/openapi-v2.ts';
-import { answerObject } from './answers.ts';
+import { jsonResponse } from './answers.ts';
 import type { ApiBackend } from './api-backend.ts';
-import { answerDiscovery } from './discovery/answer-discovery.ts';
-import { answerIssuer } from './discovery/issuer.ts';
-import type { WebAnswer, WebRequest } from './web-request.ts';
+import { handleDiscovery } from './discovery/answer-discovery.ts';
+import { handleIssuerDiscovery } from './discovery/issuer.ts';
+import type { WebRequest, WebResponse } from './web-request.ts';
 
-/** Which Kubernetes this is: clients choose by it what they can ask. */
+/** The Kubernetes version to report. Clients use it to decide which features are available. */
 const version = {
   major: '1',
   minor: '32',
@@ -21,43 +21,52 @@ const version = {
   platform: 'course',
 };
 
-/** Answers what is about no resource: discovery and version. Undefined for everything else. */
-export function answerPath(
+/**
+ * Handles the non-resource paths for the version, OpenAPI, discovery and the token issuer. Returns
+ * undefined for any other request.
+ */
+export function handleNonResourcePath(
   { path, isResourceRequest }: RequestInfo,
   request: WebRequest,
-  door: ApiBackend,
-): WebAnswer | undefined {
+  apiserver: ApiBackend,
+): WebResponse | undefined {
   if (isResourceRequest) return undefined;
-  const { catalog } = door;
-  if (path === '/version' || path === '/version/') return answerObject(version);
-  if (path === '/openapi/v2') return answerOldOpenApi(request, catalog);
-  if (path.startsWith('/openapi/v3')) return answerOpenApi(path, catalog);
+  const { catalog } = apiserver;
+  if (path === '/version' || path === '/version/') return jsonResponse(version);
+  if (path === '/openapi/v2') return handleOpenApiV2(request, catalog);
+  if (path.startsWith('/openapi/v3')) return handleOpenApiV3(path, catalog);
   return /^\/apis?(\/|$)/.test(path)
-    ? answerDiscovery(path, request, catalog)
-    : answerIssuer(path, door);
+    ? handleDiscovery(path, request, catalog)
+    : handleIssuerDiscovery(path, apiserver);
 }
 
-const gnostic = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
+const openApiProtobufType = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 
 /**
- * The document of the old version. In protobuf it describes nothing: kubectl reads that when version 3 does not know a kind, and then
- * says that there is no such kind. Without it, kubectl would complain of the document instead.
+ * Serves the OpenAPI v2 document. The protobuf form is empty: kubectl falls back to it when v3
+ * doesn't have a kind, and then reports that the kind doesn't exist. Without it, kubectl would
+ * complain about the missing document instead.
  */
-function answerOldOpenApi({ headers }: WebRequest, catalog: Catalog): WebAnswer {
+function handleOpenApiV2({ headers }: WebRequest, catalog: Catalog): WebResponse {
   if (!headers.accept?.join().includes('proto-openapi'))
-    return answerObject(openApiV2Document(listVersions(catalog)));
-  // The field `swagger` in protobuf: its number and type, its length, its text.
-  return { status: 200, headers: { 'content-type': gnostic }, body: '\n\u{3}2.0' };
+    return jsonResponse(openApiV2Document(listVersions(catalog)));
+  // The `swagger` field in protobuf: tag, length and value.
+  return { status: 200, headers: { 'content-type': openApiProtobufType }, body: '\n\u{3}2.0' };
 }
 
-/** `/openapi/v3` lists the documents, `/openapi/v3/apis/apps/v1` is one. */
-function answerOpenApi(path: string, catalog: Catalog): WebAnswer | undefined {
+/**
+ * Serves `/openapi/v3`, which lists the documents, and each document, such as
+ * `/openapi/v3/apis/apps/v1`.
+ */
+function handleOpenApiV3(path: string, catalog: Catalog): WebResponse | undefined {
   const versions = listVersions(catalog);
   const [, , , ...rest] = path.split('/');
   if (rest.join('') === '')
-    return answerObject(openApiIndex(versions.map(({ apiVersion }) => apiVersion)));
-  const found = versions.find((each) => each.path === rest.join('/'));
-  return found && answerObject(openApiDocument(found.apiVersion, found.resources));
+    return jsonResponse(openApiIndex(versions.map(({ apiVersion }) => apiVersion)));
+  const groupVersion = versions.find((each) => each.path === rest.join('/'));
+  return (
+    groupVersion && jsonResponse(openApiDocument(groupVersion.apiVersion, groupVersion.resources))
+  );
 }
 
 function listVersions(catalog: Catalog) {

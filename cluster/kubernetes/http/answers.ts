@@ -1,12 +1,12 @@
 import { ApiError, type ApiStatus } from 'course/kit';
-import type { WebAnswer } from './web-request.ts';
+import type { WebResponse } from './web-request.ts';
 
-/** Answers with an object of the API. */
-export function answerObject(
+/** Creates a JSON response for an API object. */
+export function jsonResponse(
   object: unknown,
   status = 200,
   headers: Readonly<Record<string, string>> = {},
-): WebAnswer {
+): WebResponse {
   return {
     status,
     headers: { 'content-type': 'application/json', ...headers },
@@ -14,45 +14,48 @@ export function answerObject(
   };
 }
 
-/** Headers that tell the sender what they should know: kubectl prints them. Upstream: apimachinery pkg/util/net/http.go. */
-export function writeWarnings(warnings: readonly string[] = []): Record<string, string> {
+/**
+ * Creates the `Warning` header, whose messages kubectl prints. Upstream: apimachinery
+ * pkg/util/net/http.go.
+ */
+export function createWarningHeaders(warnings: readonly string[] = []): Record<string, string> {
   const values = warnings.map((text) => `299 - ${JSON.stringify(text)}`);
   return values.length > 0 ? { warning: values.join(', ') } : {};
 }
 
-/** The same answer, with more that its sender should know. */
-export function addWarnings(answer: WebAnswer, warnings: readonly string[]): WebAnswer {
-  const { warning: more } = writeWarnings(warnings);
-  if (!more) return answer;
-  const { warning: before } = answer.headers;
-  const warning = before ? `${before}, ${more}` : more;
-  return { ...answer, headers: { ...answer.headers, warning } };
+/** Returns a response with warnings appended to its `Warning` header. */
+export function addWarnings(response: WebResponse, warnings: readonly string[]): WebResponse {
+  const { warning: added } = createWarningHeaders(warnings);
+  if (!added) return response;
+  const { warning: existing } = response.headers;
+  const warning = existing ? `${existing}, ${added}` : added;
+  return { ...response, headers: { ...response.headers, warning } };
 }
 
-/** Answers with a word for people and scripts: `ok`. */
-export function answerText(body: string, status = 200): WebAnswer {
+/** Creates a plain-text response, such as `ok`. */
+export function textResponse(body: string, status = 200): WebResponse {
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body };
 }
 
-/** Answers with a refusal, or with a fault of the server's own. */
-export function answerError(error: unknown): WebAnswer {
-  const { status, code } = error instanceof ApiError ? error : wrapFault(error);
+/** Creates a Status response for an error. Anything other than an ApiError becomes a 500. */
+export function errorResponse(error: unknown): WebResponse {
+  const { status, code } = error instanceof ApiError ? error : toInternalError(error);
   const { retryAfterSeconds } = status.details ?? {};
   const headers: Record<string, string> = retryAfterSeconds
     ? { 'retry-after': String(retryAfterSeconds) }
     : {};
-  return answerObject(status, code, headers);
+  return jsonResponse(status, code, headers);
 }
 
 /** Upstream: apimachinery pkg/api/errors/errors.go, NewInternalError. */
-function wrapFault(error: unknown): ApiError {
+function toInternalError(error: unknown): ApiError {
   const text = error instanceof Error ? error.message : String(error);
   const details = { causes: [{ message: text }] };
   const message = `Internal error occurred: ${text}`;
   return new ApiError({ code: 500, reason: 'InternalError', message, details });
 }
 
-/** The Status that tells of a success. */
-export function makeSuccess(more: Partial<ApiStatus> = {}): ApiStatus {
-  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', ...more };
+/** Creates a Status object that reports success. */
+export function createSuccessStatus(overrides: Partial<ApiStatus> = {}): ApiStatus {
+  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', ...overrides };
 }

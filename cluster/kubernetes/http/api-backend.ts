@@ -12,45 +12,49 @@ import type { Admission } from '../apiserver/admission/admission.ts';
 import type { Auth } from '../apiserver/auth/auth.ts';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import type { Loaders } from '../loaders.ts';
-import type { RequestReader } from './read-request.ts';
-import type { WebAnswer, WebRequest } from './web-request.ts';
+import type { RequestInfoParser } from './read-request.ts';
+import type { WebRequest, WebResponse } from './web-request.ts';
 
-/** Counts a request for `/metrics`, and gives its answer back. */
-export type FinishRequest = (info: RequestInfo, answer: WebAnswer) => WebAnswer;
+/** Records a finished request for `/metrics` and returns its response. */
+export type FinishRequest = (info: RequestInfo, response: WebResponse) => WebResponse;
 
-/** How somebody writes. */
 export interface WriteOptions {
-  /** True: requests are judged and answered as ever, and nothing is written. */
+  /** If true, the request is validated and gets its usual response, but nothing is stored. */
   readonly dryRun?: boolean;
-  /** Through which the object is written. Absent or '': none. */
+  /** The subresource that the object is written through. Undefined or '' for none. */
   readonly subresource?: string;
-  /** What webhooks hear of the query: `fieldManager`. */
+  /** The query options that are passed to webhooks, such as `fieldManager`. */
   readonly options?: object;
 }
 
-/** What HTTP requests need of the apiserver: its guards, and the registries behind them. */
+/**
+ * The parts of the apiserver that the HTTP layer uses: authentication, authorization and the
+ * registries.
+ */
 export interface ApiBackend {
   readonly clock: Clock;
   readonly access: Access;
-  /** Says what requests mean. */
-  readonly requests: RequestReader;
-  /** Which resources there are. */
+  /** Parses requests into a verb and resource. */
+  readonly requests: RequestInfoParser;
+  /** The resources that are served. */
   readonly catalog: Catalog;
   readonly guards: Pick<Auth, 'authenticate' | 'authorize' | 'rulesFor' | 'authenticateToken'>;
-  /** Merges objects with patches. */
+  /** Applies merge patches to objects. */
   readonly merges: MergePatches;
-  /** Gives a uid that nothing ever had. */
+  /** Returns a uid that has never been used. */
   readonly newUid: () => string;
-  /** Absent: nobody can send YAML. */
+  /** If undefined, YAML bodies aren't supported. */
   readonly loadYaml?: Loaders['loadYaml'] | undefined;
-  /** The registry of a resource, for somebody whom the guards have let in. What is written is noted under that name. */
+  /**
+   * Returns a resource's registry for an authorized user. Writes are logged under that user's name.
+   */
   admit(user: User, resource: ApiResource, options?: WriteOptions): ResourceRegistry;
-  /** Asks the plugins about what is sent and never stored. */
+  /** Runs the admission plugins on objects that are submitted but never stored. */
   readonly admission: Pick<Admission, 'mutate' | 'validate'>;
-  /** Begins to time a request. */
+  /** Starts timing a request. */
   measure?(request: WebRequest): FinishRequest | undefined;
-  /** What whoever sent the last request should know. */
+  /** Returns and clears the warnings for the last request's client. */
   takeWarnings(): string[];
-  /** Throws ApiError 400 for selectors that make no sense. */
+  /** Throws ApiError 400 for an invalid selector. */
   checkSelection(resource: ApiResource, selection: ObjectSelection): void;
 }

@@ -12,31 +12,31 @@ import type { ApiBackend, WriteOptions } from './api-backend.ts';
 import type { Health } from './health/health-checks.ts';
 import type { WebRequest } from './web-request.ts';
 
-/** A request about a resource that exists, by somebody whom the guards have let in. */
+/** An authenticated and authorized request for a known resource. */
 export interface ApiCall {
   readonly request: WebRequest;
   readonly info: RequestInfo;
   readonly query: URLSearchParams;
   readonly resource: ServedResource;
   readonly user: User;
-  readonly door: ApiBackend;
+  readonly apiserver: ApiBackend;
   readonly metrics: Metrics;
   readonly health: () => Health;
-  /** Whether Pods are plain processes of this computer. */
+  /** Whether Pods run as ordinary host processes, without isolation. */
   readonly hasUnconfinedPods: boolean;
   readonly writeOptions: WriteOptions;
-  /** Tells the client something, whether the call succeeds or not. */
+  /** Sends warnings to the client, whether or not the call succeeds. */
   warn(texts: readonly string[]): void;
-  /** The registry of the call's resource. */
+  /** The registry of the requested resource. */
   readonly registry: ResourceRegistry;
-  /** That of another one, for the same user. */
+  /** Returns another resource's registry for the same user. */
   registryOf(resource: ApiResource): ResourceRegistry;
 }
 
-/** A side from which an object can be read and written: the object itself, its status, its size. */
-export interface View {
-  /** What the client sees of a stored object. */
+/** One way to read and write an object: the object itself, or its status or scale subresource. */
+export interface ObjectView {
+  /** Converts a stored object to what the client sees. */
   show(object: Stored<Unstructured>): Stored<Unstructured>;
-  /** Stores what the client has made of it, and gives the whole object. */
+  /** Stores the client's changes and returns the complete object. */
   store(call: ApiCall, changed: Unstructured): Stored<Unstructured>;
 }

@@ -1,8 +1,8 @@
 import { ApiError, type RequestAttributes, type RequestInfo, type User } from 'course/kit';
 import { accessDeniedError } from '../apiserver/auth/access-denied-error.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
-import { answerPath } from './answer-path.ts';
-import { addWarnings, answerError, answerText } from './answers.ts';
+import { handleNonResourcePath } from './answer-path.ts';
+import { addWarnings, errorResponse, textResponse } from './answers.ts';
 import type { ApiBackend } from './api-backend.ts';
 import type { ApiCall } from './api-call.ts';
 import { findResource } from './discovery/find-discovery-entry.ts';
@@ -14,106 +14,114 @@ import { getUnconfinedExecWarnings } from './objects/unconfined-pods.ts';
 import { readSelectors } from './options/read-selectors.ts';
 import { readWriteOptions } from './options/read-write-options.ts';
 import { validateWriteOptions } from './options/write-options.ts';
-import { printForPeople } from './print-for-people.ts';
-import { describeUnread, readRequest } from './read-request.ts';
-import type { WebAnswer, WebRequest } from './web-request.ts';
+import { prettyPrint } from './print-for-people.ts';
+import { getUnparsedRequestInfo, resolveRequestInfo } from './read-request.ts';
+import type { WebRequest, WebResponse } from './web-request.ts';
 
-/** What is told of each request that was answered. */
-export interface Dealing {
+/** The details of a handled request. */
+export interface HandledRequest {
   readonly info: RequestInfo;
-  /** Absent when nobody knows them. */
+  /** Undefined if the client wasn't authenticated. */
   readonly user: User | undefined;
   readonly status: number;
-  /** A part did what it must not: it threw something else than a refusal. */
-  readonly fault?: unknown;
+  /** Set if an exercise's code threw something other than an ApiError. */
+  readonly internalError?: unknown;
 }
 
-/** What an ApiFront can be given besides its apiserver. */
-export interface FrontOptions {
+export interface ApiFrontendOptions {
   readonly metrics?: Metrics;
-  /** How the rest of the control plane is. */
+  /** Returns the health of the rest of the control plane. */
   readonly health?: () => Health;
-  /** Whether Pods are plain processes of this computer. Clients are warned of it. */
+  /**
+   * Whether Pods run as ordinary host processes, without isolation. Clients get a warning about it.
+   */
   readonly hasUnconfinedPods?: boolean;
-  /** Gives the text of `/metrics`; absent: there is no such page. */
+  /** Returns the body of `/metrics`. If undefined, that path doesn't exist. */
   readonly scrape?: () => string;
-  /** Hears of each request. */
-  readonly note?: (dealing: Dealing) => void;
+  /** Called after each request. */
+  readonly onRequest?: (handled: HandledRequest) => void;
 }
 
-/** The apiserver as HTTP clients see it: finds out what a request means, asks the guards, and lets the registries do it. */
-export class ApiFront {
-  readonly #door: ApiBackend;
-  readonly #options: FrontOptions;
+/**
+ * The apiserver's HTTP layer. Parses, authenticates and authorizes each request, then passes it to
+ * a handler.
+ */
+export class ApiFrontend {
+  readonly #apiserver: ApiBackend;
+  readonly #options: ApiFrontendOptions;
   readonly #warnings: string[] = [];
 
-  constructor(door: ApiBackend, options: FrontOptions = {}) {
-    this.#door = door;
+  constructor(apiserver: ApiBackend, options: ApiFrontendOptions = {}) {
+    this.#apiserver = apiserver;
     this.#options = options;
   }
 
   /**
-   * Who asks for what, without a look at the body. Undefined if that fails: `answer` then tells why. `users` keeps the senders of
-   * requests that come at the same moment, because a signature takes long to check.
+   * Parses and authenticates a request without reading its body. Returns undefined on failure, and
+   * `handle` then reports the error. `users` caches the senders of simultaneous requests, because
+   * verifying a signature is slow.
    */
   identify(request: WebRequest, users: Map<string, User>): RequestAttributes | undefined {
     try {
-      const info = readRequest(this.#door.requests, request);
-      const shown = `${JSON.stringify(request.headers)}${request.clientCertificate}`;
-      const user = users.get(shown) ?? this.#door.guards.authenticate(request);
-      users.set(shown, user);
+      const info = resolveRequestInfo(this.#apiserver.requests, request);
+      const credentials = `${JSON.stringify(request.headers)}${request.clientCertificate}`;
+      const user = users.get(credentials) ?? this.#apiserver.guards.authenticate(request);
+      users.set(credentials, user);
       return { ...info, user };
     } catch {
       return undefined;
     }
   }
 
-  /** Answers a request. Never throws: a refusal is an answer, too. `caller` is from `identify`. */
-  answer(request: WebRequest, caller?: RequestAttributes): WebAnswer {
-    return printForPeople(request, this.#answer(request, caller));
+  /**
+   * Handles a request. Never throws, because errors become responses. `caller` is the result of
+   * `identify`.
+   */
+  handle(request: WebRequest, caller?: RequestAttributes): WebResponse {
+    return prettyPrint(request, this.#handle(request, caller));
   }
 
-  /** Counts an answer that flow control has given in place of `answer`. */
-  countRefusal(request: WebRequest, caller: RequestAttributes, answer: WebAnswer): void {
-    this.#door.measure?.(request)?.(caller, answer);
+  /** Records metrics for a request that flow control rejected before it reached `handle`. */
+  recordRejection(request: WebRequest, caller: RequestAttributes, response: WebResponse): void {
+    this.#apiserver.measure?.(request)?.(caller, response);
   }
 
-  #answer(request: WebRequest, caller?: RequestAttributes): WebAnswer {
-    const { note = () => {} } = this.#options;
-    // Warnings for components, which do not read them.
-    this.#door.takeWarnings();
-    const finish = this.#door.measure?.(request) ?? ((_, answer) => answer);
-    let info = describeUnread(request);
+  #handle(request: WebRequest, caller?: RequestAttributes): WebResponse {
+    const { onRequest = () => {} } = this.#options;
+    // Discard warnings left over from components, which don't read them.
+    this.#apiserver.takeWarnings();
+    const finish = this.#apiserver.measure?.(request) ?? ((_, response) => response);
+    let info = getUnparsedRequestInfo(request);
     let user: User | undefined;
     try {
-      info = caller ?? readRequest(this.#door.requests, request);
-      user = caller?.user ?? this.#door.guards.authenticate(request);
+      info = caller ?? resolveRequestInfo(this.#apiserver.requests, request);
+      user = caller?.user ?? this.#apiserver.guards.authenticate(request);
       this.#authorize({ ...info, user });
-      const answer = this.#carryOut(info, request, user);
-      note({ info, user, status: answer.status });
-      const ofExec =
+      const response = this.#dispatch(info, request, user);
+      onRequest({ info, user, status: response.status });
+      const execWarnings =
         this.#options.hasUnconfinedPods && info.resource === 'pods' && !info.subresource
           ? getUnconfinedExecWarnings(request)
           : [];
-      return finish(info, addWarnings(answer, [...this.#takeWarnings(), ...ofExec]));
+      return finish(info, addWarnings(response, [...this.#takeWarnings(), ...execWarnings]));
     } catch (error) {
-      const answer = addWarnings(answerError(error), this.#takeWarnings());
-      const fault = error instanceof ApiError ? {} : { fault: error };
-      note({ info, user, status: answer.status, ...fault });
-      return finish(info, answer);
+      const response = addWarnings(errorResponse(error), this.#takeWarnings());
+      const errorInfo = error instanceof ApiError ? {} : { internalError: error };
+      onRequest({ info, user, status: response.status, ...errorInfo });
+      return finish(info, response);
     }
   }
 
   #takeWarnings(): string[] {
-    return [...this.#warnings.splice(0), ...this.#door.takeWarnings()];
+    return [...this.#warnings.splice(0), ...this.#apiserver.takeWarnings()];
   }
 
   #authorize(attributes: RequestAttributes): void {
-    const { allowed, reason } = this.#door.guards.authorize(attributes);
+    const { allowed, reason } = this.#apiserver.guards.authorize(attributes);
     if (!allowed) throw accessDeniedError(attributes, reason);
   }
 
-  #carryOut(info: RequestInfo, request: WebRequest, user: User): WebAnswer {
+  #dispatch(info: RequestInfo, request: WebRequest, user: User): WebResponse {
     const { scrape } = this.#options;
     if (scrape && info.path === '/metrics') {
       const headers = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
@@ -122,36 +130,36 @@ export class ApiFront {
     if (!info.isResourceRequest)
       return (
         handleHealthCheck(request.url, this.#options.health ?? (() => allHealthy)) ??
-        answerPath(info, request, this.#door) ??
-        answerText('404 page not found\n', 404)
+        handleNonResourcePath(info, request, this.#apiserver) ??
+        textResponse('404 page not found\n', 404)
       );
     const call = this.#prepareCall(info, request, user);
-    // A review is no object, so there is no table of it.
+    // A review isn't a stored object, so it can't be returned as a table.
     if (info.verb === 'create' && !call.resource.isStored)
       negotiateFormat(request.headers.accept, ['Object']);
     return findHandler(call)(call);
   }
 
   #prepareCall(info: RequestInfo, request: WebRequest, user: User): ApiCall {
-    const door = this.#door;
+    const apiserver = this.#apiserver;
     const {
       metrics = noMetrics,
       health = () => allHealthy,
       hasUnconfinedPods = false,
     } = this.#options;
-    const resource = findResource(info, door);
+    const resource = findResource(info, apiserver);
     const query = new URL(request.url, 'http://apiserver').searchParams;
     validateWriteOptions(isApply({ info, request }) ? 'apply' : info.verb, query);
-    door.checkSelection(resource, readSelectors(query));
+    apiserver.checkSelection(resource, readSelectors(query));
     const writeOptions = readWriteOptions(info, query);
-    const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, writeOptions);
+    const registryOf: ApiCall['registryOf'] = (other) => apiserver.admit(user, other, writeOptions);
     return {
       request,
       info,
       query,
       resource,
       user,
-      door,
+      apiserver,
       metrics,
       health,
       hasUnconfinedPods,

@@ -8,21 +8,24 @@ import { toBytes } from '../objects/decoding/protobuf/read-envelope.ts';
 import type { ApiCall } from './api-call.ts';
 import { readBody } from './read-body.ts';
 
-/** What a body holds, and what its sender should hear about it. */
-export interface SentObject {
+/** A decoded request body and any warnings for its sender. */
+export interface DecodedBody {
   readonly object: Unstructured;
   readonly warnings: readonly string[];
 }
 
-/** Reads the object in a request's body, which has the type that the URL says or this one. Throws ApiError 400 or 415. */
-export function readSentObject(
+/**
+ * Decodes the object in a request's body as `type`, which defaults to the type that the URL
+ * implies. Throws ApiError 400 or 415.
+ */
+export function decodeBody(
   call: ApiCall,
   type = findCallType(call),
-  validation = readValidation(call.query),
-): SentObject {
+  validation = getFieldValidation(call.query),
+): DecodedBody {
   const { repeated, ...sent } = readBody(call);
-  if (validation === 'Strict' && repeated.length > 0) throw refuseRepeated(repeated);
-  const { object, warnings } = pruneCustom(
+  if (validation === 'Strict' && repeated.length > 0) throw duplicateFieldsError(repeated);
+  const { object, warnings } = pruneCustomResource(
     call,
     decodeObject({ ...sent, validation }, type),
     validation,
@@ -30,48 +33,59 @@ export function readSentObject(
   return { object, warnings: [...(validation === 'Warn' ? repeated : []), ...warnings] };
 }
 
-/** 400 for fields that stand twice in YAML. */
-export function refuseRepeated(repeated: readonly string[]): ApiError {
+/** Creates the 400 error for duplicate fields in YAML. */
+export function duplicateFieldsError(repeated: readonly string[]): ApiError {
   const errors = repeated.map((each) => `\n  ${each}`).join('');
   return badRequest(
     `error strict decoding YAML: error converting YAML to JSON: yaml: unmarshal errors:${errors}`,
   );
 }
 
-/** Without the fields that the definition of a custom resource does not know. Throws ApiError 400 if the client is strict. */
-export function pruneCustom(
+/**
+ * Removes the fields that aren't in a custom resource's schema. With strict validation, throws
+ * ApiError 400 instead.
+ */
+export function pruneCustomResource(
   { resource, query, info }: ApiCall,
-  sent: SentObject,
-  validation = readValidation(query),
-): SentObject {
+  sent: DecodedBody,
+  validation = getFieldValidation(query),
+): DecodedBody {
   const schema = resource.definition?.schema?.openAPIV3Schema;
-  // A size is the same for all resources.
+  // The Scale object is the same for all resources.
   if (!schema || info.subresource === 'scale') return sent;
-  const unknown: string[] = [];
-  const note = (path: string) => unknown.push(`unknown field ${JSON.stringify(path)}`);
-  const object = pruneFields(sent.object, withStandardFields(schema), note) as Unstructured;
-  if (validation === 'Strict' && unknown.length > 0)
+  const unknownFields: string[] = [];
+  const onUnknownField = (path: string) =>
+    unknownFields.push(`unknown field ${JSON.stringify(path)}`);
+  const object = pruneFields(
+    sent.object,
+    withStandardFields(schema),
+    onUnknownField,
+  ) as Unstructured;
+  if (validation === 'Strict' && unknownFields.length > 0)
     throw badRequest(
-      `${resource.kind} in version ${JSON.stringify(resource.version)} cannot be handled as a ${resource.kind}: strict decoding error: ${unknown.join(', ')}`,
+      `${resource.kind} in version ${JSON.stringify(resource.version)} cannot be handled as a ${resource.kind}: strict decoding error: ${unknownFields.join(', ')}`,
     );
-  return { object, warnings: [...sent.warnings, ...(validation === 'Warn' ? unknown : [])] };
+  return { object, warnings: [...sent.warnings, ...(validation === 'Warn' ? unknownFields : [])] };
 }
 
-/** The type of the objects that a call sends and gets; undefined for custom resources. */
+/**
+ * Returns the type of the objects that a call sends and receives, or undefined for custom
+ * resources.
+ */
 export function findCallType({ resource, info }: ApiCall): ApiType | undefined {
   const type = resource.subresources.find(({ name }) => name === info.subresource)?.type;
   if (!type) return findKindType(resource.apiVersion, resource.kind);
   return findKindType(type.group ? `${type.group}/${type.version}` : type.version, type.kind);
 }
 
-/** What a client wants done about fields that do not exist. */
-export function readValidation(query: URLSearchParams): FieldValidation {
-  const asked = query.get('fieldValidation');
-  return asked === 'Strict' || asked === 'Ignore' ? asked : 'Warn';
+/** Returns how the client wants unknown fields to be handled. */
+export function getFieldValidation(query: URLSearchParams): FieldValidation {
+  const requested = query.get('fieldValidation');
+  return requested === 'Strict' || requested === 'Ignore' ? requested : 'Warn';
 }
 
-/** Reads a body of JSON. Throws ApiError 400. */
-export function readJson<T extends object = Unstructured>(body: string): T {
+/** Parses a JSON body. Throws ApiError 400. */
+export function parseJsonBody<T extends object = Unstructured>(body: string): T {
   try {
     const value = JSON.parse(utf8(toBytes(body)));
     checkDepth(value);
@@ -83,8 +97,8 @@ export function readJson<T extends object = Unstructured>(body: string): T {
   throw badRequest('the object provided is unrecognized (must be of type JSON)');
 }
 
-/** 415. */
-export function refuseMediaType(accepted: readonly string[]): ApiError {
+/** Creates the 415 error that lists the accepted media types. */
+export function unsupportedMediaTypeError(accepted: readonly string[]): ApiError {
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`;
   return new ApiError({ code: 415, reason: 'UnsupportedMediaType', message });
 }

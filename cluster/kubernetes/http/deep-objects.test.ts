@@ -25,37 +25,38 @@ const widget = (name: string, levels: number) => ({
   spec: nest(levels),
 });
 
-it('an object can be 900 levels deep, and costs little more than its size', () => {
-  let made = 0;
+it('accepts an object nested 900 levels deep without excessive CPU cost', () => {
+  let createdCount = 0;
   const cost = (levels: number) => {
     const before = process.cpuUsage();
     for (let i = 0; i < 5; i++)
-      expect(api.request('POST', url, widget(`w-${++made}`, levels)).code).toBe(201);
+      expect(api.request('POST', url, widget(`w-${++createdCount}`, levels)).code).toBe(201);
     return process.cpuUsage(before).user;
   };
   cost(100);
-  // Each path to a field is longer than the one before: to look at all of each made it 300 times as long.
+  // Field paths grow with depth. Code that processes each path in full makes this ratio about 300.
   expect(cost(900) / cost(100)).toBeLessThan(60);
   const label = { metadata: { labels: { a: 'b' } } };
-  expect(api.request('PATCH', `${url}/w-${made}`, label).code).toBe(200);
-  expect(api.request('PUT', `${url}/w-${made}`, api.request('GET', `${url}/w-${made}`)).code).toBe(
-    200,
-  );
+  expect(api.request('PATCH', `${url}/w-${createdCount}`, label).code).toBe(200);
+  expect(
+    api.request('PUT', `${url}/w-${createdCount}`, api.request('GET', `${url}/w-${createdCount}`))
+      .code,
+  ).toBe(200);
 });
 
-it('one that is too deep is refused, however it comes', () => {
+it("rejects an object that is too deep, whether it's created or patched", () => {
   const tooDeep = 'exceeded max depth: objects can be nested 1000 levels deep here';
-  const refused = { code: 400, message: expect.stringContaining(tooDeep) };
-  expect(api.request('POST', url, widget('deep', 1500))).toMatchObject(refused);
+  const rejected = { code: 400, message: expect.stringContaining(tooDeep) };
+  expect(api.request('POST', url, widget('deep', 1500))).toMatchObject(rejected);
   api.request('POST', url, widget('grows', 2));
-  const grow = `${url}/grows`;
-  expect(api.request('PATCH', grow, { spec: nest(1500) })).toMatchObject(refused);
-  // Each copy goes to the deepest place.
+  const growsUrl = `${url}/grows`;
+  expect(api.request('PATCH', growsUrl, { spec: nest(1500) })).toMatchObject(rejected);
+  // Each copy targets the deepest field, which doubles the depth.
   const doubling = Array.from({ length: 11 }, (_, i) => {
     return { op: 'copy', from: '/spec', path: `/spec${'/a'.repeat(2 ** (i + 1))}` };
   });
   expect(
-    api.request('PATCH', grow, doubling, { contentType: 'application/json-patch+json' }),
+    api.request('PATCH', growsUrl, doubling, { contentType: 'application/json-patch+json' }),
   ).toMatchObject({
     code: 422,
     message: expect.stringContaining(tooDeep),

@@ -15,13 +15,15 @@ import { evictPod } from './subresources/evict-pod.ts';
 import { openPortForward, openTerminal, readLog } from './subresources/pod-connections.ts';
 import { proxyToPod } from './subresources/proxy-to-pod.ts';
 import { requestToken } from './subresources/request-token.ts';
-import type { WebAnswer } from './web-request.ts';
+import type { WebResponse } from './web-request.ts';
 
-/** Carries a call out. Throws ApiError for a refusal. */
-export type Handler = (call: ApiCall) => WebAnswer;
+/** Handles an API call. Throws ApiError to reject it. */
+export type Handler = (call: ApiCall) => WebResponse;
 
-/** What is done with every stored resource, its status and its size. */
-const ofObjects: Readonly<Record<string, Handler>> = {
+/**
+ * The standard handlers, by verb, for every stored resource and its status and scale subresources.
+ */
+const handlersByVerb: Readonly<Record<string, Handler>> = {
   get: getObject,
   list: listObjects,
   watch: watchObjects,
@@ -32,8 +34,8 @@ const ofObjects: Readonly<Record<string, Handler>> = {
   deletecollection: deleteCollection,
 };
 
-/** What is done otherwise, by the kind that is sent. */
-const ofKinds: Readonly<Record<string, Handler>> = {
+/** Special handlers, by the kind of object in the request. */
+const handlersByKind: Readonly<Record<string, Handler>> = {
   Binding: bindToNode,
   Eviction: evictPod,
   PodAttachOptions: openTerminal,
@@ -53,9 +55,9 @@ const ofKinds: Readonly<Record<string, Handler>> = {
   PodMetrics: readMetrics,
 };
 
-/** Finds who carries a call out. Throws ApiError 404 or 405. */
-export function findHandler({ info, door }: Pick<ApiCall, 'info' | 'door'>): Handler {
-  const { kind } = findDiscoveryEntry(info, door);
+/** Finds the handler for a call. Throws ApiError 404 or 405. */
+export function findHandler({ info, apiserver }: Pick<ApiCall, 'info' | 'apiserver'>): Handler {
+  const { kind } = findDiscoveryEntry(info, apiserver);
   if (info.subresource === 'log') return readLog;
-  return ofKinds[kind] ?? ofObjects[info.verb]!;
+  return handlersByKind[kind] ?? handlersByVerb[info.verb]!;
 }

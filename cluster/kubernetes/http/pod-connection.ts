@@ -1,5 +1,5 @@
-/** Which container of which Pod, on which node. */
-export interface ContainerPlace {
+/** Identifies a container, its Pod and its node. */
+export interface ContainerLocation {
   readonly node: string;
   readonly namespace: string;
   readonly pod: string;
@@ -7,24 +7,24 @@ export interface ContainerPlace {
   readonly container: string;
 }
 
-/** A client wants to read a container's log. */
+/** A request to read a container's log. */
 export interface LogConnection {
   readonly to: 'log';
-  readonly at: ContainerPlace;
+  readonly at: ContainerLocation;
   readonly follow: boolean;
-  /** The run before the present one. */
+  /** Whether to read the log of the container's previous run. */
   readonly previous: boolean;
   readonly timestamps: boolean;
   readonly tailLines?: number;
-  /** Nothing before this time, in milliseconds since 1970. */
+  /** Skips lines before this time, in milliseconds since the epoch. */
   readonly since?: number;
   readonly limitBytes?: number;
 }
 
-/** A client wants to run a command in a container, or to join the one that runs there. */
+/** A request to run a command in a container, or to attach to its main process. */
 export interface TerminalConnection {
   readonly to: 'exec' | 'attach';
-  readonly at: ContainerPlace;
+  readonly at: ContainerLocation;
   /** Empty for `attach`. */
   readonly command: readonly string[];
   readonly stdin: boolean;
@@ -33,24 +33,28 @@ export interface TerminalConnection {
   readonly tty: boolean;
 }
 
-/** A client wants to reach ports of a Pod. */
-export interface PortConnection {
+/** A request to forward ports to a Pod. */
+export interface PortForwardConnection {
   readonly to: 'ports';
-  readonly at: Omit<ContainerPlace, 'container'>;
+  readonly at: Omit<ContainerLocation, 'container'>;
 }
 
-/** A client wants a page of a Pod, through the apiserver. */
-export interface PageConnection {
+/** An HTTP request to proxy to a Pod through the apiserver. */
+export interface ProxyConnection {
   readonly to: 'page';
   readonly address: string;
   readonly port: number;
-  /** Whether the Pod speaks HTTPS. */
+  /** Whether the Pod uses HTTPS. */
   readonly secure: boolean;
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
-  /** Behind this path of the apiserver are the pages of the Pod. */
+  /** The apiserver path that the Pod's pages are served under. */
   readonly prefix: string;
 }
 
-/** What a client may do with a container once the guards have let it in. */
-export type PodConnection = LogConnection | TerminalConnection | PortConnection | PageConnection;
+/** An authorized connection from a client to a Pod or container. */
+export type PodConnection =
+  | LogConnection
+  | TerminalConnection
+  | PortForwardConnection
+  | ProxyConnection;

@@ -1,4 +1,7 @@
-/** How the API reads a yes or no in a query: only `false`, `0` and nothing at all are a no. */
-export function isTrue(text: string | null): boolean {
+/**
+ * Parses a boolean query parameter as Kubernetes does: it's true unless it's absent, `false` or
+ * `0`.
+ */
+export function parseQueryFlag(text: string | null): boolean {
   return text !== null && !['false', '0'].includes(text.toLowerCase());
 }

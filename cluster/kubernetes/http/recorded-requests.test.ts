@@ -5,7 +5,7 @@ import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import type { ClusterParts } from '../parts.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
-import type { ApiFront } from './api-front.ts';
+import type { ApiFrontend } from './api-front.ts';
 import { createFrontWithMetrics } from './testing/front-with-metrics.ts';
 import { readsProtobuf } from './testing/reads-protobuf.ts';
 import {
@@ -15,10 +15,14 @@ import {
   revisionPlaceholder,
 } from './testing/recording.ts';
 
-const read = (file: string) =>
+const readRecording = (file: string) =>
   parseRecording(readFileSync(join(import.meta.dirname, 'testing', file), 'utf8'));
-// Those of @kubernetes/client-node 1.4.0 were made by its own calls. It is too large to be here.
-const commands = [...read('kubectl-requests.txt'), ...read('client-node-requests.txt')];
+// The client-node requests were recorded from @kubernetes/client-node 1.4.0, which is too large to
+// include.
+const commands = [
+  ...readRecording('kubectl-requests.txt'),
+  ...readRecording('client-node-requests.txt'),
+];
 const protobuf = 'application/vnd.kubernetes.protobuf';
 if (!readsProtobuf())
   console.warn('SKIPPED: requests in protobuf, because their decoder is not here');
@@ -28,8 +32,8 @@ beforeAll(async () => {
   parts = await loadReferences();
 });
 
-/** What the answer to the last request of a command must say. */
-const facts: Readonly<Record<string, object>> = {
+/** The expected fields in the response to each command's last request. */
+const expectedBodies: Readonly<Record<string, object>> = {
   version: { major: '1', minor: '32' },
   'get deployment web -o yaml': { kind: 'Deployment', spec: { replicas: 2 } },
   'run one --image=busybox --restart=Never': { spec: { restartPolicy: 'Never' } },
@@ -47,19 +51,19 @@ const facts: Readonly<Record<string, object>> = {
   'auth whoami': { status: { userInfo: { username: 'you' } } },
 };
 
-describe('what clients ask is answered as it was when it was recorded', () => {
-  let test: TestCluster;
-  let front: ApiFront;
+describe('recorded client requests get the recorded status codes', () => {
+  let cluster: TestCluster;
+  let frontend: ApiFrontend;
   let revision = '0';
 
   beforeAll(() => {
-    test = new TestCluster(parts, testAccess);
-    test.deploy('web', 2);
-    test.advance(10);
-    front = createFrontWithMetrics(test);
+    cluster = new TestCluster(parts, testAccess);
+    cluster.deploy('web', 2);
+    cluster.advance(10);
+    frontend = createFrontWithMetrics(cluster);
   });
 
-  /** As whom a command acts is in no record: it says it itself. */
+  /** Recordings don't include impersonation headers, so derive them from the command's flags. */
   const impersonate = (command: string) => ({
     ...(command.includes('--as=') && { 'impersonate-user': [/--as=(\S+)/.exec(command)![1]!] }),
     'impersonate-group': [...command.matchAll(/--as-group=(\S+)/g)].map(([, group]) => group!),
@@ -72,22 +76,27 @@ describe('what clients ask is answered as it was when it was recorded', () => {
       accept: [accept],
       ...(type && { 'content-type': [type] }),
     };
-    const fill = (text: string) => text.replace(revisionPlaceholder, revision);
-    const answer = front.answer({ method, url: fill(url), headers, body: fill(body) });
-    answer.stream?.stop();
-    revision = /"resourceVersion":"(\d+)"/.exec(answer.body)?.[1] ?? revision;
-    test.advance(2);
-    return answer;
+    const fillRevision = (text: string) => text.replace(revisionPlaceholder, revision);
+    const response = frontend.handle({
+      method,
+      url: fillRevision(url),
+      headers,
+      body: fillRevision(body),
+    });
+    response.stream?.stop();
+    revision = /"resourceVersion":"(\d+)"/.exec(response.body)?.[1] ?? revision;
+    cluster.advance(2);
+    return response;
   }
 
   it.each(commands)('$command', ({ command, requests }) => {
     if (!readsProtobuf() && requests.some(({ type }) => type === protobuf)) return;
-    const answers = requests.map((request) => ({ ...send(request, command), request }));
-    expect(answers.map(({ status }) => status)).toEqual(requests.map(({ status }) => status));
-    const [last, fact] = [answers.at(-1), facts[command]];
+    const responses = requests.map((request) => ({ ...send(request, command), request }));
+    expect(responses.map(({ status }) => status)).toEqual(requests.map(({ status }) => status));
+    const [last, expectedBody] = [responses.at(-1), expectedBodies[command]];
     const { expectedError } = parseCommand(command);
-    // What kubectl refuses by itself, it has found out from good answers.
+    // When kubectl raises the error itself, the server's responses were successful.
     if (expectedError && last!.status >= 400) expect(last!.body).toContain(expectedError);
-    if (fact) expect(JSON.parse(last!.body)).toMatchObject(fact);
+    if (expectedBody) expect(JSON.parse(last!.body)).toMatchObject(expectedBody);
   });
 });

@@ -1,39 +1,41 @@
 import type { PodConnection } from './pod-connection.ts';
 
-/** An HTTP request as data. */
+/** An HTTP request as plain data. */
 export interface WebRequest {
   readonly method: string;
   /** Path and query, as on the request line. */
   readonly url: string;
-  /** By their names in lower case, each with its values: node's `request.headersDistinct`. */
+  /** Keyed by lowercase name, like Node's `request.headersDistinct`. */
   readonly headers: Readonly<Record<string, readonly string[] | undefined>>;
-  /** One character a byte. */
+  /** One character per byte. */
   readonly body: string;
-  /** The certificate that the client has shown, as PEM text. */
+  /** The client's certificate, in PEM format. */
   readonly clientCertificate?: string;
-  /** When it reached the daemon, by the cluster's clock. Only `/metrics` uses it. */
+  /** When the daemon received it, by the cluster's clock. Only used for `/metrics`. */
   readonly receivedAt?: number;
 }
 
-/** What the server answers. At most one of `stream` and `connect` is there. */
-export interface WebAnswer {
+/** An HTTP response. At most one of `stream` and `connect` is set. */
+export interface WebResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** The body goes on with what this gives: a watch. */
-  readonly stream?: AnswerStream;
-  /** The client may speak with a container. Whoever holds the connection sees to it. */
+  /** The rest of the body, for a watch. */
+  readonly stream?: ResponseStream;
+  /** A connection to a Pod or container, which the owner of the client's socket has to set up. */
   readonly connect?: PodConnection;
 }
 
-/** The rest of an answer, read by asking. */
-export interface AnswerStream {
-  /** What has come since the last call; '' for nothing. */
+/** The rest of a streaming response, read by polling. */
+export interface ResponseStream {
+  /** Returns the data since the last call, or '' if there is none. */
   read(): string;
-  /** True when nothing will come any more. */
+  /** Returns true once the stream has ended. */
   ended(): boolean;
-  /** The client has gone. */
+  /** Call this when the client disconnects. */
   stop(): void;
-  /** The last words for the client, when a part has thrown: nothing more will come. */
+  /**
+   * Ends the stream after an exercise's code has thrown, and returns the final data for the client.
+   */
   fail(message: string): string;
 }

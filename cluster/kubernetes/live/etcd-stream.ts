@@ -1,13 +1,13 @@
 import type { WatchResponse } from 'course/kit';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
-import type { AnswerStream } from '../http/web-request.ts';
+import type { ResponseStream } from '../http/web-request.ts';
 
 /** A watcher's final response, with a reason if etcd itself failed. */
 export type FinalWatchResponse = WatchResponse & { readonly cancelReason?: string };
 
 /** Streams an etcd watch as newline-delimited JSON, one WatchResponse per line. */
-export class EtcdStream implements AnswerStream {
+export class EtcdStream implements ResponseStream {
   readonly #etcd: EtcdCluster;
   readonly #watchId: number;
   readonly #reportsProgress: boolean;

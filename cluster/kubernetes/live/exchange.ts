@@ -2,7 +2,7 @@
 // components. In each exchange, the daemon sends a `CoreInput` and gets a `CoreOutput` back.
 import type { MachineCommand, MachineEvent, Write } from '#small-cluster';
 import type { ExternalCall, ExternalResponse } from '../apiserver/admission/external-calls.ts';
-import type { WebAnswer, WebRequest } from '../http/web-request.ts';
+import type { WebRequest, WebResponse } from '../http/web-request.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';
 import type { PartName } from '../parts.ts';
 import type { EtcdCall, EtcdResponse } from './etcd-call.ts';
@@ -109,7 +109,7 @@ export interface CoreInput {
 export type CoreResponse = {
   readonly id: number;
 } /** If `streams` is true, the rest of the body follows in later outputs. */ & (
-  | { readonly web: Omit<WebAnswer, 'stream'>; readonly streams: boolean }
+  | { readonly web: Omit<WebResponse, 'stream'>; readonly streams: boolean }
   /** The request hasn't run yet. Send it again with the responses to these external calls. */
   | { readonly awaits: readonly ExternalCall[] }
   | { readonly etcd: EtcdResponse }

@@ -10,7 +10,7 @@ import { components } from '../components.ts';
 import { etcdParts } from '../etcd/parts.ts';
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
-import { ApiFront } from '../http/api-front.ts';
+import { ApiFrontend } from '../http/api-front.ts';
 import type { Loaders } from '../loaders.ts';
 import { MetricsServer } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from '../parts.ts';
@@ -159,7 +159,7 @@ export class LiveCluster {
     this.#writeChecker = new WriteChecker((name) =>
       reader.list('nodes').items.some(({ metadata }) => metadata.name === name),
     );
-    const front = new ApiFront(this.#cluster.apiserver, {
+    const front = new ApiFrontend(this.#cluster.apiserver, {
       metrics: this.#metrics,
       scrape: () => this.#prometheus.text(),
       hasUnconfinedPods: options.hasUnconfinedPods ?? false,
@@ -169,8 +169,9 @@ export class LiveCluster {
           this.#cluster.etcd.running,
           stopped,
         ),
-      note: ({ info, fault }) => {
-        if (fault) this.#recordFailure('apiserver', fault, `${info.verb} ${info.path}`);
+      onRequest: ({ info, internalError }) => {
+        if (internalError)
+          this.#recordFailure('apiserver', internalError, `${info.verb} ${info.path}`);
       },
     });
     const dispatcher = new Dispatcher({

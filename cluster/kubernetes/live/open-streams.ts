@@ -1,9 +1,9 @@
-import type { AnswerStream } from '../http/web-request.ts';
+import type { ResponseStream } from '../http/web-request.ts';
 import type { CoreRequest, StreamChunk } from './exchange.ts';
 
 interface OpenStream {
   readonly request: CoreRequest;
-  readonly stream: AnswerStream;
+  readonly stream: ResponseStream;
 }
 
 /** Called when a component throws while a response is streaming. */
@@ -14,7 +14,7 @@ export class OpenStreams {
   /** Keyed by request id. */
   readonly #open = new Map<number, OpenStream>();
 
-  add(request: CoreRequest, stream: AnswerStream): void {
+  add(request: CoreRequest, stream: ResponseStream): void {
     this.#open.set(request.id, { request, stream });
   }
 

@@ -1,6 +1,6 @@
 import type { Random, RequestAttributes } from 'course/kit';
 import type { Cluster } from '../cluster.ts';
-import type { ApiFront } from '../http/api-front.ts';
+import type { ApiFrontend } from '../http/api-front.ts';
 import type { ComponentSwitches } from './component-switches.ts';
 import { EtcdStream } from './etcd-stream.ts';
 import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.ts';
@@ -11,7 +11,7 @@ import type { CallTap } from './tap/call-tap.ts';
 
 export interface RequestRouterOptions {
   readonly cluster: Cluster;
-  readonly front: ApiFront;
+  readonly front: ApiFrontend;
   readonly nodes: readonly LiveNode[];
   readonly streams: OpenStreams;
   readonly switches: ComponentSwitches;
@@ -36,7 +36,7 @@ export class RequestRouter {
     if ('web' in request) {
       const { calls } = cluster.apiserver;
       const { result, pendingCalls } = calls.runRequest(request.externalResponses ?? [], () =>
-        front.answer(request.web, caller),
+        front.handle(request.web, caller),
       );
       if (pendingCalls.length > 0) return { id, awaits: pendingCalls };
       const { stream, ...web } = result;

@@ -1,9 +1,9 @@
 import type { RequestAttributes, User } from 'course/kit';
 import { getRequestAttributes } from '../apiserver/auth/request-attributes.ts';
 import type { Dispatcher, Ticket } from '../apiserver/flow-control/dispatcher.ts';
-import { answerText } from '../http/answers.ts';
-import type { ApiFront } from '../http/api-front.ts';
-import type { WebAnswer } from '../http/web-request.ts';
+import { textResponse } from '../http/answers.ts';
+import type { ApiFrontend } from '../http/api-front.ts';
+import type { WebResponse } from '../http/web-request.ts';
 import type { CoreRequest, CoreResponse, WebCall } from './exchange.ts';
 
 /**
@@ -30,7 +30,7 @@ interface Seat {
  */
 export class SeatQueue {
   readonly #dispatcher: Dispatcher;
-  readonly #front: ApiFront;
+  readonly #front: ApiFrontend;
   /** These three are keyed by request id. */
   readonly #waiting = new Set<number>();
   readonly #seats = new Map<number, Seat>();
@@ -46,7 +46,7 @@ export class SeatQueue {
   readonly #postponed: (() => void)[] = [];
   #dispatches = true;
 
-  constructor(dispatcher: Dispatcher, front: ApiFront) {
+  constructor(dispatcher: Dispatcher, front: ApiFrontend) {
     this.#dispatcher = dispatcher;
     this.#front = front;
   }
@@ -138,7 +138,7 @@ export class SeatQueue {
       this.#waiting.delete(id);
       if (!retryAfter) return grantSeat({ caller, ticket });
       const rejection = tooManyRequests(ticket, retryAfter);
-      this.#front.countRefusal(withoutBody, caller, rejection);
+      this.#front.recordRejection(withoutBody, caller, rejection);
       this.#rejections.push({ id, web: rejection, streams: false });
     });
   }
@@ -152,8 +152,11 @@ function getRenewalAttributes(node: string): RequestAttributes {
 }
 
 /** Upstream: apiserver pkg/server/filters/priority-and-fairness.go, tooManyRequests. */
-function tooManyRequests({ placement }: Ticket, retryAfter: string): WebAnswer {
-  const { status, headers, body } = answerText('Too many requests, please try again later.\n', 429);
+function tooManyRequests({ placement }: Ticket, retryAfter: string): WebResponse {
+  const { status, headers, body } = textResponse(
+    'Too many requests, please try again later.\n',
+    429,
+  );
   const extraHeaders = { 'retry-after': retryAfter, 'x-content-type-options': 'nosniff' };
   return { status, body, headers: { ...headers, ...extraHeaders, ...placement.headers } };
 }

@@ -4,7 +4,7 @@ import type { ExternalCalls } from '../apiserver/admission/external-calls.ts';
 import type { ApiBackend, FinishRequest } from '../http/api-backend.ts';
 import { findDiscoveryEntry } from '../http/discovery/find-discovery-entry.ts';
 import { isApply } from '../http/objects/apply-object.ts';
-import type { AnswerStream, WebRequest } from '../http/web-request.ts';
+import type { ResponseStream, WebRequest } from '../http/web-request.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 import type { Metric } from './registry.ts';
 
@@ -114,7 +114,7 @@ export class RequestMetrics {
     this.#duration.observe(labels, this.#meter.secondsSince(startedAt));
   }
 
-  #trackStream(stream: AnswerStream, labels: Labels, count: () => void): AnswerStream {
+  #trackStream(stream: ResponseStream, labels: Labels, count: () => void): ResponseStream {
     let isOpen = true;
     this.#openWatches.add(labels);
     const close = () => {

@@ -1,7 +1,7 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
 import { type SendOptions, writeRequest } from '../../client/backend.ts';
-import { ApiFront } from '../http/api-front.ts';
-import type { WebAnswer } from '../http/web-request.ts';
+import { ApiFrontend } from '../http/api-front.ts';
+import type { WebResponse } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 
 /** A response's JSON body, with the HTTP status as `code`. */
@@ -12,11 +12,11 @@ export type TestResponse = Unstructured & { readonly code: number; readonly mess
  * a running cluster, use ClusterClient.
  */
 export class TestApi {
-  readonly #front: ApiFront;
+  readonly #front: ApiFrontend;
   #warnings = '';
 
   constructor({ cluster }: TestCluster) {
-    this.#front = new ApiFront(cluster.apiserver);
+    this.#front = new ApiFrontend(cluster.apiserver);
   }
 
   request(
@@ -70,8 +70,8 @@ export class TestApi {
     });
   }
 
-  #send(method: string, url: string, options?: SendOptions): WebAnswer {
-    const response = this.#front.answer(writeRequest(method, url, { token: 'you', ...options }));
+  #send(method: string, url: string, options?: SendOptions): WebResponse {
+    const response = this.#front.handle(writeRequest(method, url, { token: 'you', ...options }));
     this.#warnings = response.headers.warning ?? '';
     return response;
   }

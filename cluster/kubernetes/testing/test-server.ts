@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { ApiFront } from '../http/api-front.ts';
-import type { AnswerStream, WebRequest } from '../http/web-request.ts';
+import type { ApiFrontend } from '../http/api-front.ts';
+import type { ResponseStream, WebRequest } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 
 const tickMs = 50;
@@ -23,12 +23,12 @@ export class TestServer {
 
   static async open(
     { cluster, clock }: TestCluster,
-    front: ApiFront,
+    front: ApiFrontend,
     onRequest: (request: WebRequest, status: number) => void = () => {},
   ): Promise<TestServer> {
     const server = createServer(async (incoming, response) => {
       const request = await readRequest(incoming);
-      const result = front.answer(request);
+      const result = front.handle(request);
       onRequest(request, result.status);
       response.writeHead(result.status, result.headers);
       if (!result.stream) return response.end(result.body);
@@ -60,7 +60,7 @@ async function readRequest(incoming: IncomingMessage): Promise<WebRequest> {
   return { method, url, headers, body: Buffer.concat(chunks).toString('latin1') };
 }
 
-function pipeStream(stream: AnswerStream, response: ServerResponse): void {
+function pipeStream(stream: ResponseStream, response: ServerResponse): void {
   const poller = setInterval(() => {
     const text = stream.read();
     if (text) response.write(text);

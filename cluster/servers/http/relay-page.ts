@@ -2,7 +2,7 @@ import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { ApiError } from 'course/kit';
-import type { PageConnection } from '../../kubernetes/http/pod-connection.ts';
+import type { ProxyConnection } from '../../kubernetes/http/pod-connection.ts';
 import { startTls } from '../../runtime/network/start-tls.ts';
 import { rewriteLink, rewriteLinks } from './rewrite-links.ts';
 
@@ -13,7 +13,7 @@ const hidden = ['authorization', 'connection', 'host', 'transfer-encoding', 'upg
 export async function relayPage(
   asked: Pick<IncomingMessage, 'method' | 'headers'> & { readonly body: string },
   response: ServerResponse,
-  { address, port, path, prefix, secure }: PageConnection,
+  { address, port, path, prefix, secure }: ProxyConnection,
   dial: (address: string, port: number) => Promise<Duplex>,
 ): Promise<void> {
   const kept = Object.entries(asked.headers).filter(([name]) => !hidden.includes(name));

@@ -1,11 +1,11 @@
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { ApiError } from 'course/kit';
-import type { WebAnswer } from '../../kubernetes/http/web-request.ts';
+import type { WebResponse } from '../../kubernetes/http/web-request.ts';
 import type { Conversations } from './conversations.ts';
 
 /** An answer to a request; `pieces` follow its body, one after another as they come. */
-export interface HttpAnswer extends Omit<WebAnswer, 'stream'> {
+export interface HttpAnswer extends Omit<WebResponse, 'stream'> {
   /** When the client has gone, its iterator's `return()` is called, even while a `next()` waits. */
   readonly pieces?: AsyncIterable<string>;
 }

@@ -2,7 +2,7 @@ import { type IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { ApiError, badRequest } from 'course/kit';
-import type { PageConnection, PodConnection } from '../../kubernetes/http/pod-connection.ts';
+import type { PodConnection, ProxyConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import type { Machine } from '../../runtime/machine.ts';
 import type { Conversations } from './conversations.ts';
@@ -80,7 +80,7 @@ async function send(
 }
 
 function reachMachine(
-  { at }: Exclude<PodConnection, PageConnection>,
+  { at }: Exclude<PodConnection, ProxyConnection>,
   { machineOf }: Attendance,
 ): Machine {
   const machine = machineOf(at.node);

@@ -5,7 +5,7 @@ import { badRequest } from 'course/kit';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import type {
   LogConnection,
-  PortConnection,
+  PortForwardConnection,
   TerminalConnection,
 } from '../../kubernetes/http/pod-connection.ts';
 import type { Machine } from '../../runtime/machine.ts';
@@ -22,7 +22,7 @@ export interface Upgrade {
   readonly head: Buffer;
 }
 
-type Connection = TerminalConnection | PortConnection;
+type Connection = TerminalConnection | PortForwardConnection;
 
 const webSocket = {
   header: 'sec-websocket-protocol',

@@ -2,7 +2,7 @@ import type { Service, Stored } from 'course/kit';
 import type { ClusterClient } from '../../../client/cluster-client.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import type { SimulatedBackend } from '../../../client/simulated-backend.ts';
-import { snapshotLines } from '../../../kubernetes/etcd/saved/snapshot.ts';
+import { serializeSnapshot } from '../../../kubernetes/etcd/saved/snapshot.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
 import type { Mistake } from '../../../kubernetes/live/component-switches.ts';
 import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
@@ -42,7 +42,7 @@ export class Village implements GoalConnection {
   /** `course cluster restore`, for a file that the goal has saved. */
   restore(name: string): void {
     const contents = readSnapshotFile(this.#backups.get(name)!)!;
-    this.#begin(snapshotLines({ ...contents, term: 1, index: 1 }));
+    this.#begin(serializeSnapshot({ ...contents, term: 1, index: 1 }));
   }
 
   #begin(snapshot: readonly string[] = [], mistake?: Mistake): void {

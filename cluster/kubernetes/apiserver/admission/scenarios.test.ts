@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
-import { ApiFront } from '../../http/api-front.ts';
+import { ApiFrontend } from '../../http/api-front.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import type { ExternalResponse } from './external-calls.ts';
 import { respondToReview, runScenario, type Server } from './testing/run-scenario.ts';
@@ -32,7 +32,7 @@ for (const [name, scenario] of Object.entries(scenarios)) {
 function startServer(): Server {
   const { cluster, clock } = new TestCluster(parts, testAccess);
   const { apiserver } = cluster;
-  const front = new ApiFront(apiserver);
+  const front = new ApiFrontend(apiserver);
   return {
     async pass(seconds) {
       for (let second = 0; second < seconds * 2; second++) {
@@ -45,7 +45,7 @@ function startServer(): Server {
       const [responses, webhookCalls]: [ExternalResponse[], [string, string][]] = [[], []];
       for (;;) {
         const { result, pendingCalls } = apiserver.calls.runRequest(responses, () =>
-          front.answer(request),
+          front.handle(request),
         );
         const { status: code, headers } = result;
         if (pendingCalls.length === 0)

@@ -2,7 +2,7 @@ import type { PolicyRule } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
-import { ApiFront } from '../../http/api-front.ts';
+import { ApiFrontend } from '../../http/api-front.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
@@ -34,11 +34,11 @@ const escalationMessage = (objectLabel: string, ...permissions: string[]) =>
 
 describe('a user who can only write roles and bindings', () => {
   let test: TestCluster;
-  let front: ApiFront;
+  let front: ApiFrontend;
 
   beforeEach(() => {
     test = new TestCluster(parts, testAccess);
-    front = new ApiFront(test.cluster.apiserver, {});
+    front = new ApiFrontend(test.cluster.apiserver, {});
     const resources = ['roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'];
     grant('writer', { verbs: ['create', 'update', 'patch'], apiGroups: [apiGroup], resources });
   });
@@ -53,7 +53,7 @@ describe('a user who can only write roles and bindings', () => {
 
   function send(method: string, url: string, object: object, type = 'application/json') {
     const headers = { authorization: ['Bearer guest'], 'content-type': [type] };
-    const { status, body } = front.answer({ method, url, headers, body: JSON.stringify(object) });
+    const { status, body } = front.handle({ method, url, headers, body: JSON.stringify(object) });
     return { status, message: JSON.parse(body).message as string | undefined };
   }
 

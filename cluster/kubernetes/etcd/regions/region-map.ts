@@ -48,7 +48,7 @@ export class RegionMap {
   compact(compacted: number, revision: number): void {
     const all = new Set(this.#regions);
     for (const region of all) {
-      if (region.place.since <= compacted) this.#predecessors.delete(region);
+      if (region.bounds.since <= compacted) this.#predecessors.delete(region);
       for (const older of this.#predecessors.get(region) ?? []) all.add(older);
       region.compact(compacted);
     }
@@ -56,17 +56,17 @@ export class RegionMap {
   }
 
   #resolveAt(revision: number, regions: readonly Region[]): readonly Region[] {
-    if (regions.every(({ place }) => place.since <= revision)) return regions;
+    if (regions.every(({ bounds }) => bounds.since <= revision)) return regions;
     const older = regions.flatMap((region) =>
-      region.place.since <= revision ? region : (this.#predecessors.get(region) ?? []),
+      region.bounds.since <= revision ? region : (this.#predecessors.get(region) ?? []),
     );
     return this.#resolveAt(revision, [...new Set(older)]);
   }
 
   /** Replaces adjacent regions with new ones. The old ones still serve past revisions. */
   #rebuild(old: readonly Region[], revision: number): void {
-    const { start } = old[0]!.place;
-    const { end } = old.at(-1)!.place;
+    const { start } = old[0]!.bounds;
+    const { end } = old.at(-1)!.bounds;
     const kvs = old.flatMap((region) => region.range(revision, start || fromKey, end ?? fromKey));
     const rebuilt = this.#createRegions({ start, end, since: revision }, kvs);
     for (const region of rebuilt) this.#predecessors.set(region, old);
@@ -74,7 +74,7 @@ export class RegionMap {
   }
 
   /** Distributes keys over new regions, filling each one halfway. */
-  #createRegions({ start, end, since }: Region['place'], kvs: readonly KeyValue[]): Region[] {
+  #createRegions({ start, end, since }: Region['bounds'], kvs: readonly KeyValue[]): Region[] {
     const { newStore, maxVersions } = this.#options;
     const keysPerRegion = Math.ceil(maxVersions / 2);
     const count = Math.max(1, Math.ceil(kvs.length / keysPerRegion));
@@ -106,7 +106,7 @@ export class RegionMap {
     let [low, high] = [0, this.#regions.length];
     while (high - low > 1) {
       const middle = (low + high) >> 1;
-      if (compareBytes(this.#regions[middle]!.place.start, key) <= 0) low = middle;
+      if (compareBytes(this.#regions[middle]!.bounds.start, key) <= 0) low = middle;
       else high = middle;
     }
     return low;

@@ -1,8 +1,8 @@
 import { it } from 'vitest';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { expectSameAnswers } from '../testing/reopen-at-random.ts';
+import { expectSameAsSingleStore } from '../testing/reopen-at-random.ts';
 
 it.each([2, 5, 256])(
   'behaves like a single store with up to %i versions per region, even when saved and reopened',
-  (maxVersions) => expectSameAnswers(MvccStore, maxVersions),
+  (maxVersions) => expectSameAsSingleStore(MvccStore, maxVersions),
 );

@@ -1,31 +1,37 @@
 import type { Write } from '../write.ts';
-import { DamagedState, readLine } from './damaged-state.ts';
+import { DamagedState, parseJsonLine } from './damaged-state.ts';
 
-/** An entry of Raft's log that a majority has committed and etcd has not refused. */
+/**
+ * A Raft log entry that was committed and applied without an error. This is the format of a line in
+ * the saved log.
+ */
 export interface CommittedWrite {
   readonly index: number;
   readonly term: number;
   readonly write: Write;
 }
 
-/** The writes that were committed since somebody last asked. All members tell it what they carry out; it notes each write once. */
+/**
+ * Buffers committed writes until they're taken to be saved. Every member reports the entries it
+ * applies, and each is recorded only once.
+ */
 export class CommitLog {
-  #last: number;
+  #lastIndex: number;
   #lines: string[] = [];
 
-  /** `last` is the index of the last entry that is on disk. */
-  constructor(last: number) {
-    this.#last = last;
+  /** `lastIndex` is the index of the last entry on disk. */
+  constructor(lastIndex: number) {
+    this.#lastIndex = lastIndex;
   }
 
-  /** A member has carried out an entry, and etcd has not refused it. */
-  note({ index, term, write }: CommittedWrite): void {
-    if (index <= this.#last) return;
-    this.#last = index;
+  /** Records an entry that a member applied without an error. */
+  record({ index, term, write }: CommittedWrite): void {
+    if (index <= this.#lastIndex) return;
+    this.#lastIndex = index;
     this.#lines.push(JSON.stringify({ index, term, write: withoutReads(write) }));
   }
 
-  /** Gives each line once. */
+  /** Returns the buffered lines and clears the buffer. */
   take(): string[] {
     const lines = this.#lines;
     this.#lines = [];
@@ -33,23 +39,23 @@ export class CommitLog {
   }
 }
 
-/** Reads the lines again, but for a last one of which a crash has left only a part. Throws DamagedState. */
-export function readLog(lines: readonly string[]): CommittedWrite[] {
+/** Parses a saved log, ignoring a last line that a crash left incomplete. Throws DamagedState. */
+export function parseLog(lines: readonly string[]): CommittedWrite[] {
   const writes: CommittedWrite[] = [];
   for (const [i, line] of lines.entries()) {
-    if (i === lines.length - 1 && !isWhole(line)) break;
-    const write = readLine<CommittedWrite>(line, 'log', i + 1);
-    const before = writes.at(-1)?.index ?? 0;
-    if (!(write.index > before))
+    if (i === lines.length - 1 && !isCompleteLine(line)) break;
+    const write = parseJsonLine<CommittedWrite>(line, 'log', i + 1);
+    const previousIndex = writes.at(-1)?.index ?? 0;
+    if (!(write.index > previousIndex))
       throw new DamagedState(
-        `line ${i + 1} of etcd's log is entry ${write.index}, but it follows entry ${before}`,
+        `line ${i + 1} of etcd's log is entry ${write.index}, but it follows entry ${previousIndex}`,
       );
     writes.push(write);
   }
   return writes;
 }
 
-function isWhole(line: string): boolean {
+function isCompleteLine(line: string): boolean {
   try {
     return typeof JSON.parse(line) === 'object';
   } catch {
@@ -57,10 +63,16 @@ function isWhole(line: string): boolean {
   }
 }
 
-/** A transaction's reads change nothing. When the log is read again, they could ask for a revision that is compacted by then. */
+/**
+ * Drops a transaction's reads. They change nothing, and on replay they could request a revision
+ * that has since been compacted.
+ */
 function withoutReads(write: Write): Write {
   if (write.call !== 'txn') return write;
   const { compare, success, failure } = write.request;
-  const changes = (operations: typeof success) => operations.filter(({ op }) => op !== 'range');
-  return { ...write, request: { compare, success: changes(success), failure: changes(failure) } };
+  const onlyWrites = (operations: typeof success) => operations.filter(({ op }) => op !== 'range');
+  return {
+    ...write,
+    request: { compare, success: onlyWrites(success), failure: onlyWrites(failure) },
+  };
 }

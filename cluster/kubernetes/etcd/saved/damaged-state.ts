@@ -1,15 +1,15 @@
-/** What an etcd has left behind cannot be read, or part of it is missing. */
+/** Thrown when etcd's saved state is unreadable or incomplete. */
 export class DamagedState extends Error {
   override readonly name = 'DamagedState';
 }
 
-/** Reads a line that holds JSON. `file` and `number` are for the error. */
-export function readLine<T>(line: string, file: 'snapshot' | 'log', number: number): T {
+/** Parses one line of JSON. `file` and `lineNumber` are only used in the error message. */
+export function parseJsonLine<T>(line: string, file: 'snapshot' | 'log', lineNumber: number): T {
   try {
     return JSON.parse(line) as T;
   } catch {
     throw new DamagedState(
-      `line ${number} of etcd's ${file} is damaged: ${JSON.stringify(line.slice(0, 60))}`,
+      `line ${lineNumber} of etcd's ${file} is damaged: ${JSON.stringify(line.slice(0, 60))}`,
     );
   }
 }

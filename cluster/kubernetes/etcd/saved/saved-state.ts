@@ -1,23 +1,26 @@
 import type { Write } from '../write.ts';
-import { readLog } from './commit-log.ts';
-import { readSnapshot, type Snapshot } from './snapshot.ts';
+import { parseLog } from './commit-log.ts';
+import { parseSnapshot, type Snapshot } from './snapshot.ts';
 
-/** What an etcd has left behind, as lines of text. Both are empty for an etcd that never ran. */
+/** etcd's saved state, as lines of text. Both arrays are empty for a new etcd. */
 export interface SavedLines {
   readonly snapshot: readonly string[];
-  /** All that `takeLog` has given since then, and maybe before. */
+  /** Everything that `takeLog` has returned since the snapshot, and possibly earlier lines too. */
   readonly log: readonly string[];
 }
 
-/** A state to go on from: a snapshot, and what was written after it. `term` and `index` are those of the last write. */
+/**
+ * The state to resume from: a snapshot plus the writes after it. `term` and `index` refer to the
+ * last write.
+ */
 export interface SavedState extends Snapshot {
   readonly writes: readonly Write[];
 }
 
-/** Reads what an etcd has left behind. Throws DamagedState. */
-export function readSaved({ snapshot, log }: SavedLines): SavedState {
-  const state = readSnapshot(snapshot);
-  const newer = readLog(log).filter(({ index }) => index > state.index);
+/** Parses a saved snapshot and log. Throws DamagedState. */
+export function parseSavedState({ snapshot, log }: SavedLines): SavedState {
+  const state = parseSnapshot(snapshot);
+  const newer = parseLog(log).filter(({ index }) => index > state.index);
   const { term, index } = newer.at(-1) ?? state;
   return { ...state, term, index, writes: newer.map(({ write }) => write) };
 }

@@ -1,24 +1,27 @@
 import type { Clock } from 'course/kit';
 import type { EtcdCluster } from '../etcd-cluster.ts';
-import { newEtcd } from './reference-etcd.ts';
+import { createReferenceEtcd } from './reference-etcd.ts';
 
-/** Keeps what an etcd has to leave behind, as a daemon does on a real disk. */
-export class Disk {
+/** Holds etcd's saved state in memory, in place of the files that the daemon writes. */
+export class FakeDisk {
   snapshot: readonly string[] = [];
   log: string[] = [];
 
-  /** Starts an etcd with what is here. */
+  /** Starts an etcd from the saved state. */
   start(clock: Clock): EtcdCluster {
-    return newEtcd(clock, {}, this);
+    return createReferenceEtcd(clock, {}, this);
   }
 
-  keepLog(etcd: EtcdCluster): void {
+  saveLog(etcd: EtcdCluster): void {
     this.log.push(...etcd.takeLog());
   }
 
-  /** A crash right after it can leave the old log behind. */
-  keepSnapshot(etcd: EtcdCluster, cutLog = true): void {
+  /**
+   * Saves a snapshot. Pass `clearLog = false` to simulate a crash right afterwards, which leaves
+   * the old log behind.
+   */
+  saveSnapshot(etcd: EtcdCluster, clearLog = true): void {
     this.snapshot = etcd.snapshot();
-    if (cutLog) this.log = [];
+    if (clearLog) this.log = [];
   }
 }

@@ -1,8 +1,11 @@
 import { fromKey, type ManualClock, seededRandom } from 'course/kit';
 import type { EtcdCluster } from '../etcd-cluster.ts';
 
-/** Writes 3500 times while members crash and start again. Gives the values that etcd must have then. */
-export function liveThroughCrashes(etcd: EtcdCluster, clock: ManualClock, seed: number) {
+/**
+ * Performs 3500 writes while members randomly crash and restart. Returns the values that etcd must
+ * hold afterwards.
+ */
+export function writeWithCrashes(etcd: EtcdCluster, clock: ManualClock, seed: number) {
   const random = seededRandom(seed);
   const written: Record<string, string> = {};
   for (let i = 0; i < 3500; i++) {
@@ -18,8 +21,8 @@ export function liveThroughCrashes(etcd: EtcdCluster, clock: ManualClock, seed: 
   return written;
 }
 
-/** The values of all keys, as the leader has them. */
-export function valuesOf(etcd: EtcdCluster): Record<string, string> {
+/** Returns the values of all keys, as read from the leader. */
+export function readAllValues(etcd: EtcdCluster): Record<string, string> {
   const { kvs } = etcd.range(fromKey, { rangeEnd: fromKey });
   return Object.fromEntries(kvs.map(({ key, value }) => [key, value]));
 }

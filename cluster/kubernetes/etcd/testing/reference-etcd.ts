@@ -18,8 +18,8 @@ export const referenceParts: EtcdParts = {
   'etcd/raft-log-replication': replication,
 };
 
-/** An etcd made of the references, some of which can be exchanged. */
-export function newEtcd(
+/** Creates an etcd from the reference solutions, with optional overrides in `parts`. */
+export function createReferenceEtcd(
   clock: Clock,
   parts: Partial<EtcdParts> = {},
   saved?: SavedLines,

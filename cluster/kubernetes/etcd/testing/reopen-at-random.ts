@@ -5,10 +5,13 @@ import { RegionStore } from '../regions/region-store.ts';
 import type { Snapshot } from '../saved/snapshot.ts';
 
 type Store = new () => MultiVersionStore;
-/** Those on a write under way use only what a write has. */
+/** Operations that run inside a transaction use only the methods that a transaction has. */
 type Operation = (store: MultiVersionStore) => unknown;
 
-/** Few keys, so that operations meet. One is beyond the Basic Multilingual Plane, one holds a byte that is no UTF-8. */
+/**
+ * Few keys, so that operations collide. One is outside the Basic Multilingual Plane, and one
+ * contains a byte that isn't valid UTF-8.
+ */
 const key = fc.constantFrom('a', 'ab', 'b', 'c', '\u{1f600}', '\udc80');
 const rangeEnd = fc.option(fc.constantFrom('b', 'd', fromKey), { nil: undefined });
 const revision = fc.oneof(fc.constant(0), fc.nat(25));
@@ -47,10 +50,10 @@ const write = fc.array(fc.oneof(put, put, remove, range), { maxLength: 4 }).map(
   (operations): Operation =>
     (store) => {
       const txn = store.write();
-      const answers = operations.map((operation) =>
-        outcomeOf(txn as unknown as MultiVersionStore, operation),
+      const results = operations.map((operation) =>
+        runOperation(txn as unknown as MultiVersionStore, operation),
       );
-      return { answers, end: txn.end() };
+      return { answers: results, end: txn.end() };
     },
 );
 const changes = fc.nat(25).map(
@@ -66,10 +69,10 @@ const compact = fc.nat(25).map(
 const reopen = fc.constant('reopen' as const);
 
 /**
- * Compares a store that is made of regions, saved and opened again at random moments, with a single one that is only compacted
- * then. Regions with more than `mostVersions` are divided.
+ * Property test: a RegionStore that is saved and reopened at random must behave like a single store
+ * that is compacted at those points. Regions with more than `maxVersions` versions are split.
  */
-export function expectSameAnswers(Store: Store, mostVersions: number): void {
+export function expectSameAsSingleStore(Store: Store, maxVersions: number): void {
   const operation = fc.oneof(
     put,
     put,
@@ -83,27 +86,30 @@ export function expectSameAnswers(Store: Store, mostVersions: number): void {
     compact,
     reopen,
   );
-  const check = fc.property(fc.array(operation, { maxLength: 40, size: 'max' }), (operations) => {
-    const steady = new Store();
-    const open = (snapshot: Pick<Snapshot, 'revision' | 'kvs'>) =>
-      new RegionStore(() => new Store(), snapshot, mostVersions);
-    let reopened = open({ revision: 1, kvs: [] });
-    for (const operation of operations)
-      if (operation === 'reopen') reopened = open(saveBoth(reopened, steady));
-      else expect(outcomeOf(reopened, operation)).toEqual(outcomeOf(steady, operation));
-    expect(lookAt(reopened)).toEqual(lookAt(steady));
-    expect(reopened.size).toBe(open(saveBoth(reopened, steady)).size);
-  });
-  fc.assert(check, { seed: 1, numRuns: 300 });
+  const property = fc.property(
+    fc.array(operation, { maxLength: 40, size: 'max' }),
+    (operations) => {
+      const control = new Store();
+      const open = (snapshot: Pick<Snapshot, 'revision' | 'kvs'>) =>
+        new RegionStore(() => new Store(), snapshot, maxVersions);
+      let reopened = open({ revision: 1, kvs: [] });
+      for (const operation of operations)
+        if (operation === 'reopen') reopened = open(snapshotAndCompact(reopened, control));
+        else expect(runOperation(reopened, operation)).toEqual(runOperation(control, operation));
+      expect(getVisibleState(reopened)).toEqual(getVisibleState(control));
+      expect(reopened.size).toBe(open(snapshotAndCompact(reopened, control)).size);
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 300 });
 }
 
-function saveBoth(old: MultiVersionStore, steady: MultiVersionStore) {
-  const { revision } = old;
-  if (revision > Math.max(1, steady.compactRevision)) steady.compact(revision);
-  return { revision, kvs: allKeys(old) };
+function snapshotAndCompact(regionStore: MultiVersionStore, control: MultiVersionStore) {
+  const { revision } = regionStore;
+  if (revision > Math.max(1, control.compactRevision)) control.compact(revision);
+  return { revision, kvs: allKeys(regionStore) };
 }
 
-function lookAt(store: MultiVersionStore) {
+function getVisibleState(store: MultiVersionStore) {
   const { revision, compactRevision } = store;
   return { revision, compactRevision, kvs: allKeys(store) };
 }
@@ -112,7 +118,7 @@ function allKeys(store: MultiVersionStore) {
   return store.range(fromKey, { rangeEnd: fromKey }).kvs;
 }
 
-function outcomeOf(store: MultiVersionStore, operation: Operation): unknown {
+function runOperation(store: MultiVersionStore, operation: Operation): unknown {
   try {
     return operation(store);
   } catch (error) {

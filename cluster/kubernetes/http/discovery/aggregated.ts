@@ -2,14 +2,21 @@ import type { ApiResource } from 'course/kit';
 import type { GroupVersion } from '../../apiserver/catalog/catalog.ts';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 
-/** All groups with their versions and resources in one answer. Upstream: kubernetes api/apidiscovery/v2/types.go. */
-export function describeGroups(versions: readonly GroupVersion[], form: string): object {
+/**
+ * Builds the aggregated discovery document, which lists all groups with their versions and
+ * resources.
+ * Upstream: kubernetes api/apidiscovery/v2/types.go.
+ */
+export function buildAggregatedDiscovery(
+  versions: readonly GroupVersion[],
+  discoveryVersion: string,
+): object {
   const names = [...new Set(versions.map(({ group }) => group))];
   const items = names.map((name) => ({
     metadata: { ...(name && { name }), creationTimestamp: null },
     versions: versions.filter(({ group }) => group === name).map(describeVersion),
   }));
-  const apiVersion = `apidiscovery.k8s.io/${form}`;
+  const apiVersion = `apidiscovery.k8s.io/${discoveryVersion}`;
   return { kind: 'APIGroupDiscoveryList', apiVersion, metadata: {}, items };
 }
 
@@ -21,7 +28,7 @@ function describeResource(type: ServedResource): object {
   const { resource, singular, namespaced, verbs, shortNames, categories, subresources } = type;
   return {
     resource,
-    responseKind: nameKind(type),
+    responseKind: toGroupVersionKind(type),
     scope: namespaced ? 'Namespaced' : 'Cluster',
     singularResource: singular,
     verbs,
@@ -29,12 +36,16 @@ function describeResource(type: ServedResource): object {
     categories,
     subresources: subresources.map((each) => ({
       subresource: each.name,
-      responseKind: nameKind(each.type ?? type),
+      responseKind: toGroupVersionKind(each.type ?? type),
       verbs: each.verbs,
     })),
   };
 }
 
-function nameKind({ group, version, kind }: Pick<ApiResource, 'group' | 'version' | 'kind'>) {
+function toGroupVersionKind({
+  group,
+  version,
+  kind,
+}: Pick<ApiResource, 'group' | 'version' | 'kind'>) {
   return { group, version, kind };
 }

@@ -1,21 +1,22 @@
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
-import { answerObject } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { ApiBackend } from '../api-backend.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 
 const keysPath = '/openid/v1/jwks';
 
 /**
- * Tells others how to check the tokens of ServiceAccounts without asking the apiserver: who issues them, and with which key.
- * Undefined for other paths. Upstream: kubernetes pkg/serviceaccount/openidmetadata.go, and OpenID Connect Discovery 1.0.
+ * Serves the issuer and public key that let others verify ServiceAccount tokens without calling the
+ * apiserver. Returns undefined for other paths.
+ * Upstream: kubernetes pkg/serviceaccount/openidmetadata.go, and OpenID Connect Discovery 1.0.
  */
-export function answerIssuer(
+export function handleIssuerDiscovery(
   path: string,
   { access: { tokenKey } }: Pick<ApiBackend, 'access'>,
-): WebAnswer | undefined {
+): WebResponse | undefined {
   if (!tokenKey) return undefined;
   if (path === '/.well-known/openid-configuration')
-    return answerObject({
+    return jsonResponse({
       issuer: tokenIssuer,
       jwks_uri: `${tokenIssuer}${keysPath}`,
       response_types_supported: ['id_token'],
@@ -25,5 +26,5 @@ export function answerIssuer(
   if (path !== keysPath) return undefined;
   const { d: _, ...key } = tokenKey;
   const keys = [{ use: 'sig', alg: 'ES256', ...key }];
-  return answerObject({ keys }, 200, { 'content-type': 'application/jwk-set+json' });
+  return jsonResponse({ keys }, 200, { 'content-type': 'application/jwk-set+json' });
 }

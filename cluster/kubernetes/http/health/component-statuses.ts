@@ -2,7 +2,7 @@ import { type KubernetesList, notFound, type Stored } from 'course/kit';
 import { addWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { respondWithList, respondWithObject } from '../objects/format-response.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 
 const deprecationWarnings = ['v1 ComponentStatus is deprecated in v1.19+'];
 
@@ -10,7 +10,7 @@ const deprecationWarnings = ['v1 ComponentStatus is deprecated in v1.19+'];
  * Serves `kubectl get componentstatuses`, which many older tutorials start with.
  * Upstream: kubernetes pkg/registry/core/componentstatus.
  */
-export function getComponentStatuses(call: ApiCall): WebAnswer {
+export function getComponentStatuses(call: ApiCall): WebResponse {
   const { info, resource, health } = call;
   const items = Object.entries(health()).map(toComponentStatus) as unknown as Stored[];
   if (info.verb === 'list') {

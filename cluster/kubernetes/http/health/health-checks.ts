@@ -1,5 +1,5 @@
-import { answerText } from '../answers.ts';
-import type { WebAnswer } from '../web-request.ts';
+import { textResponse } from '../answers.ts';
+import type { WebResponse } from '../web-request.ts';
 
 /**
  * Maps each control plane component except the apiserver to its current problem, or to '' if it's
@@ -12,7 +12,7 @@ export type Health = Readonly<Record<string, string>>;
  * for other paths.
  * Upstream: apiserver pkg/server/healthz/healthz.go.
  */
-export function handleHealthCheck(url: string, health: () => Health): WebAnswer | undefined {
+export function handleHealthCheck(url: string, health: () => Health): WebResponse | undefined {
   const { pathname, searchParams: query } = new URL(url, 'http://apiserver');
   const [, endpoint, checkName] = /^\/(healthz|livez|readyz)(?:\/(.*))?$/.exec(pathname) ?? [];
   if (!endpoint) return undefined;
@@ -27,8 +27,8 @@ export function handleHealthCheck(url: string, health: () => Health): WebAnswer 
     return isHealthy ? `[+]${name} ok\n` : `[-]${name} failed: reason withheld\n`;
   });
   if (lines.some((line) => line.startsWith('[-]')))
-    return answerText(`${lines.join('')}${endpoint} check failed\n`, 500);
-  return answerText(
+    return textResponse(`${lines.join('')}${endpoint} check failed\n`, 500);
+  return textResponse(
     query.has('verbose') && !checkName ? `${lines.join('')}${endpoint} check passed\n` : 'ok',
   );
 }

@@ -1,20 +1,20 @@
 import { apiResources, notFound, type Stored } from 'course/kit';
-import { answerObject } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 
 /**
  * Serves `metrics.k8s.io`: the resource usage of the requested nodes or Pods. Those without a
  * measurement are omitted.
  */
-export function readMetrics(call: ApiCall): WebAnswer {
+export function readMetrics(call: ApiCall): WebResponse {
   const { info, resource, metrics } = call;
   const allMetrics = resource.resource === 'nodes' ? metrics.nodes() : metrics.pods(info.namespace);
   const selectedKeys = new Set(listSelectedObjects(call).map(({ metadata }) => keyOf(metadata)));
   const items = allMetrics.items.filter(({ metadata }) => selectedKeys.has(keyOf(metadata)));
-  if (info.verb === 'list') return answerObject({ ...allMetrics, items });
-  if (items[0]) return answerObject(items[0]);
+  if (info.verb === 'list') return jsonResponse({ ...allMetrics, items });
+  if (items[0]) return jsonResponse(items[0]);
   throw notFound(resource, info.name);
 }
 

@@ -2,16 +2,16 @@ import { ApiError, badRequest } from 'course/kit';
 import { applyObject } from '../../objects/apply/apply-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import {
+  type DecodedBody,
+  decodeBody,
+  duplicateFieldsError,
   findCallType,
-  readJson,
-  readSentObject,
-  readValidation,
-  refuseRepeated,
-  type SentObject,
+  getFieldValidation,
+  parseJsonBody,
 } from '../bodies.ts';
-import { isTrue } from '../query-flag.ts';
+import { parseQueryFlag } from '../query-flag.ts';
 import { readBody } from '../read-body.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { respondWithObject } from './format-response.ts';
 import { getWriteInfo } from './managed-fields.ts';
 import { normalizeMetadata, validateMetadataUpdate } from './request-metadata.ts';
@@ -26,7 +26,7 @@ export function isApply({ info, request }: Pick<ApiCall, 'info' | 'request'>): b
 }
 
 /** Handles a server-side apply. Creates the object if it doesn't exist. */
-export function handleApply(call: ApiCall): WebAnswer {
+export function handleApply(call: ApiCall): WebResponse {
   const { object, warnings } = readAppliedObject(call);
   call.warn(warnings);
   const view = findApplyView(call);
@@ -35,7 +35,7 @@ export function handleApply(call: ApiCall): WebAnswer {
     ...getWriteInfo(call),
     live: live && view.show(live),
     applied: normalizeMetadata(call, object),
-    force: isTrue(call.query.get('force')),
+    force: parseQueryFlag(call.query.get('force')),
   });
   if (!live) return storeNew(call, merged);
   validateMetadataUpdate(call, merged, live);
@@ -49,13 +49,13 @@ export function handleApply(call: ApiCall): WebAnswer {
  * Throws ApiError 400 or 500.
  * Upstream: structured-merge-diff typed/validate.go.
  */
-function readAppliedObject(call: ApiCall): SentObject {
-  const validation = readValidation(call.query);
-  const { object, warnings } = readSentObject(call, findCallType(call), 'Warn');
+function readAppliedObject(call: ApiCall): DecodedBody {
+  const validation = getFieldValidation(call.query);
+  const { object, warnings } = decodeBody(call, findCallType(call), 'Warn');
   requireType(call);
   const unknownFields = warnings.flatMap((each) => /^unknown field "(.*)"$/.exec(each)?.[1] ?? []);
   if (unknownFields.length > 0) throw unknownFieldsError(call, unknownFields);
-  if (validation === 'Strict' && warnings.length > 0) throw refuseRepeated(warnings);
+  if (validation === 'Strict' && warnings.length > 0) throw duplicateFieldsError(warnings);
   return { object, warnings: validation === 'Warn' ? warnings : [] };
 }
 
@@ -64,7 +64,7 @@ function readAppliedObject(call: ApiCall): SentObject {
  * URL.
  */
 function requireType(call: ApiCall): void {
-  const { apiVersion = '', kind = '' } = readJson(readBody(call).body);
+  const { apiVersion = '', kind = '' } = parseJsonBody(readBody(call).body);
   if (apiVersion && kind) return;
   const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
   throw badRequest(`invalid object type: ${version}, Kind=${kind}`);

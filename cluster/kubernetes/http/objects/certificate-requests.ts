@@ -8,7 +8,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
-import type { ApiCall, View } from '../api-call.ts';
+import type { ApiCall, ObjectView } from '../api-call.ts';
 import { statusView } from './status.ts';
 
 type StoredCsr = Stored<CertificateSigningRequest>;
@@ -20,7 +20,7 @@ type Condition = CertificateSigningRequestCondition;
  * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and
  * plugin/pkg/admission/certificates.
  */
-export const certificateRequestViews: Readonly<Record<string, View>> = {
+export const certificateRequestViews: Readonly<Record<string, ObjectView>> = {
   approval: {
     show: (object) => object,
     store(call, changed) {
@@ -70,13 +70,13 @@ function hasCondition(request: object, type: string): boolean {
  * domain.
  */
 function authorizeForSigner(
-  { user, door, resource, info }: ApiCall,
+  { user, apiserver, resource, info }: ApiCall,
   { spec }: StoredCsr,
   verb: string,
 ) {
   const { signerName } = spec;
   const isAllowedFor = (name: string) =>
-    door.guards.authorize({
+    apiserver.guards.authorize({
       ...info,
       user,
       verb,
@@ -92,7 +92,7 @@ function authorizeForSigner(
 
 /** Stores the status, defaulting each condition's `lastUpdateTime` and `lastTransitionTime`. */
 function storeStatus(call: ApiCall, changed: Unstructured, status: StoredCsr['status']) {
-  const now = formatTime(call.door.clock.now());
+  const now = formatTime(call.apiserver.clock.now());
   const before = conditionsOf(readStored(call));
   const conditions = conditionsOf({ status }).map((each) => {
     const old = before.find(({ type }) => type === each.type);

@@ -1,14 +1,14 @@
 import { conflict, type DeleteOptions, formatTime, type Stored } from 'course/kit';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
-import { answerObject, makeSuccess } from '../answers.ts';
+import { createSuccessStatus, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';
 import { readListOptions } from '../options/list-options.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { respondWithList, respondWithObject } from './format-response.ts';
 
 /** Handles `DELETE` for a single object. */
-export function deleteObject(call: ApiCall): WebAnswer {
+export function deleteObject(call: ApiCall): WebResponse {
   const { info, resource } = call;
   const { namespace, name } = info;
   const options = readDeleteOptions(call);
@@ -21,11 +21,13 @@ export function deleteObject(call: ApiCall): WebAnswer {
     return respondWithObject(call, markDeleted(call, before));
   const { group, resource: kind } = resource;
   const { uid } = before.metadata;
-  return answerObject(makeSuccess({ details: { name, ...(group && { group }), kind, uid } }));
+  return jsonResponse(
+    createSuccessStatus({ details: { name, ...(group && { group }), kind, uid } }),
+  );
 }
 
 /** Handles `DELETE` for a collection: deletes every object that matches the selectors. */
-export function deleteCollection(call: ApiCall): WebAnswer {
+export function deleteCollection(call: ApiCall): WebResponse {
   const options = readDeleteOptions(call);
   const registry = getDeleteRegistry(call, options);
   const list = registry.list(call.info.namespace, readListOptions(call.query));
@@ -52,10 +54,10 @@ function checkPreconditions(call: ApiCall, options: DeleteOptions, { metadata }:
 }
 
 /** Sets the deletion fields on a Pod, which gets them even when it's deleted immediately. */
-function markDeleted({ resource, door }: ApiCall, object: Stored): Stored {
+function markDeleted({ resource, apiserver }: ApiCall, object: Stored): Stored {
   if (resource.resource !== 'pods') return object;
   const deletionFields = {
-    deletionTimestamp: formatTime(door.clock.now()),
+    deletionTimestamp: formatTime(apiserver.clock.now()),
     deletionGracePeriodSeconds: 0,
   };
   return { ...object, metadata: { ...object.metadata, ...deletionFields } };

@@ -14,9 +14,9 @@ import {
   toBookmarkTable,
   toTable,
 } from '../../objects/tables/to-table.ts';
-import { answerObject, writeWarnings } from '../answers.ts';
+import { createWarningHeaders, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { negotiateFormat, type ResponseFormat } from './response-format.ts';
 
 export interface ResponseOptions {
@@ -29,9 +29,9 @@ export function respondWithObject(
   call: ApiCall,
   object: Stored,
   { status, warnings }: ResponseOptions = {},
-): WebAnswer {
+): WebResponse {
   const formatted = formatObject(call, readResponseFormat(call), object);
-  return answerObject(formatted, status, writeWarnings(warnings));
+  return jsonResponse(formatted, status, createWarningHeaders(warnings));
 }
 
 /** Returns the response format that the client requested. Throws ApiError 400 or 406. */
@@ -61,17 +61,17 @@ export function formatBookmark(
 }
 
 /** Responds with a list in the format that the client requested. */
-export function respondWithList(call: ApiCall, list: KubernetesList<Stored>): WebAnswer {
+export function respondWithList(call: ApiCall, list: KubernetesList<Stored>): WebResponse {
   const format = readResponseFormat(call);
   const { metadata, items } = list;
   if (format === 'Object')
-    return answerObject({ ...list, items: items.map((item) => toResponseObject(call, item)) });
+    return jsonResponse({ ...list, items: items.map((item) => toResponseObject(call, item)) });
   if (format === 'Table') {
     const table = buildTable(call, items, metadata.resourceVersion);
-    return answerObject({ ...table, metadata });
+    return jsonResponse({ ...table, metadata });
   }
   const type = { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1' };
-  return answerObject({ ...type, metadata, items: items.map(toPartialMetadata) });
+  return jsonResponse({ ...type, metadata, items: items.map(toPartialMetadata) });
 }
 
 /**
@@ -100,7 +100,7 @@ function buildTable(call: ApiCall, items: readonly Stored[], resourceVersion: st
 
 function readTableOptions(call: ApiCall, resourceVersion: string): TableOptions {
   const includeObject = readIncludeObject(call.query);
-  const now = call.door.clock.now();
+  const now = call.apiserver.clock.now();
   const { definition } = call.resource;
   const printerColumns = definition && (definition.additionalPrinterColumns ?? []);
   return { now, includeObject, resourceVersion, ...(printerColumns && { printerColumns }) };

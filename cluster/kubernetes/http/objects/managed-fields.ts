@@ -16,13 +16,13 @@ export function updateManagedFields(
 export function getWriteInfo(
   call: ApiCall,
 ): Required<Pick<TrackedWrite, 'manager' | 'now' | 'subresource'>> & Pick<TrackedWrite, 'type'> {
-  const { query, request, info, door, resource } = call;
+  const { query, request, info, apiserver, resource } = call;
   const [clientName = ''] = (request.headers['user-agent']?.[0] ?? '').split('/');
   const manager = query.get('fieldManager') || clientName || 'unknown';
   return {
     manager,
     type: findKindType(resource.apiVersion, resource.kind),
-    now: door.clock.now(),
+    now: apiserver.clock.now(),
     subresource: info.subresource,
   };
 }

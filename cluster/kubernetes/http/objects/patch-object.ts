@@ -3,8 +3,14 @@ import { patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
-import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
-import type { WebAnswer } from '../web-request.ts';
+import {
+  findCallType,
+  getFieldValidation,
+  parseJsonBody,
+  pruneCustomResource,
+  unsupportedMediaTypeError,
+} from '../bodies.ts';
+import type { WebResponse } from '../web-request.ts';
 import { normalizeMetadata } from './request-metadata.ts';
 import { findView } from './views.ts';
 import { storeChanged } from './write-objects.ts';
@@ -16,7 +22,7 @@ const patchTypes: Readonly<Record<string, Patch['type']>> = {
 };
 
 /** Handles `PATCH`. The read, patch and write are synchronous, so no other write can interleave. */
-export function handlePatch(call: ApiCall): WebAnswer {
+export function handlePatch(call: ApiCall): WebResponse {
   const patch = readPatch(call);
   const view = findView(call);
   const before = view.show(call.registry.get(call.info.namespace, call.info.name));
@@ -28,17 +34,17 @@ export function handlePatch(call: ApiCall): WebAnswer {
 function readPatch({ request }: ApiCall): Patch {
   const [type = ''] = (request.headers['content-type']?.[0] ?? '').split(';');
   const patchType = patchTypes[type.trim()];
-  if (patchType) return { type: patchType, patch: readJson(request.body) } as Patch;
-  throw refuseMediaType([...Object.keys(patchTypes), 'application/apply-patch+yaml']);
+  if (patchType) return { type: patchType, patch: parseJsonBody(request.body) } as Patch;
+  throw unsupportedMediaTypeError([...Object.keys(patchTypes), 'application/apply-patch+yaml']);
 }
 
 function patchView(call: ApiCall, before: Stored<Unstructured>, patch: Patch) {
   const type = findCallType(call);
-  const patched = patchTypedObject(before, patch, { type, merges: call.door.merges });
+  const patched = patchTypedObject(before, patch, { type, merges: call.apiserver.merges });
   try {
     if (patched.kind && patched.kind !== before.kind)
       throw new Error(`kind must be ${before.kind}`);
-    return pruneCustom(call, checkObject(patched, type, readValidation(call.query)));
+    return pruneCustomResource(call, checkObject(patched, type, getFieldValidation(call.query)));
   } catch (error) {
     if (error instanceof ApiError) throw error;
     const badValue = JSON.stringify(patch.patch);

@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import { checkPodStatus } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
 import { fixedSpec } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
-import type { View } from '../api-call.ts';
+import type { ObjectView } from '../api-call.ts';
 
 /**
  * Returns the Pod to store in place of the one that the client sent, along with any validation
@@ -53,7 +53,10 @@ function defaultStatus(sent: PodStatus = {}, { qosClass }: PodStatus = {}): PodS
  * update, so this is where each subresource is restricted to its own fields.
  * Upstream: kubernetes pkg/registry/core/pod/strategy.go.
  */
-export function podViews(objectView: View, statusView: View): Readonly<Record<string, View>> {
+export function podViews(
+  objectView: ObjectView,
+  statusView: ObjectView,
+): Readonly<Record<string, ObjectView>> {
   return {
     '': withStrategy(objectView, podStrategy),
     ephemeralcontainers: withStrategy(objectView, ephemeralContainersStrategy),
@@ -61,7 +64,7 @@ export function podViews(objectView: View, statusView: View): Readonly<Record<st
   };
 }
 
-function withStrategy(view: View, strategy: UpdateStrategy): View {
+function withStrategy(view: ObjectView, strategy: UpdateStrategy): ObjectView {
   return {
     show: view.show,
     store(call, changed) {

@@ -1,19 +1,19 @@
 import { addWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { respondWithList, respondWithObject } from './format-response.ts';
 import { listFresh } from './list-fresh.ts';
 import { findView } from './views.ts';
 
 /** Handles `GET` for a single object. */
-export function getObject(call: ApiCall): WebAnswer {
+export function getObject(call: ApiCall): WebResponse {
   const { namespace, name } = call.info;
   return respondWithObject(call, findView(call).show(call.registry.get(namespace, name)));
 }
 
 /** Handles `GET` for a collection. */
-export function listObjects(call: ApiCall): WebAnswer {
+export function listObjects(call: ApiCall): WebResponse {
   const list = listFresh(call, readListOptions(call.query));
   const listsSystemPods = call.info.resource === 'pods' && call.info.namespace === 'kube-system';
   return addWarnings(

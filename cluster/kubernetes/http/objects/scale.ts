@@ -2,7 +2,7 @@ import { invalid } from 'course/kit';
 import { validateNonNegative } from '#apimachinery';
 import { toScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/crd.ts';
-import type { View } from '../api-call.ts';
+import type { ObjectView } from '../api-call.ts';
 import { updateManagedFields } from './managed-fields.ts';
 
 /** The `scale` subresource of built-in workloads. */
@@ -11,7 +11,7 @@ export const workloadScaleView = createScaleView();
 /**
  * Creates a `scale` subresource. For a custom resource, `paths` are the field paths from its CRD.
  */
-export function createScaleView(paths?: ScalePaths): View {
+export function createScaleView(paths?: ScalePaths): ObjectView {
   return {
     show: (object) => toScale(object, paths),
     store(call, changed) {

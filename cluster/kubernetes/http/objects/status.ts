@@ -1,6 +1,6 @@
 import { deepEqual, invalid, type Unstructured } from 'course/kit';
 import { validateStatusUpdate } from '../../apiserver/defaults-and-validation/workloads/statuses.ts';
-import type { ApiCall, View } from '../api-call.ts';
+import type { ApiCall, ObjectView } from '../api-call.ts';
 
 const labelsAndAnnotations = ['labels', 'annotations'] as const;
 
@@ -23,7 +23,7 @@ const preservedFields: Readonly<Record<string, readonly string[]>> = {
  * Upstream: the status strategy in each pkg/registry/<group>/<resource>/strategy.go. Most of them
  * restore only the spec.
  */
-export const statusView: View = {
+export const statusView: ObjectView = {
   show: (object) => object,
   store(call, changed) {
     const { registry, resource } = call;

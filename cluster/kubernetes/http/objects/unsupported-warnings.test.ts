@@ -2,22 +2,22 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import { ApiFront } from '../api-front.ts';
+import { ApiFrontend } from '../api-front.ts';
 
 const parts = await loadReferences();
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
-let front: ApiFront;
+let front: ApiFrontend;
 
 beforeEach(() => {
-  front = new ApiFront(new TestCluster(parts, testAccess).cluster.apiserver, {
-    note() {},
+  front = new ApiFrontend(new TestCluster(parts, testAccess).cluster.apiserver, {
+    onRequest() {},
     hasUnconfinedPods: true,
   });
 });
 
 function warningsOf(method: string, url: string, type: string, object: object): string {
   const headers = { authorization: ['Bearer you'], 'content-type': [`application/${type}`] };
-  const response = front.answer({
+  const response = front.handle({
     method,
     url: `${url}?fieldManager=me`,
     headers,
@@ -113,7 +113,9 @@ it.each([
 ])(
   'warns about fsGroup with %o only if the container would need a second group',
   (user, warning) => {
-    front = new ApiFront(new TestCluster(parts, testAccess).cluster.apiserver, { note() {} });
+    front = new ApiFrontend(new TestCluster(parts, testAccess).cluster.apiserver, {
+      onRequest() {},
+    });
     const object = deployment({ securityContext: { fsGroup: 2000 } }, { securityContext: user });
     expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
     expect(warningsOf('PUT', `${deployments}/web`, 'json', object)).toBe('');

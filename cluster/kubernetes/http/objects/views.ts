@@ -1,17 +1,17 @@
 import { notFound } from 'course/kit';
-import type { ApiCall, View } from '../api-call.ts';
+import type { ApiCall, ObjectView } from '../api-call.ts';
 import { certificateRequestViews } from './certificate-requests.ts';
 import { updateManagedFields } from './managed-fields.ts';
 import { podViews } from './pod-views.ts';
 import { createScaleView, workloadScaleView } from './scale.ts';
 import { statusView } from './status.ts';
 
-const applyView: View = {
+const applyView: ObjectView = {
   show: (object) => object,
   store: ({ registry }, changed) => registry.update(changed),
 };
 
-const objectView: View = {
+const objectView: ObjectView = {
   show: (object) => object,
   store: (call, changed) => {
     const { namespace, name } = call.info;
@@ -21,7 +21,7 @@ const objectView: View = {
   },
 };
 
-const defaultViews: Readonly<Record<string, View>> = {
+const defaultViews: Readonly<Record<string, ObjectView>> = {
   '': objectView,
   status: statusView,
   scale: workloadScaleView,
@@ -29,7 +29,7 @@ const defaultViews: Readonly<Record<string, View>> = {
 };
 
 /** Preserves a Namespace's `spec.finalizers`, which can only be changed through `finalize`. */
-function preserveFinalizers(view: View): View {
+function preserveFinalizers(view: ObjectView): ObjectView {
   return {
     show: view.show,
     store(call, changed) {
@@ -40,14 +40,14 @@ function preserveFinalizers(view: View): View {
 }
 
 /** Views that override the defaults, by resource and subresource. */
-const viewOverrides: Readonly<Record<string, Readonly<Record<string, View>>>> = {
+const viewOverrides: Readonly<Record<string, Readonly<Record<string, ObjectView>>>> = {
   certificatesigningrequests: certificateRequestViews,
   namespaces: { '': preserveFinalizers(objectView) },
   pods: podViews(objectView, statusView),
 };
 
 /** Returns the view for a server-side apply, which updates `managedFields` itself. */
-export function findApplyView(call: ApiCall): View {
+export function findApplyView(call: ApiCall): ObjectView {
   const { info, resource } = call;
   if (info.subresource !== '') return findView(call);
   const overrides = {
@@ -63,7 +63,7 @@ export function findApplyView(call: ApiCall): View {
  * Returns the view through which a request reads and writes its object: the whole object or a
  * subresource. Throws ApiError 404.
  */
-export function findView({ info, resource }: ApiCall): View {
+export function findView({ info, resource }: ApiCall): ObjectView {
   const paths = resource.definition?.subresources?.scale;
   if (paths && info.subresource === 'scale') return createScaleView(paths);
   const resourceViews = {

@@ -1,7 +1,7 @@
 import { ApiError, type Watch, type WatchEvent } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { readNumber } from '../options/read-number.ts';
-import type { AnswerStream, WebAnswer } from '../web-request.ts';
+import type { ResponseStream, WebResponse } from '../web-request.ts';
 import { formatBookmark, formatObject, readResponseFormat } from './format-response.ts';
 import type { ResponseFormat } from './response-format.ts';
 import { resolveWatchStart } from './watch-start.ts';
@@ -15,14 +15,14 @@ const defaultTimeoutSeconds = 1800;
 const bookmarkIntervalMs = 60_000;
 
 /** Handles `GET` with `watch=true`: streams one event per line. */
-export function watchObjects(call: ApiCall): WebAnswer {
-  const { query, info, registry, door } = call;
+export function watchObjects(call: ApiCall): WebResponse {
+  const { query, info, registry, apiserver } = call;
   const format = readResponseFormat(call);
   const timeoutSeconds =
     Math.max(0, readNumber(query, 'timeoutSeconds') ?? 0) || defaultTimeoutSeconds;
   const { initialEvents, watchOptions } = resolveWatchStart(call);
   const watch = registry.watch(info.namespace, watchOptions);
-  const deadline = door.clock.now() + timeoutSeconds * 1000;
+  const deadline = apiserver.clock.now() + timeoutSeconds * 1000;
   const stream = new EventStream(call, { format, initialEvents, watch, deadline });
   return { status: 200, headers: { 'content-type': 'application/json' }, body: '', stream };
 }
@@ -37,7 +37,7 @@ interface EventStreamOptions {
 }
 
 /** Streams a watch's events as newline-delimited JSON. */
-class EventStream implements AnswerStream {
+class EventStream implements ResponseStream {
   readonly #call: ApiCall;
   readonly #format: ResponseFormat;
   readonly #watch: Watch;
@@ -51,7 +51,7 @@ class EventStream implements AnswerStream {
     this.#initialEvents = initialEvents;
     this.#watch = watch;
     this.#deadline = deadline;
-    this.#nextBookmarkAt = call.door.clock.now() + bookmarkIntervalMs;
+    this.#nextBookmarkAt = call.apiserver.clock.now() + bookmarkIntervalMs;
   }
 
   read(): string {
@@ -62,7 +62,7 @@ class EventStream implements AnswerStream {
   }
 
   ended(): boolean {
-    if (this.#call.door.clock.now() >= this.#deadline) this.#watch.stop();
+    if (this.#call.apiserver.clock.now() >= this.#deadline) this.#watch.stop();
     return this.#watch.ended();
   }
 
@@ -77,7 +77,7 @@ class EventStream implements AnswerStream {
 
   #shouldSend({ type }: WatchEvent): boolean {
     if (type !== 'BOOKMARK') return true;
-    const now = this.#call.door.clock.now();
+    const now = this.#call.apiserver.clock.now();
     if (now < this.#nextBookmarkAt) return false;
     this.#nextBookmarkAt = now + bookmarkIntervalMs;
     return true;

@@ -2,7 +2,7 @@ import type { KubernetesList, ResourceWatchOptions, Stored, WatchEvent } from 'c
 import type { ApiCall } from '../api-call.ts';
 import { requireValidWatchOptions } from '../options/list-options.ts';
 import { readSelectors } from '../options/read-selectors.ts';
-import { isTrue } from '../query-flag.ts';
+import { parseQueryFlag } from '../query-flag.ts';
 import { listFresh } from './list-fresh.ts';
 
 /** A watch's initial events, and the options to continue from there. */
@@ -23,14 +23,14 @@ export interface WatchStart {
 export function resolveWatchStart(call: ApiCall): WatchStart {
   const { query, info } = call;
   requireValidWatchOptions(query);
-  const allowWatchBookmarks = isTrue(query.get('allowWatchBookmarks'));
+  const allowWatchBookmarks = parseQueryFlag(query.get('allowWatchBookmarks'));
   // A path such as `/api/v1/watch/namespaces/default/pods/web` watches a single object.
   const nameSelector = info.name && { fieldSelector: `metadata.name=${info.name}` };
   const selection = { ...readSelectors(query), ...nameSelector };
   const requestedVersion = query.get('resourceVersion') ?? '';
   const acceptsAnyVersion = requestedVersion === '' || requestedVersion === '0';
   const sendsInitialEvents = query.has('sendInitialEvents')
-    ? isTrue(query.get('sendInitialEvents'))
+    ? parseQueryFlag(query.get('sendInitialEvents'))
     : acceptsAnyVersion;
   const watchOptions = { ...selection, allowWatchBookmarks, resourceVersion: requestedVersion };
   if (!sendsInitialEvents && !acceptsAnyVersion) return { initialEvents: [], watchOptions };
@@ -44,7 +44,7 @@ export function resolveWatchStart(call: ApiCall): WatchStart {
 
 function toInitialEvents(call: ApiCall, list: KubernetesList<Stored>): WatchEvent[] {
   const added = list.items.map((object) => ({ type: 'ADDED', object }) as const);
-  if (isTrue(call.query.get('allowWatchBookmarks')))
+  if (parseQueryFlag(call.query.get('allowWatchBookmarks')))
     return [...added, createEndBookmark(call, list)];
   // An interrupted watch resumes from the last event it sent, so the newest change must come last.
   return added.sort((a, b) => revisionOf(a.object) - revisionOf(b.object));

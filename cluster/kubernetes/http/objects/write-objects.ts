@@ -3,8 +3,8 @@ import { accessDeniedError } from '../../apiserver/auth/access-denied-error.ts';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { restoreEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
-import type { WebAnswer } from '../web-request.ts';
+import { decodeBody } from '../bodies.ts';
+import type { WebResponse } from '../web-request.ts';
 import { respondWithObject } from './format-response.ts';
 import { updateManagedFields } from './managed-fields.ts';
 import {
@@ -17,14 +17,14 @@ import { getUnsupportedWarnings } from './unsupported-warnings.ts';
 import { findView } from './views.ts';
 
 /** Handles `POST`. */
-export function createObject(call: ApiCall): WebAnswer {
-  const { object, warnings } = readSentObject(call);
+export function createObject(call: ApiCall): WebResponse {
+  const { object, warnings } = decodeBody(call);
   call.warn(warnings);
   return storeNew(call, updateManagedFields(call, undefined, normalizeMetadata(call, object)));
 }
 
 /** Stores a new object and responds with it. */
-export function storeNew(call: ApiCall, object: Unstructured): WebAnswer {
+export function storeNew(call: ApiCall, object: Unstructured): WebResponse {
   if (call.info.verb !== 'create') authorizeCreation(call);
   validateNewMetadata(call, object);
   const created = call.registry.create(object);
@@ -38,15 +38,15 @@ export function storeNew(call: ApiCall, object: Unstructured): WebAnswer {
  * Checks the `create` permission, because the request was only authorized as an update or a patch.
  * Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization.
  */
-function authorizeCreation({ info, user, door }: ApiCall): void {
+function authorizeCreation({ info, user, apiserver }: ApiCall): void {
   const attributes = { ...info, verb: 'create', user };
-  const { allowed, reason } = door.guards.authorize(attributes);
+  const { allowed, reason } = apiserver.guards.authorize(attributes);
   if (!allowed) throw accessDeniedError(attributes, reason);
 }
 
 /** Handles `PUT` for an object or one of its subresources. */
-export function updateObject(call: ApiCall): WebAnswer {
-  const { object, warnings } = readSentObject(call);
+export function updateObject(call: ApiCall): WebResponse {
+  const { object, warnings } = decodeBody(call);
   call.warn(warnings);
   const normalized = normalizeMetadata(call, object);
   // A UID refers to an object that has since been deleted, so don't create it again.
@@ -68,7 +68,7 @@ export function storeChanged(
   call: ApiCall,
   changed: Unstructured,
   before: Stored<Unstructured>,
-): WebAnswer {
+): WebResponse {
   validateMetadataUpdate(call, changed, before);
   const view = findView(call);
   const written = view.store(call, restoreEmptyFields(changed, before));

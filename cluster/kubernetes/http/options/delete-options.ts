@@ -2,7 +2,7 @@ import { type DeleteOptions, type FieldError, invalid, type ResourceRegistry } f
 import { findKindType, invalidValue, validateEnum } from '#apimachinery';
 import { decodeObject } from '../../objects/decoding/decode-object.ts';
 import type { ApiCall } from '../api-call.ts';
-import { isTrue } from '../query-flag.ts';
+import { parseQueryFlag } from '../query-flag.ts';
 import type { WebRequest } from '../web-request.ts';
 import { readNumber } from './read-number.ts';
 import { readDryRun, validateDryRun } from './write-options.ts';
@@ -50,9 +50,9 @@ export function normalizeDeleteOptions(options: DeleteOptions): DeleteOptions {
 
 /** Returns the registry to delete from, which is a dry-run registry if the options request one. */
 export function getDeleteRegistry(call: ApiCall, { dryRun = [] }: DeleteOptions): ResourceRegistry {
-  const { door, user, resource } = call;
+  const { apiserver, user, resource } = call;
   return dryRun.length > 0
-    ? door.admit(user, resource, { ...call.writeOptions, dryRun: true })
+    ? apiserver.admit(user, resource, { ...call.writeOptions, dryRun: true })
     : call.registry;
 }
 
@@ -71,7 +71,7 @@ function readQuery(query: URLSearchParams): DeleteOptions {
   return {
     ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }),
     ...(propagationPolicy && { propagationPolicy }),
-    ...(orphans !== null && { orphanDependents: isTrue(orphans) }),
+    ...(orphans !== null && { orphanDependents: parseQueryFlag(orphans) }),
   };
 }
 

@@ -11,17 +11,17 @@ import {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
-import { answerObject } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
+import { decodeBody } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 
 type Review = Unstructured & SubjectAccessReview;
 
 /** Handles a SelfSubjectAccessReview, which backs `kubectl auth can-i`. */
-export function reviewOwnAccess(call: ApiCall): WebAnswer {
-  const review = readSentObject(call).object as Review;
+export function reviewOwnAccess(call: ApiCall): WebResponse {
+  const review = decodeBody(call).object as Review;
   return respondToReview(call, review, call.user, []);
 }
 
@@ -29,8 +29,8 @@ export function reviewOwnAccess(call: ApiCall): WebAnswer {
  * Handles a SubjectAccessReview, which checks another user's access.
  * Upstream: kubernetes pkg/registry/authorization/subjectaccessreview/rest.go.
  */
-export function reviewAccess(call: ApiCall): WebAnswer {
-  const review = normalizeMetadata(call, readSentObject(call).object) as Review;
+export function reviewAccess(call: ApiCall): WebResponse {
+  const review = normalizeMetadata(call, decodeBody(call).object) as Review;
   const { user = '', uid = '', groups = [], extra = {} } = review.spec ?? {};
   const missingSubject = invalidValue(
     'spec.user',
@@ -51,7 +51,7 @@ function respondToReview(
   review: Review,
   user: User,
   subjectErrors: FieldError[],
-): WebAnswer {
+): WebResponse {
   const { kind, apiVersion, group } = call.resource;
   const errors = [
     ...validateAttributes(review),
@@ -59,9 +59,11 @@ function respondToReview(
     ...validateScope(review, call.info.namespace),
   ];
   if (errors.length > 0) throw invalid({ group, kind: '' }, '', errors);
-  const { allowed, reason } = call.door.guards.authorize(toRequestAttributes(review.spec, user));
+  const { allowed, reason } = call.apiserver.guards.authorize(
+    toRequestAttributes(review.spec, user),
+  );
   const status = { allowed, ...(reason && { reason }) };
-  return answerObject(normalizeEmptyFields({ ...review, kind, apiVersion, status }), 201);
+  return jsonResponse(normalizeEmptyFields({ ...review, kind, apiVersion, status }), 201);
 }
 
 /**
@@ -133,10 +135,13 @@ function toRequestAttributes(spec: SubjectAccessReviewSpec, user: User): Request
 }
 
 /** Handles a SelfSubjectRulesReview, which backs `kubectl auth can-i --list`. */
-export function reviewOwnRules(call: ApiCall): WebAnswer {
-  const { spec } = readSentObject(call).object as { spec?: { namespace?: string } };
+export function reviewOwnRules(call: ApiCall): WebResponse {
+  const { spec } = decodeBody(call).object as { spec?: { namespace?: string } };
   if (!spec?.namespace) throw badRequest('no namespace on request');
-  const status: SubjectRulesReviewStatus = call.door.guards.rulesFor(call.user, spec.namespace);
+  const status: SubjectRulesReviewStatus = call.apiserver.guards.rulesFor(
+    call.user,
+    spec.namespace,
+  );
   const { kind, apiVersion } = call.resource;
-  return answerObject({ kind, apiVersion, metadata: {}, spec: {}, status }, 201);
+  return jsonResponse({ kind, apiVersion, metadata: {}, spec: {}, status }, 201);
 }

@@ -8,24 +8,24 @@ import {
 } from 'course/kit';
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
-import { answerObject } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
-import type { WebAnswer } from '../web-request.ts';
+import { decodeBody } from '../bodies.ts';
+import type { WebResponse } from '../web-request.ts';
 
 /** Handles a SelfSubjectReview, which backs `kubectl auth whoami`. */
-export function reviewSelf({ resource, user }: ApiCall): WebAnswer {
+export function reviewSelf({ resource, user }: ApiCall): WebResponse {
   const { kind, apiVersion } = resource;
   const status = { userInfo: toUserInfo(user) };
-  return answerObject({ kind, apiVersion, metadata: { creationTimestamp: null }, status }, 201);
+  return jsonResponse({ kind, apiVersion, metadata: { creationTimestamp: null }, status }, 201);
 }
 
 /**
  * Handles a TokenReview, which identifies the user of a token.
  * Upstream: kubernetes pkg/registry/authentication/tokenreview/storage.go.
  */
-export function reviewToken(call: ApiCall): WebAnswer {
-  const { spec } = readSentObject(call).object as Unstructured & TokenReview;
+export function reviewToken(call: ApiCall): WebResponse {
+  const { spec } = decodeBody(call).object as Unstructured & TokenReview;
   if (!spec?.token) throw badRequest('token is required for TokenReview in authentication');
   const { kind, apiVersion } = call.resource;
   const status = authenticateToken(
@@ -33,16 +33,16 @@ export function reviewToken(call: ApiCall): WebAnswer {
     spec.token,
     spec.audiences?.length ? spec.audiences : [tokenIssuer],
   );
-  return answerObject(normalizeEmptyFields({ kind, apiVersion, metadata: {}, spec, status }), 201);
+  return jsonResponse(normalizeEmptyFields({ kind, apiVersion, metadata: {}, spec, status }), 201);
 }
 
 function authenticateToken(
-  { door }: ApiCall,
+  { apiserver }: ApiCall,
   token: string,
   audiences: string[],
 ): TokenReview['status'] {
   try {
-    const user = door.guards.authenticateToken(token, audiences);
+    const user = apiserver.guards.authenticateToken(token, audiences);
     const tokenAudiences = [readToken(token)?.claims.aud ?? audiences].flat();
     const shared = audiences.filter((each) => tokenAudiences.includes(each));
     return { authenticated: true, user: toUserInfo(user), audiences: shared };

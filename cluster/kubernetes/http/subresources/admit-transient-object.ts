@@ -14,7 +14,7 @@ interface AdmitOptions {
  * Upstream: apiserver pkg/endpoints/handlers/create.go.
  */
 export function admitTransientObject(
-  { door, user, info, resource, writeOptions }: ApiCall,
+  { apiserver, user, info, resource, writeOptions }: ApiCall,
   sent: Unstructured,
   { operation = 'CREATE', complete = (object) => object }: AdmitOptions = {},
 ): Unstructured {
@@ -33,7 +33,7 @@ export function admitTransientObject(
     options,
     object,
   };
-  const mutated = complete(door.admission.mutate(request));
-  door.admission.validate({ ...request, object: mutated });
+  const mutated = complete(apiserver.admission.mutate(request));
+  apiserver.admission.validate({ ...request, object: mutated });
   return mutated;
 }

@@ -9,23 +9,23 @@ import {
 } from 'course/kit';
 import { bindPod } from '#small-cluster';
 import { isGated } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
-import { answerObject, makeSuccess } from '../answers.ts';
+import { createSuccessStatus, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
+import { decodeBody } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { admitTransientObject } from './admit-transient-object.ts';
 
 /**
  * Handles `POST pods/<name>/binding`, which schedulers use to assign a node. Some post to
  * `bindings` instead, with the Pod's name only in the body.
  */
-export function bindToNode(call: ApiCall): WebAnswer {
-  const pods = call.door.admit(call.user, apiResources.pods, {
+export function bindToNode(call: ApiCall): WebResponse {
+  const pods = call.apiserver.admit(call.user, apiResources.pods, {
     ...call.writeOptions,
     subresource: 'binding',
   });
-  const binding = admitTransientObject(call, normalizeMetadata(call, readSentObject(call).object));
+  const binding = admitTransientObject(call, normalizeMetadata(call, decodeBody(call).object));
   const { target, metadata } = binding as Unstructured & Binding;
   if (!target?.name) throw badRequest('Binding "" is invalid: target.name: Required value');
   const { namespace } = call.info;
@@ -37,8 +37,8 @@ export function bindToNode(call: ApiCall): WebAnswer {
       name,
       `pod ${name} has non-empty .spec.schedulingGates`,
     );
-  const bound = bindPod(pod, target.name, call.door.clock.now()) as Stored<Pod & Unstructured>;
+  const bound = bindPod(pod, target.name, call.apiserver.clock.now()) as Stored<Pod & Unstructured>;
   const { metadata: updatedMetadata } = pods.update(bound);
   pods.updateStatus({ ...bound, metadata: updatedMetadata });
-  return answerObject(makeSuccess({ code: 201 }), 201);
+  return jsonResponse(createSuccessStatus({ code: 201 }), 201);
 }

@@ -14,12 +14,12 @@ import {
   createDisruptionTarget,
   replaceCondition,
 } from '../../components/disruption/disruption-target.ts';
-import { answerObject, makeSuccess } from '../answers.ts';
+import { createSuccessStatus, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
+import { decodeBody } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
 import { getDeleteRegistry, normalizeDeleteOptions } from '../options/delete-options.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { admitTransientObject } from './admit-transient-object.ts';
 
 /**
@@ -28,17 +28,17 @@ import { admitTransientObject } from './admit-transient-object.ts';
  * eviction can't race with the disruption controller.
  * Upstream: kubernetes pkg/registry/core/pod/storage/eviction.go.
  */
-export function evictPod(call: ApiCall): WebAnswer {
+export function evictPod(call: ApiCall): WebResponse {
   const { namespace, name } = call.info;
-  const eviction = admitTransientObject(call, normalizeMetadata(call, readSentObject(call).object));
+  const eviction = admitTransientObject(call, normalizeMetadata(call, decodeBody(call).object));
   const { deleteOptions = {} } = eviction as { deleteOptions?: DeleteOptions };
   const options = normalizeDeleteOptions(deleteOptions);
   const pod = call.registry.get(namespace, name) as Stored<Pod>;
   if (isRunningPod(pod)) requireBudget(call, pod);
   const registry = getDeleteRegistry(call, options);
-  registry.updateStatus(withDisruptionCondition(pod, call.door.clock.now()));
+  registry.updateStatus(withDisruptionCondition(pod, call.apiserver.clock.now()));
   registry.delete(namespace, name, options);
-  return answerObject(makeSuccess({ code: 201 }), 201);
+  return jsonResponse(createSuccessStatus({ code: 201 }), 201);
 }
 
 function withDisruptionCondition({ status, ...pod }: Stored<Pod>, now: number): Unstructured {

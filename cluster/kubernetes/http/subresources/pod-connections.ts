@@ -2,27 +2,27 @@ import { badRequest, type Container, type Pod, parseTime, type Stored } from 'co
 import type { ApiCall } from '../api-call.ts';
 import { validateLogOptions } from '../options/log-options.ts';
 import { readNumber } from '../options/read-number.ts';
-import type { ContainerPlace, PodConnection } from '../pod-connection.ts';
-import { isTrue } from '../query-flag.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { ContainerLocation, PodConnection } from '../pod-connection.ts';
+import { parseQueryFlag } from '../query-flag.ts';
+import type { WebResponse } from '../web-request.ts';
 import { admitConnection } from './admit-connection.ts';
 
 /** Handles `pods/<name>/log`. */
-export function readLog(call: ApiCall): WebAnswer {
+export function readLog(call: ApiCall): WebResponse {
   const { query } = call;
   validateLogOptions(query, call.info.name);
   const pod = getPod(call);
   const container = chooseContainer(pod, query);
   // An unscheduled Pod has no logs yet, which isn't an error.
   if (!pod.spec?.nodeName) return { status: 204, headers: {}, body: '' };
-  const previous = isTrue(query.get('previous'));
+  const previous = parseQueryFlag(query.get('previous'));
   requireLog(pod, container, previous);
   return connect({
     to: 'log',
     at: locateContainer(pod, container),
     previous,
-    follow: isTrue(query.get('follow')),
-    timestamps: isTrue(query.get('timestamps')),
+    follow: parseQueryFlag(query.get('follow')),
+    timestamps: parseQueryFlag(query.get('timestamps')),
     ...optionalField('tailLines', readNumber(query, 'tailLines')),
     ...optionalField('limitBytes', readNumber(query, 'limitBytes')),
     ...optionalField('since', readSince(call)),
@@ -30,13 +30,13 @@ export function readLog(call: ApiCall): WebAnswer {
 }
 
 /** Handles `pods/<name>/exec` and `pods/<name>/attach`. */
-export function openTerminal(call: ApiCall): WebAnswer {
+export function openTerminal(call: ApiCall): WebResponse {
   const { query, info } = call;
   const pod = getPod(call);
   const container = chooseContainer(pod, query);
   requireNode(pod);
   const streams = ['stdin', 'stdout', 'stderr', 'tty'] as const;
-  const [stdin, stdout, stderr, tty] = streams.map((name) => isTrue(query.get(name)));
+  const [stdin, stdout, stderr, tty] = streams.map((name) => parseQueryFlag(query.get(name)));
   if (!stdin && !stdout && !stderr)
     throw badRequest('you must specify at least 1 of stdin, stdout, stderr');
   const command = info.subresource === 'exec' ? query.getAll('command') : [];
@@ -55,7 +55,7 @@ export function openTerminal(call: ApiCall): WebAnswer {
 }
 
 /** Handles `pods/<name>/portforward`. */
-export function openPortForward(call: ApiCall): WebAnswer {
+export function openPortForward(call: ApiCall): WebResponse {
   const pod = getPod(call);
   requireNode(pod);
   admitConnection(call, { ports: call.query.getAll('ports').map(Number) });
@@ -63,7 +63,7 @@ export function openPortForward(call: ApiCall): WebAnswer {
   return connect({ to: 'ports', at });
 }
 
-function connect(connection: PodConnection): WebAnswer {
+function connect(connection: PodConnection): WebResponse {
   const headers = { 'content-type': 'text/plain' };
   return { status: 200, headers, body: '', connect: connection };
 }
@@ -72,7 +72,7 @@ function getPod({ registry, info }: ApiCall): Stored<Pod> {
   return registry.get(info.namespace, info.name) as Stored<Pod>;
 }
 
-function locateContainer({ metadata, spec }: Stored<Pod>, container: string): ContainerPlace {
+function locateContainer({ metadata, spec }: Stored<Pod>, container: string): ContainerLocation {
   const { namespace = '', name: pod, uid } = metadata;
   return { node: spec?.nodeName ?? '', namespace, pod, uid, container };
 }
@@ -120,9 +120,9 @@ function requireLog({ metadata, status }: Stored<Pod>, container: string, previo
     throw badRequest(`${subject} is waiting to start: ${waiting.reason || 'no reason given'}`);
 }
 
-function readSince({ query, door }: ApiCall): number | undefined {
+function readSince({ query, apiserver }: ApiCall): number | undefined {
   const seconds = readNumber(query, 'sinceSeconds');
-  if (seconds !== undefined) return door.clock.now() - seconds * 1000;
+  if (seconds !== undefined) return apiserver.clock.now() - seconds * 1000;
   const time = query.get('sinceTime');
   return time ? parseTime(time) : undefined;
 }

@@ -8,7 +8,7 @@ import {
   type Stored,
 } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { admitConnection } from './admit-connection.ts';
 
 /**
@@ -32,7 +32,7 @@ interface Backend {
  * Upstream: kubernetes pkg/registry/core/pod/strategy.go and service/storage/storage.go,
  * ResourceLocation.
  */
-export function proxyToPod(call: ApiCall): WebAnswer {
+export function proxyToPod(call: ApiCall): WebResponse {
   const { info, request } = call;
   const [prefix = '', rest = ''] = splitUrl(request.url);
   // Without the trailing slash, the page's relative links would resolve incorrectly.
@@ -69,7 +69,7 @@ function findPodBackend({ registry, info }: ApiCall, { name, port }: ProxyTarget
 }
 
 function findServiceBackend(
-  { registry, registryOf, info, door }: ApiCall,
+  { registry, registryOf, info, apiserver }: ApiCall,
   target: ProxyTarget,
 ): Backend {
   const { name, port } = target;
@@ -92,7 +92,7 @@ function findServiceBackend(
       .filter((each) => (each.name ?? '') === (servicePort.name ?? ''))
       .flatMap((each) => addresses.map(({ ip }) => ({ address: ip, port: each.port }))),
   );
-  const backend = backends[door.clock.now() % Math.max(1, backends.length)];
+  const backend = backends[apiserver.clock.now() % Math.max(1, backends.length)];
   if (!backend) throw unavailable(`no endpoints available for service "${name}"`);
   return backend;
 }

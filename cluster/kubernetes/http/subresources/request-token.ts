@@ -9,11 +9,11 @@ import {
 import { invalidValue } from '#apimachinery';
 import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
-import { answerObject, writeWarnings } from '../answers.ts';
+import { createWarningHeaders, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
+import { decodeBody } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
-import type { WebAnswer } from '../web-request.ts';
+import type { WebResponse } from '../web-request.ts';
 import { admitTransientObject } from './admit-transient-object.ts';
 import { getBoundObjectClaims } from './bound-object.ts';
 
@@ -26,11 +26,11 @@ const defaultExpirationSeconds = 3600;
  * Handles `POST serviceaccounts/<name>/token`.
  * Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go.
  */
-export function requestToken(call: ApiCall): WebAnswer {
-  const { info, door, registry } = call;
-  const { object, warnings } = readSentObject(call);
+export function requestToken(call: ApiCall): WebResponse {
+  const { info, apiserver, registry } = call;
+  const { object, warnings } = decodeBody(call);
   const account = registry.get(info.namespace, info.name) as Stored<ServiceAccount>;
-  const now = door.clock.now();
+  const now = apiserver.clock.now();
   const sent = normalizeMetadata({ ...call, info: { ...info, name: '' } }, object) as Request;
   const defaulted = {
     ...sent,
@@ -43,16 +43,16 @@ export function requestToken(call: ApiCall): WebAnswer {
     expirationSeconds: seconds = defaultExpirationSeconds,
     boundObjectRef,
   } = request.spec;
-  const { tokenKey } = door.access;
+  const { tokenKey } = apiserver.access;
   if (!tokenKey) throw new Error('this server has no signing key for ServiceAccount tokens');
   const bound = boundObjectRef && getBoundObjectClaims(call, boundObjectRef);
-  const tokenOptions = { account, now, seconds, audiences, id: door.newUid(), ...bound };
+  const tokenOptions = { account, now, seconds, audiences, id: apiserver.newUid(), ...bound };
   const status = {
     token: signToken(tokenOptions, tokenKey),
     expirationTimestamp: formatTime(now + seconds * 1000),
   };
-  const headers = writeWarnings([...warnings, ...getUidWarnings(sent, account)]);
-  return answerObject(normalizeEmptyFields({ ...request, status }), 201, headers);
+  const headers = createWarningHeaders([...warnings, ...getUidWarnings(sent, account)]);
+  return jsonResponse(normalizeEmptyFields({ ...request, status }), 201, headers);
 }
 
 /**

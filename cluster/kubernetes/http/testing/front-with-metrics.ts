@@ -2,7 +2,7 @@ import { formatTime } from 'course/kit';
 import { toMetricsList } from '../../node/metrics/metrics.ts';
 import type { Metrics } from '../../node/metrics/metrics-server.ts';
 import type { TestCluster } from '../../testing/test-cluster.ts';
-import { ApiFront } from '../api-front.ts';
+import { ApiFrontend } from '../api-front.ts';
 
 const usage = { cpu: '5m', memory: '10Mi' };
 
@@ -10,7 +10,7 @@ const usage = { cpu: '5m', memory: '10Mi' };
  * Creates the HTTP front end of a test cluster, with the same fixed usage metrics for every
  * container and node.
  */
-export function createFrontWithMetrics({ cluster, you, clock }: TestCluster): ApiFront {
+export function createFrontWithMetrics({ cluster, you, clock }: TestCluster): ApiFrontend {
   const sampleTime = () => ({ timestamp: formatTime(clock.now()), window: '15s' });
   const metrics: Metrics = {
     nodes() {
@@ -30,5 +30,5 @@ export function createFrontWithMetrics({ cluster, you, clock }: TestCluster): Ap
       return toMetricsList('PodMetrics', items);
     },
   };
-  return new ApiFront(cluster.apiserver, { metrics });
+  return new ApiFrontend(cluster.apiserver, { metrics });
 }

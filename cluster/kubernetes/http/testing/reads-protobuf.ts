@@ -1,6 +1,6 @@
 import { findKindType } from '#apimachinery';
 import type { ApiCall } from '../api-call.ts';
-import { readSentObject } from '../bodies.ts';
+import { decodeBody } from '../bodies.ts';
 
 const contentType = 'application/vnd.kubernetes.protobuf';
 const encodedNamespace = 'k8s\0\n\x0f\n\x02v1\x12\tNamespace\x12\x07\n\x05\n\x03abc';
@@ -10,7 +10,7 @@ export function readsProtobuf(): boolean {
   const request = { headers: { 'content-type': [contentType] }, body: encodedNamespace };
   const call = { request, query: new URLSearchParams(), resource: {} } as unknown as ApiCall;
   try {
-    const { object } = readSentObject(call, findKindType('v1', 'Namespace'));
+    const { object } = decodeBody(call, findKindType('v1', 'Namespace'));
     return object.metadata?.name === 'abc';
   } catch {
     return false;

@@ -1,6 +1,6 @@
 import type { Clock, WatchResponse } from 'course/kit';
 import type { EtcdCluster } from '../../../kubernetes/etcd/etcd-cluster.ts';
-import { newEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
+import { createReferenceEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
 import { EtcdStream } from '../../../kubernetes/live/etcd-stream.ts';
 import { handleEtcdCall } from '../../../kubernetes/live/handle-etcd-call.ts';
 import type { EtcdCalls } from '../etcd-calls.ts';
@@ -12,7 +12,7 @@ export class LivingEtcd implements EtcdCalls {
   readonly #watchers = new Map<number, () => void>();
 
   constructor(clock: Clock = { now: () => Date.now() }) {
-    this.cluster = newEtcd(clock);
+    this.cluster = createReferenceEtcd(clock);
     this.#timer = setInterval(() => this.#passTime(), 100);
   }
 

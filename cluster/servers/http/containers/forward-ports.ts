@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { PortConnection } from '../../../kubernetes/http/pod-connection.ts';
+import type { PortForwardConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { Machine } from '../../../runtime/machine.ts';
 import { SpdyConnection } from '../spdy/connection.ts';
 import type { SpdyStream } from '../spdy/stream.ts';
@@ -11,7 +11,11 @@ interface Pair {
 }
 
 /** Connects each pair of streams that the client opens with a port of the Pod. Upstream: the kubelet's portforward/httpstream.go. */
-export function forwardPorts({ at }: PortConnection, machine: Machine, carrier: Duplex): void {
+export function forwardPorts(
+  { at }: PortForwardConnection,
+  machine: Machine,
+  carrier: Duplex,
+): void {
   const pairs = new Map<string, Pair>();
   new SpdyConnection(carrier, (stream) => {
     const { requestid = '', streamtype, port } = stream.headers;

@@ -2,15 +2,15 @@ import { apiResources, base64 } from 'course/kit';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../../client/fake-access.ts';
 import { loadReferences } from '../../../../client/load-references.ts';
-import { ApiFront } from '../../../http/api-front.ts';
-import type { WebAnswer } from '../../../http/web-request.ts';
+import { ApiFrontend } from '../../../http/api-front.ts';
+import type { WebResponse } from '../../../http/web-request.ts';
 import type { ClusterParts } from '../../../parts.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 import type { ExternalCall, ExternalResponse } from '../external-calls.ts';
 
 let parts: ClusterParts;
 let test: TestCluster;
-let front: ApiFront;
+let front: ApiFrontend;
 /** The calls that webhooks received, as `/path OPERATION name`. */
 let webhookCalls: string[];
 /** Each webhook's response, by URL path. */
@@ -22,7 +22,7 @@ beforeAll(async () => {
 
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);
-  front = new ApiFront(test.cluster.apiserver);
+  front = new ApiFrontend(test.cluster.apiserver);
   webhookCalls = [];
   webhookResponses = {};
   test.advance(1);
@@ -160,13 +160,13 @@ function attempt(method: string, url: string, object?: object, responses: Extern
   const headers = { authorization: ['Bearer you'], 'content-type': ['application/json'] };
   const body = object ? JSON.stringify(object) : '';
   const { calls } = test.cluster.apiserver;
-  return calls.runRequest(responses, () => front.answer({ method, url, headers, body }));
+  return calls.runRequest(responses, () => front.handle({ method, url, headers, body }));
 }
 
 /**
  * Sends a request the way the daemon does: calls the pending webhooks, then replays the request.
  */
-function send(method: string, url: string, object?: object): WebAnswer {
+function send(method: string, url: string, object?: object): WebResponse {
   const responses: ExternalResponse[] = [];
   for (;;) {
     const { result: response, pendingCalls } = attempt(method, url, object, responses);
