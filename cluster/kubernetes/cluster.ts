@@ -16,7 +16,7 @@ import { components } from './components.ts';
 import { EtcdCluster } from './etcd/etcd-cluster.ts';
 import type { SavedLines } from './etcd/saved/saved-state.ts';
 import { ClusterEventRecorder } from './events/event-recorder.ts';
-import { narrateWrites, type WriteNarration } from './events/tell.ts';
+import { narrateWrites, type WriteNarration } from './events/narrate-writes.ts';
 import type { WriteOptions } from './http/api-backend.ts';
 import type { Loaders } from './loaders.ts';
 import { Caches, type EventDelivery } from './manager/caches.ts';

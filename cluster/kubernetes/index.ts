@@ -6,6 +6,6 @@ export { KubeProxy } from './components/kube-proxy/kube-proxy.ts';
 export * from './components/kubelet/kubelet.ts';
 export { groupSubject } from './components/roles.ts';
 export * from './etcd/unavailable-error.ts';
-export type { WriteNarration } from './events/tell.ts';
+export type { WriteNarration } from './events/narrate-writes.ts';
 export * from './part-names.ts';
 export type * from './parts.ts';

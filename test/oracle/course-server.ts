@@ -2,7 +2,7 @@ import { manualClock } from 'course/kit';
 import { testAccess } from '../../cluster/client/fake-access.ts';
 import { expressions } from '../../cluster/kubernetes/apiserver/cel/compile.ts';
 import { Cluster } from '../../cluster/kubernetes/cluster.ts';
-import { ApiFrontend } from '../../cluster/kubernetes/http/api-front.ts';
+import { ApiFrontend } from '../../cluster/kubernetes/http/api-frontend.ts';
 import type { ClusterParts } from '../../cluster/kubernetes/parts.ts';
 import { yaml } from '../../cluster/kubernetes/yaml/read-yaml.ts';
 import type { Server } from './server.ts';

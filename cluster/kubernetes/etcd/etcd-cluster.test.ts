@@ -1,8 +1,8 @@
 import { type ManualClock, manualClock } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EtcdCluster } from './etcd-cluster.ts';
-import { readAllValues, writeWithCrashes } from './testing/live-through-crashes.ts';
 import { createReferenceEtcd } from './testing/reference-etcd.ts';
+import { readAllValues, writeWithCrashes } from './testing/write-with-crashes.ts';
 
 let clock: ManualClock;
 let etcd: EtcdCluster;

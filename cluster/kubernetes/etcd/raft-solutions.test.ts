@@ -2,8 +2,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { manualClock, type ReplicationHalf, type SavedLog } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { readAllValues, writeWithCrashes } from './testing/live-through-crashes.ts';
 import { createReferenceEtcd } from './testing/reference-etcd.ts';
+import { readAllValues, writeWithCrashes } from './testing/write-with-crashes.ts';
 
 const answerKeyDir = join(
   import.meta.dirname,

@@ -4,7 +4,7 @@ import type { MultiVersionStore } from 'course/kit';
 import { expect, it, vi } from 'vitest';
 import { narrowExports } from '../../../grader/boundary/declared/narrow-exports.ts';
 import { declaredTypes } from '../../../grader/hosting.ts';
-import { expectSameAsSingleStore } from './testing/reopen-at-random.ts';
+import { expectSameAsSingleStore } from './testing/compare-stores.ts';
 
 const folder = join(import.meta.dirname, '../../../grader/answer-keys/etcd/mvcc-store/accepted');
 const types = declaredTypes({

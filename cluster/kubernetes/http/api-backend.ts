@@ -12,7 +12,7 @@ import type { Admission } from '../apiserver/admission/admission.ts';
 import type { Auth } from '../apiserver/auth/auth.ts';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import type { Loaders } from '../loaders.ts';
-import type { RequestInfoParser } from './read-request.ts';
+import type { RequestInfoParser } from './request-info.ts';
 import type { WebRequest, WebResponse } from './web-request.ts';
 
 /** Records a finished request for `/metrics` and returns its response. */

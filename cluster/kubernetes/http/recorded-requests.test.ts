@@ -5,7 +5,7 @@ import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import type { ClusterParts } from '../parts.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
-import type { ApiFrontend } from './api-front.ts';
+import type { ApiFrontend } from './api-frontend.ts';
 import { createFrontWithMetrics } from './testing/front-with-metrics.ts';
 import { readsProtobuf } from './testing/reads-protobuf.ts';
 import {

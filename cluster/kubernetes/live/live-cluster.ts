@@ -10,7 +10,7 @@ import { components } from '../components.ts';
 import { etcdParts } from '../etcd/parts.ts';
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import { EtcdUnavailableError } from '../etcd/unavailable-error.ts';
-import { ApiFrontend } from '../http/api-front.ts';
+import { ApiFrontend } from '../http/api-frontend.ts';
 import type { Loaders } from '../loaders.ts';
 import { MetricsServer } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from '../parts.ts';

@@ -1,6 +1,6 @@
 import type { Random, RequestAttributes } from 'course/kit';
 import type { Cluster } from '../cluster.ts';
-import type { ApiFrontend } from '../http/api-front.ts';
+import type { ApiFrontend } from '../http/api-frontend.ts';
 import type { ComponentSwitches } from './component-switches.ts';
 import { EtcdStream } from './etcd-stream.ts';
 import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.ts';

@@ -1,8 +1,8 @@
 import type { RequestAttributes, User } from 'course/kit';
 import { getRequestAttributes } from '../apiserver/auth/request-attributes.ts';
 import type { Dispatcher, Ticket } from '../apiserver/flow-control/dispatcher.ts';
-import { textResponse } from '../http/answers.ts';
-import type { ApiFrontend } from '../http/api-front.ts';
+import type { ApiFrontend } from '../http/api-frontend.ts';
+import { textResponse } from '../http/responses.ts';
 import type { WebResponse } from '../http/web-request.ts';
 import type { CoreRequest, CoreResponse, WebCall } from './exchange.ts';
 

@@ -1,6 +1,6 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
 import { type SendOptions, writeRequest } from '../../client/backend.ts';
-import { ApiFrontend } from '../http/api-front.ts';
+import { ApiFrontend } from '../http/api-frontend.ts';
 import type { WebResponse } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 

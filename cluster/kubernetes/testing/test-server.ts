@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { ApiFrontend } from '../http/api-front.ts';
+import type { ApiFrontend } from '../http/api-frontend.ts';
 import type { ResponseStream, WebRequest } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 

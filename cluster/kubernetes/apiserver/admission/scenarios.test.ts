@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
-import { ApiFrontend } from '../../http/api-front.ts';
+import { ApiFrontend } from '../../http/api-frontend.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import type { ExternalResponse } from './external-calls.ts';
 import { respondToReview, runScenario, type Server } from './testing/run-scenario.ts';

@@ -1,6 +1,6 @@
 import { it } from 'vitest';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { expectSameAsSingleStore } from '../testing/reopen-at-random.ts';
+import { expectSameAsSingleStore } from '../testing/compare-stores.ts';
 
 it.each([2, 5, 256])(
   'behaves like a single store with up to %i versions per region, even when saved and reopened',

@@ -1,7 +1,7 @@
 import { fromKey, type ManualClock, manualClock, type Random, seededRandom } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EtcdCluster } from '../etcd-cluster.ts';
-import { FakeDisk } from '../testing/disk.ts';
+import { FakeDisk } from '../testing/fake-disk.ts';
 import { createReferenceEtcd } from '../testing/reference-etcd.ts';
 
 let clock: ManualClock;

@@ -1,6 +1,6 @@
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
-import { jsonResponse } from '../answers.ts';
 import type { ApiBackend } from '../api-backend.ts';
+import { jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 
 const keysPath = '/openid/v1/jwks';

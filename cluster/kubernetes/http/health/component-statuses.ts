@@ -1,7 +1,7 @@
 import { type KubernetesList, notFound, type Stored } from 'course/kit';
-import { addWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { respondWithList, respondWithObject } from '../objects/format-response.ts';
+import { addWarnings } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 
 const deprecationWarnings = ['v1 ComponentStatus is deprecated in v1.19+'];

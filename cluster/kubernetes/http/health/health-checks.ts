@@ -1,4 +1,4 @@
-import { textResponse } from '../answers.ts';
+import { textResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 
 /**

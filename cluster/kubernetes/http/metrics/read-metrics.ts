@@ -1,7 +1,7 @@
 import { apiResources, notFound, type Stored } from 'course/kit';
-import { jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
+import { jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 
 /**

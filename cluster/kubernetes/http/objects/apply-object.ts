@@ -8,7 +8,7 @@ import {
   findCallType,
   getFieldValidation,
   parseJsonBody,
-} from '../bodies.ts';
+} from '../decode-body.ts';
 import { parseQueryFlag } from '../query-flag.ts';
 import { readBody } from '../read-body.ts';
 import type { WebResponse } from '../web-request.ts';

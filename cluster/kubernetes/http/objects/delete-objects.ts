@@ -1,9 +1,9 @@
 import { conflict, type DeleteOptions, formatTime, type Stored } from 'course/kit';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
-import { createSuccessStatus, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';
 import { readListOptions } from '../options/list-options.ts';
+import { createSuccessStatus, jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 import { respondWithList, respondWithObject } from './format-response.ts';
 

@@ -14,8 +14,8 @@ import {
   toBookmarkTable,
   toTable,
 } from '../../objects/tables/to-table.ts';
-import { createWarningHeaders, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
+import { createWarningHeaders, jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 import { negotiateFormat, type ResponseFormat } from './response-format.ts';
 

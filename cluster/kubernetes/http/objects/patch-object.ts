@@ -9,7 +9,7 @@ import {
   parseJsonBody,
   pruneCustomResource,
   unsupportedMediaTypeError,
-} from '../bodies.ts';
+} from '../decode-body.ts';
 import type { WebResponse } from '../web-request.ts';
 import { normalizeMetadata } from './request-metadata.ts';
 import { findView } from './views.ts';

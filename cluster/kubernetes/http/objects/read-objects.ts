@@ -1,6 +1,6 @@
-import { addWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
+import { addWarnings } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 import { respondWithList, respondWithObject } from './format-response.ts';
 import { listFresh } from './list-fresh.ts';

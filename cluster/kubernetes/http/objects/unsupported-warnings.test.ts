@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import { ApiFrontend } from '../api-front.ts';
+import { ApiFrontend } from '../api-frontend.ts';
 
 const parts = await loadReferences();
 const deployments = '/apis/apps/v1/namespaces/default/deployments';

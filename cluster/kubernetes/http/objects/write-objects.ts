@@ -3,7 +3,7 @@ import { accessDeniedError } from '../../apiserver/auth/access-denied-error.ts';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { restoreEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
 import type { WebResponse } from '../web-request.ts';
 import { respondWithObject } from './format-response.ts';
 import { updateManagedFields } from './managed-fields.ts';

@@ -11,10 +11,10 @@ import {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
-import { jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
+import { jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 
 type Review = Unstructured & SubjectAccessReview;

@@ -8,9 +8,9 @@ import {
 } from 'course/kit';
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
-import { jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
+import { jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 
 /** Handles a SelfSubjectReview, which backs `kubectl auth whoami`. */

@@ -9,10 +9,10 @@ import {
 } from 'course/kit';
 import { bindPod } from '#small-cluster';
 import { isGated } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
-import { createSuccessStatus, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
+import { createSuccessStatus, jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 import { admitTransientObject } from './admit-transient-object.ts';
 

@@ -14,11 +14,11 @@ import {
   createDisruptionTarget,
   replaceCondition,
 } from '../../components/disruption/disruption-target.ts';
-import { createSuccessStatus, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
 import { getDeleteRegistry, normalizeDeleteOptions } from '../options/delete-options.ts';
+import { createSuccessStatus, jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 import { admitTransientObject } from './admit-transient-object.ts';
 

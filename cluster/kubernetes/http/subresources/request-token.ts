@@ -9,10 +9,10 @@ import {
 import { invalidValue } from '#apimachinery';
 import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
-import { createWarningHeaders, jsonResponse } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
+import { createWarningHeaders, jsonResponse } from '../responses.ts';
 import type { WebResponse } from '../web-request.ts';
 import { admitTransientObject } from './admit-transient-object.ts';
 import { getBoundObjectClaims } from './bound-object.ts';

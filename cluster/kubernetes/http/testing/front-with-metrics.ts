@@ -2,7 +2,7 @@ import { formatTime } from 'course/kit';
 import { toMetricsList } from '../../node/metrics/metrics.ts';
 import type { Metrics } from '../../node/metrics/metrics-server.ts';
 import type { TestCluster } from '../../testing/test-cluster.ts';
-import { ApiFrontend } from '../api-front.ts';
+import { ApiFrontend } from '../api-frontend.ts';
 
 const usage = { cpu: '5m', memory: '10Mi' };
 

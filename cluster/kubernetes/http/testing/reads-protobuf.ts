@@ -1,6 +1,6 @@
 import { findKindType } from '#apimachinery';
 import type { ApiCall } from '../api-call.ts';
-import { decodeBody } from '../bodies.ts';
+import { decodeBody } from '../decode-body.ts';
 
 const contentType = 'application/vnd.kubernetes.protobuf';
 const encodedNamespace = 'k8s\0\n\x0f\n\x02v1\x12\tNamespace\x12\x07\n\x05\n\x03abc';

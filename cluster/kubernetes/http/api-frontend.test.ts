@@ -7,7 +7,7 @@ import {
 import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
-import { ApiFrontend, type HandledRequest } from './api-front.ts';
+import { ApiFrontend, type HandledRequest } from './api-frontend.ts';
 import type { WebRequest } from './web-request.ts';
 
 const parts = await loadReferences();

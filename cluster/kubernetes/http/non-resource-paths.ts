@@ -2,10 +2,10 @@ import type { RequestInfo } from 'course/kit';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import { openApiDocument, openApiIndex } from '../objects/openapi/openapi.ts';
 import { openApiV2Document } from '../objects/openapi/openapi-v2.ts';
-import { jsonResponse } from './answers.ts';
 import type { ApiBackend } from './api-backend.ts';
-import { handleDiscovery } from './discovery/answer-discovery.ts';
+import { handleDiscovery } from './discovery/handle-discovery.ts';
 import { handleIssuerDiscovery } from './discovery/issuer.ts';
+import { jsonResponse } from './responses.ts';
 import type { WebRequest, WebResponse } from './web-request.ts';
 
 /** The Kubernetes version to report. Clients use it to decide which features are available. */

@@ -1,5 +1,5 @@
 import type { Catalog } from '../../apiserver/catalog/catalog.ts';
-import { jsonResponse } from '../answers.ts';
+import { jsonResponse } from '../responses.ts';
 import type { WebRequest, WebResponse } from '../web-request.ts';
 import { buildAggregatedDiscovery } from './aggregated.ts';
 import { listGroups, listResources, listVersions } from './legacy-discovery.ts';

@@ -1,21 +1,21 @@
 import { ApiError, type RequestAttributes, type RequestInfo, type User } from 'course/kit';
 import { accessDeniedError } from '../apiserver/auth/access-denied-error.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
-import { handleNonResourcePath } from './answer-path.ts';
-import { addWarnings, errorResponse, textResponse } from './answers.ts';
 import type { ApiBackend } from './api-backend.ts';
 import type { ApiCall } from './api-call.ts';
 import { findResource } from './discovery/find-discovery-entry.ts';
 import { findHandler } from './handlers.ts';
 import { allHealthy, type Health, handleHealthCheck } from './health/health-checks.ts';
+import { handleNonResourcePath } from './non-resource-paths.ts';
 import { isApply } from './objects/apply-object.ts';
 import { negotiateFormat } from './objects/response-format.ts';
 import { getUnconfinedExecWarnings } from './objects/unconfined-pods.ts';
 import { readSelectors } from './options/read-selectors.ts';
 import { readWriteOptions } from './options/read-write-options.ts';
 import { validateWriteOptions } from './options/write-options.ts';
-import { prettyPrint } from './print-for-people.ts';
-import { getUnparsedRequestInfo, resolveRequestInfo } from './read-request.ts';
+import { prettyPrint } from './pretty-print.ts';
+import { getUnparsedRequestInfo, resolveRequestInfo } from './request-info.ts';
+import { addWarnings, errorResponse, textResponse } from './responses.ts';
 import type { WebRequest, WebResponse } from './web-request.ts';
 
 /** The details of a handled request. */
