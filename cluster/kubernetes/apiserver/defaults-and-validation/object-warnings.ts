@@ -8,10 +8,10 @@ import {
 } from 'course/kit';
 import { dnsLabel } from './fields/text-formats.ts';
 import {
-  warnOfIngress,
-  warnOfPolicy,
-  warnOfService,
-  warnOfSlice,
+  getEndpointSliceWarnings,
+  getIngressWarnings,
+  getNetworkPolicyWarnings,
+  getServiceWarnings,
 } from './network/network-warnings.ts';
 import { getClaimWarnings, getPersistentVolumeWarnings } from './storage/storage-warnings.ts';
 
@@ -27,17 +27,17 @@ type GetWarnings = (
 const warningsByResource = new Map<string, GetWarnings>([
   ['cronjobs.batch', getNameWarnings],
   ['deployments.apps', getNameWarnings],
-  ['endpointslices.discovery.k8s.io', warnOfSlice],
-  ['ingresses.networking.k8s.io', warnOfIngress],
+  ['endpointslices.discovery.k8s.io', getEndpointSliceWarnings],
+  ['ingresses.networking.k8s.io', getIngressWarnings],
   ['jobs.batch', getNameWarnings],
-  ['networkpolicies.networking.k8s.io', warnOfPolicy],
+  ['networkpolicies.networking.k8s.io', getNetworkPolicyWarnings],
   ['persistentvolumeclaims.', getClaimWarnings],
   ['persistentvolumes.', getPersistentVolumeWarnings],
   ['replicasets.apps', getNameWarnings],
   ['replicationcontrollers.', getNameWarnings],
   ['secrets.', getTlsSecretWarnings],
   ['serviceaccounts.', getMountableSecretsWarnings],
-  ['services.', warnOfService],
+  ['services.', getServiceWarnings],
   ['statefulsets.apps', getRevisionHistoryWarnings],
 ]);
 

@@ -1,6 +1,6 @@
 import type { FlowLimits, PriorityLevel, RequestAttributes } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
-import { fillLimited } from '../defaults-and-validation/flow-control/priority-levels.ts';
+import { defaultLimited } from '../defaults-and-validation/flow-control/priority-levels.ts';
 import { mandatoryLevels } from './bootstrap.ts';
 import { type Classification, classify, orderSchemas } from './classify.ts';
 
@@ -79,7 +79,7 @@ function readLevelLimits({
   spec,
 }: PriorityLevelConfiguration): Omit<PriorityLevel, 'name'> | undefined {
   if (!spec?.limited) return undefined;
-  const { nominalConcurrencyShares = 0, limitResponse } = fillLimited(spec.limited);
+  const { nominalConcurrencyShares = 0, limitResponse } = defaultLimited(spec.limited);
   const queuing = limitResponse?.type === 'Reject' ? undefined : limitResponse?.queuing;
   const { queues = 0, handSize = 0, queueLengthLimit = 0 } = queuing ?? {};
   const capacityOf = (queueCount: number) =>

@@ -1,5 +1,5 @@
 import type { IngressClass } from 'course/kit';
-import { defaultClass } from '../../apiserver/defaults-and-validation/network/ingresses.ts';
+import { defaultClassAnnotation } from '../../apiserver/defaults-and-validation/network/ingresses.ts';
 
 const spec = { controller: 'course.example/router' };
 
@@ -8,6 +8,6 @@ const spec = { controller: 'course.example/router' };
  * there because most tutorials use it.
  */
 export const builtInIngressClasses: readonly IngressClass[] = [
-  { metadata: { name: 'course', annotations: { [defaultClass]: 'true' } }, spec },
+  { metadata: { name: 'course', annotations: { [defaultClassAnnotation]: 'true' } }, spec },
   { metadata: { name: 'nginx' }, spec },
 ];

@@ -9,30 +9,32 @@ import {
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
 import { errorIf, validateEach, validateRequiredString } from '../fields/validators.ts';
-import { checkMandatory } from './mandatory.ts';
+import { validateMandatorySpec } from './mandatory.ts';
 
-type Names = { readonly name?: string; readonly namespace?: string };
-type Subject = { readonly kind?: string } & Partial<Record<SubjectField, Names>>;
+type NameRef = { readonly name?: string; readonly namespace?: string };
+type Subject = { readonly kind?: string } & Partial<Record<SubjectField, NameRef>>;
 type SubjectField = (typeof subjectFields)[keyof typeof subjectFields];
-type List = 'verbs' | 'apiGroups' | 'resources' | 'namespaces' | 'nonResourceURLs';
-type Requests = { readonly clusterScope?: boolean } & Partial<Record<List, readonly string[]>>;
+type ListField = 'verbs' | 'apiGroups' | 'resources' | 'namespaces' | 'nonResourceURLs';
+type RequestRule = { readonly clusterScope?: boolean } & Partial<
+  Record<ListField, readonly string[]>
+>;
 
 interface Rule {
   readonly subjects?: readonly Subject[];
-  readonly resourceRules?: readonly Requests[];
-  readonly nonResourceRules?: readonly Requests[];
+  readonly resourceRules?: readonly RequestRule[];
+  readonly nonResourceRules?: readonly RequestRule[];
 }
 
-interface SchemaSpec {
+interface FlowSchemaSpec {
   readonly matchingPrecedence?: number;
   readonly distinguisherMethod?: { readonly type?: string };
-  readonly priorityLevelConfiguration?: Names;
+  readonly priorityLevelConfiguration?: NameRef;
   readonly rules?: readonly Rule[];
 }
 
 const subjectFields = { ServiceAccount: 'serviceAccount', User: 'user', Group: 'group' } as const;
 
-const verbs = [
+const supportedVerbs = [
   'create',
   'delete',
   'deletecollection',
@@ -44,23 +46,29 @@ const verbs = [
   'watch',
 ];
 
-/** Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go, ValidateFlowSchema. */
+/**
+ * The strategy for FlowSchemas.
+ * Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go,
+ * ValidateFlowSchema.
+ */
 export const flowSchemaStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const spec = (object.spec ?? {}) as SchemaSpec;
+    const spec = (object.spec ?? {}) as FlowSchemaSpec;
     return { ...object, spec: { ...spec, matchingPrecedence: spec.matchingPrecedence || 1000 } };
   },
   validate({ metadata, spec = {} }) {
-    const { matchingPrecedence: rank = 1000, distinguisherMethod: method } = spec as SchemaSpec;
-    const { priorityLevelConfiguration: level, rules } = spec as SchemaSpec;
-    const refuse = (why: string) => invalidValue('spec.matchingPrecedence', rank, why);
+    const { matchingPrecedence: precedence = 1000, distinguisherMethod: method } =
+      spec as FlowSchemaSpec;
+    const { priorityLevelConfiguration: level, rules } = spec as FlowSchemaSpec;
+    const invalidPrecedence = (message: string) =>
+      invalidValue('spec.matchingPrecedence', precedence, message);
     const methods = ['ByNamespace', 'ByUser'];
     return [
-      ...errorIf(rank < 0, refuse('must be a positive value')),
-      ...errorIf(rank > 10_000, refuse('must not be greater than 10000')),
+      ...errorIf(precedence < 0, invalidPrecedence('must be a positive value')),
+      ...errorIf(precedence > 10_000, invalidPrecedence('must not be greater than 10000')),
       ...errorIf(
-        rank === 1 && metadata?.name !== 'exempt',
-        refuse("only the schema named 'exempt' may have matchingPrecedence 1"),
+        precedence === 1 && metadata?.name !== 'exempt',
+        invalidPrecedence("only the schema named 'exempt' may have matchingPrecedence 1"),
       ),
       ...validateEnum('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map(
         (error) => ({ ...error, badValue: { Type: error.badValue } }),
@@ -71,97 +79,115 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
         dnsSubdomain,
         'must reference a priority level',
       ),
-      ...validateEach('spec.rules', rules, checkRule),
-      ...checkMandatory(mandatorySchemas, metadata?.name, spec as SchemaSpec),
+      ...validateEach('spec.rules', rules, validateRule),
+      ...validateMandatorySpec(mandatorySchemas, metadata?.name, spec as FlowSchemaSpec),
     ];
   },
 };
 
-function checkRule(field: string, rule: Rule): FieldError[] {
+function validateRule(path: string, rule: Rule): FieldError[] {
   const { subjects = [], resourceRules = [], nonResourceRules = [] } = rule;
   return [
     ...errorIf(
       subjects.length === 0,
-      requiredValue(`${field}.subjects`, 'subjects must contain at least one value'),
+      requiredValue(`${path}.subjects`, 'subjects must contain at least one value'),
     ),
-    ...validateEach(`${field}.subjects`, subjects, checkSubject),
+    ...validateEach(`${path}.subjects`, subjects, validateSubject),
     ...errorIf(
       resourceRules.length + nonResourceRules.length === 0,
-      requiredValue(
-        field,
-        'at least one of resourceRules and nonResourceRules has to be non-empty',
-      ),
+      requiredValue(path, 'at least one of resourceRules and nonResourceRules has to be non-empty'),
     ),
-    ...validateEach(`${field}.resourceRules`, resourceRules, checkResourceRule),
-    ...validateEach(`${field}.nonResourceRules`, nonResourceRules, (at, requests) => [
-      ...checkVerbs(`${at}.verbs`, requests.verbs),
-      ...checkUrls(`${at}.nonResourceURLs`, requests.nonResourceURLs),
+    ...validateEach(`${path}.resourceRules`, resourceRules, validateResourceRule),
+    ...validateEach(`${path}.nonResourceRules`, nonResourceRules, (itemPath, requestRule) => [
+      ...validateVerbs(`${itemPath}.verbs`, requestRule.verbs),
+      ...validateNonResourceUrls(`${itemPath}.nonResourceURLs`, requestRule.nonResourceURLs),
     ]),
   ];
 }
 
-function checkSubject(field: string, subject: Subject): FieldError[] {
+function validateSubject(path: string, subject: Subject): FieldError[] {
   const { kind = '' } = subject;
-  const unknown = validateEnum(`${field}.kind`, kind, Object.keys(subjectFields).sort());
-  if (unknown.length > 0) return unknown;
-  const ownFirst = Object.entries(subjectFields).sort(([a], [b]) => +(b === kind) - +(a === kind));
-  return ownFirst.flatMap(([own, name]) => {
-    const at = `${field}.${name}`;
-    const says = (how: string) => `${name} is ${how} '${own}'`;
-    const names = subject[name];
-    if (own !== kind)
-      return errorIf(names, forbiddenValue(at, says('forbidden when subject kind is not')));
-    if (!names) return [requiredValue(at, says('required when subject kind is'))];
-    if (name !== 'serviceAccount') return validateRequiredString(`${at}.name`, names.name);
-    const why = 'must specify namespace for service account';
+  const kindErrors = validateEnum(`${path}.kind`, kind, Object.keys(subjectFields).sort());
+  if (kindErrors.length > 0) return kindErrors;
+  const matchingKindFirst = Object.entries(subjectFields).sort(
+    ([a], [b]) => +(b === kind) - +(a === kind),
+  );
+  return matchingKindFirst.flatMap(([fieldKind, name]) => {
+    const itemPath = `${path}.${name}`;
+    const describe = (condition: string) => `${name} is ${condition} '${fieldKind}'`;
+    const ref = subject[name];
+    if (fieldKind !== kind)
+      return errorIf(ref, forbiddenValue(itemPath, describe('forbidden when subject kind is not')));
+    if (!ref) return [requiredValue(itemPath, describe('required when subject kind is'))];
+    if (name !== 'serviceAccount') return validateRequiredString(`${itemPath}.name`, ref.name);
+    const message = 'must specify namespace for service account';
     return [
-      ...validateRequiredString(`${at}.name`, names.name, orAll(dnsSubdomain)),
-      ...validateRequiredString(`${at}.namespace`, names.namespace, dnsLabel, why),
+      ...validateRequiredString(`${itemPath}.name`, ref.name, allowWildcard(dnsSubdomain)),
+      ...validateRequiredString(`${itemPath}.namespace`, ref.namespace, dnsLabel, message),
     ];
   });
 }
 
-function orAll(format: TextFormat): TextFormat {
+function allowWildcard(format: TextFormat): TextFormat {
   return (text) => (text === '*' ? [] : format(text));
 }
 
-function checkResourceRule(field: string, requests: Requests): FieldError[] {
-  const { apiGroups, resources, namespaces = [], clusterScope } = requests;
-  const supply = (what: string) => `resource rules must supply at least one ${what}`;
-  const noPlace = 'resource rules that are not cluster scoped must supply at least one namespace';
-  const start = "each member of this list must be '*' or a DNS-1123 label; ";
+function validateResourceRule(path: string, requestRule: RequestRule): FieldError[] {
+  const { apiGroups, resources, namespaces = [], clusterScope } = requestRule;
+  const requiredMessage = (noun: string) => `resource rules must supply at least one ${noun}`;
+  const noNamespaceMessage =
+    'resource rules that are not cluster scoped must supply at least one namespace';
+  const prefix = "each member of this list must be '*' or a DNS-1123 label; ";
   return [
-    ...checkVerbs(`${field}.verbs`, requests.verbs),
-    ...checkList(`${field}.apiGroups`, apiGroups, 'api groups', supply('api group')),
-    ...checkList(`${field}.resources`, resources, 'resources', supply('resource')),
+    ...validateVerbs(`${path}.verbs`, requestRule.verbs),
+    ...validateWildcardList(
+      `${path}.apiGroups`,
+      apiGroups,
+      'api groups',
+      requiredMessage('api group'),
+    ),
+    ...validateWildcardList(
+      `${path}.resources`,
+      resources,
+      'resources',
+      requiredMessage('resource'),
+    ),
     ...(clusterScope && namespaces.length === 0
       ? []
-      : checkList(`${field}.namespaces`, namespaces, 'namespaces', noPlace)),
-    ...validateEach(`${field}.namespaces`, unlessAll(namespaces), (at, name) =>
-      validateString(at, name, (text) => dnsLabel(text).map((why) => start + why)),
+      : validateWildcardList(`${path}.namespaces`, namespaces, 'namespaces', noNamespaceMessage)),
+    ...validateEach(`${path}.namespaces`, unlessWildcard(namespaces), (itemPath, name) =>
+      validateString(itemPath, name, (text) => dnsLabel(text).map((message) => prefix + message)),
     ),
   ];
 }
 
-/** Beside `*`, the other entries are not looked at. */
-function unlessAll(list: readonly string[]): readonly string[] {
+/** Returns the entries to validate individually: none if the list contains `*`. */
+function unlessWildcard(list: readonly string[]): readonly string[] {
   return list.includes('*') ? [] : list;
 }
 
-/** A list has an entry, and `*` stands alone. */
-function checkList(field: string, list: readonly string[] = [], what: string, whyNeeded: string) {
-  const alone = `if '*' is present, must not specify other ${what}`;
+/** Validates that a list isn't empty, and that `*` isn't combined with other entries. */
+function validateWildcardList(
+  path: string,
+  list: readonly string[] = [],
+  noun: string,
+  emptyMessage: string,
+) {
+  const wildcardMessage = `if '*' is present, must not specify other ${noun}`;
   return [
-    ...errorIf(list.length === 0, requiredValue(field, whyNeeded)),
-    ...errorIf(list.includes('*') && list.length > 1, invalidValue(field, list, alone)),
+    ...errorIf(list.length === 0, requiredValue(path, emptyMessage)),
+    ...errorIf(list.includes('*') && list.length > 1, invalidValue(path, list, wildcardMessage)),
   ];
 }
 
-function checkVerbs(field: string, list: readonly string[] = []): FieldError[] {
-  const unknown = unlessAll(list).find((verb) => !verbs.includes(verb));
+function validateVerbs(path: string, list: readonly string[] = []): FieldError[] {
+  const unknownVerb = unlessWildcard(list).find((verb) => !supportedVerbs.includes(verb));
   return [
-    ...checkList(field, list, 'verbs', 'verbs must contain at least one value'),
-    ...validateEnum(field, unknown, verbs).map((error) => ({ ...error, badValue: list })),
+    ...validateWildcardList(path, list, 'verbs', 'verbs must contain at least one value'),
+    ...validateEnum(path, unknownVerb, supportedVerbs).map((error) => ({
+      ...error,
+      badValue: list,
+    })),
   ];
 }
 
@@ -175,18 +201,20 @@ const urlRules: readonly (readonly [broken: RegExp, why: string])[] = [
 
 const urlPath: TextFormat = (text) =>
   urlRules
-    .filter(([broken]) => broken.test(text))
-    .map(([, why]) => why)
+    .filter(([invalidPattern]) => invalidPattern.test(text))
+    .map(([, message]) => message)
     .slice(0, 1);
 
-function checkUrls(field: string, urls: readonly string[] = []): FieldError[] {
+function validateNonResourceUrls(path: string, urls: readonly string[] = []): FieldError[] {
   return [
-    ...checkList(
-      field,
+    ...validateWildcardList(
+      path,
       urls,
       'non-resource URLs',
       'nonResourceURLs must contain at least one value',
     ),
-    ...validateEach(field, unlessAll(urls), (at, url) => validateString(at, url, urlPath)),
+    ...validateEach(path, unlessWildcard(urls), (itemPath, url) =>
+      validateString(itemPath, url, urlPath),
+    ),
   ];
 }

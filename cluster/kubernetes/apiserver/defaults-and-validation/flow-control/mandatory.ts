@@ -3,15 +3,21 @@ import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/fl
 import { invalidValue } from '#apimachinery';
 import { errorIf } from '../fields/validators.ts';
 
-/** The spec of a mandatory object is fixed, except for the numbers of the level `exempt`. */
-export function checkMandatory(
+/**
+ * Validates that a mandatory object's spec equals its bootstrap value. Only `spec.exempt` of the
+ * `exempt` level may differ.
+ */
+export function validateMandatorySpec(
   mandatory: readonly (FlowSchema | PriorityLevelConfiguration)[],
   name: string | undefined,
   spec: object,
 ): FieldError[] {
-  const fixed = mandatory.find(({ metadata }) => metadata?.name === name)?.spec;
-  if (!fixed) return [];
-  const free = 'exempt' in fixed && { exempt: fixed.exempt };
-  const why = `spec of '${name}' ${free ? "except the 'spec.exempt' field " : ''}must equal the fixed value`;
-  return errorIf(!deepEqual({ ...spec, ...free }, fixed), invalidValue('spec', spec, why));
+  const requiredSpec = mandatory.find(({ metadata }) => metadata?.name === name)?.spec;
+  if (!requiredSpec) return [];
+  const mutableFields = 'exempt' in requiredSpec && { exempt: requiredSpec.exempt };
+  const message = `spec of '${name}' ${mutableFields ? "except the 'spec.exempt' field " : ''}must equal the fixed value`;
+  return errorIf(
+    !deepEqual({ ...spec, ...mutableFields }, requiredSpec),
+    invalidValue('spec', spec, message),
+  );
 }

@@ -2,7 +2,7 @@ import type { FieldError, ResourceStrategy } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { mandatoryLevels } from '../../flow-control/bootstrap.ts';
 import { errorIf } from '../fields/validators.ts';
-import { checkMandatory } from './mandatory.ts';
+import { validateMandatorySpec } from './mandatory.ts';
 
 interface Shares {
   readonly nominalConcurrencyShares?: number;
@@ -10,7 +10,7 @@ interface Shares {
   readonly borrowingLimitPercent?: number;
 }
 
-type Queuing = Readonly<Record<keyof typeof usualQueuing, number>>;
+type Queuing = Readonly<Record<keyof typeof defaultQueuing, number>>;
 
 interface Limited extends Shares {
   readonly limitResponse?: { readonly type?: string; readonly queuing?: Partial<Queuing> };
@@ -22,32 +22,39 @@ interface LevelSpec {
   readonly exempt?: Shares;
 }
 
-const keepsZero = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares';
-const usualQueuing = { queueLengthLimit: 50, queues: 64, handSize: 8 };
+const preserveZeroAnnotation = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares';
+const defaultQueuing = { queueLengthLimit: 50, queues: 64, handSize: 8 };
 
-/** Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go, ValidatePriorityLevelConfiguration. */
+/**
+ * The strategy for PriorityLevelConfigurations.
+ * Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go,
+ * ValidatePriorityLevelConfiguration.
+ */
 export const priorityLevelStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { limited, exempt, ...rest } = (object.spec ?? {}) as LevelSpec;
     const spec = {
       ...rest,
-      ...(limited && { limited: fillLimited(limited) }),
+      ...(limited && { limited: defaultLimited(limited) }),
       ...(exempt && { exempt: { nominalConcurrencyShares: 0, lendablePercent: 0, ...exempt } }),
     };
     return { ...object, spec };
   },
   validate({ metadata, spec = {} }) {
     const { type = '', limited, exempt } = spec as LevelSpec;
-    const onlyExempt = "must be 'Exempt' if and only if `name` is 'exempt'";
+    const exemptMessage = "must be 'Exempt' if and only if `name` is 'exempt'";
     const isLimited = type === 'Limited';
     return [
       ...errorIf(
-        metadata?.annotations?.[keepsZero] !== undefined,
-        forbiddenValue('metadata.annotations', `annotation '${keepsZero}' is forbidden`),
+        metadata?.annotations?.[preserveZeroAnnotation] !== undefined,
+        forbiddenValue(
+          'metadata.annotations',
+          `annotation '${preserveZeroAnnotation}' is forbidden`,
+        ),
       ),
       ...errorIf(
         (metadata?.name === 'exempt') !== (type === 'Exempt'),
-        invalidValue('spec.type', type, onlyExempt),
+        invalidValue('spec.type', type, exemptMessage),
       ),
       ...validateEnum('spec.type', type, ['Exempt', 'Limited']),
       ...errorIf(
@@ -62,17 +69,17 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
         isLimited && !limited,
         requiredValue('spec.limited', 'must not be empty when type is Limited'),
       ),
-      ...(isLimited && limited ? checkLimited('spec.limited', limited) : []),
-      ...(type === 'Exempt' && exempt ? checkShares('spec.exempt', exempt) : []),
-      ...checkMandatory(mandatoryLevels, metadata?.name, spec as LevelSpec),
+      ...(isLimited && limited ? validateLimited('spec.limited', limited) : []),
+      ...(type === 'Exempt' && exempt ? validateShares('spec.exempt', exempt) : []),
+      ...validateMandatorySpec(mandatoryLevels, metadata?.name, spec as LevelSpec),
     ];
   },
 };
 
-/** With its defaults. */
-export function fillLimited({ limitResponse = {}, ...shares }: Limited): Limited {
-  const named = Object.entries(limitResponse.queuing ?? {}).filter(([, number]) => number !== 0);
-  const queuing = limitResponse.queuing && { ...usualQueuing, ...Object.fromEntries(named) };
+/** Applies the defaults for `spec.limited`. */
+export function defaultLimited({ limitResponse = {}, ...shares }: Limited): Limited {
+  const nonZero = Object.entries(limitResponse.queuing ?? {}).filter(([, number]) => number !== 0);
+  const queuing = limitResponse.queuing && { ...defaultQueuing, ...Object.fromEntries(nonZero) };
   return {
     nominalConcurrencyShares: 30,
     lendablePercent: 0,
@@ -81,58 +88,68 @@ export function fillLimited({ limitResponse = {}, ...shares }: Limited): Limited
   };
 }
 
-/** The real server tells `between` after the first number. */
-function checkShares(field: string, given: Shares, between: FieldError[] = []): FieldError[] {
-  const { nominalConcurrencyShares: shares = 0, lendablePercent: lent = 0 } = given;
-  const { borrowingLimitPercent: borrowed = 0 } = given;
-  const refuse = (name: keyof Shares, why: string) =>
-    invalidValue(`${field}.${name}`, given[name], why);
+/**
+ * Validates the concurrency shares. `responseErrors` are inserted after the first check to match
+ * the real apiserver's order.
+ */
+function validateShares(
+  path: string,
+  config: Shares,
+  responseErrors: FieldError[] = [],
+): FieldError[] {
+  const { nominalConcurrencyShares: shares = 0, lendablePercent: lendable = 0 } = config;
+  const { borrowingLimitPercent: borrowingLimit = 0 } = config;
+  const invalidField = (name: keyof Shares, message: string) =>
+    invalidValue(`${path}.${name}`, config[name], message);
   return [
-    ...errorIf(shares < 0, refuse('nominalConcurrencyShares', 'must be a non-negative integer')),
-    ...between,
     ...errorIf(
-      lent < 0 || lent > 100,
-      refuse('lendablePercent', 'must be between 0 and 100, inclusive'),
+      shares < 0,
+      invalidField('nominalConcurrencyShares', 'must be a non-negative integer'),
+    ),
+    ...responseErrors,
+    ...errorIf(
+      lendable < 0 || lendable > 100,
+      invalidField('lendablePercent', 'must be between 0 and 100, inclusive'),
     ),
     ...errorIf(
-      borrowed < 0,
-      refuse('borrowingLimitPercent', 'if specified, must be a non-negative integer'),
+      borrowingLimit < 0,
+      invalidField('borrowingLimitPercent', 'if specified, must be a non-negative integer'),
     ),
   ];
 }
 
-function checkLimited(field: string, limited: Limited): FieldError[] {
+function validateLimited(path: string, limited: Limited): FieldError[] {
   const { type = '', queuing } = limited.limitResponse ?? {};
-  const at = `${field}.limitResponse.queuing`;
-  return checkShares(field, limited, [
-    ...validateEnum(`${field}.limitResponse.type`, type, ['Queue', 'Reject']),
+  const queuingPath = `${path}.limitResponse.queuing`;
+  return validateShares(path, limited, [
+    ...validateEnum(`${path}.limitResponse.type`, type, ['Queue', 'Reject']),
     ...errorIf(
       type === 'Reject' && queuing,
-      forbiddenValue(at, 'must be nil if limited.limitResponse.type is not Limited'),
+      forbiddenValue(queuingPath, 'must be nil if limited.limitResponse.type is not Limited'),
     ),
     ...errorIf(
       type === 'Queue' && !queuing,
-      requiredValue(at, 'must not be empty if limited.limitResponse.type is Limited'),
+      requiredValue(queuingPath, 'must not be empty if limited.limitResponse.type is Limited'),
     ),
-    ...(type === 'Queue' && queuing ? checkQueuing(at, queuing as Queuing) : []),
+    ...(type === 'Queue' && queuing ? validateQueuing(queuingPath, queuing as Queuing) : []),
   ]);
 }
 
-function checkQueuing(field: string, queuing: Queuing): FieldError[] {
+function validateQueuing(path: string, queuing: Queuing): FieldError[] {
   const { queueLengthLimit, queues, handSize } = queuing;
-  const refuse = (name: keyof Queuing, why: string) =>
-    invalidValue(`${field}.${name}`, queuing[name], why);
-  const bits = Math.ceil(Math.log2(queues) * handSize);
-  const entropy = `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than 60`;
+  const invalidField = (name: keyof Queuing, message: string) =>
+    invalidValue(`${path}.${name}`, queuing[name], message);
+  const entropyBits = Math.ceil(Math.log2(queues) * handSize);
+  const entropyMessage = `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than 60`;
   return [
-    ...errorIf(queueLengthLimit <= 0, refuse('queueLengthLimit', 'must be positive')),
-    ...errorIf(queues <= 0, refuse('queues', 'must be positive')),
-    ...errorIf(queues > 1e7, refuse('queues', 'must not be greater than 10000000')),
-    ...errorIf(handSize <= 0, refuse('handSize', 'must be positive')),
+    ...errorIf(queueLengthLimit <= 0, invalidField('queueLengthLimit', 'must be positive')),
+    ...errorIf(queues <= 0, invalidField('queues', 'must be positive')),
+    ...errorIf(queues > 1e7, invalidField('queues', 'must not be greater than 10000000')),
+    ...errorIf(handSize <= 0, invalidField('handSize', 'must be positive')),
     ...errorIf(
       handSize > 0 && handSize > queues,
-      refuse('handSize', `should not be greater than queues (${queues})`),
+      invalidField('handSize', `should not be greater than queues (${queues})`),
     ),
-    ...errorIf(handSize <= queues && bits > 60, refuse('handSize', entropy)),
+    ...errorIf(handSize <= queues && entropyBits > 60, invalidField('handSize', entropyMessage)),
   ];
 }

@@ -1,23 +1,27 @@
-/** Where the addresses of Services are taken from. */
+/** The range that Service ClusterIPs are allocated from. */
 export interface AddressRange {
-  /** `10.96.0.0/16` */
+  /** The range in CIDR notation, such as `10.96.0.0/16`. */
   readonly text: string;
-  /** Whether an address is one of the range. */
+  /** Returns true if an address is in the range, excluding its first and last addresses. */
   includes(address: string): boolean;
-  /** The first free address behind those that Services only get if they ask for them; undefined when all are taken. */
+  /**
+   * Returns the first free address after the band reserved for explicit requests, or undefined if
+   * all are taken.
+   */
   findFree(taken: ReadonlySet<string>): string | undefined;
 }
 
 /**
- * How many addresses at the beginning of a range are left to Services that ask for a certain one, such as that of DNS. Upstream:
- * kubernetes pkg/registry/core/service/ipallocator, calculateRangeOffset.
+ * Returns how many addresses at the start of a range are reserved for Services that request a
+ * specific one, such as DNS.
+ * Upstream: kubernetes pkg/registry/core/service/ipallocator, calculateRangeOffset.
  */
 function countReserved(size: number): number {
   return size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 16)), 256);
 }
 
-/** Reads a range of IPv4 addresses. */
-export function readAddressRange(text: string): AddressRange {
+/** Parses an IPv4 range in CIDR notation. */
+export function parseAddressRange(text: string): AddressRange {
   const [address = '', bits = '32'] = text.split('/');
   const size = 2 ** (32 - Number(bits));
   const first = toNumber(address);
@@ -26,8 +30,8 @@ export function readAddressRange(text: string): AddressRange {
     includes: (each) => toNumber(each) > first && toNumber(each) < first + size - 1,
     findFree(taken) {
       for (let number = first + 1 + countReserved(size); number < first + size - 1; number++) {
-        const found = toAddress(number);
-        if (!taken.has(found)) return found;
+        const candidate = toAddress(number);
+        if (!taken.has(candidate)) return candidate;
       }
       return undefined;
     },

@@ -1,52 +1,55 @@
 import type { Service, ServicePort, ServiceSpec, ServiceStatus } from 'course/kit';
 
-/** Types whose ports are open on every node. */
+/** Returns true for the Service types that open a port on every node. */
 export function needsNodePorts({ type }: ServiceSpec): boolean {
   return type === 'NodePort' || type === 'LoadBalancer';
 }
 
-/** Whether traffic can come from outside the cluster. */
-export function isExternal(spec: ServiceSpec): boolean {
+/** Returns true if a Service can receive traffic from outside the cluster. */
+export function isExternallyAccessible(spec: ServiceSpec): boolean {
   return needsNodePorts(spec) || (spec.type === 'ClusterIP' && Boolean(spec.externalIPs?.length));
 }
 
-/** Whether a load balancer has to ask each node if it has a Pod. */
+/** Returns true if a load balancer must probe each node for local Pods. */
 export function needsHealthCheck({ type, externalTrafficPolicy }: ServiceSpec): boolean {
   return type === 'LoadBalancer' && externalTrafficPolicy === 'Local';
 }
 
-/** A Service with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Service. */
-export function fillService({ spec = {}, status, ...service }: Service): Service {
+/**
+ * Applies the defaults for a Service.
+ * Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Service.
+ */
+export function defaultService({ spec = {}, status, ...service }: Service): Service {
   const { type = 'ClusterIP', sessionAffinity = 'None', ports } = spec;
   return {
     ...service,
     spec: {
-      ...(isExternal({ ...spec, type }) && { externalTrafficPolicy: 'Cluster' }),
+      ...(isExternallyAccessible({ ...spec, type }) && { externalTrafficPolicy: 'Cluster' }),
       ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
       ...spec,
       internalTrafficPolicy:
         type === 'ExternalName' ? undefined : (spec.internalTrafficPolicy ?? 'Cluster'),
-      ...(ports && { ports: ports.map(fillPort) }),
+      ...(ports && { ports: ports.map(defaultServicePort) }),
       type,
       sessionAffinity,
-      sessionAffinityConfig: fillAffinity(sessionAffinity, spec),
+      sessionAffinityConfig: defaultSessionAffinityConfig(sessionAffinity, spec),
     },
-    status: fillStatus(status, type),
+    status: defaultServiceStatus(status, type),
   };
 }
 
-function fillPort(port: ServicePort): ServicePort {
+function defaultServicePort(port: ServicePort): ServicePort {
   return { protocol: 'TCP', targetPort: port.port, ...port };
 }
 
-/** A client stays with its Pod for three hours. */
-function fillAffinity(affinity: string, { sessionAffinityConfig }: ServiceSpec) {
+/** By default, a client sticks to its Pod for three hours. */
+function defaultSessionAffinityConfig(affinity: string, { sessionAffinityConfig }: ServiceSpec) {
   if (affinity === 'None') return undefined;
   const { clientIP } = sessionAffinityConfig ?? {};
   return { clientIP: { timeoutSeconds: 10_800, ...clientIP } };
 }
 
-function fillStatus(status: ServiceStatus | undefined, type: string): ServiceStatus {
+function defaultServiceStatus(status: ServiceStatus | undefined, type: string): ServiceStatus {
   const ingress = status?.loadBalancer?.ingress?.map((each) =>
     each.ip && type === 'LoadBalancer' ? { ipMode: 'VIP', ...each } : each,
   );

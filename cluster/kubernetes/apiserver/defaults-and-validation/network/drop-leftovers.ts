@@ -1,40 +1,45 @@
 import { deepEqual, type ServiceSpec } from 'course/kit';
-import { isExternal, needsHealthCheck, needsNodePorts } from './default-service.ts';
+import { isExternallyAccessible, needsHealthCheck, needsNodePorts } from './default-service.ts';
 
-const hasAddress = ({ type }: ServiceSpec) => type !== 'ExternalName';
-const isBalancer = ({ type }: ServiceSpec) => type === 'LoadBalancer';
+const needsClusterIp = ({ type }: ServiceSpec) => type !== 'ExternalName';
+const isLoadBalancer = ({ type }: ServiceSpec) => type === 'LoadBalancer';
 
-/** Fields that only some Services have, and which those are. */
-const needs = {
-  clusterIP: hasAddress,
-  clusterIPs: hasAddress,
-  ipFamilies: hasAddress,
-  ipFamilyPolicy: hasAddress,
-  externalTrafficPolicy: isExternal,
+/** The fields that only some Services have, each with the test for whether it applies. */
+const typeDependentFields = {
+  clusterIP: needsClusterIp,
+  clusterIPs: needsClusterIp,
+  ipFamilies: needsClusterIp,
+  ipFamilyPolicy: needsClusterIp,
+  externalTrafficPolicy: isExternallyAccessible,
   healthCheckNodePort: needsHealthCheck,
-  allocateLoadBalancerNodePorts: isBalancer,
-  loadBalancerClass: isBalancer,
+  allocateLoadBalancerNodePorts: isLoadBalancer,
+  loadBalancerClass: isLoadBalancer,
 } as const;
 
 /**
- * A Service that changes its type loses what only the old type had, unless somebody asks for it anew.
+ * Drops the fields that only applied to a Service's previous type, unless the update changes them.
  * Upstream: kubernetes pkg/registry/core/service/strategy.go, dropTypeDependentFields.
  */
-export function dropLeftovers(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  const gone = (Object.keys(needs) as (keyof typeof needs)[]).filter(
-    (name) => needs[name](old) && !needs[name](spec) && deepEqual(spec[name], old[name]),
+export function dropTypeDependentFields(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  const dropped = (Object.keys(typeDependentFields) as (keyof typeof typeDependentFields)[]).filter(
+    (name) =>
+      typeDependentFields[name](old) &&
+      !typeDependentFields[name](spec) &&
+      deepEqual(spec[name], old[name]),
   );
   return {
     ...spec,
-    ...Object.fromEntries(gone.map((name) => [name, undefined])),
-    ...(closesNodePorts(spec, old) && {
+    ...Object.fromEntries(dropped.map((name) => [name, undefined])),
+    ...(shouldDropNodePorts(spec, old) && {
       ports: spec.ports?.map(({ nodePort: _, ...port }) => port),
     }),
   };
 }
 
-function closesNodePorts(spec: ServiceSpec, old: ServiceSpec): boolean {
-  const isOld = (number: number) => old.ports?.some(({ nodePort }) => nodePort === number);
-  const areOld = (spec.ports ?? []).every(({ nodePort }) => !nodePort || isOld(nodePort));
-  return needsNodePorts(old) && !needsNodePorts(spec) && areOld;
+function shouldDropNodePorts(spec: ServiceSpec, old: ServiceSpec): boolean {
+  const isOldNodePort = (number: number) => old.ports?.some(({ nodePort }) => nodePort === number);
+  const hasOnlyOldNodePorts = (spec.ports ?? []).every(
+    ({ nodePort }) => !nodePort || isOldNodePort(nodePort),
+  );
+  return needsNodePorts(old) && !needsNodePorts(spec) && hasOnlyOldNodePorts;
 }

@@ -27,31 +27,32 @@ import { endpointAddress, familyOf } from './ip-addresses.ts';
 type Endpoint = EndpointSlice['endpoints'][number];
 
 /**
- * Upstream: kubernetes pkg/apis/discovery/v1/defaults.go and validation/validation.go. A port always has a name:
- * `kubectl describe service` relies on it.
+ * The strategy for EndpointSlices. A port's name defaults to '', because `kubectl describe service`
+ * relies on it being set.
+ * Upstream: kubernetes pkg/apis/discovery/v1/defaults.go and validation/validation.go.
  */
 export const endpointSliceStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { ports, ...slice } = object as Partial<EndpointSlice>;
-    const named = ports?.map((port) => ({ name: '', protocol: 'TCP', ...port }));
-    return { ...slice, ...(named && { ports: named }) };
+    const defaultedPorts = ports?.map((port) => ({ name: '', protocol: 'TCP', ...port }));
+    return { ...slice, ...(defaultedPorts && { ports: defaultedPorts }) };
   },
   validate(object, old) {
     const { addressType = '', endpoints = [], ports = [] } = object as Partial<EndpointSlice>;
     return [
       ...validateRequiredEnum('addressType', addressType, [...addressFormats.keys()]),
       ...validateMaxItems('endpoints', endpoints.length, 1000),
-      ...validateEach('endpoints', endpoints, (field, each) =>
-        checkEndpoint(field, each, addressType),
+      ...validateEach('endpoints', endpoints, (path, each) =>
+        validateEndpoint(path, each, addressType),
       ),
-      ...validateEach('ports', ports, (field, { name = '', protocol, appProtocol }, i) => [
-        ...validateOptionalString(`${field}.name`, name || undefined, dnsLabel),
+      ...validateEach('ports', ports, (path, { name = '', protocol, appProtocol }, i) => [
+        ...validateOptionalString(`${path}.name`, name || undefined, dnsLabel),
         ...errorIf(
           ports.findIndex((each) => (each.name ?? '') === name) < i,
-          duplicateValue(`${field}.name`, name),
+          duplicateValue(`${path}.name`, name),
         ),
-        ...validateEnum(`${field}.protocol`, protocol, protocols),
-        ...validateOptionalString(`${field}.appProtocol`, appProtocol, qualifiedName),
+        ...validateEnum(`${path}.protocol`, protocol, protocols),
+        ...validateOptionalString(`${path}.appProtocol`, appProtocol, qualifiedName),
       ]),
       ...(old?.addressType
         ? validateImmutableField('addressType', addressType, old.addressType)
@@ -62,8 +63,8 @@ export const endpointSliceStrategy: Partial<ResourceStrategy> = {
 
 const domainName: TextFormat = (text) => {
   const name = text.replace(/\.$/, '');
-  const wrong = dnsSubdomain(name);
-  if (wrong.length > 0 || name.includes('.')) return wrong;
+  const problems = dnsSubdomain(name);
+  if (problems.length > 0 || name.includes('.')) return problems;
   return ['should be a domain with at least two segments separated by dots'];
 };
 
@@ -73,25 +74,28 @@ const addressFormats: ReadonlyMap<string, TextFormat> = new Map([
   ['IPv6', endpointAddress],
 ]);
 
-function checkEndpoint(field: string, endpoint: Endpoint, type: string): FieldError[] {
+function validateEndpoint(path: string, endpoint: Endpoint, type: string): FieldError[] {
   const format = addressFormats.get(type) ?? (() => []);
   const { addresses = [], nodeName, hostname, hints } = endpoint;
   const zones = (hints?.forZones ?? []).map(({ name = '' }) => name);
-  const at = `${field}.addresses`;
+  const addressesPath = `${path}.addresses`;
   return [
-    ...errorIf(addresses.length === 0, requiredValue(at, 'must contain at least 1 address')),
-    ...validateMaxItems(at, addresses.length, 100),
-    ...validateEach(at, addresses, (place, address) =>
-      format === endpointAddress && (familyOf(address) ?? type) !== type
-        ? [invalidValue(at, address, `must be an ${type} address`)]
-        : validateString(place, address, format),
+    ...errorIf(
+      addresses.length === 0,
+      requiredValue(addressesPath, 'must contain at least 1 address'),
     ),
-    ...validateOptionalString(`${field}.nodeName`, nodeName, dnsSubdomain),
-    ...validateOptionalString(`${field}.hostname`, hostname, dnsLabel),
-    ...validateMaxItems(`${field}.hints.forZones`, zones.length, 8),
-    ...validateEach(`${field}.hints.forZones`, zones, (place, zone, i) => [
-      ...errorIf(zones.indexOf(zone) < i, duplicateValue(`${place}.name`, zone)),
-      ...validateString(`${place}.name`, zone, labelValue),
+    ...validateMaxItems(addressesPath, addresses.length, 100),
+    ...validateEach(addressesPath, addresses, (itemPath, address) =>
+      format === endpointAddress && (familyOf(address) ?? type) !== type
+        ? [invalidValue(addressesPath, address, `must be an ${type} address`)]
+        : validateString(itemPath, address, format),
+    ),
+    ...validateOptionalString(`${path}.nodeName`, nodeName, dnsSubdomain),
+    ...validateOptionalString(`${path}.hostname`, hostname, dnsLabel),
+    ...validateMaxItems(`${path}.hints.forZones`, zones.length, 8),
+    ...validateEach(`${path}.hints.forZones`, zones, (itemPath, zone, i) => [
+      ...errorIf(zones.indexOf(zone) < i, duplicateValue(`${itemPath}.name`, zone)),
+      ...validateString(`${itemPath}.name`, zone, labelValue),
     ]),
   ];
 }

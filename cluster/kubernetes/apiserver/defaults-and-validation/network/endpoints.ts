@@ -14,46 +14,50 @@ import {
   validateOptionalString,
   validateRequiredEnum,
 } from '../fields/validators.ts';
-import { endpointAddress, readAddress } from './ip-addresses.ts';
+import { endpointAddress, parseIpAddress } from './ip-addresses.ts';
 
-/** Upstream: kubernetes pkg/apis/core/v1/defaults.go, and pkg/apis/core/validation/validation.go, ValidateEndpoints. */
+/**
+ * The strategy for Endpoints.
+ * Upstream: kubernetes pkg/apis/core/v1/defaults.go, and pkg/apis/core/validation/validation.go,
+ * ValidateEndpoints.
+ */
 export const endpointsStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const subsets = (object as Endpoints).subsets?.map(fillSubset);
+    const subsets = (object as Endpoints).subsets?.map(defaultSubset);
     return { ...object, ...(subsets && { subsets }) };
   },
-  validate: (object) => validateEach('subsets', (object as Endpoints).subsets, checkSubset),
+  validate: (object) => validateEach('subsets', (object as Endpoints).subsets, validateSubset),
 };
 
-function fillSubset(subset: EndpointSubset): EndpointSubset {
+function defaultSubset(subset: EndpointSubset): EndpointSubset {
   const ports = subset.ports?.map((port) => ({ protocol: 'TCP', ...port }));
   return { ...subset, ...(ports && { ports }) };
 }
 
-function checkSubset(field: string, subset: EndpointSubset): FieldError[] {
+function validateSubset(path: string, subset: EndpointSubset): FieldError[] {
   const { addresses = [], notReadyAddresses = [], ports = [] } = subset;
   return [
     ...errorIf(
       addresses.length + notReadyAddresses.length === 0,
-      requiredValue(field, 'must specify `addresses` or `notReadyAddresses`'),
+      requiredValue(path, 'must specify `addresses` or `notReadyAddresses`'),
     ),
-    ...validateEach(`${field}.addresses`, addresses, checkAddress),
-    ...validateEach(`${field}.notReadyAddresses`, notReadyAddresses, checkAddress),
-    ...validateEach(`${field}.ports`, ports, (at, { name, port, protocol, appProtocol }) => [
-      ...errorIf(!name && ports.length > 1, requiredValue(`${at}.name`)),
-      ...validateOptionalString(`${at}.name`, name, dnsLabel),
-      ...validatePortNumber(`${at}.port`, port),
-      ...validateRequiredEnum(`${at}.protocol`, protocol, protocols),
-      ...validateOptionalString(`${at}.appProtocol`, appProtocol, qualifiedName),
+    ...validateEach(`${path}.addresses`, addresses, validateEndpointAddress),
+    ...validateEach(`${path}.notReadyAddresses`, notReadyAddresses, validateEndpointAddress),
+    ...validateEach(`${path}.ports`, ports, (portPath, { name, port, protocol, appProtocol }) => [
+      ...errorIf(!name && ports.length > 1, requiredValue(`${portPath}.name`)),
+      ...validateOptionalString(`${portPath}.name`, name, dnsLabel),
+      ...validatePortNumber(`${portPath}.port`, port),
+      ...validateRequiredEnum(`${portPath}.protocol`, protocol, protocols),
+      ...validateOptionalString(`${portPath}.appProtocol`, appProtocol, qualifiedName),
     ]),
   ];
 }
 
-function checkAddress(field: string, { ip = '', hostname, nodeName }: EndpointAddress) {
+function validateEndpointAddress(path: string, { ip = '', hostname, nodeName }: EndpointAddress) {
   return [
-    ...validateString(`${field}.ip`, ip, endpointAddress),
-    ...validateOptionalString(`${field}.hostname`, hostname, dnsLabel),
-    ...validateOptionalString(`${field}.nodeName`, nodeName, dnsSubdomain),
-    ...errorIf(!readAddress(ip), invalidValue(`${field}.ip`, ip, 'must be a valid IP address')),
+    ...validateString(`${path}.ip`, ip, endpointAddress),
+    ...validateOptionalString(`${path}.hostname`, hostname, dnsLabel),
+    ...validateOptionalString(`${path}.nodeName`, nodeName, dnsSubdomain),
+    ...errorIf(!parseIpAddress(ip), invalidValue(`${path}.ip`, ip, 'must be a valid IP address')),
   ];
 }

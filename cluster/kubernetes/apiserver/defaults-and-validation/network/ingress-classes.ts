@@ -21,7 +21,10 @@ import {
   validateRequiredString,
 } from '../fields/validators.ts';
 
-/** Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngressClass. */
+/**
+ * The strategy for IngressClasses.
+ * Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngressClass.
+ */
 export const ingressClassStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as IngressClass;
@@ -30,51 +33,65 @@ export const ingressClassStrategy: Partial<ResourceStrategy> = {
   },
   validate(object, old) {
     const { controller = '', parameters } = (object as IngressClass).spec ?? {};
-    const before = (old as IngressClass | undefined)?.spec?.controller;
+    const oldController = (old as IngressClass | undefined)?.spec?.controller;
     return [
-      ...(before ? validateImmutableField('spec.controller', controller, before) : []),
+      ...(oldController
+        ? validateImmutableField('spec.controller', controller, oldController)
+        : []),
       ...validateMaxLength('spec.controller', controller.length, 250),
-      ...checkController('spec.controller', controller),
-      ...(parameters ? checkParameters('spec.parameters', parameters) : []),
+      ...validateController('spec.controller', controller),
+      ...(parameters ? validateParameters('spec.parameters', parameters) : []),
     ];
   },
 };
 
-/** What is wrong with a reference to an object of any kind. */
-export function checkReference(
-  field: string,
+/** Validates a reference to an object of any kind. */
+export function validateTypedReference(
+  path: string,
   { apiGroup, kind, name }: TypedLocalObjectReference,
 ): FieldError[] {
   return [
-    ...validateOptionalString(`${field}.apiGroup`, apiGroup, dnsSubdomain),
-    ...validateRequiredString(`${field}.kind`, kind, pathSegment),
-    ...validateRequiredString(`${field}.name`, name, pathSegment),
+    ...validateOptionalString(`${path}.apiGroup`, apiGroup, dnsSubdomain),
+    ...validateRequiredString(`${path}.kind`, kind, pathSegment),
+    ...validateRequiredString(`${path}.name`, name, pathSegment),
   ];
 }
 
-const httpPath = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
+const httpPathPattern = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
 
-function checkController(field: string, name: string): FieldError[] {
-  if (name === '') return [requiredValue(field)];
-  const [, domain, path] = /^([^/]+)\/(.+)$/s.exec(name) ?? [];
-  if (!domain || !path)
-    return [invalidValue(field, name, 'must be a domain-prefixed path (such as "acme.io/foo")')];
-  const why = `Invalid path (regex used for validation is '${httpPath}')`;
+function validateController(path: string, name: string): FieldError[] {
+  if (name === '') return [requiredValue(path)];
+  const [, domain, controllerPath] = /^([^/]+)\/(.+)$/s.exec(name) ?? [];
+  if (!domain || !controllerPath)
+    return [invalidValue(path, name, 'must be a domain-prefixed path (such as "acme.io/foo")')];
+  const message = `Invalid path (regex used for validation is '${httpPathPattern}')`;
   return [
-    ...validateString(field, domain, dnsSubdomain),
-    ...errorIf(!new RegExp(`^${httpPath}$`).test(path), invalidValue(field, path, why)),
+    ...validateString(path, domain, dnsSubdomain),
+    ...errorIf(
+      !new RegExp(`^${httpPathPattern}$`).test(controllerPath),
+      invalidValue(path, controllerPath, message),
+    ),
   ];
 }
 
-function checkParameters(field: string, parameters: IngressClassParametersReference): FieldError[] {
+function validateParameters(
+  path: string,
+  parameters: IngressClassParametersReference,
+): FieldError[] {
   const { scope, namespace } = parameters;
-  const at = `${field}.namespace`;
-  const says = `\`parameters.scope\` is set to '${scope}'`;
+  const namespacePath = `${path}.namespace`;
+  const message = `\`parameters.scope\` is set to '${scope}'`;
   return [
-    ...checkReference(field, parameters),
-    ...validateEnum(`${field}.scope`, scope, ['Cluster', 'Namespace']),
-    ...errorIf(scope === 'Namespace' && namespace === undefined, requiredValue(at, says)),
-    ...(scope === 'Namespace' ? validateOptionalString(at, namespace, dnsLabel) : []),
-    ...errorIf(scope === 'Cluster' && namespace !== undefined, forbiddenValue(at, says)),
+    ...validateTypedReference(path, parameters),
+    ...validateEnum(`${path}.scope`, scope, ['Cluster', 'Namespace']),
+    ...errorIf(
+      scope === 'Namespace' && namespace === undefined,
+      requiredValue(namespacePath, message),
+    ),
+    ...(scope === 'Namespace' ? validateOptionalString(namespacePath, namespace, dnsLabel) : []),
+    ...errorIf(
+      scope === 'Cluster' && namespace !== undefined,
+      forbiddenValue(namespacePath, message),
+    ),
   ];
 }

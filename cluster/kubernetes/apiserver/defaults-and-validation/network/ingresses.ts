@@ -16,91 +16,105 @@ import {
   validateOptionalString,
   validateRequiredString,
 } from '../fields/validators.ts';
-import { checkReference } from './ingress-classes.ts';
-import { ipAddress, noAddress } from './ip-addresses.ts';
+import { validateTypedReference } from './ingress-classes.ts';
+import { ipAddress, notIpAddress } from './ip-addresses.ts';
 
-/** On the class for Ingresses that name none. */
-export const defaultClass = 'ingressclass.kubernetes.io/is-default-class';
+/** Marks the IngressClass to use for Ingresses that don't specify one. */
+export const defaultClassAnnotation = 'ingressclass.kubernetes.io/is-default-class';
 
-/** How an Ingress named its class before it had a field for it. */
+/** The legacy annotation that set an Ingress's class before `spec.ingressClassName` existed. */
 export const classAnnotation = 'kubernetes.io/ingress.class';
 
-type Rule = NonNullable<NonNullable<Ingress['spec']>['rules']>[number];
-type Path = NonNullable<Rule['http']>['paths'][number];
+type IngressRule = NonNullable<NonNullable<Ingress['spec']>['rules']>[number];
+type IngressPath = NonNullable<IngressRule['http']>['paths'][number];
 
-/** Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngress. */
+/**
+ * Creates the strategy for Ingresses.
+ * Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngress.
+ */
 export const ingressStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default: (object) => ({ status: { loadBalancer: {} }, ...object }),
-  admit: (object, old) => (old ? object : { ...fillClass(object as Ingress, registries()) }),
+  admit: (object, old) =>
+    old ? object : { ...applyDefaultClass(object as Ingress, registries()) },
   validate(object, old) {
     const { spec = {}, status } = object as Ingress;
     const { rules = [], defaultBackend, tls, ingressClassName } = spec;
-    const neither = 'either `defaultBackend` or `rules` must be specified';
+    const noBackendMessage = 'either `defaultBackend` or `rules` must be specified';
     return [
-      ...errorIf(rules.length === 0 && !defaultBackend, invalidValue('spec', null, neither)),
-      ...(defaultBackend ? checkBackend('spec.defaultBackend', defaultBackend) : []),
-      ...validateEach('spec.rules', rules, checkRule),
-      ...validateEach('spec.tls', tls, (field, { hosts, secretName }) => [
-        ...validateEach(`${field}.hosts`, hosts, (at, host) => validateString(at, host, hostName)),
-        ...validateOptionalString(`${field}.secretName`, secretName, dnsSubdomain),
+      ...errorIf(
+        rules.length === 0 && !defaultBackend,
+        invalidValue('spec', null, noBackendMessage),
+      ),
+      ...(defaultBackend ? validateIngressBackend('spec.defaultBackend', defaultBackend) : []),
+      ...validateEach('spec.rules', rules, validateIngressRule),
+      ...validateEach('spec.tls', tls, (path, { hosts, secretName }) => [
+        ...validateEach(`${path}.hosts`, hosts, (hostPath, host) =>
+          validateString(hostPath, host, hostName),
+        ),
+        ...validateOptionalString(`${path}.secretName`, secretName, dnsSubdomain),
       ]),
       ...validateOptionalString('spec.ingressClassName', ingressClassName, dnsSubdomain),
-      ...(old ? [] : checkClassAnnotation(object as Ingress)),
-      ...validateEach('status.loadBalancer.ingress', status?.loadBalancer?.ingress, checkEntrance),
+      ...(old ? [] : validateClassAnnotation(object as Ingress)),
+      ...validateEach(
+        'status.loadBalancer.ingress',
+        status?.loadBalancer?.ingress,
+        validateLoadBalancerIngress,
+      ),
     ];
   },
 });
 
-/** What is wrong with the address or the name at which a load balancer is reached. */
-export function checkEntrance(
-  field: string,
+/** Validates the IP address or hostname of a load balancer. */
+export function validateLoadBalancerIngress(
+  path: string,
   { ip, hostname }: { readonly ip?: string; readonly hostname?: string },
 ): FieldError[] {
   return [
-    ...validateOptionalString(`${field}.ip`, ip, ipAddress),
-    ...validateOptionalString(`${field}.hostname`, hostname, dnsSubdomain),
-    ...validateOptionalString(`${field}.hostname`, hostname, noAddress),
+    ...validateOptionalString(`${path}.ip`, ip, ipAddress),
+    ...validateOptionalString(`${path}.hostname`, hostname, dnsSubdomain),
+    ...validateOptionalString(`${path}.hostname`, hostname, notIpAddress),
   ];
 }
 
 /**
- * A new Ingress that names no class gets the default one, and of several the newest.
+ * Assigns the default IngressClass to a new Ingress that has none. If several are marked as
+ * default, the newest wins.
  * Upstream: kubernetes plugin/pkg/admission/network/defaultingressclass/admission.go.
  */
-function fillClass(ingress: Ingress, registries: Client): Ingress {
-  const isNamed = ingress.metadata?.annotations?.[classAnnotation] !== undefined;
-  if (isNamed || ingress.spec?.ingressClassName !== undefined) return ingress;
+function applyDefaultClass(ingress: Ingress, registries: Client): Ingress {
+  const hasAnnotation = ingress.metadata?.annotations?.[classAnnotation] !== undefined;
+  if (hasAnnotation || ingress.spec?.ingressClassName !== undefined) return ingress;
   const newest = registries
     .list('ingressclasses')
-    .items.filter(({ metadata }) => metadata.annotations?.[defaultClass] === 'true')
+    .items.filter(({ metadata }) => metadata.annotations?.[defaultClassAnnotation] === 'true')
     .sort((a, b) => byAge(b, a))[0];
   if (!newest) return ingress;
   return { ...ingress, spec: { ...ingress.spec, ingressClassName: newest.metadata.name } };
 }
 
-function checkClassAnnotation({ metadata, spec }: Ingress): FieldError[] {
-  const named = metadata?.annotations?.[classAnnotation];
-  const why = 'must match `ingressClassName` when both are specified';
+function validateClassAnnotation({ metadata, spec }: Ingress): FieldError[] {
+  const annotatedClass = metadata?.annotations?.[classAnnotation];
+  const message = 'must match `ingressClassName` when both are specified';
   return errorIf(
-    named !== undefined && named !== (spec?.ingressClassName ?? named),
-    invalidValue(`annotations.${classAnnotation}`, named, why),
+    annotatedClass !== undefined && annotatedClass !== (spec?.ingressClassName ?? annotatedClass),
+    invalidValue(`annotations.${classAnnotation}`, annotatedClass, message),
   );
 }
 
-const wildcard = String.raw`\*\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*`;
+const wildcardPattern = String.raw`\*\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*`;
 
 const hostName: TextFormat = (text) => {
   if (!text.includes('*')) return dnsSubdomain(text);
-  if (new RegExp(`^${wildcard}$`).test(text)) return dnsSubdomain(text.replace('*', 'a'));
+  if (new RegExp(`^${wildcardPattern}$`).test(text)) return dnsSubdomain(text.replace('*', 'a'));
   return [
-    `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '${wildcard}')`,
+    `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '${wildcardPattern}')`,
   ];
 };
 
 const absolutePath: TextFormat = (text) =>
   text.startsWith('/') ? [] : ['must be an absolute path'];
 
-const plainPath: TextFormat = (text) => [
+const normalizedPath: TextFormat = (text) => [
   ...absolutePath(text),
   ...['//', '/./', '/../', '%2f', '%2F']
     .filter((each) => text.includes(each))
@@ -109,48 +123,54 @@ const plainPath: TextFormat = (text) => [
 ];
 
 const pathFormats: ReadonlyMap<string, TextFormat> = new Map<string, TextFormat>([
-  ['Exact', plainPath],
+  ['Exact', normalizedPath],
   ['ImplementationSpecific', (text) => absolutePath(text || '/')],
-  ['Prefix', plainPath],
+  ['Prefix', normalizedPath],
 ]);
 
-function checkRule(field: string, { host, http }: Rule): FieldError[] {
+function validateIngressRule(path: string, { host, http }: IngressRule): FieldError[] {
   return [
-    ...validateOptionalString(`${field}.host`, host, noAddress),
-    ...validateOptionalString(`${field}.host`, host, hostName),
-    ...errorIf(http && !http.paths?.length, requiredValue(`${field}.http.paths`)),
-    ...validateEach(`${field}.http.paths`, http?.paths, checkPath),
+    ...validateOptionalString(`${path}.host`, host, notIpAddress),
+    ...validateOptionalString(`${path}.host`, host, hostName),
+    ...errorIf(http && !http.paths?.length, requiredValue(`${path}.http.paths`)),
+    ...validateEach(`${path}.http.paths`, http?.paths, validateIngressPath),
   ];
 }
 
-function checkPath(field: string, { path = '', pathType, backend }: Path): FieldError[] {
+function validateIngressPath(
+  path: string,
+  { path: urlPath = '', pathType, backend }: IngressPath,
+): FieldError[] {
   if (pathType === undefined)
-    return [requiredValue(`${field}.pathType`, 'pathType must be specified')];
+    return [requiredValue(`${path}.pathType`, 'pathType must be specified')];
   const format = pathFormats.get(pathType);
   return [
-    ...validateEnum(`${field}.pathType`, pathType, [...pathFormats.keys()]),
-    ...(format ? validateString(`${field}.path`, path, format) : []),
-    ...checkBackend(`${field}.backend`, backend),
+    ...validateEnum(`${path}.pathType`, pathType, [...pathFormats.keys()]),
+    ...(format ? validateString(`${path}.path`, urlPath, format) : []),
+    ...validateIngressBackend(`${path}.backend`, backend),
   ];
 }
 
-function checkBackend(field: string, { service, resource }: IngressBackend = {}): FieldError[] {
+function validateIngressBackend(
+  path: string,
+  { service, resource }: IngressBackend = {},
+): FieldError[] {
   if (resource && service)
-    return [invalidValue(field, '', 'cannot set both resource and service backends')];
-  if (resource) return checkReference(`${field}.resource`, resource);
-  if (!service) return [invalidValue(field, '', 'resource or service backend is required')];
+    return [invalidValue(path, '', 'cannot set both resource and service backends')];
+  if (resource) return validateTypedReference(`${path}.resource`, resource);
+  if (!service) return [invalidValue(path, '', 'resource or service backend is required')];
   return [
-    ...validateRequiredString(`${field}.service.name`, service.name, dns1035Label),
-    ...checkBackendPort(field, service),
+    ...validateRequiredString(`${path}.service.name`, service.name, dns1035Label),
+    ...validateBackendPort(path, service),
   ];
 }
 
-function checkBackendPort(field: string, { port = {} }: IngressServiceBackend): FieldError[] {
+function validateBackendPort(path: string, { port = {} }: IngressServiceBackend): FieldError[] {
   const { name, number } = port;
-  if (name && number) return [invalidValue(field, '', 'cannot set both port name & port number')];
-  if (!name && !number) return [requiredValue(field, 'port name or number is required')];
+  if (name && number) return [invalidValue(path, '', 'cannot set both port name & port number')];
+  if (!name && !number) return [requiredValue(path, 'port name or number is required')];
   return validatePortNumberOrName(
-    `${field}.service.port.${name ? 'name' : 'number'}`,
+    `${path}.service.port.${name ? 'name' : 'number'}`,
     name ?? number,
   );
 }

@@ -1,14 +1,15 @@
-// What is valid and most likely not meant. Upstream: kubernetes pkg/api/service/warnings.go and the strategies in pkg/registry.
+// Warnings for network objects that are valid but probably not what the user intended.
+// Upstream: kubernetes pkg/api/service/warnings.go and the strategies in pkg/registry.
 import type { EndpointSlice, Ingress, NetworkPolicy, NetworkPolicyPeer, Service } from 'course/kit';
 import { classAnnotation } from './ingresses.ts';
-import { readAddress, readNetwork, startOf, writeAddress } from './ip-addresses.ts';
-import { hintsAnnotation, modeAnnotation } from './validate-service.ts';
+import { firstAddressOf, formatIpAddress, parseIpAddress, parseNetwork } from './ip-addresses.ts';
+import { topologyHintsAnnotation, topologyModeAnnotation } from './validate-service.ts';
 
-/** Of fields that the Service's type does not use, and of addresses that are written oddly. */
-export function warnOfService({ metadata, spec = {} }: Service): string[] {
+/** Warns about fields that the Service's type ignores, and about non-canonical addresses. */
+export function getServiceWarnings({ metadata, spec = {} }: Service): string[] {
   const { type, externalIPs = [], loadBalancerIP, loadBalancerSourceRanges = [] } = spec;
   const isHeadless = spec.clusterIP === 'None';
-  const isName = type === 'ExternalName';
+  const isExternalName = type === 'ExternalName';
   const ignored = [
     [isHeadless && loadBalancerIP, 'spec.loadBalancerIP is ignored for headless services'],
     [isHeadless && externalIPs[0], 'spec.externalIPs is ignored for headless services'],
@@ -16,42 +17,49 @@ export function warnOfService({ metadata, spec = {} }: Service): string[] {
       isHeadless && spec.sessionAffinity !== 'None',
       'spec.SessionAffinity is ignored for headless services',
     ],
-    [isName && externalIPs[0], 'spec.externalIPs is ignored when spec.type is "ExternalName"'],
     [
-      !isName && spec.externalName,
+      isExternalName && externalIPs[0],
+      'spec.externalIPs is ignored when spec.type is "ExternalName"',
+    ],
+    [
+      !isExternalName && spec.externalName,
       'spec.externalName is ignored when spec.type is not "ExternalName"',
     ],
   ] as const;
   return [
-    ...(metadata?.annotations?.[hintsAnnotation] === undefined
+    ...(metadata?.annotations?.[topologyHintsAnnotation] === undefined
       ? []
-      : [`annotation ${hintsAnnotation} is deprecated, please use ${modeAnnotation} instead`]),
-    ...externalIPs.flatMap((address, i) => warnOfAddress(`spec.externalIPs[${i}]`, address)),
-    ...warnOfAddress('spec.loadBalancerIP', loadBalancerIP),
+      : [
+          `annotation ${topologyHintsAnnotation} is deprecated, please use ${topologyModeAnnotation} instead`,
+        ]),
+    ...externalIPs.flatMap((address, i) => getIpWarnings(`spec.externalIPs[${i}]`, address)),
+    ...getIpWarnings('spec.loadBalancerIP', loadBalancerIP),
     ...loadBalancerSourceRanges.flatMap((range, i) =>
-      warnOfNetwork(`spec.loadBalancerSourceRanges[${i}]`, range),
+      getCidrWarnings(`spec.loadBalancerSourceRanges[${i}]`, range),
     ),
     ...ignored.filter(([isSet]) => isSet).map(([, text]) => text),
   ];
 }
 
-/** Of blocks that are written oddly. */
-export function warnOfPolicy({ spec }: NetworkPolicy): string[] {
-  const ofPeers = (field: string, peers: readonly NetworkPolicyPeer[] = []) =>
+/** Warns about non-canonical CIDRs in IP blocks. */
+export function getNetworkPolicyWarnings({ spec }: NetworkPolicy): string[] {
+  const getPeerWarnings = (path: string, peers: readonly NetworkPolicyPeer[] = []) =>
     peers.flatMap(({ ipBlock }, i) => [
-      ...warnOfNetwork(`${field}[${i}].ipBlock.cidr`, ipBlock?.cidr),
+      ...getCidrWarnings(`${path}[${i}].ipBlock.cidr`, ipBlock?.cidr),
       ...(ipBlock?.except ?? []).flatMap((text, j) =>
-        warnOfNetwork(`${field}[${i}].ipBlock.except[${j}]`, text),
+        getCidrWarnings(`${path}[${i}].ipBlock.except[${j}]`, text),
       ),
     ]);
   return [
-    ...(spec?.ingress ?? []).flatMap(({ from }, i) => ofPeers(`spec.ingress[${i}].from`, from)),
-    ...(spec?.egress ?? []).flatMap(({ to }, i) => ofPeers(`spec.egress[${i}].to`, to)),
+    ...(spec?.ingress ?? []).flatMap(({ from }, i) =>
+      getPeerWarnings(`spec.ingress[${i}].from`, from),
+    ),
+    ...(spec?.egress ?? []).flatMap(({ to }, i) => getPeerWarnings(`spec.egress[${i}].to`, to)),
   ];
 }
 
-/** Of a new Ingress that names its class in the old way. */
-export function warnOfIngress({ metadata, spec }: Ingress, old: unknown): string[] {
+/** Warns about a new Ingress that sets its class with the deprecated annotation. */
+export function getIngressWarnings({ metadata, spec }: Ingress, old: unknown): string[] {
   if (old || spec?.ingressClassName || metadata?.annotations?.[classAnnotation] === undefined)
     return [];
   return [
@@ -59,35 +67,42 @@ export function warnOfIngress({ metadata, spec }: Ingress, old: unknown): string
   ];
 }
 
-/** Of names in place of addresses. */
-export function warnOfSlice({ addressType }: Partial<EndpointSlice>): string[] {
+/** Warns about the deprecated FQDN address type. */
+export function getEndpointSliceWarnings({ addressType }: Partial<EndpointSlice>): string[] {
   return addressType === 'FQDN' ? ['spec.addressType: FQDN endpoints are deprecated'] : [];
 }
 
-function warnOfAddress(field: string, text = ''): string[] {
-  const found = readAddress(text);
-  if (!found) return [];
-  const names = found.bits === 32 ? 'IP address' : 'address';
-  return warnOfSpelling(field, names, text, writeAddress(found));
+function getIpWarnings(path: string, text = ''): string[] {
+  const parsed = parseIpAddress(text);
+  if (!parsed) return [];
+  const noun = parsed.bits === 32 ? 'IP address' : 'address';
+  return getNonCanonicalWarnings(path, noun, text, formatIpAddress(parsed));
 }
 
-function warnOfNetwork(field: string, text = ''): string[] {
-  const found = readNetwork(text);
-  if (!found) return [];
-  const start = startOf(found);
-  const usual = `${writeAddress({ ...found, address: start })}/${found.prefix}`;
-  if (start === found.address) return warnOfSpelling(field, 'CIDR value', text, usual);
-  const single = `${writeAddress(found)}/${found.bits}`;
+function getCidrWarnings(path: string, text = ''): string[] {
+  const parsed = parseNetwork(text);
+  if (!parsed) return [];
+  const start = firstAddressOf(parsed);
+  const canonical = `${formatIpAddress({ ...parsed, address: start })}/${parsed.prefix}`;
+  if (start === parsed.address) return getNonCanonicalWarnings(path, 'CIDR value', text, canonical);
+  const singleHost = `${formatIpAddress(parsed)}/${parsed.bits}`;
   return [
-    `${field}: CIDR value "${text}" is ambiguous in this context (should be "${usual}" or "${single}"?)`,
+    `${path}: CIDR value "${text}" is ambiguous in this context (should be "${canonical}" or "${singleHost}"?)`,
   ];
 }
 
-function warnOfSpelling(field: string, what: string, text: string, usual: string): string[] {
-  if (text === usual) return [];
-  if (usual.includes(':'))
-    return [`${field}: IPv6 ${what} "${text}" should be in RFC 5952 canonical format ("${usual}")`];
+function getNonCanonicalWarnings(
+  path: string,
+  noun: string,
+  text: string,
+  canonical: string,
+): string[] {
+  if (text === canonical) return [];
+  if (canonical.includes(':'))
+    return [
+      `${path}: IPv6 ${noun} "${text}" should be in RFC 5952 canonical format ("${canonical}")`,
+    ];
   return [
-    `${field}: non-standard ${what} "${text}" will be considered invalid in a future Kubernetes release: use "${usual}"`,
+    `${path}: non-standard ${noun} "${text}" will be considered invalid in a future Kubernetes release: use "${canonical}"`,
   ];
 }

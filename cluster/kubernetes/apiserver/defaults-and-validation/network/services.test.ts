@@ -7,7 +7,7 @@ function serviceOf(spec: ServiceSpec = {}, name = 'web'): Service {
   return { metadata: { name, namespace: 'default' }, spec: { ports: [{ port: 80 }], ...spec } };
 }
 
-/** A server that has these Services. */
+/** Creates an in-memory apiserver that contains these Services. */
 function serverWith(...services: Service[]): SmallServer {
   const server = new SmallServer(manualClock());
   for (const service of services) server.create('services', service);
@@ -15,7 +15,7 @@ function serverWith(...services: Service[]): SmallServer {
 }
 
 describe('a Service', () => {
-  it('gets the next free address, and keeps it', () => {
+  it('gets the next free ClusterIP and keeps it across updates', () => {
     const first = simulateWrite('services', serviceOf());
     expect(first.spec).toMatchObject({ clusterIP: '10.0.0.17', clusterIPs: ['10.0.0.17'] });
     const second = simulateWrite('services', serviceOf({}, 'db'), undefined, serverWith(first));
@@ -24,14 +24,14 @@ describe('a Service', () => {
     expect(changed.spec!.clusterIP).toBe('10.0.0.17');
   });
 
-  it('stays as it is when it is written again', () => {
+  it('is unchanged by a second write', () => {
     for (const type of ['ClusterIP', 'NodePort', 'LoadBalancer']) {
-      const once = simulateWrite('services', serviceOf({ type }));
-      expect(simulateWrite('services', once, once), type).toEqual(once);
+      const stored = simulateWrite('services', serviceOf({ type }));
+      expect(simulateWrite('services', stored, stored), type).toEqual(stored);
     }
   });
 
-  it('opens a port on every node if it shall, and closes it again', () => {
+  it('gets a node port as type NodePort, and releases it as type ClusterIP', () => {
     const open = simulateWrite('services', serviceOf({ type: 'NodePort' }));
     expect(open.spec!.ports).toEqual([
       { port: 80, protocol: 'TCP', targetPort: 80, nodePort: 30000 },
@@ -40,7 +40,7 @@ describe('a Service', () => {
     expect(closed.spec!.ports).toEqual([{ port: 80, protocol: 'TCP', targetPort: 80 }]);
   });
 
-  it('can have no address', () => {
+  it("gets no ClusterIP if it's headless or an ExternalName", () => {
     const headless = serviceOf({ clusterIP: 'None', ports: [] });
     expect(simulateWrite('services', headless).spec!.clusterIPs).toEqual(['None']);
     const other = serviceOf({ type: 'ExternalName', externalName: 'example.com', ports: [] });
@@ -50,7 +50,8 @@ describe('a Service', () => {
     expect(simulateWrite('services', renamed, old).spec!.clusterIP).toBeUndefined();
   });
 
-  // The texts are those of kubernetes pkg/apis/core/validation/validation.go and pkg/registry/core/service.
+  // The messages come from kubernetes pkg/apis/core/validation/validation.go and
+  // pkg/registry/core/service.
   it.each<[string, ServiceSpec]>([
     ['spec.ports: Required value', { ports: [] }],
     [
@@ -78,11 +79,11 @@ describe('a Service', () => {
       { type: 'Fancy' },
     ],
     ['spec.externalName: Required value', { type: 'ExternalName' }],
-  ])('is refused: %s', (why, spec) => {
-    expect(rejectionOf('services', serviceOf(spec))).toBe(why);
+  ])('is rejected with: %s', (message, spec) => {
+    expect(rejectionOf('services', serviceOf(spec))).toBe(message);
   });
 
-  it('cannot take the address of another, or give its own away', () => {
+  it("cannot take another Service's ClusterIP or change its own", () => {
     const old = simulateWrite('services', serviceOf());
     const clusterIP = '10.0.0.17';
     expect(

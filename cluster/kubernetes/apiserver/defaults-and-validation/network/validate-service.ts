@@ -24,68 +24,71 @@ import {
   validateOptionalString,
   validateRequiredString,
 } from '../fields/validators.ts';
-import { isExternal, needsHealthCheck, needsNodePorts } from './default-service.ts';
-import { checkEntrance } from './ingresses.ts';
+import { isExternallyAccessible, needsHealthCheck, needsNodePorts } from './default-service.ts';
+import { validateLoadBalancerIngress } from './ingresses.ts';
 import { cidr, endpointAddress } from './ip-addresses.ts';
 
-/** Says how traffic is kept in its zone. */
-export const modeAnnotation = 'service.kubernetes.io/topology-mode';
+/** The annotation that enables topology-aware routing, which keeps traffic in its zone. */
+export const topologyModeAnnotation = 'service.kubernetes.io/topology-mode';
 
-/** Its former name. */
-export const hintsAnnotation = 'service.kubernetes.io/topology-aware-hints';
+/** The deprecated name of that annotation. */
+export const topologyHintsAnnotation = 'service.kubernetes.io/topology-aware-hints';
 
-const types = enums['v1.ServiceType'];
-const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
-const longestAffinity = 86_400;
+const serviceTypes = enums['v1.ServiceType'];
+const sourceRangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+const maxAffinitySeconds = 86_400;
 
-/** What is wrong with a Service, whatever others there are. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateService. */
-export function checkService({ metadata, spec = {}, status }: Service): FieldError[] {
+/**
+ * Validates a Service on its own, without regard to other Services.
+ * Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateService.
+ */
+export function validateService({ metadata, spec = {}, status }: Service): FieldError[] {
   const { type, ports = [], clusterIP } = spec;
   const isHeadless = clusterIP === 'None';
-  const isOther = type === 'ExternalName';
-  const noHead = `may not be set to 'None' for ${type} services`;
+  const isExternalName = type === 'ExternalName';
+  const headlessMessage = `may not be set to 'None' for ${type} services`;
   return [
-    ...checkTopologyMode(metadata?.annotations),
-    ...errorIf(ports.length === 0 && !isHeadless && !isOther, requiredValue('spec.ports')),
+    ...validateTopologyMode(metadata?.annotations),
+    ...errorIf(ports.length === 0 && !isHeadless && !isExternalName, requiredValue('spec.ports')),
     ...errorIf(
       isHeadless && needsNodePorts(spec),
-      invalidValue('spec.clusterIPs[0]', 'None', noHead),
+      invalidValue('spec.clusterIPs[0]', 'None', headlessMessage),
     ),
-    ...(isOther ? checkExternalName(spec) : []),
-    ...validateEach('spec.ports', ports, (field, port, i) =>
-      checkPort(field, port, ports.slice(0, i), ports.length > 1),
+    ...(isExternalName ? validateExternalName(spec) : []),
+    ...validateEach('spec.ports', ports, (path, port, i) =>
+      validateServicePort(path, port, ports.slice(0, i), ports.length > 1),
     ),
     ...validateLabels('spec.selector', spec.selector),
     ...validateEnum('spec.sessionAffinity', spec.sessionAffinity, ['ClientIP', 'None']),
-    ...checkAffinity(spec),
-    ...validateEach('spec.externalIPs', spec.externalIPs, (field, address) =>
-      validateString(field, address, endpointAddress),
+    ...validateSessionAffinity(spec),
+    ...validateEach('spec.externalIPs', spec.externalIPs, (path, address) =>
+      validateString(path, address, endpointAddress),
     ),
-    ...validateEnum('spec.type', type, types),
-    ...checkNodePorts(spec),
-    ...checkRepeatedPorts(ports),
-    ...checkBalancer(spec, metadata?.annotations?.[rangesAnnotation]),
-    ...checkPolicies(spec),
-    ...checkEntrances(type, status?.loadBalancer?.ingress),
+    ...validateEnum('spec.type', type, serviceTypes),
+    ...validateNodePorts(spec),
+    ...validateUniquePorts(ports),
+    ...validateLoadBalancerFields(spec, metadata?.annotations?.[sourceRangesAnnotation]),
+    ...validateTrafficPolicies(spec),
+    ...validateLoadBalancerStatus(type, status?.loadBalancer?.ingress),
   ];
 }
 
-/** What must not change while a Service needs it. */
-export function checkServiceUpdate(
+/** Rejects changes to fields that are immutable while the Service uses them. */
+export function validateServiceUpdate(
   { spec = {} }: Service,
   { spec: old = {} }: Service,
 ): FieldError[] {
   const { clusterIP, clusterIPs, healthCheckNodePort, loadBalancerClass } = spec;
-  const once = 'may not change once set';
+  const immutableMessage = 'may not change once set';
   return [
     ...errorIf(
       spec.type !== 'ExternalName' && old.clusterIP && old.clusterIP !== clusterIP,
-      invalidValue('spec.clusterIPs[0]', clusterIPs, once),
+      invalidValue('spec.clusterIPs[0]', clusterIPs, immutableMessage),
     ),
     ...errorIf(
       [spec, old].every(({ type }) => type === 'LoadBalancer') &&
         loadBalancerClass !== old.loadBalancerClass,
-      invalidValue('spec.loadBalancerClass', loadBalancerClass ?? null, once),
+      invalidValue('spec.loadBalancerClass', loadBalancerClass ?? null, immutableMessage),
     ),
     ...errorIf(
       needsHealthCheck(spec) &&
@@ -95,15 +98,18 @@ export function checkServiceUpdate(
   ];
 }
 
-function checkTopologyMode({ [hintsAnnotation]: hints, [modeAnnotation]: mode }: StringMap = {}) {
-  const why = `must match annotations[${hintsAnnotation}] when both are specified`;
+function validateTopologyMode({
+  [topologyHintsAnnotation]: hints,
+  [topologyModeAnnotation]: mode,
+}: StringMap = {}) {
+  const message = `must match annotations[${topologyHintsAnnotation}] when both are specified`;
   return errorIf(
     (hints ?? mode) !== (mode ?? hints),
-    invalidValue(`metadata.annotations[${modeAnnotation}]`, mode, why),
+    invalidValue(`metadata.annotations[${topologyModeAnnotation}]`, mode, message),
   );
 }
 
-function checkExternalName(spec: ServiceSpec): FieldError[] {
+function validateExternalName(spec: ServiceSpec): FieldError[] {
   return [
     ...(['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const)
       .filter((name) => spec[name]?.length)
@@ -116,51 +122,51 @@ function checkExternalName(spec: ServiceSpec): FieldError[] {
   ];
 }
 
-function checkPort(
-  field: string,
+function validateServicePort(
+  path: string,
   port: ServicePort,
-  before: readonly ServicePort[],
-  isOneOfMany: boolean,
+  earlierPorts: readonly ServicePort[],
+  requiresName: boolean,
 ): FieldError[] {
   const { name, protocol } = port;
   return [
-    ...(name ? validateString(`${field}.name`, name, dnsLabel) : []),
-    ...(!name && isOneOfMany ? [requiredValue(`${field}.name`)] : []),
-    ...(name && before.some((each) => each.name === name)
-      ? [duplicateValue(`${field}.name`, name)]
+    ...(name ? validateString(`${path}.name`, name, dnsLabel) : []),
+    ...(!name && requiresName ? [requiredValue(`${path}.name`)] : []),
+    ...(name && earlierPorts.some((each) => each.name === name)
+      ? [duplicateValue(`${path}.name`, name)]
       : []),
-    ...validatePortNumber(`${field}.port`, port.port),
-    ...validateEnum(`${field}.protocol`, protocol, protocols),
-    ...validatePortNumberOrName(`${field}.targetPort`, port.targetPort),
-    ...validateOptionalString(`${field}.appProtocol`, port.appProtocol, qualifiedName),
+    ...validatePortNumber(`${path}.port`, port.port),
+    ...validateEnum(`${path}.protocol`, protocol, protocols),
+    ...validatePortNumberOrName(`${path}.targetPort`, port.targetPort),
+    ...validateOptionalString(`${path}.appProtocol`, port.appProtocol, qualifiedName),
   ];
 }
 
-function checkAffinity({ sessionAffinityConfig }: ServiceSpec): FieldError[] {
+function validateSessionAffinity({ sessionAffinityConfig }: ServiceSpec): FieldError[] {
   const { timeoutSeconds: seconds = 1 } = sessionAffinityConfig?.clientIP ?? {};
-  if (seconds > 0 && seconds <= longestAffinity) return [];
-  const why = `must be greater than 0 and less than ${longestAffinity}`;
-  return [invalidValue('spec.sessionAffinityConfig.clientIP.timeoutSeconds', seconds, why)];
+  if (seconds > 0 && seconds <= maxAffinitySeconds) return [];
+  const message = `must be greater than 0 and less than ${maxAffinitySeconds}`;
+  return [invalidValue('spec.sessionAffinityConfig.clientIP.timeoutSeconds', seconds, message)];
 }
 
-function checkNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
+function validateNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
   return ports.flatMap(({ nodePort, protocol }, i) => {
-    const field = `spec.ports[${i}].nodePort`;
+    const path = `spec.ports[${i}].nodePort`;
     if (!nodePort) return [];
     if (type === 'ClusterIP')
-      return [forbiddenValue(field, "may not be used when `type` is 'ClusterIP'")];
-    const isRepeated = ports
+      return [forbiddenValue(path, "may not be used when `type` is 'ClusterIP'")];
+    const isDuplicate = ports
       .slice(0, i)
       .some((each) => each.nodePort === nodePort && each.protocol === protocol);
-    return isRepeated ? [duplicateValue(field, nodePort)] : [];
+    return isDuplicate ? [duplicateValue(path, nodePort)] : [];
   });
 }
 
-function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
-  return validateEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
+function validateUniquePorts(ports: readonly ServicePort[]): FieldError[] {
+  return validateEach('spec.ports', ports, (path, { port = 0, protocol }, i) =>
     errorIf(
       ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
-      duplicateValue(field, {
+      duplicateValue(path, {
         Name: '',
         Protocol: protocol,
         AppProtocol: null,
@@ -172,60 +178,66 @@ function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
   );
 }
 
-function checkBalancer(spec: ServiceSpec, annotated: string | undefined): FieldError[] {
+function validateLoadBalancerFields(
+  spec: ServiceSpec,
+  annotation: string | undefined,
+): FieldError[] {
   const { loadBalancerSourceRanges: ranges = [], loadBalancerClass } = spec;
-  const ofRanges = 'spec.LoadBalancerSourceRanges';
-  const ofAnnotation = `metadata.annotations[${rangesAnnotation}]`;
-  const only = (isSet: boolean, field: string) =>
+  const rangesPath = 'spec.LoadBalancerSourceRanges';
+  const annotationPath = `metadata.annotations[${sourceRangesAnnotation}]`;
+  const requireLoadBalancer = (isSet: boolean, path: string) =>
     errorIf(
       isSet && spec.type !== 'LoadBalancer',
-      forbiddenValue(field, "may only be used when `type` is 'LoadBalancer'"),
+      forbiddenValue(path, "may only be used when `type` is 'LoadBalancer'"),
     );
-  const listed = ranges.length === 0 && annotated?.trim() ? annotated.split(',') : [];
+  const annotatedRanges = ranges.length === 0 && annotation?.trim() ? annotation.split(',') : [];
   return [
-    ...only(ranges.length > 0, ofRanges),
-    ...validateEach(ofRanges, ranges, (field, range) => validateString(field, range.trim(), cidr)),
-    ...only(ranges.length === 0 && annotated !== undefined, ofAnnotation),
-    ...listed.flatMap((range) => validateString(ofAnnotation, range.trim(), cidr)),
-    ...only(spec.allocateLoadBalancerNodePorts !== undefined, 'spec.allocateLoadBalancerNodePorts'),
-    ...only(loadBalancerClass !== undefined, 'spec.loadBalancerClass'),
+    ...requireLoadBalancer(ranges.length > 0, rangesPath),
+    ...validateEach(rangesPath, ranges, (path, range) => validateString(path, range.trim(), cidr)),
+    ...requireLoadBalancer(ranges.length === 0 && annotation !== undefined, annotationPath),
+    ...annotatedRanges.flatMap((range) => validateString(annotationPath, range.trim(), cidr)),
+    ...requireLoadBalancer(
+      spec.allocateLoadBalancerNodePorts !== undefined,
+      'spec.allocateLoadBalancerNodePorts',
+    ),
+    ...requireLoadBalancer(loadBalancerClass !== undefined, 'spec.loadBalancerClass'),
     ...validateOptionalString('spec.loadBalancerClass', loadBalancerClass, qualifiedName),
   ];
 }
 
-function checkPolicies(spec: ServiceSpec): FieldError[] {
+function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
   const { externalTrafficPolicy: external, healthCheckNodePort: port } = spec;
   const { trafficDistribution } = spec as { trafficDistribution?: string };
   const policies = ['Cluster', 'Local'];
-  const notOpen = 'may only be set for externally-accessible services';
-  const noCheck =
+  const notExternalMessage = 'may only be set for externally-accessible services';
+  const noHealthCheckMessage =
     "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
   return [
-    ...(external && !isExternal(spec)
-      ? [invalidValue('spec.externalTrafficPolicy', external, notOpen)]
+    ...(external && !isExternallyAccessible(spec)
+      ? [invalidValue('spec.externalTrafficPolicy', external, notExternalMessage)]
       : validateEnum('spec.externalTrafficPolicy', external, policies)),
     ...errorIf(
       port && !needsHealthCheck(spec),
-      invalidValue('spec.healthCheckNodePort', port, noCheck),
+      invalidValue('spec.healthCheckNodePort', port, noHealthCheckMessage),
     ),
     ...validateEnum('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
     ...validateEnum('spec.trafficDistribution', trafficDistribution, ['PreferClose']),
   ];
 }
 
-function checkEntrances(
+function validateLoadBalancerStatus(
   type: string | undefined,
-  entrances: readonly (LoadBalancerIngress & { ipMode?: string })[] = [],
+  ingresses: readonly (LoadBalancerIngress & { ipMode?: string })[] = [],
 ): FieldError[] {
-  const field = 'status.loadBalancer.ingress';
-  if (entrances.length > 0 && type !== 'LoadBalancer')
-    return [forbiddenValue(field, "may only be used when `spec.type` is 'LoadBalancer'")];
-  return validateEach(field, entrances, (at, entrance) => [
-    ...checkEntrance(at, entrance),
+  const path = 'status.loadBalancer.ingress';
+  if (ingresses.length > 0 && type !== 'LoadBalancer')
+    return [forbiddenValue(path, "may only be used when `spec.type` is 'LoadBalancer'")];
+  return validateEach(path, ingresses, (itemPath, ingress) => [
+    ...validateLoadBalancerIngress(itemPath, ingress),
     ...errorIf(
-      entrance.ipMode && !entrance.ip,
-      forbiddenValue(`${at}.ipMode`, 'may not be specified when `ip` is not set'),
+      ingress.ipMode && !ingress.ip,
+      forbiddenValue(`${itemPath}.ipMode`, 'may not be specified when `ip` is not set'),
     ),
-    ...validateEnum(`${at}.ipMode`, entrance.ip && entrance.ipMode, ['Proxy', 'VIP']),
+    ...validateEnum(`${itemPath}.ipMode`, ingress.ip && ingress.ipMode, ['Proxy', 'VIP']),
   ]);
 }

@@ -7,63 +7,74 @@ import type {
   Probe,
 } from 'course/kit';
 
-/** A container with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Container. */
-export function fillContainer(container: Container): Container {
+/**
+ * Applies the defaults for a container.
+ * Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Container.
+ */
+export function defaultContainer(container: Container): Container {
   const { image = '', ports, env, lifecycle, resources = {} } = container;
   return {
     terminationMessagePath: '/dev/termination-log',
     terminationMessagePolicy: 'File',
-    imagePullPolicy: isLatest(image) ? 'Always' : 'IfNotPresent',
+    imagePullPolicy: hasLatestTag(image) ? 'Always' : 'IfNotPresent',
     ...container,
     resources,
     ...(ports && { ports: ports.map((port) => ({ protocol: 'TCP', ...port })) }),
-    ...(env && { env: env.map(fillVariable) }),
-    ...(lifecycle && { lifecycle: fillLifecycle(lifecycle) }),
-    ...fillProbes(container),
+    ...(env && { env: env.map(defaultEnvVar) }),
+    ...(lifecycle && { lifecycle: defaultLifecycle(lifecycle) }),
+    ...defaultProbes(container),
   };
 }
 
-/** `nginx` and `nginx:latest`, but neither `nginx:1.27` nor `nginx@sha256:...`. A registry can have a port: `localhost:5000/nginx`. */
-export function isLatest(image: string): boolean {
+/**
+ * Returns true for `nginx` and `nginx:latest`, but not for `nginx:1.27` or `nginx@sha256:...`. A
+ * registry's port, as in `localhost:5000/nginx`, isn't a tag.
+ */
+export function hasLatestTag(image: string): boolean {
   const [, name = '', tag, digest] = /^(.*?)(?::([^:/@]+))?(@.*)?$/.exec(image) ?? [];
-  // What cannot be read as an image has no tag.
-  const isReadable =
+  // An invalid image reference counts as having no tag, not as `latest`.
+  const isValidName =
     /^([\w.:-]+\/)?[a-z0-9][a-z0-9._/-]*$/.test(name) && `library/${name}`.length <= 255;
-  return isReadable && (tag ? tag === 'latest' : !digest);
+  return isValidName && (tag ? tag === 'latest' : !digest);
 }
 
-function fillVariable(variable: EnvVar): EnvVar {
+function defaultEnvVar(variable: EnvVar): EnvVar {
   const { valueFrom } = variable;
-  return valueFrom ? { ...variable, valueFrom: fillFieldRef(valueFrom) } : variable;
+  return valueFrom ? { ...variable, valueFrom: defaultFieldRef(valueFrom) } : variable;
 }
 
-/** A variable's source, or a file, that may name a field of its Pod. */
-export function fillFieldRef<T extends Pick<EnvVarSource, 'fieldRef'>>(source: T): T {
+/** Defaults the `fieldRef` of an environment variable source or a downward API file. */
+export function defaultFieldRef<T extends Pick<EnvVarSource, 'fieldRef'>>(source: T): T {
   const { fieldRef } = source;
   return fieldRef ? { ...source, fieldRef: { apiVersion: 'v1', ...fieldRef } } : source;
 }
 
-function fillProbes(container: Container): Partial<Container> {
+function defaultProbes(container: Container): Partial<Container> {
   const names = ['livenessProbe', 'readinessProbe', 'startupProbe'] as const;
   return Object.fromEntries(
-    names.flatMap((name) => (container[name] ? [[name, fillProbe(container[name])]] : [])),
+    names.flatMap((name) => (container[name] ? [[name, defaultProbe(container[name])]] : [])),
   );
 }
 
-function fillProbe(probe: Probe): Probe {
-  const counts = { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
+function defaultProbe(probe: Probe): Probe {
+  const defaults = {
+    timeoutSeconds: 1,
+    periodSeconds: 10,
+    successThreshold: 1,
+    failureThreshold: 3,
+  };
   const { grpc } = probe;
-  return { ...counts, ...fillHandler(probe), ...(grpc && { grpc: { service: '', ...grpc } }) };
+  return { ...defaults, ...defaultHandler(probe), ...(grpc && { grpc: { service: '', ...grpc } }) };
 }
 
-function fillLifecycle({ postStart, preStop }: Lifecycle): Lifecycle {
+function defaultLifecycle({ postStart, preStop }: Lifecycle): Lifecycle {
   return {
-    ...(postStart && { postStart: fillHandler(postStart) }),
-    ...(preStop && { preStop: fillHandler(preStop) }),
+    ...(postStart && { postStart: defaultHandler(postStart) }),
+    ...(preStop && { preStop: defaultHandler(preStop) }),
   };
 }
 
-function fillHandler<T extends Pick<LifecycleHandler, 'httpGet'>>(handler: T): T {
+function defaultHandler<T extends Pick<LifecycleHandler, 'httpGet'>>(handler: T): T {
   const { httpGet } = handler;
   return httpGet ? { ...handler, httpGet: { path: '/', scheme: 'HTTP', ...httpGet } } : handler;
 }

@@ -1,9 +1,12 @@
 import type { Container, PodSpec, PodTemplateSpec } from 'course/kit';
-import { fillContainer } from './default-container.ts';
-import { fillVolume } from './default-volume.ts';
+import { defaultContainer } from './default-container.ts';
+import { defaultVolume } from './default-volume.ts';
 
-/** What a Pod shall be, with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_PodSpec. */
-export function fillPodSpec(spec: PodSpec): PodSpec {
+/**
+ * Applies the defaults for a Pod spec.
+ * Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_PodSpec.
+ */
+export function defaultPodSpec(spec: PodSpec): PodSpec {
   const { volumes, initContainers, ephemeralContainers, containers = [] } = spec;
   return {
     restartPolicy: 'Always',
@@ -12,42 +15,49 @@ export function fillPodSpec(spec: PodSpec): PodSpec {
     securityContext: {},
     schedulerName: 'default-scheduler',
     ...spec,
-    ...(volumes && { volumes: volumes.map(fillVolume) }),
-    ...(initContainers && { initContainers: initContainers.map(fillContainer) }),
-    ...(ephemeralContainers && { ephemeralContainers: ephemeralContainers.map(fillContainer) }),
-    containers: containers.map(fillContainer),
-    ...nameServiceAccount(spec),
+    ...(volumes && { volumes: volumes.map(defaultVolume) }),
+    ...(initContainers && { initContainers: initContainers.map(defaultContainer) }),
+    ...(ephemeralContainers && { ephemeralContainers: ephemeralContainers.map(defaultContainer) }),
+    containers: containers.map(defaultContainer),
+    ...syncServiceAccountFields(spec),
   };
 }
 
-/** The template of a workload's Pods. */
-export function fillTemplate(template: PodTemplateSpec = {}): PodTemplateSpec {
-  return { ...template, spec: fillPodSpec(template.spec ?? { containers: [] }) };
+/** Applies the defaults for a workload's Pod template. */
+export function defaultPodTemplate(template: PodTemplateSpec = {}): PodTemplateSpec {
+  return { ...template, spec: defaultPodSpec(template.spec ?? { containers: [] }) };
 }
 
-/** What is filled in for a Pod and not for a template. Upstream: SetDefaults_Pod. */
-export function fillOwnSpec(spec: PodSpec): PodSpec {
-  const { initContainers, containers, terminationGracePeriodSeconds, ...others } =
-    fillPodSpec(spec);
-  const fill = (each: Container) => requestLimits(spec.hostNetwork ? openHostPorts(each) : each);
+/**
+ * Applies `defaultPodSpec` plus the defaults that only Pods get, not templates.
+ * Upstream: SetDefaults_Pod.
+ */
+export function defaultSpecOfPod(spec: PodSpec): PodSpec {
+  const { initContainers, containers, terminationGracePeriodSeconds, ...rest } =
+    defaultPodSpec(spec);
+  const applyDefaults = (each: Container) =>
+    defaultRequests(spec.hostNetwork ? defaultHostPorts(each) : each);
   return {
     enableServiceLinks: true,
-    ...others,
+    ...rest,
     terminationGracePeriodSeconds:
       terminationGracePeriodSeconds! < 0 ? 1 : terminationGracePeriodSeconds!,
-    ...(initContainers && { initContainers: initContainers.map(fill) }),
-    containers: containers.map(fill),
+    ...(initContainers && { initContainers: initContainers.map(applyDefaults) }),
+    containers: containers.map(applyDefaults),
   };
 }
 
-/** The account has an old name and a new one, and both are told. */
-function nameServiceAccount({ serviceAccountName, serviceAccount }: PodSpec): Partial<PodSpec> {
+/** Sets both `serviceAccountName` and its deprecated alias, `serviceAccount`. */
+function syncServiceAccountFields({
+  serviceAccountName,
+  serviceAccount,
+}: PodSpec): Partial<PodSpec> {
   const name = serviceAccountName ?? serviceAccount;
   return name ? { serviceAccountName: name, serviceAccount: name } : {};
 }
 
-/** A container that says only what it must not exceed asks for as much. */
-function requestLimits(container: Container): Container {
+/** Defaults each missing request to its limit. */
+function defaultRequests(container: Container): Container {
   const { limits, requests } = container.resources ?? {};
   if (!limits) return container;
   return {
@@ -56,7 +66,7 @@ function requestLimits(container: Container): Container {
   };
 }
 
-function openHostPorts(container: Container): Container {
+function defaultHostPorts(container: Container): Container {
   const { ports } = container;
   if (!ports) return container;
   return {

@@ -1,10 +1,13 @@
 import type { DownwardAPIProjection, Volume, VolumeProjection } from 'course/kit';
-import { fillFieldRef } from './default-container.ts';
+import { defaultFieldRef } from './default-container.ts';
 
 const mode = { defaultMode: 0o644 };
 
-/** A volume with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Volume and others. */
-export function fillVolume(volume: Volume): Volume {
+/**
+ * Applies the defaults for a Pod's volume.
+ * Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Volume and others.
+ */
+export function defaultVolume(volume: Volume): Volume {
   const { configMap, secret, downwardAPI, projected, hostPath, ephemeral } = volume;
   const claim = ephemeral?.volumeClaimTemplate;
   if (Object.keys(volume).every((name) => name === 'name')) return { ...volume, emptyDir: {} };
@@ -12,7 +15,7 @@ export function fillVolume(volume: Volume): Volume {
     ...volume,
     ...(configMap && { configMap: { ...mode, ...configMap } }),
     ...(secret && { secret: { ...mode, ...secret } }),
-    ...(downwardAPI && { downwardAPI: { ...mode, ...fillFiles(downwardAPI) } }),
+    ...(downwardAPI && { downwardAPI: { ...mode, ...defaultDownwardApiFiles(downwardAPI) } }),
     ...(hostPath && { hostPath: { type: '', ...hostPath } }),
     ...(claim && {
       ephemeral: {
@@ -20,20 +23,24 @@ export function fillVolume(volume: Volume): Volume {
       },
     }),
     ...(projected && {
-      projected: { ...mode, ...projected, sources: (projected.sources ?? []).map(fillProjection) },
+      projected: {
+        ...mode,
+        ...projected,
+        sources: (projected.sources ?? []).map(defaultProjection),
+      },
     }),
   };
 }
 
-function fillProjection(projection: VolumeProjection): VolumeProjection {
+function defaultProjection(projection: VolumeProjection): VolumeProjection {
   const { serviceAccountToken: token, downwardAPI } = projection;
   return {
     ...projection,
     ...(token && { serviceAccountToken: { expirationSeconds: 3600, ...token } }),
-    ...(downwardAPI && { downwardAPI: fillFiles(downwardAPI) }),
+    ...(downwardAPI && { downwardAPI: defaultDownwardApiFiles(downwardAPI) }),
   };
 }
 
-function fillFiles(source: DownwardAPIProjection): DownwardAPIProjection {
-  return source.items ? { ...source, items: source.items.map(fillFieldRef) } : source;
+function defaultDownwardApiFiles(source: DownwardAPIProjection): DownwardAPIProjection {
+  return source.items ? { ...source, items: source.items.map(defaultFieldRef) } : source;
 }

@@ -1,29 +1,32 @@
 import { isObject, type Unstructured } from 'course/kit';
 import { findTemplate } from './find-template.ts';
 
-/** What is left of a field's value. */
-type Rest = (value: unknown) => unknown;
+/** Returns the value to keep for a disabled field, or undefined to remove it. */
+type Replacer = (value: unknown) => unknown;
 
-const nothing: Rest = () => undefined;
+const remove: Replacer = () => undefined;
 
-/** The fields of a Pod's spec whose feature gates are off in 1.32. */
-const disabled: readonly (readonly [path: string, rest: Rest])[] = [
-  ['hostUsers', nothing],
-  ['resourceClaims', nothing],
-  ['resources', nothing],
-  ['securityContext.seLinuxChangePolicy', nothing],
-  ['securityContext.supplementalGroupsPolicy', nothing],
-  ['containers.restartPolicy', nothing],
+/** The Pod spec fields whose feature gates are off in 1.32. */
+const disabledFields: readonly (readonly [path: string, rest: Replacer])[] = [
+  ['hostUsers', remove],
+  ['resourceClaims', remove],
+  ['resources', remove],
+  ['securityContext.seLinuxChangePolicy', remove],
+  ['securityContext.supplementalGroupsPolicy', remove],
+  ['containers.restartPolicy', remove],
   ['initContainers.restartPolicy', (policy) => (policy === 'Always' ? policy : undefined)],
-  ...['containers', 'initContainers', 'ephemeralContainers'].flatMap((list): typeof disabled => [
-    [`${list}.resizePolicy`, nothing],
-    [`${list}.resources.claims`, nothing],
-    [`${list}.securityContext.procMount`, () => 'Default'],
-  ]),
+  ...['containers', 'initContainers', 'ephemeralContainers'].flatMap(
+    (list): typeof disabledFields => [
+      [`${list}.resizePolicy`, remove],
+      [`${list}.resources.claims`, remove],
+      [`${list}.securityContext.procMount`, () => 'Default'],
+    ],
+  ),
 ];
 
 /**
- * A Pod, or an object that makes Pods, without the fields of features that are off. What the stored object has stays.
+ * Removes the fields of disabled features from a Pod or a workload's Pod template, unless the
+ * stored object already uses them.
  * Upstream: kubernetes pkg/api/pod/util.go, dropDisabledFields.
  */
 export function dropDisabledFields(
@@ -33,23 +36,25 @@ export function dropDisabledFields(
 ): Unstructured {
   const found = findTemplate(resource, object);
   if (!found) return object;
-  return disabled.reduce((left, [place, rest]) => {
-    const path = `${found.prefix}spec.${place}`.split('.');
-    return has(old, path) ? left : (drop(left, path, rest) as Unstructured);
+  return disabledFields.reduce((result, [specPath, replace]) => {
+    const path = `${found.prefix}spec.${specPath}`.split('.');
+    return hasPath(old, path) ? result : (replaceAt(result, path, replace) as Unstructured);
   }, object);
 }
 
-function has(value: unknown, path: readonly string[]): boolean {
+function hasPath(value: unknown, path: readonly string[]): boolean {
   if (path.length === 0) return value !== undefined;
-  if (Array.isArray(value)) return value.some((each) => has(each, path));
-  return isObject(value) && has(value[path[0]!], path.slice(1));
+  if (Array.isArray(value)) return value.some((each) => hasPath(each, path));
+  return isObject(value) && hasPath(value[path[0]!], path.slice(1));
 }
 
-function drop(value: unknown, path: readonly string[], rest: Rest): unknown {
-  if (!has(value, path)) return value;
-  if (path.length === 0) return rest(value);
-  if (Array.isArray(value)) return value.map((each) => drop(each, path, rest));
-  const { [path[0]!]: inner, ...others } = value as Unstructured;
-  const left = drop(inner, path.slice(1), rest);
-  return left === undefined ? others : { ...(value as Unstructured), [path[0]!]: left };
+function replaceAt(value: unknown, path: readonly string[], replace: Replacer): unknown {
+  if (!hasPath(value, path)) return value;
+  if (path.length === 0) return replace(value);
+  if (Array.isArray(value)) return value.map((each) => replaceAt(each, path, replace));
+  const { [path[0]!]: child, ...otherFields } = value as Unstructured;
+  const newValue = replaceAt(child, path.slice(1), replace);
+  return newValue === undefined
+    ? otherFields
+    : { ...(value as Unstructured), [path[0]!]: newValue };
 }

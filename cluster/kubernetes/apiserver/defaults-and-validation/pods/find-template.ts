@@ -1,7 +1,10 @@
 import type { PodTemplateSpec, Unstructured } from 'course/kit';
 import { findPodSpec } from '../../../objects/find-pod-spec.ts';
 
-/** The metadata and spec of a Pod, or of the Pods that an object describes. `prefix` is their place: `spec.template.`, or empty. */
+/**
+ * Returns the metadata and spec of a Pod, or of an object's Pod template. `prefix` is their field
+ * path, such as `spec.template.`, or '' for a Pod.
+ */
 export function findTemplate(
   resource: string,
   object: Unstructured,
@@ -11,6 +14,6 @@ export function findTemplate(
   const template = path
     .split('.')
     .slice(0, -1)
-    .reduce((above, name) => (above[name] ?? {}) as Unstructured, object);
+    .reduce((parent, name) => (parent[name] ?? {}) as Unstructured, object);
   return { prefix: path.slice(0, -'spec'.length), template };
 }

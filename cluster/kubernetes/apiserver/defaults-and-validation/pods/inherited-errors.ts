@@ -12,8 +12,8 @@ import { findTemplate } from './find-template.ts';
 import { checkTemplate } from './pod-templates.ts';
 
 /**
- * What is wrong with a new object, without what it has from the template of its owner: a workload from a time with fewer rules still
- * gets its Pods.
+ * Drops the errors that a new object inherited from its owner's template, so that a workload stored
+ * under looser rules still gets its Pods.
  */
 export function dropInheritedErrors(
   errors: readonly FieldError[],
@@ -27,12 +27,15 @@ export function dropInheritedErrors(
   const found =
     owner && owner.metadata.uid === uid && findTemplate(resource, owner as Unstructured);
   if (!found || checkTemplate(found.template, { moreVolumes: true }).length === 0) return errors;
-  const known = new Set(checkTemplate(found.template).map(describe));
-  return errors.filter((error) => !known.has(describe(error)));
+  const templateErrors = new Set(checkTemplate(found.template).map(toComparable));
+  return errors.filter((error) => !templateErrors.has(toComparable(error)));
 }
 
-/** The same in a template and in a Pod, to whose lists controllers add. */
-function describe(error: FieldError): string {
+/**
+ * Formats an error so that it's the same for a template and its Pod. List indexes are removed,
+ * because controllers add entries.
+ */
+function toComparable(error: FieldError): string {
   return fieldErrorText({
     ...error,
     field: error.field.replace(/^(.*?template|metadata)\.|\[\d+\]/g, ''),

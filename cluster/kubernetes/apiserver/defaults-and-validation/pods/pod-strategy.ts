@@ -10,7 +10,7 @@ import {
 import { podGracePeriod } from '#small-cluster';
 import type { ClusterParts } from '../../../parts.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
-import { fillOwnSpec } from './default-pod-spec.ts';
+import { defaultSpecOfPod } from './default-pod-spec.ts';
 import { followMetadata } from './prepare-pod.ts';
 import { findPriority } from './priority.ts';
 import { each, fields, forbiddenIf } from './rules.ts';
@@ -34,7 +34,7 @@ export function podStrategy(
     default(object) {
       const { spec = { containers: [] }, status, ...pod } = object as Pod;
       const tolerations = defaultTolerations(spec.tolerations);
-      const filled = { ...pod, spec: { ...fillOwnSpec(spec), tolerations } };
+      const filled = { ...pod, spec: { ...defaultSpecOfPod(spec), tolerations } };
       // Plugins can give a new Pod other sizes, and with them another class.
       return {
         ...filled,

@@ -1,13 +1,16 @@
 import type { FieldError, PodTemplate, PodTemplateSpec, ResourceStrategy } from 'course/kit';
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
-import { fillTemplate } from './default-pod-spec.ts';
+import { defaultPodTemplate } from './default-pod-spec.ts';
 import { forbiddenIf } from './rules.ts';
 import { checkPodAnnotations, checkSameAppArmor } from './validate-annotations.ts';
 import { checkPodSpec } from './validate-pod-spec.ts';
 
 /** Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodTemplate. */
 export const podTemplateStrategy: Partial<ResourceStrategy> = {
-  default: (object) => ({ ...object, template: fillTemplate((object as PodTemplate).template) }),
+  default: (object) => ({
+    ...object,
+    template: defaultPodTemplate((object as PodTemplate).template),
+  }),
   validate: (object) => checkTemplate((object as PodTemplate).template ?? {}, {}, 'template'),
 };
 

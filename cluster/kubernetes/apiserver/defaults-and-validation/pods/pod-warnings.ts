@@ -11,9 +11,9 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { dnsLabel } from '../fields/text-formats.ts';
-import { readAddress, writeAddress } from '../network/ip-addresses.ts';
+import { formatIpAddress, parseIpAddress } from '../network/ip-addresses.ts';
 import { findTemplate } from './find-template.ts';
-import { warnOfNodeLabels, warnOfNoNeighbours } from './placement-warnings.ts';
+import { getNodeLabelWarnings, getPodAffinityWarnings } from './placement-warnings.ts';
 import { appArmorKey, placeContainers, readAppArmor, seccompKeys } from './validate-annotations.ts';
 import { getVolumeWarnings } from './volume-warnings.ts';
 
@@ -84,7 +84,7 @@ function warnOfTemplate(
   const containers = placeContainers('spec', spec);
   const isHasty = (spec.terminationGracePeriodSeconds ?? 0) < 0;
   return [
-    ...warnOfNodeLabels(spec),
+    ...getNodeLabelWarnings(spec),
     ...Object.entries(deadAnnotations).flatMap(([key, why]) => noted(key, why)),
     ...getVolumeWarnings(spec.volumes),
     ...warnOfLists(spec),
@@ -103,7 +103,7 @@ function warnOfTemplate(
           'spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1',
         ]
       : []),
-    ...warnOfNoNeighbours(spec),
+    ...getPodAffinityWarnings(spec),
     ...warnOfAddresses(spec),
   ];
 }
@@ -133,11 +133,11 @@ function warnOfAddresses({ dnsConfig, hostAliases = [] }: PodSpec): string[] {
     ...hostAliases.map(({ ip }, i) => [`hostAliases[${i}].ip`, ip]),
   ];
   return places.flatMap(([field, ip = '']) => {
-    const address = readAddress(ip);
-    if (address?.bits !== 32 || writeAddress(address) === ip) return [];
+    const address = parseIpAddress(ip);
+    if (address?.bits !== 32 || formatIpAddress(address) === ip) return [];
     const why = 'will be considered invalid in a future Kubernetes release';
     return [
-      `spec.${field}: non-standard IP address "${ip}" ${why}: use "${writeAddress(address)}"`,
+      `spec.${field}: non-standard IP address "${ip}" ${why}: use "${formatIpAddress(address)}"`,
     ];
   });
 }

@@ -2,7 +2,7 @@ import type { Client, Container, Pod, PodSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { podGracePeriod } from '../../../../../exercises/small-cluster/store/pod-grace-period.ts';
 import { rejectionOf, simulateWrite } from '../../../testing/simulate-write.ts';
-import { isLatest } from './default-container.ts';
+import { hasLatestTag } from './default-container.ts';
 
 const nginx: Container = { name: 'nginx', image: 'nginx:1.27' };
 
@@ -62,7 +62,7 @@ describe('a new Pod', () => {
     ['nginx:1.27', false],
     ['nginx@sha256:0123', false],
   ])('is pulled again each time when its image may have changed: %s', (image, latest) => {
-    expect(isLatest(image)).toBe(latest);
+    expect(hasLatestTag(image)).toBe(latest);
   });
 
   // The texts are those of kubernetes pkg/apis/core/validation/validation.go.

@@ -1,7 +1,7 @@
 // Warnings for volumes and claims that are valid but probably not what the user meant.
 // Upstream: kubernetes pkg/api/persistentvolume and pkg/api/persistentvolumeclaim.
 import { type PersistentVolume, type PersistentVolumeClaim, parseQuantity } from 'course/kit';
-import { warnOfTerm } from '../pods/placement-warnings.ts';
+import { getNodeSelectorTermWarnings } from '../pods/placement-warnings.ts';
 
 const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
 
@@ -13,7 +13,7 @@ export function getPersistentVolumeWarnings(volume: PersistentVolume): string[] 
     ...getClassAnnotationWarnings(volume),
     ...(volume.spec?.persistentVolumeReclaimPolicy === 'Recycle' ? [recycleWarning] : []),
     ...(volume.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap((term, i) =>
-      warnOfTerm(`spec.nodeAffinity.required.nodeSelectorTerms[${i}]`, term),
+      getNodeSelectorTermWarnings(`spec.nodeAffinity.required.nodeSelectorTerms[${i}]`, term),
     ),
   ];
 }

@@ -2,7 +2,7 @@ import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit'
 import { invalidValue, validateEnum } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/validators.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
 import { validateSchedule, validateTimeZone } from './validate-schedule.ts';
@@ -14,7 +14,7 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
     // Only the nested fields are defaulted here. The Job spec's own fields get their defaults when
     // a Job is created.
     const job = spec?.jobTemplate?.spec;
-    const nested = { ...defaultPodFailurePolicy(job), template: fillTemplate(job?.template) };
+    const nested = { ...defaultPodFailurePolicy(job), template: defaultPodTemplate(job?.template) };
     const jobTemplate = { ...spec?.jobTemplate, spec: { ...job, ...nested } };
     const defaults = { suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 };
     const concurrencyPolicy = spec?.concurrencyPolicy || 'Allow';

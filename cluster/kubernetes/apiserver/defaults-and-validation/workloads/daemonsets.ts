@@ -1,6 +1,6 @@
 import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
 import { validateNonNegativeFields } from '../fields/counts.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { defaultUpdateStrategy, validateDaemonSetUpdateStrategy } from './update-strategies.ts';
 import {
@@ -23,7 +23,7 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
       maxSurge: 0,
       maxUnavailable: 1,
     });
-    const template = fillTemplate(spec?.template);
+    const template = defaultPodTemplate(spec?.template);
     return { ...object, spec: { revisionHistoryLimit: 10, ...spec, template, updateStrategy } };
   },
   admit(object, old) {

@@ -2,7 +2,7 @@ import type { Deployment, ResourceStrategy } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/validators.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { defaultUpdateStrategy, validateDeploymentStrategy } from './update-strategies.ts';
 import { validateReplicatedSpec, validateSelectorUnchanged } from './validate-template.ts';
 
@@ -15,7 +15,7 @@ export const deploymentStrategy: Partial<ResourceStrategy> = {
       maxSurge: '25%',
       maxUnavailable: '25%',
     });
-    const template = fillTemplate(spec?.template);
+    const template = defaultPodTemplate(spec?.template);
     return { ...object, spec: { ...defaults, ...spec, strategy, template } };
   },
   validate(object, old) {

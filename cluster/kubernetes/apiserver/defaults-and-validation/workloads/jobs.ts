@@ -13,7 +13,7 @@ import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachiner
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
@@ -68,7 +68,7 @@ function defaultJobSpec(spec: Partial<JobSpec> = {}): JobSpec {
     podReplacementPolicy: podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
     ...spec,
     ...defaultPodFailurePolicy(spec),
-    template: fillTemplate(spec.template),
+    template: defaultPodTemplate(spec.template),
   };
 }
 

@@ -2,7 +2,7 @@ import type { FieldError, ReplicationController, ResourceStrategy, StringMap } f
 import { requiredValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/validators.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import {
   validateLongRunningTemplate,
@@ -23,7 +23,7 @@ export const replicationControllerStrategy: Partial<ResourceStrategy> = {
         replicas: 1,
         ...spec,
         ...(labels && isEmpty(spec?.selector) && { selector: labels }),
-        ...(spec?.template && { template: fillTemplate(spec.template) }),
+        ...(spec?.template && { template: defaultPodTemplate(spec.template) }),
       },
     };
   },

@@ -18,7 +18,7 @@ import { asGoStruct } from '../fields/go-struct.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 import { defaultClaim, validateClaimSpec } from '../storage/claims.ts';
 import { quoteSelector } from './quoted-labels.ts';
@@ -50,7 +50,7 @@ export const statefulSetStrategy: Partial<ResourceStrategy> = {
         whenScaled: whenScaled || 'Retain',
       },
       updateStrategy: defaultStatefulSetStrategy(spec?.updateStrategy),
-      template: fillTemplate(spec?.template),
+      template: defaultPodTemplate(spec?.template),
       ...(claims && { volumeClaimTemplates: claims }),
     };
     const defaults = { replicas: 1, revisionHistoryLimit: 10, serviceName: '' };
