@@ -1,7 +1,7 @@
 import { ApiError, deepEqual, type Service, type ServicePort, type ServiceSpec } from 'course/kit';
 import type { AddressRange } from './address-range.ts';
 import { needsHealthCheck, needsNodePorts } from './default-service.ts';
-import { dropTypeDependentFields } from './drop-leftovers.ts';
+import { dropTypeDependentFields } from './drop-type-dependent-fields.ts';
 
 /** The range of ports that Services may open on nodes. */
 export const nodePortRange = { first: 30_000, last: 32_767 } as const;
