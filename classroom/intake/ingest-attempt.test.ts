@@ -203,7 +203,7 @@ describe('archives inside a submission', () => {
 
   it("don't affect the other files if they're corrupt", async () => {
     writeFiles(join(dir, 'ada'), { 'etcd/lease.ts': '1', 'work.zip': 'PK broken' });
-    expect(await ingestOnlyAttempt()).toMatchObject({ problem: null, leftOut: ['work.zip'] });
+    expect(await ingestOnlyAttempt()).toMatchObject({ problem: null, skippedFiles: ['work.zip'] });
   });
 
   it('may use backslashes as separators, as some Windows tools do', async () => {

@@ -38,7 +38,7 @@ export function labelBlackboard(
       entry,
       owners: [{ ids: [receipt?.login ?? login!], name: receipt?.name ?? '' }],
       file: file ?? null,
-      mark: local,
+      attemptKey: local,
       submittedMs: time?.ms ?? null,
       zone: time?.zone,
     };

@@ -29,7 +29,7 @@ export function labelBrightspace(
       entry,
       owners: [{ ...owner, accounts }],
       file: parts.slice(dateIndex + 1).join(' - '),
-      mark: parts[dateIndex]!,
+      attemptKey: parts[dateIndex]!,
       submittedMs: ms,
       zone,
     };

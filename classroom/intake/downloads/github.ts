@@ -24,7 +24,7 @@ export function labelGithub(
       ? [entry.stem, entry.stem.slice(slug.length + 1)]
       : listSuffixes(entry.stem, prefixLength);
     const accounts = names.map((name): Account => ({ platform: 'GitHub', name }));
-    return { entry, owners: [{ ids: [], name: '', accounts }], file: '', mark: entry.name };
+    return { entry, owners: [{ ids: [], name: '', accounts }], file: '', attemptKey: entry.name };
   });
 }
 

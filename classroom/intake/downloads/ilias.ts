@@ -21,6 +21,11 @@ export function labelIlias(entries: readonly SubmissionEntry[]): (EntryLabel | n
   return entries.map((entry, index) => {
     const [, last, first, login] = matches[index] ?? [];
     if (login === undefined) return null;
-    return { entry, owners: [{ ids: [login], name: `${first} ${last}` }], file: '', mark: '' };
+    return {
+      entry,
+      owners: [{ ids: [login], name: `${first} ${last}` }],
+      file: '',
+      attemptKey: '',
+    };
   });
 }

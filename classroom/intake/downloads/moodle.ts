@@ -24,7 +24,7 @@ export function labelMoodle(entries: readonly SubmissionEntry[]): (EntryLabel | 
       entry,
       owners: [{ ids: [], name: isAnonymous ? '' : person, accounts }],
       file: plugin === 'file' ? file : null,
-      mark: '',
+      attemptKey: '',
       submittedMs: null,
     };
   });

@@ -20,11 +20,12 @@ export function labelSakai(entries: readonly SubmissionEntry[]): (EntryLabel | n
   return entries.map((entry) => {
     const [, people, file = ''] = uploadPattern.exec(entry.name) ?? [];
     const [, team] = groupPattern.exec(entry.name) ?? [];
-    if (team !== undefined) return { entry, owners: [{ ids: [], name: team }], file: '', mark: '' };
+    if (team !== undefined)
+      return { entry, owners: [{ ids: [], name: team }], file: '', attemptKey: '' };
     if (people === undefined) return null;
     const owners = [...people.matchAll(personPattern)].map(([, name, login]) => {
       return { ids: [login!], name: name!.trim() };
     });
-    return { entry, owners, file, mark: '' };
+    return { entry, owners, file, attemptKey: '' };
   });
 }
