@@ -39,7 +39,7 @@ describe('GradingProcess', () => {
     process.kill(gradingProcess.pid!, 'SIGSTOP');
     const result = gradingProcess.grade(request);
     process.kill(gradingProcess.pid!, 'SIGKILL');
-    expect(await result).toEqual({ trouble: 'the grading process exited (SIGKILL)' });
+    expect(await result).toEqual({ failure: 'the grading process exited (SIGKILL)' });
     expect(await gradingProcess.grade(request)).toMatchObject({ record: { status: 'passed' } });
   });
 });

@@ -98,7 +98,7 @@ async function findSimilarPairs(
     .map((comparison) => {
       const [left, right] = [byName.get(comparison.left)!, byName.get(comparison.right)!];
       const texts = [left.text, right.text] as const;
-      return { exercise, left: left.learners, right: right.learners, likeness: comparison, texts };
+      return { exercise, left: left.learners, right: right.learners, comparison, texts };
     });
 }
 
