@@ -20,7 +20,7 @@ it("never overwrites an edited page and doesn't save the same page twice", () =>
 });
 
 it('claims only the tests that passed when a file now fails or has no verdict', () => {
-  const failing = { lines: 10, tests: { passed: 3, all: 5 } };
+  const failing = { lines: 10, tests: { passed: 3, total: 5 } };
   expect(builtWords.tests(failing)).toBe('3 of 5 tests');
   expect(builtWords.written('I', 1, [failing])).toContain('10 lines that pass 3 tests');
   expect(builtWords.written('I', 2, [failing, { lines: 5, tests: null }])).toMatch(/15 lines\.$/);

@@ -10,7 +10,7 @@ import { makeVisible } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, shouldUseColor } from '../terminal.ts';
-import { referenceText } from './solution.ts';
+import { readReferenceSolution } from './solution.ts';
 
 interface DiffOptions {
   readonly workspace?: string;
@@ -33,7 +33,7 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
   );
   printColored(changes || `${file} is identical to the stub.\n`);
   if (!hasPassed(progress.read(), exercise.id)) return;
-  const referenceDiff = diffWithText(workspace, exercise, referenceText(exercise));
+  const referenceDiff = diffWithText(workspace, exercise, readReferenceSolution(exercise));
   const referenceOutput = unifiedText(
     referenceDiff,
     { before: `reference ${file}`, after: `yours ${file}` },

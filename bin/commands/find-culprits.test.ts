@@ -13,18 +13,18 @@ function fakeFailure(...groups: string[][]) {
     calls.push([...candidates]);
     return groups.some((group) => group.every((id) => candidates.includes(id)));
   };
-  return { asked: calls, fails };
+  return { calls, fails };
 }
 
 describe('findCulprits', () => {
   it('finds one culprit among twenty parts in a few runs', async () => {
-    const { asked: calls, fails } = fakeFailure(['part-13']);
+    const { calls, fails } = fakeFailure(['part-13']);
     expect(await findCulprits(parts, fails)).toEqual([['part-13']]);
     expect(calls.length).toBeLessThanOrEqual(12);
   });
 
   it('confirms a correct suspect without bisecting', async () => {
-    const { asked: calls, fails } = fakeFailure(['part-13']);
+    const { calls, fails } = fakeFailure(['part-13']);
     expect(await findCulprits(parts, fails, { suspect: 'part-13' })).toEqual([['part-13']]);
     expect(calls).toHaveLength(3);
   });
@@ -51,7 +51,7 @@ describe('findCulprits', () => {
   });
 
   it('bisects with the fast test, and runs the full test only twice', async () => {
-    const { asked: calls, fails } = fakeFailure(['part-13']);
+    const { calls, fails } = fakeFailure(['part-13']);
     const failsEarly = fakeFailure(['part-13']).fails;
     expect(await findCulprits(parts, fails, { failsEarly })).toEqual([['part-13']]);
     expect(calls).toHaveLength(2);

@@ -25,7 +25,7 @@ export interface OwnParts {
  * The target for `chooseOwnParts` when starting the live cluster, which has the same parts as the
  * story.
  */
-export const clusterTarget = { id: storyId, called: 'the cluster' };
+export const clusterTarget = { id: storyId, label: 'the cluster' };
 
 /**
  * Returns the exercises named by `--with`, or by default those that have passed. Throws UsageError.

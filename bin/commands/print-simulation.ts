@@ -2,10 +2,10 @@ import { MissingPartError } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { getPageStyle, getTerminalInfo, printColored, printData, printText } from '../terminal.ts';
 import {
-  type Played,
-  type SimulationFacts,
-  simulationJson,
-  simulationText,
+  formatSimulationJson,
+  formatSimulationText,
+  type RecordedFrame,
+  type SimulationRunInfo,
 } from './simulation-text.ts';
 
 interface PrintOptions {
@@ -14,24 +14,24 @@ interface PrintOptions {
   /**
    * If set, a terminal shows only the chapter titles and the last chapter, followed by this footer.
    */
-  readonly more?: string;
+  readonly footer?: string;
 }
 
 /** Prints a simulation's frames as text or JSON. */
 export function printSimulation(
-  { title, about, ...info }: SimulationFacts & { readonly title: string; readonly about: string },
-  played: readonly Played[],
-  { pictures, json, more: footer }: PrintOptions,
+  { title, about, ...info }: SimulationRunInfo & { readonly title: string; readonly about: string },
+  played: readonly RecordedFrame[],
+  { pictures, json, footer }: PrintOptions,
 ): void {
   if (json) {
-    printData(simulationJson(info, played));
+    printData(formatSimulationJson(info, played));
     return;
   }
   const { interactive } = getTerminalInfo();
   const drawn = pictures ? 'all' : interactive ? 'last' : 'none';
   const brief = interactive && !pictures && footer !== undefined;
   const style = { pictures: drawn, brief, ...getPageStyle() } as const;
-  printColored(simulationText({ ...info, title, about }, played, style));
+  printColored(formatSimulationText({ ...info, title, about }, played, style));
   if (brief) printText(`\n${footer}`);
 }
 

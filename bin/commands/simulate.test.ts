@@ -6,7 +6,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseHere } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
-import { simulationText } from './simulation-text.ts';
+import { formatSimulationText } from './simulation-text.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 let folder: string;
@@ -16,9 +16,9 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const run = (...args: string[]) => courseHere(folder, ['simulate', ...args]);
-const mine = () => join(folder, 'my-cluster', store.file);
+const learnerFilePath = () => join(folder, 'my-cluster', store.file);
 
-it('prints what happens as numbered sentences, without a workspace', () => {
+it('prints the events as numbered sentences, without a workspace', () => {
   const { code, out } = course(
     folder,
     'simulate mvcc-store --steps 2 --do 1:delete-dns'.split(' '),
@@ -31,18 +31,18 @@ it('prints what happens as numbered sentences, without a workspace', () => {
   expect(out).toMatch(/Choices you can make now.*\n {2}cut-1 +disconnect watcher 1/);
 });
 
-it('draws pictures when asked', async () => {
+it('draws the frames only with --pictures', async () => {
   expect((await run('mvcc-store', '--steps', '1')).out).not.toContain('─▸');
   expect((await run('mvcc-store', '--steps', '1', '--pictures')).out).toContain('─▸');
 });
 
-it('is the same for the same seed, another for another', async () => {
-  const once = (await run('mvcc-store', '--seed', '7')).out;
-  expect((await run('mvcc-store', '--seed', '7')).out).toBe(once);
-  expect((await run('mvcc-store', '--seed', '8')).out).not.toBe(once);
+it('prints the same output for the same seed, and different output for another', async () => {
+  const firstOutput = (await run('mvcc-store', '--seed', '7')).out;
+  expect((await run('mvcc-store', '--seed', '7')).out).toBe(firstOutput);
+  expect((await run('mvcc-store', '--seed', '8')).out).not.toBe(firstOutput);
 });
 
-it('gives programs every moment', async () => {
+it('includes every frame in the JSON output', async () => {
   const { out } = await run('mvcc-store', '--json', '--steps', '3');
   const { format, simulation, seed, moments } = JSON.parse(out) as {
     format: string;
@@ -59,24 +59,24 @@ it('gives programs every moment', async () => {
   expect(moments[3]!.picture.join('\n')).toContain('watcher 1');
 });
 
-it('plays with the learner’s own file, and says where it fails', async () => {
+it("runs the learner's file with --with and reports where it fails", async () => {
   await courseHere(folder, ['init']);
   const stub = await run('mvcc-store', '--with', 'mvcc-store');
   expect(stub.code).toBe(1);
   expect(stub.out).toContain('your code threw NotImplemented');
   expect(stub.out).toMatch(/This happened in etcd\/mvcc-store\.ts, line \d+\./);
-  copyFileSync(join(store.answerKey, 'reference.ts'), mine());
-  const right = await run('mvcc-store', '--with', 'etcd/mvcc-store');
-  expect(right.code).toBe(0);
-  expect(right.out.split('\n').slice(1)).toEqual(
+  copyFileSync(join(store.answerKey, 'reference.ts'), learnerFilePath());
+  const solved = await run('mvcc-store', '--with', 'etcd/mvcc-store');
+  expect(solved.code).toBe(0);
+  expect(solved.out.split('\n').slice(1)).toEqual(
     (await run('mvcc-store')).out.split('\n').slice(1),
   );
-  expect(right.out).toContain('with your etcd/mvcc-store');
+  expect(solved.out).toContain('with your etcd/mvcc-store');
 });
 
-it('plays with the learner’s own file once it has passed, unless references are wanted', async () => {
+it("uses the learner's file once it has passed, unless --references is set", async () => {
   await courseHere(folder, ['init']);
-  copyFileSync(join(store.answerKey, 'reference.ts'), mine());
+  copyFileSync(join(store.answerKey, 'reference.ts'), learnerFilePath());
   expect((await run('mvcc-store', '--steps', '1')).out).toContain('with the reference');
   expect((await courseHere(folder, ['grade', 'mvcc-store'])).code).toBe(0);
   expect((await run('mvcc-store', '--steps', '1')).out).toContain('with your etcd/mvcc-store');
@@ -84,22 +84,22 @@ it('plays with the learner’s own file once it has passed, unless references ar
   expect(references.out).toContain('with the reference');
 });
 
-it('refuses a file that takes no part', async () => {
+it("rejects an exercise that isn't part of the simulation", async () => {
   await courseHere(folder, ['init']);
   const { code, err } = await run('mvcc-store', '--with', 'node-affinity');
   expect(code).toBe(2);
   expect(err).toContain("scheduler/node-affinity isn't used in this simulation.");
 });
 
-it('plays what an exercise takes part in by its name', async () => {
+it('finds a simulation by the name of any exercise in it', async () => {
   const { code, out } = await run('raft-leader-election', '--steps', '1');
   expect(code).toBe(0);
   expect(out).toContain('A Raft cluster: etcd/raft-log-replication with the reference');
 });
 
-it('says what to mend in a file that is no TypeScript', async () => {
+it('explains how to fix a file with a syntax error', async () => {
   await courseHere(folder, ['init']);
-  writeFileSync(mine(), `${readFileSync(mine(), 'utf8')}\nclass {`);
+  writeFileSync(learnerFilePath(), `${readFileSync(learnerFilePath(), 'utf8')}\nclass {`);
   const { code, err } = await run('mvcc-store', '--with', 'mvcc-store');
   expect(code).toBe(1);
   expect(err).toMatch(/etcd\/mvcc-store\.ts can't be run: .*npx course grade/s);
@@ -117,18 +117,18 @@ it.each([
   ],
   [['mvcc-store', '--do', 'fly'], /Expected a step and a choice/],
   [['mvcc-store', '--seed', '-1'], /whole number/],
-])('%j is refused with the way out', async (args, said) => {
+])('rejects %j with a helpful message', async (args, message) => {
   const { code, err } = await run(...args);
   expect(code).toBe(2);
-  expect(err).toMatch(said);
+  expect(err).toMatch(message);
 });
 
-it('many parts of the learner’s are a list in a headline of the terminal’s width', () => {
-  const moment = { sentences: [], picture: [], over: null, choices: [], failed: false };
-  const facts = { title: 'All', about: 'All of it.', simulation: 'a/all', seed: 1 };
+it("wraps the heading's list of the learner's parts to the terminal width", () => {
+  const frame = { sentences: [], picture: [], over: null, choices: [], failed: false };
+  const info = { title: 'All', about: 'All of it.', simulation: 'a/all', seed: 1 };
   const own = ['a/first', 'a/second', 'a/third'];
-  const looks = { pictures: 'none', color: false, width: 50 } as const;
-  const text = simulationText({ ...facts, own }, [{ step: 0, did: null, moment }], looks);
+  const style = { pictures: 'none', color: false, width: 50 } as const;
+  const text = formatSimulationText({ ...info, own }, [{ step: 0, did: null, frame }], style);
   expect(text.split('\n').slice(0, 2)).toEqual([
     'All: a/all with your a/first, a/second and',
     'a/third, seed 1',

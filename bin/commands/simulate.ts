@@ -11,7 +11,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { chooseOwnParts, type OwnParts, type OwnPartsOptions } from './own-parts.ts';
 import { printSimulation, reportMissingPart } from './print-simulation.ts';
-import type { Played } from './simulation-text.ts';
+import type { RecordedFrame } from './simulation-text.ts';
 
 interface SimulateOptions extends OwnPartsOptions {
   readonly seed: number;
@@ -42,7 +42,7 @@ export async function simulate(id: string, options: SimulateOptions): Promise<Ex
     const info = { simulation: exercise.id, own: parts.own, seed: options.seed };
     const { title, about } = simulator;
     printSimulation({ ...info, title, about }, frames, options);
-    return frames.at(-1)?.moment.failed ? exitCode.notPassed : exitCode.success;
+    return frames.at(-1)?.frame.failed ? exitCode.notPassed : exitCode.success;
   } finally {
     await simulator.close();
   }
@@ -79,9 +79,12 @@ async function openSimulator(
   }
 }
 
-async function runSimulation(simulator: Simulator, options: SimulateOptions): Promise<Played[]> {
+async function runSimulation(
+  simulator: Simulator,
+  options: SimulateOptions,
+): Promise<RecordedFrame[]> {
   const [first] = await simulator.begin(options.seed);
-  const played: Played[] = [{ step: 0, did: null, moment: first! }];
+  const played: RecordedFrame[] = [{ step: 0, did: null, frame: first! }];
   for (let step = 0; ; step++) {
     for (const { choice } of (options.do ?? []).filter((each) => each.step === step))
       await advance(played, simulator, step, choice);
@@ -91,21 +94,21 @@ async function runSimulation(simulator: Simulator, options: SimulateOptions): Pr
 }
 
 async function advance(
-  played: Played[],
+  played: RecordedFrame[],
   simulator: Simulator,
   step: number,
   choice: string | null,
 ): Promise<void> {
   if (isOver(played)) return;
-  const before = played.at(-1)!.moment;
+  const before = played.at(-1)!.frame;
   if (choice !== null) requireChoice(before, choice, step);
   const input: SimulationInput = choice === null ? { do: 'step' } : { do: 'choose', id: choice };
   const did = before.choices.find(({ id }) => id === choice)?.label ?? null;
-  for (const moment of await simulator.give([input])) played.push({ step, did, moment });
+  for (const frame of await simulator.give([input])) played.push({ step, did, frame });
 }
 
-function isOver(played: readonly Played[]): boolean {
-  return played.at(-1)!.moment.over !== null;
+function isOver(played: readonly RecordedFrame[]): boolean {
+  return played.at(-1)!.frame.over !== null;
 }
 
 function requireChoice({ choices }: SimulationFrame, id: string, step: number): void {

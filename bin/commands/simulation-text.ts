@@ -11,90 +11,101 @@ import {
 import { listNames } from '../../text/words.ts';
 import { pictureLines } from '../pictures/picture-lines.ts';
 
-/** One moment as it was played: after which step, and what the reader did, if that led to it. */
-export interface Played {
+/**
+ * One frame of a simulation run, with the step it follows and the label of the choice that caused
+ * it (`did`), if any.
+ */
+export interface RecordedFrame {
   readonly step: number;
   readonly did: string | null;
-  readonly moment: SimulationFrame;
+  readonly frame: SimulationFrame;
 }
 
-/** What was played. */
-export interface SimulationFacts {
+/** Identifies a simulation run. These fields are part of the JSON output. */
+export interface SimulationRunInfo {
   readonly simulation: string;
-  /** Exercises whose part was the learner's own file. */
+  /** The exercises that used the learner's own file. */
   readonly own: readonly string[];
   readonly seed: number;
 }
 
-interface Looks extends PageStyle {
+interface SimulationStyle extends PageStyle {
   readonly pictures: 'all' | 'last' | 'none';
-  /** Only the titles of the chapters before the last one. */
+  /** Show only the titles of all chapters but the last. */
   readonly brief?: boolean;
 }
 
-/** What happened, as numbered sentences under the chapter or the step in which it did; then what could be done next. */
-export function simulationText(
-  facts: SimulationFacts & { readonly title: string; readonly about: string },
-  played: readonly Played[],
-  looks: Looks,
+/**
+ * Formats a run as numbered sentences grouped by chapter or step, followed by the choices available
+ * next.
+ */
+export function formatSimulationText(
+  info: SimulationRunInfo & { readonly title: string; readonly about: string },
+  frames: readonly RecordedFrame[],
+  style: SimulationStyle,
 ): string {
-  const { title, about, simulation, own, seed } = facts;
-  const parts = own.length > 0 ? `your ${ownText(own)}` : 'the reference solution';
-  // A story ends in the same way with each seed, so the usual one is not worth a word.
-  const chance = seed === 1 && played[0]?.moment.chapter !== undefined ? '' : `, seed ${seed}`;
+  const { title, about, simulation, own, seed } = info;
+  const parts = own.length > 0 ? `your ${formatOwnParts(own)}` : 'the reference solution';
+  // A story ends the same way for every seed, so the default seed isn't worth mentioning.
+  const seedNote = seed === 1 && frames[0]?.frame.chapter !== undefined ? '' : `, seed ${seed}`;
   const lines: Line[] = [
-    ...wrapLine(line(`${title}: ${simulation} with ${parts}${chance}`), looks.width),
+    ...wrapLine(line(`${title}: ${simulation} with ${parts}${seedNote}`), style.width),
     [],
-    ...wrapLine(line(about), looks.width),
+    ...wrapLine(line(about), style.width),
     [],
   ];
-  let first = 1;
+  let sentenceNumber = 1;
   let chapter: string | undefined;
-  const last = played.at(-1)!.moment.chapter;
-  for (const [index, { step, did, moment }] of played.entries()) {
-    const isFolded = looks.brief && moment.chapter !== last;
-    if (moment.chapter === undefined) lines.push(line(heading(step, did)));
-    else if (moment.chapter !== chapter)
-      lines.push(...(isFolded ? [] : [[]]), line(moment.chapter));
-    chapter = moment.chapter;
-    if (!isFolded) lines.push(...numberLines(moment.sentences, looks.width, { first, digits: 3 }));
-    first += moment.sentences.length;
+  const lastChapter = frames.at(-1)!.frame.chapter;
+  for (const [index, { step, did, frame }] of frames.entries()) {
+    const isFolded = style.brief && frame.chapter !== lastChapter;
+    if (frame.chapter === undefined) lines.push(line(formatHeading(step, did)));
+    else if (frame.chapter !== chapter) lines.push(...(isFolded ? [] : [[]]), line(frame.chapter));
+    chapter = frame.chapter;
+    if (!isFolded)
+      lines.push(
+        ...numberLines(frame.sentences, style.width, { first: sentenceNumber, digits: 3 }),
+      );
+    sentenceNumber += frame.sentences.length;
     const drawn =
-      looks.pictures === 'all' || (looks.pictures === 'last' && index === played.length - 1);
-    if (drawn) lines.push([], ...pictureLines(moment), []);
+      style.pictures === 'all' || (style.pictures === 'last' && index === frames.length - 1);
+    if (drawn) lines.push([], ...pictureLines(frame), []);
   }
-  return printLines([...lines, [], ...ending(played.at(-1)!.moment, looks.width)], looks);
+  return printLines([...lines, [], ...formatFooter(frames.at(-1)!.frame, style.width)], style);
 }
 
-/** A learner who has built half a cluster need not read the list of it. */
-function ownText(own: readonly string[]): string {
-  return own.length > mostNamed ? `solutions to ${own.length} exercises` : listNames(own);
+/** Lists the learner's exercises, or only counts them if there are many. */
+function formatOwnParts(own: readonly string[]): string {
+  return own.length > maxListedParts ? `solutions to ${own.length} exercises` : listNames(own);
 }
 
-const mostNamed = 4;
+const maxListedParts = 4;
 
-/** The same for programs, `course/simulation/v1`. */
-export function simulationJson(facts: SimulationFacts, played: readonly Played[]): string {
-  const moments = played.map(({ step, did, moment }) => ({
+/** Formats a run as JSON in the `course/simulation/v1` format. */
+export function formatSimulationJson(
+  info: SimulationRunInfo,
+  frames: readonly RecordedFrame[],
+): string {
+  const moments = frames.map(({ step, did, frame }) => ({
     step,
     did,
-    ...moment,
-    picture: pictureLines(moment).map((row) => plainText(row).trimEnd()),
+    ...frame,
+    picture: pictureLines(frame).map((row) => plainText(row).trimEnd()),
   }));
-  return `${JSON.stringify({ format: 'course/simulation/v1', ...facts, moments }, null, 2)}\n`;
+  return `${JSON.stringify({ format: 'course/simulation/v1', ...info, moments }, null, 2)}\n`;
 }
 
-function heading(step: number, did: string | null): string {
+function formatHeading(step: number, did: string | null): string {
   if (did !== null) return `After step ${step}, you chose: ${did}`;
   return step === 0 ? 'At the start' : `Step ${step}`;
 }
 
-function ending({ over, choices }: SimulationFrame, width: number): Line[] {
+function formatFooter({ over, choices }: SimulationFrame, width: number): Line[] {
   if (over !== null) return wrapLine(line(`Finished. ${over}`), width);
-  const possible = choices.filter(({ why }) => why === undefined);
-  if (possible.length === 0) return [line('No choices are available right now.')];
+  const available = choices.filter(({ why }) => why === undefined);
+  if (available.length === 0) return [line('No choices are available right now.')];
   return [
     line('Choices you can make now, using --do STEP:CHOICE'),
-    ...possible.map(({ id, label }) => line(`  ${id.padEnd(16)} ${label}`)),
+    ...available.map(({ id, label }) => line(`  ${id.padEnd(16)} ${label}`)),
   ];
 }

@@ -11,7 +11,7 @@ interface SolutionOptions {
   readonly workspace?: string;
 }
 
-/** Prints the reference, once the learner has passed. */
+/** Prints the reference solution once the learner has passed. */
 export async function solution(id: string, { unlock, workspace }: SolutionOptions): Promise<void> {
   const { catalog, progress } = await openSession(workspace);
   const exercise = findExercise(catalog, id);
@@ -21,11 +21,13 @@ export async function solution(id: string, { unlock, workspace }: SolutionOption
       `If you're stuck, run "npx course hint ${exercise.id}".`,
     );
   progress.update((before) => markSolutionSeen(before, exercise.id));
-  process.stdout.write(referenceText(exercise));
+  process.stdout.write(readReferenceSolution(exercise));
 }
 
-/** The reference as text. Throws UsageError where the answer keys were withheld. */
-export function referenceText({ id, answerKey }: Exercise): string {
+/**
+ * Reads the reference solution. Throws UsageError if this copy of the course has no answer keys.
+ */
+export function readReferenceSolution({ id, answerKey }: Exercise): string {
   try {
     return readFileSync(join(answerKey, secretFiles.reference), 'utf8');
   } catch {

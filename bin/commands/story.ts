@@ -17,22 +17,25 @@ interface StoryOptions extends OwnPartsOptions {
   readonly json?: boolean;
 }
 
-/** Tells the story of the cluster; exit code 1 when it breaks off, with what went another way than with the references. */
+/**
+ * Runs the whole-cluster story. If it stops early, explains where it diverged from a run with the
+ * reference solutions, and the exit code is 1.
+ */
 export async function story(options: StoryOptions): Promise<ExitCode> {
   const { id } = storyOf(courseRoot);
   const catalog = readCatalog(courseRoot);
   const parts = chooseOwnParts({ id, label: 'the story' }, catalog, options);
   const cast = { catalog, seed: options.seed, ...parts };
   try {
-    const played = await playStory(cast);
-    const facts = { simulation: id, own: cast.own, seed: cast.seed };
-    const moments = played.moments.map((moment, step) => ({ step, did: null, moment }));
-    printSimulation({ ...facts, title: played.title, about: played.about }, moments, {
+    const result = await playStory(cast);
+    const info = { simulation: id, own: cast.own, seed: cast.seed };
+    const frames = result.moments.map((frame, step) => ({ step, did: null, frame }));
+    printSimulation({ ...info, title: result.title, about: result.about }, frames, {
       ...options,
-      more: howToSeeAll,
+      footer: howToSeeAll,
     });
-    if (!played.moments.at(-1)!.failed) return exitCode.success;
-    if (cast.own.length > 0) await explain(cast, played.moments, options);
+    if (!result.moments.at(-1)!.failed) return exitCode.success;
+    if (cast.own.length > 0) await explainFailure(cast, result.moments, options);
     return exitCode.notPassed;
   } catch (error) {
     reportMissingPart(error);
@@ -40,20 +43,20 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
   }
 }
 
-/** On standard error, so that --json stays whole. */
-async function explain(
+/** Explains why the story stopped early. Writes to stderr so that --json output stays valid. */
+async function explainFailure(
   cast: StoryCast,
   moments: PlayedStory['moments'],
   { bisect }: StoryOptions,
 ): Promise<void> {
   const chapters = countChapters(moments);
-  const references = await playStory({ ...cast, own: [] }, chapters);
-  const found = findDivergence(references.moments, moments);
-  if (found) printText(divergenceText(found, cast.own, bisect), process.stderr);
+  const referenceRun = await playStory({ ...cast, own: [] }, chapters);
+  const divergence = findDivergence(referenceRun.moments, moments);
+  if (divergence) printText(divergenceText(divergence, cast.own, bisect), process.stderr);
   if (!bisect) return;
-  const breaksWithin = (most?: number) => async (own: readonly string[]) =>
-    // With all of them it was seen to break already.
-    own === cast.own || (await playStory({ ...cast, own }, most)).moments.at(-1)!.failed;
-  const clues = { suspect: found?.part ?? undefined, breaksAsEarly: breaksWithin(chapters) };
-  printText(culpritText(await findCulprits(cast.own, breaksWithin(), clues)), process.stderr);
+  const failsWithin = (maxChapters?: number) => async (own: readonly string[]) =>
+    // The full set is already known to fail.
+    own === cast.own || (await playStory({ ...cast, own }, maxChapters)).moments.at(-1)!.failed;
+  const hints = { suspect: divergence?.part ?? undefined, failsEarly: failsWithin(chapters) };
+  printText(culpritText(await findCulprits(cast.own, failsWithin(), hints)), process.stderr);
 }

@@ -16,15 +16,15 @@ beforeEach(async () => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const run = (...args: string[]) => courseHere(folder, ['trace', ...args]);
-const mine = () => join(folder, 'my-cluster', store.file);
-const beginAtZero = () =>
+const learnerFilePath = () => join(folder, 'my-cluster', store.file);
+const writeBuggySolution = () =>
   writeFileSync(
-    mine(),
+    learnerFilePath(),
     readFileSync(reference, 'utf8').replace('#revision = 1;', '#revision = 0;'),
   );
 
-it('replays the first failing test in numbered steps and says what came of it', async () => {
-  beginAtZero();
+it('replays the first failing test as numbered steps, followed by the result', async () => {
+  writeBuggySolution();
   const { code, out } = await run('mvcc-store');
   expect(code).toBe(1);
   expect(out).toMatch(/^etcd\/mvcc-store: your run of “.*starts at revision 1.*”, seed \d+\n/);
@@ -32,8 +32,8 @@ it('replays the first failing test in numbered steps and says what came of it', 
   expect(out).toMatch(/Result\n {2}expected/);
 });
 
-it('replays the test that is named, and gives programs its steps', async () => {
-  beginAtZero();
+it('replays the test selected by --test and prints its steps as JSON', async () => {
+  writeBuggySolution();
   const { out } = await run('mvcc-store', '--test', 'each put', '--json', '--seed', '5');
   const { format, seed, test, steps } = JSON.parse(out) as {
     format: string;
@@ -44,19 +44,19 @@ it('replays the test that is named, and gives programs its steps', async () => {
   expect({ format, seed }).toEqual({ format: 'course/trace/v1', seed: 5 });
   expect(test.id.toLowerCase()).toContain('each put');
   expect(steps[0]).toBe('new MvccStore()');
-  const other = await run('mvcc-store', '--test', 'nowhere');
-  expect(other.code).toBe(2);
-  expect(other.err).toMatch(
+  const noMatch = await run('mvcc-store', '--test', 'nowhere');
+  expect(noMatch.code).toBe(2);
+  expect(noMatch.err).toMatch(
     /No failing test in etcd\/mvcc-store matches "nowhere".*starts at revision 1/s,
   );
 });
 
-it('has nothing to replay when all passes, or when nothing runs', async () => {
-  copyFileSync(reference, mine());
+it('has nothing to replay when all tests pass or none can run', async () => {
+  copyFileSync(reference, learnerFilePath());
   const passed = await run('mvcc-store');
   expect(passed.code).toBe(0);
   expect(passed.out).toContain("there's no failure to replay");
-  writeFileSync(mine(), 'class {');
+  writeFileSync(learnerFilePath(), 'class {');
   const broken = await run('mvcc-store');
   expect(broken.code).toBe(1);
   expect(broken.err).toContain("No tests ran, so there's nothing to replay.");

@@ -20,31 +20,37 @@ interface TraceOptions {
   readonly workspace?: string;
 }
 
-/** Replays a failing test and prints its steps as numbered sentences; exit code 1, as there is something that fails. */
+/**
+ * Replays a failing test and prints its steps as numbered sentences. The exit code is then 1,
+ * because a test failed.
+ */
 export async function trace(id: string, options: TraceOptions): Promise<ExitCode> {
   const { workspace, catalog } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
   const { test, seed } = options;
   const grader = await openGrader();
   try {
-    const found = await traceTest(grader, {
+    const outcome = await traceTest(grader, {
       exercise,
       root: workspace.dir,
       ...(test !== undefined && { test }),
       ...(seed !== undefined && { seed }),
     });
-    if ('steps' in found) {
-      if (options.json) printData(traceJson(found));
-      else printColored(traceText(found));
+    if ('steps' in outcome) {
+      if (options.json) printData(formatTraceJson(outcome));
+      else printColored(formatTraceText(outcome));
       return exitCode.notPassed;
     }
-    return explainNoTrace(found, options, formatTextReport(found, exercise));
+    return explainNoTrace(outcome, options, formatTextReport(outcome, exercise));
   } finally {
     await grader.close();
   }
 }
 
-/** No test to replay: all pass, none ran, or it is not the one that was asked for. */
+/**
+ * Explains why there's nothing to replay: no tests ran, no failing test matches `--test`, or all
+ * tests pass.
+ */
 function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: string): ExitCode {
   if (record.problem) {
     printText(`No tests ran, so there's nothing to replay.\n\n${report}`, process.stderr);
@@ -60,13 +66,13 @@ function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: st
   return exitCode.success;
 }
 
-function traceJson({ exercise, seed, test, steps }: Trace): string {
+function formatTraceJson({ exercise, seed, test, steps }: Trace): string {
   const { trace: _, ...result } = test;
   const content = { format: 'course/trace/v1', exercise, seed, test: result, steps };
   return `${JSON.stringify(content, null, 2)}\n`;
 }
 
-function traceText({ exercise, seed, test, steps }: Trace): string {
+function formatTraceText({ exercise, seed, test, steps }: Trace): string {
   const style = { width: Math.min(getTerminalInfo().columns, 100), color: shouldUseColor() };
   const digits = String(steps.length).length + 1;
   const lines = [
@@ -75,14 +81,14 @@ function traceText({ exercise, seed, test, steps }: Trace): string {
     ...numberLines(steps, style.width, { digits }),
     [],
     line('Result'),
-    ...valueLines('expected', test.expected),
-    ...valueLines('received', test.received),
+    ...formatValue('expected', test.expected),
+    ...formatValue('received', test.received),
     ...test.message.split('\n').map((row) => line(`  ${row}`)),
   ];
   return printLines(lines, style);
 }
 
-function valueLines(label: string, value: string | null): Line[] {
+function formatValue(label: string, value: string | null): Line[] {
   if (value === null) return [];
   return indentLines(
     value.split('\n').map((row) => line(row)),

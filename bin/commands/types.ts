@@ -18,7 +18,7 @@ interface TypesOptions {
   readonly workspace?: string;
 }
 
-/** Prints a declaration of the kit, or lists what the stub of an exercise imports. Throws UsageError. */
+/** Prints a declaration from the kit, or lists an exercise stub's imports. Throws UsageError. */
 export async function types(name: string | undefined, options: TypesOptions): Promise<void> {
   const kit = readKitTypes(kitTypes);
   const type = name === undefined ? undefined : kit.get(name);
@@ -26,33 +26,33 @@ export async function types(name: string | undefined, options: TypesOptions): Pr
   const exercise =
     name === undefined
       ? findCurrentExercise(await openSession(options.workspace))
-      : exerciseNamed(name, kit);
+      : findExerciseOrSuggestType(name, kit);
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const imports = listKitImports(stub).map((each) => kit.get(each)!);
   if (options.json) return printJson({ exercise: exercise.id, imports });
-  print(offer(`${exercise.file} imports from course/kit:`, imports));
+  print(formatTypeList(`${exercise.file} imports from course/kit:`, imports));
 }
 
-function exerciseNamed(name: string, kit: KitTypes): Exercise {
+function findExerciseOrSuggestType(name: string, kit: KitTypes): Exercise {
   const catalog = readCatalog(courseRoot);
   if (name.includes('/') || catalog.some(({ id }) => id.endsWith(`/${name}`)))
     return findExercise(catalog, name);
-  const found = searchKit(kit, name).slice(0, 5);
-  const near = found.length > 0 ? found.join(', ') : closest(name, [...kit.keys()]);
+  const matches = searchKit(kit, name).slice(0, 5);
+  const suggestion = matches.length > 0 ? matches.join(', ') : closest(name, [...kit.keys()]);
   throw new UsageError(
     `course/kit doesn't export "${name}".`,
-    `Did you mean ${near}? Run "npx course types <exercise>" to list a stub's imports.`,
+    `Did you mean ${suggestion}? Run "npx course types <exercise>" to list a stub's imports.`,
   );
 }
 
 function printType(type: KitType, kit: KitTypes): void {
   const used = type.uses.map((name) => kit.get(name)!);
-  const more = used.length > 0 ? [[], ...offer('Related types:', used)] : [];
-  print([...declarationLines(type, getPageStyle().width), ...more]);
+  const related = used.length > 0 ? [[], ...formatTypeList('Related types:', used)] : [];
+  print([...declarationLines(type, getPageStyle().width), ...related]);
 }
 
-/** A list, and how to ask for one of its names. */
-function offer(heading: string, listed: readonly KitType[]): Line[] {
+/** Formats a list of types, followed by the command that shows one of them. */
+function formatTypeList(heading: string, listed: readonly KitType[]): Line[] {
   const [first] = listed;
   if (!first) return [line(`${heading} nothing`)];
   const lines = listLines(heading, listed, getPageStyle().width);

@@ -8,7 +8,10 @@ interface UndoOptions {
   readonly workspace?: string;
 }
 
-/** Brings back the file that the newest reset or update took away; again: the one before it. */
+/**
+ * Restores the file that the latest reset or update replaced. Running it again restores the one
+ * before that.
+ */
 export async function undo(options: UndoOptions): Promise<void> {
   const { workspace } = await openSession(options.workspace);
   const backup = options.redo ? redo(workspace) : undoReset(workspace);

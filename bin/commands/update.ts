@@ -15,21 +15,21 @@ interface UpdateOptions {
   readonly workspace?: string;
 }
 
-/** Brings the course's new stubs into the workspace, merged with what the learner wrote, and says what became of each. */
+/** Merges the course's new stubs with the learner's edits, and prints the outcome for each file. */
 export async function update({ dryRun, workspace: flag }: UpdateOptions): Promise<void> {
   const { catalog } = await courseOutline(courseRoot);
   const workspace = findWorkspace({ from: process.cwd(), flag, courseVersion });
-  const bring = dryRun ? planUpdate : updateWorkspace;
-  printText(updateText(bring(workspace, courseContents(catalog)), Boolean(dryRun)));
+  const runUpdate = dryRun ? planUpdate : updateWorkspace;
+  printText(formatUpdates(runUpdate(workspace, courseContents(catalog)), Boolean(dryRun)));
 }
 
-function updateText(updates: readonly ExerciseUpdate[], dryRun: boolean): string {
+function formatUpdates(updates: readonly ExerciseUpdate[], dryRun: boolean): string {
   if (updates.length === 0) return `Your workspace is up to date with course ${courseVersion}.\n`;
   const lines = updates.map(({ exercise, step }) => {
     const { word, note } = describeStep(step, exercise.id);
     return `  ${word.padEnd(9)}${exercise.file}\n           ${note}`;
   });
-  return `${[...lines, '', lastLine(updates, dryRun)].join('\n')}\n`;
+  return `${[...lines, '', formatFooter(updates, dryRun)].join('\n')}\n`;
 }
 
 function describeStep(step: UpdateStep, id: string): { word: string; note: string } {
@@ -49,7 +49,7 @@ function describeStep(step: UpdateStep, id: string): { word: string; note: strin
     case 'left':
       return {
         word: 'skipped',
-        note: `Your edits conflict with the new stub at ${placesText(step.lines)}, so your file is unchanged. To compare them: npx course diff ${id}`,
+        note: `Your edits conflict with the new stub at ${formatLineRanges(step.lines)}, so your file is unchanged. To compare them: npx course diff ${id}`,
       };
     case 'deleted':
       return {
@@ -61,13 +61,13 @@ function describeStep(step: UpdateStep, id: string): { word: string; note: strin
   }
 }
 
-function placesText(lines: readonly LineRange[]): string {
-  const places = lines.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`));
-  const many = lines.length > 1 || lines.some(({ first, last }) => first !== last);
-  return `${many ? 'lines' : 'line'} ${places.join(', ')}`;
+function formatLineRanges(lines: readonly LineRange[]): string {
+  const ranges = lines.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`));
+  const isPlural = lines.length > 1 || lines.some(({ first, last }) => first !== last);
+  return `${isPlural ? 'lines' : 'line'} ${ranges.join(', ')}`;
 }
 
-function lastLine(updates: readonly ExerciseUpdate[], dryRun: boolean): string {
+function formatFooter(updates: readonly ExerciseUpdate[], dryRun: boolean): string {
   if (dryRun) return 'Nothing has changed yet. Run without --dry-run to apply the update.';
   const replaced = updates.filter(({ step }) => step.kind === 'updated' || step.kind === 'merged');
   if (replaced.length === 0) return 'None of your files were changed.';

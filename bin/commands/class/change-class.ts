@@ -2,32 +2,35 @@ import { resolve } from 'node:path';
 import { type CourseClass, openClass } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { tellLine } from './tell-line.ts';
+import { logStatus } from './tell-line.ts';
 
-/** Opens the graded class in the folder `out` for as long as `use` takes. */
+/** Opens the graded class in the directory `out`, calls `use` and closes the class again. */
 export async function withClass<T>(
   out: string,
   use: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
-  const course = await openClass(resolve(out), readCatalog(courseRoot), { log: tellLine });
+  const course = await openClass(resolve(out), readCatalog(courseRoot), { log: logStatus });
   return use(course).finally(() => course.close());
 }
 
-/** Changes something in a graded class by hand, and writes the pages that it concerns. Gives what `change` gives. */
+/**
+ * Applies a manual change to a graded class, updates the affected pages and returns the result of
+ * `change`.
+ */
 export async function changeClass<T>(
   out: string,
   change: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
   return withClass(out, async (course) => {
     const pages = await course.followPages();
-    const changed = await change(course);
+    const result = await change(course);
     await pages.update();
-    return changed;
+    return result;
   });
 }
 
-/** A learner's total in words, as it is now. */
-export async function tellTotal(course: CourseClass, learner: string): Promise<string> {
+/** Describes a learner's current total, such as "8 of 10 points". */
+export async function describeTotal(course: CourseClass, learner: string): Promise<string> {
   const { rows, of } = await course.gradebook();
   const { total, excused, undecided } = rows.find((row) => row.learner.id === learner)!;
   if (excused) return 'no grade';

@@ -9,7 +9,7 @@ import { courseRoot } from '../../../grader/index.ts';
 import { courseOutline, itemsOf } from '../../../learner/index.ts';
 import { printData } from '../../terminal.ts';
 
-/** Prints an assignment as learners can have it. */
+/** Prints the version of an assignment that can be shared with learners. */
 export async function classAssignment(path: string): Promise<void> {
   const file = readAssignmentFile(path);
   const { catalog, outline } = await courseOutline(courseRoot);
@@ -25,7 +25,10 @@ export async function classAssignment(path: string): Promise<void> {
   printData(await copyForLearners(file, catalog));
 }
 
-/** At home, an unknown id is only left out, so the teacher hears of it here. */
+/**
+ * Throws for an unknown id. A learner's workspace silently ignores one, so this is the teacher's
+ * chance to notice it.
+ */
 function requireKnown(
   path: string,
   kind: string,

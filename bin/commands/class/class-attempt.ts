@@ -1,14 +1,14 @@
 import { ClassInputError } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
-import { changeClass, tellTotal } from './change-class.ts';
+import { changeClass, describeTotal } from './change-class.ts';
 
-/** What `course class attempt` was told. */
+/** The options of `course class attempt`. */
 export interface ClassAttemptOptions {
   readonly out: string;
   readonly reason: string;
 }
 
-/** Says which attempt of a learner counts, or leaves that to the assignment again. */
+/** Chooses which of a learner's attempts counts. `none` restores the assignment's rule. */
 export async function classAttempt(
   learner: string,
   number: string,
@@ -22,8 +22,8 @@ export async function classAttempt(
     );
   const total = await changeClass(out, async (course) => {
     const id = await course.chooseAttempt({ learner, attempt, reason });
-    return tellTotal(course, id);
+    return describeTotal(course, id);
   });
-  const what = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
-  printText(`${what} for ${learner}, who now has ${total}.\n`);
+  const outcome = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
+  printText(`${outcome} for ${learner}, who now has ${total}.\n`);
 }

@@ -4,32 +4,35 @@ import { courseRoot } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass } from './change-class.ts';
 
-/** A comment as it was typed. */
-interface TypedComment {
+/** A line comment's raw command-line arguments. */
+interface LineCommentArgs {
   readonly learner: string;
   readonly exercise: string;
   readonly line: string;
   readonly text: string;
 }
 
-/** Puts a comment on the learner's feedback page, or takes it back. `words` are the text, or exercise, line and text. */
+/**
+ * Adds a comment to the learner's feedback page, or removes it if the text is `none`. `args` is
+ * either the text alone, or the exercise, line and text.
+ */
 export async function classComment(
   learner: string,
-  words: readonly string[],
+  args: readonly string[],
   { out }: { readonly out: string },
 ): Promise<void> {
-  const [first = '', line = '', text = ''] = words;
-  if (words.length === 3) return commentLine({ learner, exercise: first, line, text }, out);
-  if (words.length === 1 && !readCatalog(courseRoot).some(({ id }) => id === first))
+  const [first = '', line = '', text = ''] = args;
+  if (args.length === 3) return commentLine({ learner, exercise: first, line, text }, out);
+  if (args.length === 1 && !readCatalog(courseRoot).some(({ id }) => id === first))
     return commentOverall(learner, first, out);
   throw new ClassInputError(
-    `The comment is incomplete: ${JSON.stringify([learner, ...words].join(' '))}.`,
+    `The comment is incomplete: ${JSON.stringify([learner, ...args].join(' '))}.`,
     'For a line comment, pass the exercise, the line number and the text. For an overall comment, pass only the text. Put the text in quotes.',
   );
 }
 
-async function commentOverall(learner: string, typed: string, out: string): Promise<void> {
-  const text = typed === 'none' ? null : typed.trim() || null;
+async function commentOverall(learner: string, rawText: string, out: string): Promise<void> {
+  const text = rawText === 'none' ? null : rawText.trim() || null;
   const id = await changeClass(out, (course) => course.commentOverall({ learner, text }));
   printText(
     `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${id}.\n`,
@@ -37,7 +40,7 @@ async function commentOverall(learner: string, typed: string, out: string): Prom
 }
 
 async function commentLine(
-  { learner, exercise, line, text }: TypedComment,
+  { learner, exercise, line, text }: LineCommentArgs,
   out: string,
 ): Promise<void> {
   const number = Number(line);

@@ -1,21 +1,21 @@
 import { printText } from '../../terminal.ts';
-import { changeClass, tellTotal } from './change-class.ts';
+import { changeClass, describeTotal } from './change-class.ts';
 
-/** What `course class excuse` was told. */
+/** The options of `course class excuse`. */
 export interface ClassExcuseOptions {
   readonly out: string;
   readonly reason: string;
   readonly undo?: boolean;
 }
 
-/** Gives a learner no grade, or the grade again. */
+/** Excuses a learner, who then gets no grade. `--undo` reverses it. */
 export async function classExcuse(
   learner: string,
   { out, reason, undo = false }: ClassExcuseOptions,
 ): Promise<void> {
   const total = await changeClass(out, async (course) => {
     const id = await course.excuse({ learner, excused: !undo, reason });
-    return tellTotal(course, id);
+    return describeTotal(course, id);
   });
   printText(
     undo

@@ -5,27 +5,30 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
 import {
-  formatOf,
   type OutputOptions,
   prepareOutput,
-  refuseIdleOptions,
+  rejectUnusedOptions,
+  resolveExportFormat,
   writeOutput,
 } from './export-options.ts';
 
-/** What `course class export` was told. */
+/** The options of `course class export`. */
 export interface ClassExportOptions extends OutputOptions {
   readonly out: string;
 }
 
-/** Gives the class in a form for elsewhere. The exit code is 1 when work that was handed in has no grade or no feedback in it. */
+/**
+ * Exports the class's results for another system. The exit code is 1 if any submitted work has no
+ * grade or no feedback in the export.
+ */
 export async function classExport(options: ClassExportOptions): Promise<ExitCode> {
-  const format = formatOf(options);
+  const format = resolveExportFormat(options);
   if (format === undefined)
     throw new UsageError(
       'class export needs --into or --format.',
       `Use --into FILE to fill in a spreadsheet, or choose a --format: ${exportFormats.join(', ')}.`,
     );
-  refuseIdleOptions(options, exportFormats);
+  rejectUnusedOptions(options, exportFormats);
   const into = prepareOutput(options);
   return withClass(options.out, async (course) => {
     const exported = await course.exportAs(format, { ...options, into });

@@ -2,9 +2,12 @@ import { lstatSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ClassInputError } from '../../../classroom/index.ts';
 
-/** Throws ClassInputError where no folder can be made, because something else has its name or that of a folder above it. */
-export function requireRoomForFolder(path: string): void {
-  if (dirname(path) !== path) requireRoomForFolder(dirname(path));
+/**
+ * Throws ClassInputError if a directory can't be created at this path, because the path or one of
+ * its ancestors exists and isn't a directory.
+ */
+export function requireDirectoryPath(path: string): void {
+  if (dirname(path) !== path) requireDirectoryPath(dirname(path));
   if (
     !lstatSync(path, { throwIfNoEntry: false }) ||
     statSync(path, { throwIfNoEntry: false })?.isDirectory()

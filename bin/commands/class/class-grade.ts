@@ -16,31 +16,33 @@ import { makeVisible } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { requireRoomForFolder } from './class-files.ts';
-import { classProgress } from './class-progress.ts';
+import { requireDirectoryPath } from './class-files.ts';
+import { createProgressReporter } from './class-progress.ts';
 import { confirmReplace } from './confirm-replace.ts';
-import { demandBox } from './demand-box.ts';
+import { requireSandbox } from './demand-box.ts';
 import { printPenalties } from './print-penalties.ts';
 import { printWrapped } from './print-wrapped.ts';
 import { listenForStop } from './stop-signal.ts';
-import { tellChanges } from './tell-changes.ts';
-import { tellFindings } from './tell-findings.ts';
-import { tellLine } from './tell-line.ts';
-import { tellPreview } from './tell-preview.ts';
-import { tellStopped } from './tell-stopped.ts';
+import { printGradeChanges } from './tell-changes.ts';
+import { printFindings } from './tell-findings.ts';
+import { logStatus } from './tell-line.ts';
+import { printDryRun } from './tell-preview.ts';
+import { printUnrunnableSubmissions } from './tell-stopped.ts';
 
-/** What `course class grade` was told. */
+/** The options of `course class grade`. */
 export interface ClassGradeOptions extends RunRequest {
   readonly jobs?: number;
   readonly sandbox: 'required' | 'auto';
 }
 
 /**
- * Grades a class: takes in what is new, grades what is not graded, writes the pages, lists what needs the teacher. Can be stopped
- * and started again. With `dryRun` it only says who would be graded with what.
+ * Grades a class: imports new submissions, grades whatever is ungraded, writes the pages and lists
+ * what needs the teacher's attention. It can be interrupted and resumed. With `dryRun`, it only
+ * lists which files would be graded for whom.
  *
- * A regrade counts at once, because the same command also goes on where one was stopped: it cannot know which is meant. So each
- * run ends with the grades that changed, and `preview` tells them before anything counts.
+ * A regrade takes effect immediately, because the command can't distinguish it from resuming an
+ * interrupted run. Every run therefore ends by listing the changed grades, and `preview` lists them
+ * without applying them.
  */
 export async function classGrade(
   submissions: string | undefined,
@@ -48,18 +50,18 @@ export async function classGrade(
 ): Promise<ExitCode> {
   const catalog = readCatalog(courseRoot);
   const out = resolve(options.out);
-  if (!options.dryRun) requireRoomForFolder(out);
-  const run = await prepareRun({ ...options, out, submissions, log: tellLine }, catalog);
+  if (!options.dryRun) requireDirectoryPath(out);
+  const run = await prepareRun({ ...options, out, submissions, log: logStatus }, catalog);
   try {
     printText(`${makeVisible(run.describe())}\n`);
-    if (options.dryRun) return tellPreview(await run.preview());
-    // Else each learner's grading would fail for the same reason.
+    if (options.dryRun) return printDryRun(await run.preview());
+    // Check these up front, or every learner's grading would fail for the same reason.
     await verifyCompiler();
-    await demandBox(options.sandbox);
+    await requireSandbox(options.sandbox);
     const course = await (options.preview ? tryClass : beginClass)(out, catalog, {
       database: options.database,
       title: run.assignment.title,
-      log: tellLine,
+      log: logStatus,
     });
     return await gradeClass(course, run, options).finally(() => course.close());
   } finally {
@@ -82,39 +84,42 @@ async function gradeClass(
   );
   const finished = await gradeSubmissions(course, assignment, options);
   const grades = await course.gradebook();
-  printWrapped(`${summary(grades)}\n`);
+  printWrapped(`${formatSummary(grades)}\n`);
   const page = pages && (await pages.update());
   if (page) printText(`Class report: ${page}\n`);
-  if (finished) await tellChanges(course, preview);
+  if (finished) await printGradeChanges(course, preview);
   printPenalties(await course.listPenalties(grades), page);
-  await tellStopped(course, grades);
-  // Learners without work are among the penalties. Beside unmatched entries, the teacher needs all their names.
+  await printUnrunnableSubmissions(course, grades);
+  // Learners with no submission are already listed under the penalties. If some entries are
+  // unmatched, the teacher needs the full list of names to match them.
   const noSubmission = enrolled.notInRoster.length > 0 ? enrolled.noSubmission : [];
   const findings = { ...enrolled, noSubmission, questions: grades.questions };
-  const unsettled = tellFindings(findings, listSettled(grades));
-  return finished && !unsettled && !hasUngraded(grades) ? exitCode.success : exitCode.notPassed;
+  const needsAttention = printFindings(findings, listSettled(grades));
+  return finished && !needsAttention && !hasUngraded(grades)
+    ? exitCode.success
+    : exitCode.notPassed;
 }
 
-/** Learners who have a grade, or who need none. */
+/** Returns the ids of learners who have a grade or don't need one. */
 function listSettled({ rows }: Gradebook): ReadonlySet<string> {
   const settled = rows.filter(({ undecided }) => undecided === 0);
   return new Set(settled.map(({ learner }) => learner.id));
 }
 
-/** True while something that was handed in has no grade. Points by hand are one. */
+/** Returns whether any submitted work still has no grade. Manually set points count as a grade. */
 function hasUngraded({ rows }: Gradebook): boolean {
   return rows.some(({ undecided }) => undecided > 0);
 }
 
-/** True when all was graded; false when Ctrl+C came first. */
+/** Grades the submissions. Returns false if Ctrl+C interrupted it. */
 async function gradeSubmissions(
   course: CourseClass,
   assignment: Assignment,
   { jobs, sandbox }: ClassGradeOptions,
 ): Promise<boolean> {
-  await tellHowToHelp(course);
+  await printWorkerHint(course);
   const stop = listenForStop();
-  const progress = classProgress();
+  const progress = createProgressReporter();
   const { done, all } = await course.grade(assignment, {
     lanes: jobs ?? availableParallelism(),
     sandbox,
@@ -129,8 +134,11 @@ async function gradeSubmissions(
   return false;
 }
 
-/** Said when there is something to grade, because a worker that finds nothing ends at once. */
-async function tellHowToHelp({ store: { database, data } }: CourseClass): Promise<void> {
+/**
+ * Explains how to add worker machines, but only if jobs are pending, because a worker with nothing
+ * to do exits immediately.
+ */
+async function printWorkerHint({ store: { database, data } }: CourseClass): Promise<void> {
   if (!database) return;
   const { done, all } = await data.progress();
   if (done < all)
@@ -139,20 +147,22 @@ async function tellHowToHelp({ store: { database, data } }: CourseClass): Promis
     );
 }
 
-/** Counts people first, and then the exercises of those who submitted something. */
-function summary({ rows }: Gradebook): string {
+/** Formats the counts of students, and of the exercises of those who submitted something. */
+function formatSummary({ rows }: Gradebook): string {
   const expected = rows.filter(({ excused }) => !excused);
   const submitted = expected.filter(({ cells }) =>
     cells.some(({ status }) => status !== 'not-submitted'),
   );
-  const all = submitted.flatMap((row) => row.cells);
-  const cells = all.filter(({ held }) => !held);
+  const allCells = submitted.flatMap((row) => row.cells);
+  const cells = allCells.filter(({ held }) => !held);
   const countCells = (status: string) => cells.filter((cell) => cell.status === status).length;
-  const ifAny = (what: string, count: number) => (count > 0 ? `, ${what} ${count}` : '');
-  const aside = cells.filter((cell) => cell.aside !== null).length;
+  const ifAny = (label: string, count: number) => (count > 0 ? `, ${label} ${count}` : '');
+  const setAsideCount = cells.filter((cell) => cell.aside !== null).length;
   return [
     `Students: submitted ${submitted.length}, not submitted ${expected.length - submitted.length}${ifAny('excused', rows.length - expected.length)}`,
-    `Exercises: passed ${countCells('passed')}, failed ${countCells('failed')}, timed out ${countCells('timed-out')}, could not be graded ${countCells('not-gradable')}${ifAny('missing', countCells('not-submitted'))}${ifAny('waiting for your answer', all.length - cells.length)}`,
-    ...(aside > 0 ? [`Set aside for review: ${aside}. See the class report for details.`] : []),
+    `Exercises: passed ${countCells('passed')}, failed ${countCells('failed')}, timed out ${countCells('timed-out')}, could not be graded ${countCells('not-gradable')}${ifAny('missing', countCells('not-submitted'))}${ifAny('waiting for your answer', allCells.length - cells.length)}`,
+    ...(setAsideCount > 0
+      ? [`Set aside for review: ${setAsideCount}. See the class report for details.`]
+      : []),
   ].join('\n');
 }

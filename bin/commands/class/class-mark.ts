@@ -11,7 +11,7 @@ interface MarkOptions {
   readonly browser: boolean;
 }
 
-/** Shows a class in the browser until somebody ends it. */
+/** Serves the class's marking UI in the browser until the user stops the command. */
 export async function classMark({ out, port, browser }: MarkOptions): Promise<void> {
   return withClass(out, async (course) => {
     const marking = await openMarking(course, port).catch(rethrowPortError(port));

@@ -1,8 +1,8 @@
 import { ClassInputError, scalePoints } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
-import { changeClass, tellTotal } from './change-class.ts';
+import { changeClass, describeTotal } from './change-class.ts';
 
-/** What `course class override` was told. */
+/** The options of `course class override`. */
 export interface ClassOverrideOptions {
   readonly out: string;
   readonly reason: string;
@@ -11,7 +11,10 @@ export interface ClassOverrideOptions {
   readonly latePenalty?: boolean;
 }
 
-/** Sets a learner's points for an exercise or one group of its tests, or takes that back; later gradings leave it. */
+/**
+ * Overrides a learner's points for an exercise or one test group. `none` removes the override.
+ * Regrading preserves it.
+ */
 export async function classOverride(
   learner: string,
   exercise: string,
@@ -43,26 +46,27 @@ export async function classOverride(
     });
     const { cells } = (await course.gradebook()).rows.find((row) => row.learner.id === id)!;
     const { percentOff, of } = cells.find((cell) => cell.exercise === exercise)!;
-    return { total: await tellTotal(course, id), percentOff, of };
+    return { total: await describeTotal(course, id), percentOff, of };
   });
-  const what = group === undefined ? exercise : `"${group}" of ${exercise}`;
-  const penalty = percentOff > 0 ? `${tellPenalty(percentOff, { group, latePenalty })}\n` : '';
-  const scale =
+  const target = group === undefined ? exercise : `"${group}" of ${exercise}`;
+  const penalty =
+    percentOff > 0 ? `${describeLatePenalty(percentOff, { group, latePenalty })}\n` : '';
+  const scaleNote =
     group === undefined || unit || number === null || scalePoints(number, of) === number
       ? ''
       : `That's ${number} on the exercise's own 100-point scale, so the pages show ${scalePoints(number, of)}. To award a share of the group's points, pass a percentage such as 50%.\n`;
   printText(
     number === null
-      ? `${learner} is back to the automatic score for ${what}. Total: ${total}.\n`
-      : `${learner} has ${unit ? `${number}% of the` : number} points for ${what}: ${reason}\n${scale}${penalty}Total: ${total}.\n`,
+      ? `${learner} is back to the automatic score for ${target}. Total: ${total}.\n`
+      : `${learner} has ${unit ? `${number}% of the` : number} points for ${target}: ${reason}\n${scaleNote}${penalty}Total: ${total}.\n`,
   );
 }
 
-function tellPenalty(
+function describeLatePenalty(
   percentOff: number,
   { group, latePenalty = true }: { group: string | undefined; latePenalty: boolean | undefined },
 ): string {
   if (!latePenalty) return `The ${percentOff}% late penalty is waived.`;
-  const taken = `The work was late, so a ${percentOff}% penalty applies.`;
-  return group === undefined ? `${taken} To waive it, add --no-late-penalty.` : taken;
+  const message = `The work was late, so a ${percentOff}% penalty applies.`;
+  return group === undefined ? `${message} To waive it, add --no-late-penalty.` : message;
 }

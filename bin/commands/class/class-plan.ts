@@ -13,7 +13,7 @@ import {
 } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import { requireRoomForFolder } from './class-files.ts';
+import { requireDirectoryPath } from './class-files.ts';
 
 interface PlanOptions {
   readonly start?: string;
@@ -30,7 +30,7 @@ interface WeekFile {
   readonly text: string;
 }
 
-/** Shows the plan for a term; with a first day, writes its assignments. */
+/** Prints the plan for a term. With `--start`, writes its weekly assignments instead. */
 export async function classPlan({ start, ...options }: PlanOptions): Promise<void> {
   const { outline } = await courseOutline(courseRoot);
   const weeks = readPlan(courseRoot, outline, readGoals(courseRoot));
@@ -51,8 +51,8 @@ function writeAssignments(weeks: readonly Week[], start: string, options: PlanOp
     path: join(out, `week-${String(week.number).padStart(2, '0')}.json`),
     text: formatAssignment(week, { dueDay: days[index]!, timeZone, percentPerDay, count }),
   }));
-  requireRoomForFolder(out);
-  const replaced = files.filter(isDifferent).map(({ path }) => path);
+  requireDirectoryPath(out);
+  const replaced = files.filter(existsWithOtherContent).map(({ path }) => path);
   if (replaced.length > 0 && !options.force)
     throw new UsageError(
       `Nothing was written, because these files already exist with different content: ${replaced.join(', ')}.`,
@@ -62,26 +62,26 @@ function writeAssignments(weeks: readonly Week[], start: string, options: PlanOp
   for (const { path, text } of files) writeFileSync(path, text);
   const rows = files.map(
     ({ path }, index) =>
-      `${path}  due ${weekday(days[index]!)} ${days[index]}${replaced.includes(path) ? '  (replaced)' : ''}`,
+      `${path}  due ${formatWeekday(days[index]!)} ${days[index]}${replaced.includes(path) ? '  (replaced)' : ''}`,
   );
   printText(
     `${rows.join('\n')}\n\nEach assignment is due at 23:59 (${timeZone}).\nStudents save each week's file in their workspace as assignment.json.\n`,
   );
 }
 
-function isDifferent({ path, text }: WeekFile): boolean {
+function existsWithOtherContent({ path, text }: WeekFile): boolean {
   return existsSync(path) && readAssignmentFile(path).text !== text;
 }
 
-function weekday(day: string): string {
+function formatWeekday(day: string): string {
   return new Date(day).toLocaleDateString('en-GB', { weekday: 'short', timeZone: 'UTC' });
 }
 
-/** The zone that was named, or else that of this computer. */
+/** Validates the given time zone, or returns this machine's if there is none. */
 function chooseTimeZone(timeZone: string | undefined): string {
   try {
-    const own = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
-    return timeZone ?? own;
+    const resolvedZone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
+    return timeZone ?? resolvedZone;
   } catch {
     throw new UsageError(
       `--time-zone is ${JSON.stringify(timeZone)}, which isn't a known time zone.`,

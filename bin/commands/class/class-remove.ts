@@ -1,24 +1,24 @@
 import { ClassInputError, openClassDatabase } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
-import { tellLine } from './tell-line.ts';
+import { logStatus } from './tell-line.ts';
 
-/** Deletes a class from a database, with all that it holds of the learners. */
+/** Deletes a class from a database, including all its learners' data. */
 export async function classRemove(
   id: string,
   { database: address }: { readonly database: string },
 ): Promise<void> {
-  const database = await openClassDatabase(address, { log: tellLine });
+  const database = await openClassDatabase(address, { log: logStatus });
   try {
     const classes = await database.classes();
-    const found = classes.find((entry) => entry.id === id);
-    if (!found)
+    const existing = classes.find((entry) => entry.id === id);
+    if (!existing)
       throw new ClassInputError(
         `The database has no class "${id}".`,
         `Its classes are: ${classes.map((entry) => entry.id).join(', ') || 'none'}.`,
       );
     await database.remove(id);
     printText(
-      `Deleted "${found.title}" from the database. Its output folder still contains the pages and submissions, so delete that too if you no longer need it.\n`,
+      `Deleted "${existing.title}" from the database. Its output folder still contains the pages and submissions, so delete that too if you no longer need it.\n`,
     );
   } finally {
     await database.close();

@@ -1,7 +1,7 @@
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
 
-/** Writes the class's page and the learners' feedback anew from what is stored. */
+/** Regenerates the class report and the learners' feedback pages from the stored results. */
 export async function classReport({ out }: { readonly out: string }): Promise<void> {
   printText(`Class report: ${await withClass(out, (course) => course.report())}\n`);
 }

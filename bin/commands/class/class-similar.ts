@@ -1,17 +1,17 @@
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
 
-/** What `course class similar` was told. */
+/** The options of `course class similar`. */
 export interface ClassSimilarOptions {
   readonly out: string;
-  /** Percent from which on a pair is named. */
+  /** The minimum similarity, in percent, for a pair to be reported. */
   readonly least: number;
 }
 
-/** Names equal and similar submissions and writes a page with the passages. */
-export async function classSimilar({ out, least }: ClassSimilarOptions): Promise<void> {
+/** Lists identical and similar submissions, and writes a page that shows the matching code. */
+export async function classSimilar({ out, least: minPercent }: ClassSimilarOptions): Promise<void> {
   return withClass(out, async (course) => {
-    const { page, equal, references, pairs } = await course.similar(least / 100);
+    const { page, equal, references, pairs } = await course.similar(minPercent / 100);
     const lines = [
       ...references.map(
         ({ exercise, learners }) => `reference solution   ${exercise}  ${learners.join(', ')}`,

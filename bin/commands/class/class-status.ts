@@ -1,47 +1,51 @@
 import { type ClassStatus, openClassDatabase } from '../../../classroom/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { tellDuration } from './class-progress.ts';
-import { tellLine } from './tell-line.ts';
+import { formatTimeLeft } from './class-progress.ts';
+import { logStatus } from './tell-line.ts';
 
-/** What `course class status` was told. */
+/** The options of `course class status`. */
 export interface ClassStatusOptions {
   readonly database: string;
   readonly json?: boolean;
 }
 
-/** A class with how it is doing. */
-interface ClassLine extends ClassStatus {
+/** A class and its grading progress. */
+interface ClassSummary extends ClassStatus {
   readonly id: string;
   readonly title: string;
 }
 
-/** Says how far the classes of a database are, and who grades what. */
+/** Prints the grading progress of each class in a database, and what each worker is grading. */
 export async function classStatus({ database: address, json }: ClassStatusOptions): Promise<void> {
-  const database = await openClassDatabase(address, { log: tellLine });
+  const database = await openClassDatabase(address, { log: logStatus });
   try {
-    const classes: ClassLine[] = [];
+    const classes: ClassSummary[] = [];
     for (const entry of await database.classes()) {
-      // The copy of a preview is deleted when that ends.
+      // A preview's temporary copy of a class is deleted when the preview ends, so it may be gone
+      // by now.
       if (await database.has(entry.id))
         classes.push({ ...entry, ...(await database.status(entry.id)) });
     }
     if (json) printJson(classes);
-    else printText(`${classes.map(tellClass).join('\n') || 'The database has no classes yet.'}\n`);
+    else
+      printText(
+        `${classes.map(formatClassStatus).join('\n') || 'The database has no classes yet.'}\n`,
+      );
   } finally {
     await database.close();
   }
 }
 
-/** A class in a line, and a line for each who grades. */
-export function tellClass({ id, title, done, all, rate, gradings }: ClassLine): string {
-  const left = all - done;
+/** Formats one line for the class and one for each worker. */
+export function formatClassStatus({ id, title, done, all, rate, gradings }: ClassSummary): string {
+  const remaining = all - done;
   const pace = rate > 0 ? `, ${rate.toFixed(1)} per second` : '';
-  const end = rate > 0 && left > 0 ? `, about ${tellDuration(left / rate)} left` : '';
-  const computers = gradings.map(({ owner, exercises }) => {
+  const eta = rate > 0 && remaining > 0 ? `, about ${formatTimeLeft(remaining / rate)} left` : '';
+  const workerLines = gradings.map(({ owner, exercises }) => {
     const [host, pid] = owner.split(' ');
     return `  ${host}, process ${pid}: ${exercises.join(', ')}`;
   });
-  const head = `${title} (${id}): ${done} of ${countNoun(all, 'job')} done${left > 0 ? pace + end : ''}`;
-  return [head, ...computers].join('\n');
+  const head = `${title} (${id}): ${done} of ${countNoun(all, 'job')} done${remaining > 0 ? pace + eta : ''}`;
+  return [head, ...workerLines].join('\n');
 }

@@ -5,31 +5,39 @@ import { courseRoot } from '../../../grader/index.ts';
 import { makeVisible } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { requireRoomForFolder } from './class-files.ts';
-import { formatOf, prepareOutput, refuseIdleOptions, writeOutput } from './export-options.ts';
-import { tellLine } from './tell-line.ts';
+import { requireDirectoryPath } from './class-files.ts';
+import {
+  prepareOutput,
+  rejectUnusedOptions,
+  resolveExportFormat,
+  writeOutput,
+} from './export-options.ts';
+import { logStatus } from './tell-line.ts';
 
-/** What `course class term` was told. */
+/** The options of `course class term`. */
 export interface ClassTermOptions extends Omit<TermRequest, 'folders' | 'weights' | 'into'> {
   readonly weight?: TermRequest['weights'];
   readonly into?: string;
   readonly to?: string;
 }
 
-/** One gradebook of several weeks. The exit code is 1 while a grade is missing or rests on a guess. */
+/**
+ * Combines several weeks into one gradebook. The exit code is 1 if any grade is missing or based on
+ * a guess.
+ */
 export async function classTerm(
-  named: readonly string[],
+  paths: readonly string[],
   { weight: weights = [], ...options }: ClassTermOptions,
 ): Promise<ExitCode> {
-  // The term counts zeros whatever the format.
-  refuseIdleOptions({ ...options, zeros: undefined }, termFormats);
-  const format = formatOf(options);
+  // `--zeros` affects the term's totals in every format, so don't validate it against the format.
+  rejectUnusedOptions({ ...options, zeros: undefined }, termFormats);
+  const format = resolveExportFormat(options);
   const out = options.out && resolve(options.out);
-  if (out) requireRoomForFolder(out);
-  // A pattern such as results/* also finds the term's own folder.
-  const folders = named.filter((folder) => resolve(folder) !== out);
+  if (out) requireDirectoryPath(out);
+  // A glob such as results/* also matches the term's own output directory.
+  const folders = paths.filter((folder) => resolve(folder) !== out);
   const request = { ...options, format, folders, weights, into: prepareOutput(options), out };
-  const term = await sumUpTerm(request, readCatalog(courseRoot), { log: tellLine });
+  const term = await sumUpTerm(request, readCatalog(courseRoot), { log: logStatus });
   if (format) writeOutput(options, term.data);
   else printText(String(term.data));
   for (const remark of term.remarks)

@@ -5,12 +5,12 @@ import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { classProgress } from './class-progress.ts';
-import { demandBox } from './demand-box.ts';
+import { createProgressReporter } from './class-progress.ts';
+import { requireSandbox } from './demand-box.ts';
 import { listenForStop } from './stop-signal.ts';
-import { tellLine } from './tell-line.ts';
+import { logStatus } from './tell-line.ts';
 
-/** What `course class work` was told. */
+/** The options of `course class work`. */
 export interface ClassWorkOptions {
   readonly database: string;
   readonly assignment?: string;
@@ -18,12 +18,15 @@ export interface ClassWorkOptions {
   readonly sandbox: 'required' | 'auto';
 }
 
-/** Takes part in grading the classes of a database, until nothing is left to do. It can be ended at any time. */
+/**
+ * Runs a worker that grades the classes in a database until no jobs are left. It's safe to stop at
+ * any time.
+ */
 export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
   await verifyCompiler();
-  await demandBox(options.sandbox);
+  await requireSandbox(options.sandbox);
   const stop = listenForStop();
-  const progress = classProgress();
+  const progress = createProgressReporter();
   const { graded, refused, isDone } = await workOnClasses({
     database: options.database,
     sandbox: options.sandbox,
@@ -32,30 +35,34 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
     lanes: options.jobs ?? availableParallelism(),
     log(line) {
       progress.end();
-      tellLine(line);
+      logStatus(line);
     },
     progress: progress.show,
   });
   progress.end();
   stop.release();
-  printText(`${tellEnd(graded, isDone, refused.length > 0)}\n`);
-  // Whoever runs many of these starts another one only for one that has failed.
+  printText(`${describeOutcome(graded, isDone, refused.length > 0)}\n`);
+  // A job scheduler restarts only the workers that exit with a failure.
   return isDone && refused.length === 0 ? exitCode.success : exitCode.notPassed;
 }
 
-function tellEnd(graded: number, isDone: boolean, hasRefused: boolean): string {
-  const made = `This computer finished ${countNoun(graded, 'grading job')}.`;
-  if (!isDone) return `${made} Stopped. Other workers can pick up the remaining jobs right away.`;
-  if (hasRefused) return `${made} There's nothing left that it can grade.`;
-  if (graded > 0) return `${made} There's nothing left to do.`;
+function describeOutcome(graded: number, isDone: boolean, hasRejectedJobs: boolean): string {
+  const summary = `This computer finished ${countNoun(graded, 'grading job')}.`;
+  if (!isDone)
+    return `${summary} Stopped. Other workers can pick up the remaining jobs right away.`;
+  if (hasRejectedJobs) return `${summary} There's nothing left that it can grade.`;
+  if (graded > 0) return `${summary} There's nothing left to do.`;
   return 'There was nothing to grade here. Start workers while `class grade` is running.';
 }
 
-/** The course's exercises, some of them with tests of the school's own. */
+/**
+ * Returns the course's exercises, with the school's own tests in place of ours where the assignment
+ * provides them.
+ */
 async function listExercises(assignment: string | undefined) {
   const catalog = readCatalog(courseRoot);
   if (!assignment) return catalog;
   const { exercises } = await readAssignment(readAssignmentFile(assignment), catalog);
-  const own = new Map(exercises.map(({ exercise }) => [exercise.id, exercise]));
-  return catalog.map((exercise) => own.get(exercise.id) ?? exercise);
+  const customized = new Map(exercises.map(({ exercise }) => [exercise.id, exercise]));
+  return catalog.map((exercise) => customized.get(exercise.id) ?? exercise);
 }

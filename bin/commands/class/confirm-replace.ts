@@ -4,28 +4,31 @@ import { makeVisible } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
 import { confirm } from '../confirm.ts';
 
-/** Asks before an assignment replaces another one in a class's folder. Throws UsageError without a yes. */
+/**
+ * Asks for confirmation before replacing the assignment in a class's output directory. Throws
+ * UsageError unless the user agrees.
+ */
 export async function confirmReplace(course: CourseClass, assignment: Assignment): Promise<void> {
   if (!course.hasAnother(assignment)) return;
   const { title, exercises } = course.rules();
-  const before = tell(
+  const existing = describeAssignment(
     title,
     exercises.map(({ id }) => id),
   );
-  const now = tell(
+  const replacement = describeAssignment(
     assignment.title,
     assignment.exercises.map(({ exercise }) => exercise.id),
   );
-  const problem = `${course.out} already contains grades for a different assignment.\n  Existing: ${before}\n  New:      ${now}`;
-  const ownFolder = 'Use a separate --out folder for each assignment.';
+  const problem = `${course.out} already contains grades for a different assignment.\n  Existing: ${existing}\n  New:      ${replacement}`;
+  const advice = 'Use a separate --out folder for each assignment.';
   if (!process.stdin.isTTY || !process.stdout.isTTY)
-    throw new UsageError(problem, `${ownFolder} To replace those grades, add --replace.`);
+    throw new UsageError(problem, `${advice} To replace those grades, add --replace.`);
   printText(`${problem}\n`);
   if (!(await confirm('Replace those grades?')))
-    throw new UsageError('No grades were changed.', ownFolder);
+    throw new UsageError('No grades were changed.', advice);
 }
 
-function tell(title: string, ids: readonly string[]): string {
+function describeAssignment(title: string, ids: readonly string[]): string {
   const exercises = ids.length > 3 ? `${ids.length} exercises` : ids.join(', ');
   return `${makeVisible(title)} (${exercises})`;
 }

@@ -1,8 +1,11 @@
 import { ClassInputError } from '../../../classroom/index.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
 
-/** A class is graded in a real box, unless the teacher says otherwise. Throws ClassInputError. */
-export async function demandBox(sandbox: 'required' | 'auto'): Promise<void> {
+/**
+ * Throws ClassInputError if bubblewrap isn't available, unless the teacher accepted weaker
+ * isolation with `--sandbox auto`.
+ */
+export async function requireSandbox(sandbox: 'required' | 'auto'): Promise<void> {
   const { strength, meaning, advice } = await getSandboxReport();
   if (sandbox === 'auto' || strength === 'bubblewrap') return;
   throw new ClassInputError(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { exportFormats } from '../../../classroom/index.ts';
-import { type OutputOptions, refuseIdleOptions } from './export-options.ts';
+import { type OutputOptions, rejectUnusedOptions } from './export-options.ts';
 
 it.each<[OutputOptions, string]>([
   [{ format: 'json', into: 'a' }, '--into has no effect with --format json.'],
@@ -10,6 +10,6 @@ it.each<[OutputOptions, string]>([
   [{ format: 'mail', zeros: true }, '--zeros has no effect with --format mail.'],
   [{ into: 'a', learner: 'a' }, '--learner has no effect with --into.'],
   [{ to: 'a' }, '--to has no effect without --format.'],
-])('refuses %j', (options, message) => {
-  expect(() => refuseIdleOptions(options, exportFormats)).toThrow(message);
+])('rejects %j', (options, message) => {
+  expect(() => rejectUnusedOptions(options, exportFormats)).toThrow(message);
 });

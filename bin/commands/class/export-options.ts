@@ -10,7 +10,7 @@ import {
 } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 
-/** The options of `class export` and `class term` that say what is written, and where. */
+/** The options of `class export` and `class term` that control what is written and where. */
 export interface OutputOptions {
   readonly format?: ExportFormat | undefined;
   readonly to?: string | undefined;
@@ -22,15 +22,15 @@ export interface OutputOptions {
   readonly learner?: string | undefined;
 }
 
-interface Effect {
+interface OptionRule {
   readonly option: keyof OutputOptions;
   readonly flag: string;
   readonly formats: readonly ExportFormat[];
   readonly needsInto?: boolean;
 }
 
-/** With which formats an option has an effect. `--into` alone means `csv`. */
-const effects: readonly Effect[] = [
+/** The formats that each option applies to. `--into` without `--format` implies `csv`. */
+const optionRules: readonly OptionRule[] = [
   { option: 'into', flag: '--into', formats: ['csv', 'canvas', 'moodle', 'moodle-feedback'] },
   { option: 'column', flag: '--column', formats: ['csv', 'canvas'], needsInto: true },
   { option: 'sheet', flag: '--sheet', formats: ['csv'], needsInto: true },
@@ -44,32 +44,47 @@ const effects: readonly Effect[] = [
   },
 ];
 
-/** Throws UsageError for an option that would change nothing. `offered` are the formats of the command. */
-export function refuseIdleOptions(options: OutputOptions, offered: readonly ExportFormat[]): void {
+/**
+ * Throws UsageError for an option that would have no effect. `supported` lists the command's
+ * formats.
+ */
+export function rejectUnusedOptions(
+  options: OutputOptions,
+  supported: readonly ExportFormat[],
+): void {
   const { format, into } = options;
-  for (const { option, flag, formats, needsInto } of effects) {
+  for (const { option, flag, formats, needsInto } of optionRules) {
     if (options[option] === undefined) continue;
     if (needsInto && into === undefined)
       throw new UsageError(
         `${flag} has no effect without --into.`,
         `Add --into FILE with the spreadsheet to fill in, or remove ${flag}.`,
       );
-    if (formats.includes(formatOf(options)!)) continue;
-    const given = format ? `with --format ${format}` : into ? 'with --into' : 'without --format';
-    const others = formats.filter((one) => offered.includes(one)).join(', ');
+    if (formats.includes(resolveExportFormat(options)!)) continue;
+    const context = format ? `with --format ${format}` : into ? 'with --into' : 'without --format';
+    const validFormats = formats.filter((one) => supported.includes(one)).join(', ');
     throw new UsageError(
-      `${flag} has no effect ${given}.`,
-      `Remove it, or use it with one of these formats: ${others}.`,
+      `${flag} has no effect ${context}.`,
+      `Remove it, or use it with one of these formats: ${validFormats}.`,
     );
   }
 }
 
-/** The format that was named, or else the one that `--into` means. */
-export function formatOf<Format>({ format, into }: { format?: Format; into?: string | undefined }) {
+/** Returns the requested format, or the one that `--into` implies. */
+export function resolveExportFormat<Format>({
+  format,
+  into,
+}: {
+  format?: Format;
+  into?: string | undefined;
+}) {
   return format ?? (into === undefined ? undefined : ('csv' as const));
 }
 
-/** The file of `--into`. Throws an error with a remedy if the output could not be used where it is to go. */
+/**
+ * Reads the `--into` file, if any. Throws UsageError if the output would be unusable at its
+ * destination.
+ */
 export function prepareOutput({ format, into: path, to }: OutputOptions) {
   const into = path === undefined ? undefined : { bytes: readInputBytes(path, 'table'), path };
   const isWorkbook = into !== undefined && isXlsx(into.bytes);
@@ -88,33 +103,36 @@ export function prepareOutput({ format, into: path, to }: OutputOptions) {
       `${isWorkbook ? `${path} is a workbook` : `The ${format} format is a zip archive`}, which can't be printed to a terminal.`,
       `Write it to a file instead: --to ${isWorkbook ? 'filled.xlsx' : 'feedback.zip'}`,
     );
-  // A damaged workbook gets its own message when it is read.
-  const isDamaged = !isWorkbook && /\.xlsx$/i.test(path ?? '');
-  if (to !== path && !isDamaged && (isWorkbook ? /\.(?:csv|tsv|txt)$/i : /\.xlsx$/i).test(to ?? ''))
+  // A corrupt workbook gets its own error message when it's parsed.
+  const isCorrupt = !isWorkbook && /\.xlsx$/i.test(path ?? '');
+  if (to !== path && !isCorrupt && (isWorkbook ? /\.(?:csv|tsv|txt)$/i : /\.xlsx$/i).test(to ?? ''))
     throw new UsageError(
       `${to} wouldn't open, because the export is ${isWorkbook ? 'a' : 'not a'} workbook.`,
       isWorkbook
         ? 'Use --to with a name ending in .xlsx.'
         : 'Use --to with a different extension, such as .csv.',
     );
-  const [from, target] = [path, to].map((name) =>
+  const [sourceExtension, targetExtension] = [path, to].map((name) =>
     /\.xl[st][xm]$/i.exec(name ?? '')?.[0].toLowerCase(),
   );
-  if (isWorkbook && from && target && from !== target)
+  if (isWorkbook && sourceExtension && targetExtension && sourceExtension !== targetExtension)
     throw new UsageError(
-      `Excel wouldn't open ${to}, because ${path} is an ${from} file.`,
-      `Use --to with a name ending in ${from}.`,
+      `Excel wouldn't open ${to}, because ${path} is an ${sourceExtension} file.`,
+      `Use --to with a name ending in ${sourceExtension}.`,
     );
   return into;
 }
 
-/** Prints an export, or writes it to `--to`. The teacher's own table is replaced in one step, so that a full disk cannot destroy it. */
+/**
+ * Prints an export, or writes it to `--to`. When that overwrites the teacher's own spreadsheet, the
+ * write is atomic, so that a full disk can't destroy it.
+ */
 export function writeOutput({ to, into }: OutputOptions, data: string | Uint8Array): void {
   if (to === undefined) return void process.stdout.write(data);
   try {
     const exists = statSync(to, { throwIfNoEntry: false })?.isFile();
-    const isOwn = exists && into !== undefined && realpathSync(to) === realpathSync(into);
-    (isOwn ? writeFileAtomic.sync : writeFileSync)(to, data);
+    const overwritesInput = exists && into !== undefined && realpathSync(to) === realpathSync(into);
+    (overwritesInput ? writeFileAtomic.sync : writeFileSync)(to, data);
   } catch (error) {
     throw new ClassInputError(
       `Can't write ${to} (${(error as NodeJS.ErrnoException).code}).`,

@@ -3,29 +3,25 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** The systems that always have a desktop, and what opens a page there. */
+/** The command that opens a page, for platforms that always have a desktop. */
 const openers: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer' };
 
 /**
- * Opens an address that others must not see in the person's browser. All users of a computer can read with which words a program was
- * started, so the browser gets a page of ours, which only this user can read. Gives a function that removes it. Does nothing where
- * there is no desktop.
+ * Opens a secret URL in the user's browser. Every user on a machine can see a process's arguments,
+ * so the browser gets a redirect page that only this user can read. Returns a function that deletes
+ * the page. Does nothing without a desktop.
  */
-export function openBrowser(address: string): () => void {
+export function openBrowser(url: string): () => void {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env;
   const opener = openers[process.platform];
   if (!opener && !DISPLAY && !WAYLAND_DISPLAY) return () => {};
   const folder = mkdtempSync(join(tmpdir(), 'course-mark-'));
   const page = join(folder, 'open.html');
-  writeFileSync(
-    page,
-    `<!doctype html><script>location.replace(${JSON.stringify(address)})</script>`,
-    {
-      mode: 0o600,
-    },
-  );
+  writeFileSync(page, `<!doctype html><script>location.replace(${JSON.stringify(url)})</script>`, {
+    mode: 0o600,
+  });
   const child = spawn(opener ?? 'xdg-open', [page], { stdio: 'ignore', detached: true });
-  // The address is printed, too.
+  // Failure is fine, because the caller also prints the URL.
   child.on('error', () => {});
   child.unref();
   return () => rmSync(folder, { recursive: true, force: true });

@@ -4,8 +4,12 @@ import { formatPenalties } from './print-penalties.ts';
 
 function makePenalties(count: number): Penalties {
   const make = (reason: string, detail = ''): Penalty[] =>
-    Array.from({ length: count }, (_, at) => {
-      return { learner: { id: `s${at}`, name: `s${at}` } as Penalty['learner'], reason, detail };
+    Array.from({ length: count }, (_, index) => {
+      return {
+        learner: { id: `s${index}`, name: `s${index}` } as Penalty['learner'],
+        reason,
+        detail,
+      };
     });
   const cost = { lost: 2, cost: '2 of 10 points (20%)', deadline: 'on Monday' };
   return {
@@ -15,7 +19,7 @@ function makePenalties(count: number): Penalties {
   };
 }
 
-it('prints everybody in a small class', () => {
+it('lists every student in a small class', () => {
   const text = formatPenalties(makePenalties(4)).join('\n');
   expect(text).toContain(
     '    s3: lost 2 of 10 points (20%)\n      On Wednesday\n      Due on Monday\n',
@@ -25,7 +29,7 @@ it('prints everybody in a small class', () => {
   expect(text).not.toMatch(/more|No grade/);
 });
 
-it('keeps every reason and the counts in a large class, but not more lines', () => {
+it('shows every reason and count for a large class without adding lines', () => {
   const lines = formatPenalties(makePenalties(300));
   expect(lines).toHaveLength(formatPenalties(makePenalties(11)).length);
   expect(lines.join('\n')).toMatch(

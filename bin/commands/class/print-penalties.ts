@@ -7,11 +7,16 @@ import { printWrapped } from './print-wrapped.ts';
 
 /** A list up to this long is printed in full. */
 const maxFullList = 10;
-/** Of a longer list, each reason shows the evidence for its first learner, and this many more names. */
+/**
+ * In a longer list, each reason shows the details for its first learner, plus this many more names.
+ */
 const maxNames = 3;
 const maxDetailLength = 240;
 
-/** Prints who lost points for lateness, who got a zero and who got no grade. `page` is the class's page, which lists them all. */
+/**
+ * Prints who got a late penalty, a zero or no grade. `page` is the path of the class report, which
+ * has the full lists.
+ */
 export function printPenalties(penalties: Penalties, page: string | null): void {
   const lines = formatPenalties(penalties);
   if (lines.length === 0) return;
@@ -19,13 +24,21 @@ export function printPenalties(penalties: Penalties, page: string | null): void 
   printWrapped(`${lines.join('\n')}\n${link ?? ''}`);
 }
 
-/** The lines of the three lists, grouped by reason. Their number doesn't grow with the class. */
+/**
+ * Formats the three lists, grouped by reason. The number of lines doesn't grow with the class size.
+ */
 export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
-  const lateness = late.map((one) => {
-    return { ...one, detail: `lost ${one.cost}\n${one.detail}\nDue ${one.deadline}` };
+  const lateness = late.map((penalty) => {
+    return {
+      ...penalty,
+      detail: `lost ${penalty.cost}\n${penalty.detail}\nDue ${penalty.deadline}`,
+    };
   });
-  const shorten = (one: Penalty) => {
-    return { ...one, detail: makeVisible(one.detail.replace(/\s+/g, ' '), maxDetailLength) };
+  const shorten = (penalty: Penalty) => {
+    return {
+      ...penalty,
+      detail: makeVisible(penalty.detail.replace(/\s+/g, ' '), maxDetailLength),
+    };
   };
   return [
     ...formatList('Late penalties', lateness),
@@ -45,7 +58,7 @@ function formatList(title: string, penalties: readonly Penalty[]): string[] {
       const explained = group
         .filter(({ detail }) => detail !== '')
         .slice(0, isShort ? undefined : 1);
-      const rest = group.filter((one) => !explained.includes(one));
+      const rest = group.filter((penalty) => !explained.includes(penalty));
       const names = rest
         .slice(0, isShort ? undefined : maxNames)
         .map(formatName)
@@ -54,7 +67,7 @@ function formatList(title: string, penalties: readonly Penalty[]): string[] {
       return [
         `  ${reason}${isShort ? '' : ` (${group.length})`}:`,
         ...explained.map(
-          (one) => `    ${formatName(one)}: ${one.detail.replaceAll('\n', '\n      ')}`,
+          (penalty) => `    ${formatName(penalty)}: ${penalty.detail.replaceAll('\n', '\n      ')}`,
         ),
         ...(names === '' ? [] : [`    ${names}${more}`]),
       ];

@@ -1,12 +1,15 @@
 import { line, plainText, wrapLine } from '../../../text/index.ts';
 import { getTerminalInfo, printText } from '../../terminal.ts';
 
-/** Prints indented lines. On a terminal, long ones wrap below their own indentation; in a pipe they stay whole for `grep`. */
+/**
+ * Prints indented lines. On a terminal, long lines wrap with a hanging indent. In a pipe they stay
+ * intact for `grep`.
+ */
 export function printWrapped(text: string): void {
   const { interactive, columns } = getTerminalInfo();
   const wrap = (_: string, indent: string, rest: string) =>
     wrapLine(line(rest), columns - indent.length - 2, () => true)
-      .map((part, at) => `${indent}${at > 0 ? '  ' : ''}${plainText(part).trimEnd()}`)
+      .map((part, index) => `${indent}${index > 0 ? '  ' : ''}${plainText(part).trimEnd()}`)
       .join('\n');
   printText(interactive ? text.replace(/^( *)(.+)$/gm, wrap) : text);
 }

@@ -1,17 +1,20 @@
-import { tellLine } from './tell-line.ts';
+import { logStatus } from './tell-line.ts';
 
-/** Ends long work when somebody wants the program to end: after what is under way, so that nothing is lost. */
+/**
+ * Returns a signal that aborts on the first SIGINT or SIGTERM, so that long-running work can finish
+ * its current jobs and lose nothing.
+ */
 export function listenForStop(): { readonly signal: AbortSignal; release(): void } {
-  const stop = new AbortController();
+  const controller = new AbortController();
   const interrupt = () => {
-    // The next signal is not caught any more. It is needed where the database does not answer.
+    // Let a second signal kill the process, in case the database isn't responding.
     process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
-    tellLine('Stopping after the current jobs finish. Press Ctrl+C again to stop immediately.');
-    stop.abort();
+    logStatus('Stopping after the current jobs finish. Press Ctrl+C again to stop immediately.');
+    controller.abort();
   };
   process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
   return {
-    signal: stop.signal,
+    signal: controller.signal,
     release: () => void process.off('SIGINT', interrupt).off('SIGTERM', interrupt),
   };
 }

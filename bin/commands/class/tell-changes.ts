@@ -3,22 +3,23 @@ import { countNoun } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
 import { printWrapped } from './print-wrapped.ts';
 
-const shown = 20;
+const maxPrintedChanges = 20;
 
-/** Prints whose grade is another than before and why; the whole list is kept beside the results. */
-export async function tellChanges(course: CourseClass, isPreview: boolean): Promise<void> {
+/** Prints which grades changed and why, and saves the full list next to the results. */
+export async function printGradeChanges(course: CourseClass, isPreview: boolean): Promise<void> {
   const changes = await course.takeChanges();
   if (changes === null) return;
   const verb = isPreview ? 'would change' : 'changed';
-  // The file outlives the run: it says itself when it was made and whether it counted.
+  // The file outlives this run, so its title records when it was written and whether the changes
+  // were applied.
   const title = `${formatDateTime(Date.now(), course.rules())}: ${countNoun(changes.length, 'grade')} ${verb}\n`;
   const name = isPreview ? 'changes-preview.txt' : 'changes.txt';
-  const file = course.write(name, title + listText(changes));
+  const file = course.write(name, title + formatChanges(changes));
   if (changes.length === 0) printText(`\nNo grades ${verb}.\n`);
   else {
-    const more = changes.length - shown;
+    const omitted = changes.length - maxPrintedChanges;
     printWrapped(
-      `\n${countNoun(changes.length, 'grade')} ${verb}:\n${listText(changes.slice(0, shown))}${more > 0 ? `  and ${more} more.\n` : ''}Full list: ${file}\n`,
+      `\n${countNoun(changes.length, 'grade')} ${verb}:\n${formatChanges(changes.slice(0, maxPrintedChanges))}${omitted > 0 ? `  and ${omitted} more.\n` : ''}Full list: ${file}\n`,
     );
   }
   if (isPreview && changes.length > 0)
@@ -27,11 +28,11 @@ export async function tellChanges(course: CourseClass, isPreview: boolean): Prom
     );
 }
 
-function listText(changes: readonly GradeChange[]): string {
-  return changes.map(tellChange).join('');
+function formatChanges(changes: readonly GradeChange[]): string {
+  return changes.map(formatChange).join('');
 }
 
-function tellChange({ learner, name, before, after, reasons }: GradeChange): string {
-  const who = name === learner ? learner : `${name} (${learner})`;
-  return `  ${who}: ${before} -> ${after}\n${reasons.map((line) => `    ${line}\n`).join('')}`;
+function formatChange({ learner, name, before, after, reasons }: GradeChange): string {
+  const label = name === learner ? learner : `${name} (${learner})`;
+  return `  ${label}: ${before} -> ${after}\n${reasons.map((line) => `    ${line}\n`).join('')}`;
 }

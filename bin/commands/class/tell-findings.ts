@@ -5,10 +5,11 @@ import { printText } from '../../terminal.ts';
 const maxAnswers = 10;
 
 /**
- * The list at the end of `course class grade`: what needs the teacher. True when something that was handed in has no grade yet,
- * or a question is open. Learners who are `settled` have one all the same, such as points by hand.
+ * Prints what needs the teacher's attention at the end of `course class grade`. Returns true if a
+ * submission is still ungraded or a question is open. `settled` holds the learners who have a grade
+ * anyway, such as manually set points.
  */
-export function tellFindings(
+export function printFindings(
   findings: Findings,
   settled: ReadonlySet<string> = new Set(),
 ): boolean {
@@ -16,24 +17,24 @@ export function tellFindings(
   const notGraded = findings.notGraded
     .filter(({ learners }) => learners.some((id) => !settled.has(id)))
     .map(({ text }) => text);
-  tell(
+  printSection(
     'Could not be graded',
     notGraded,
     'Fix these problems, then run the same command again. To set points manually (including 0), use `class override`.',
   );
-  tell(
+  printSection(
     'Not matched to the roster',
     notMatched,
     'Put the entry\'s name in the right student\'s "entry" column, then run the same command again.',
   );
-  tell(
+  printSection(
     'Not in the roster, so each gets its own row',
     notInRoster,
     noSubmission.length > 0
       ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster.'
       : '',
   );
-  tell(
+  printSection(
     'To skip one of these, run the command again with the matching answer',
     ignorable
       .slice(0, maxAnswers)
@@ -42,12 +43,12 @@ export function tellFindings(
       ? `The other ${ignorable.length - maxAnswers} work the same way.`
       : '',
   );
-  tell('No submission', noSubmission);
-  tell('Notes', notes);
-  tell(
+  printSection('No submission', noSubmission);
+  printSection('Notes', notes);
+  printSection(
     'Questions for you',
-    questions.map(({ text, remedy }, at) =>
-      remedy === questions[at + 1]?.remedy ? text : `${text}\n${remedy.replace(/^/gm, '    ')}`,
+    questions.map(({ text, remedy }, index) =>
+      remedy === questions[index + 1]?.remedy ? text : `${text}\n${remedy.replace(/^/gm, '    ')}`,
     ),
   );
   return (
@@ -56,9 +57,9 @@ export function tellFindings(
   );
 }
 
-/** Prints a list under a heading, and what to do with it. */
-export function tell(what: string, lines: readonly string[], todo = ''): void {
+/** Prints a list under a heading, followed by optional advice. Prints nothing for an empty list. */
+export function printSection(heading: string, lines: readonly string[], advice = ''): void {
   if (lines.length === 0) return;
   const listed = lines.map((line) => `  ${line}\n`).join('');
-  printText(`\n${what}:\n${listed}${todo && `${todo}\n`}`);
+  printText(`\n${heading}:\n${listed}${advice && `${advice}\n`}`);
 }

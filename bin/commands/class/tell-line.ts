@@ -1,7 +1,10 @@
 import { makeVisible } from '../../../text/index.ts';
 import { clearLine } from './class-progress.ts';
 
-/** Says what people should know while a command runs, such as that it waits for the database; never among the results. */
-export function tellLine(line: string, stream: NodeJS.WriteStream = process.stderr): void {
+/**
+ * Logs a status message, such as waiting for the database, to stderr so that it never mixes with
+ * the results.
+ */
+export function logStatus(line: string, stream: NodeJS.WriteStream = process.stderr): void {
   stream.write(`${stream.isTTY ? clearLine : ''}${makeVisible(line)}\n`);
 }

@@ -1,13 +1,16 @@
 import type { Preview } from '../../../classroom/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { tell, tellFindings } from './tell-findings.ts';
+import { printFindings, printSection } from './tell-findings.ts';
 
-/** Prints who would be graded with what, and what is to be settled first. */
-export function tellPreview(preview: Preview): ExitCode {
+/**
+ * Prints the result of a dry run: which files would be graded for whom, and what has to be resolved
+ * first.
+ */
+export function printDryRun(preview: Preview): ExitCode {
   printText(`${preview.learners.join('\n')}\n`);
-  tell("Skipped because they aren't submissions", preview.skipped);
-  const unsettled = tellFindings(preview);
+  printSection("Skipped because they aren't submissions", preview.skipped);
+  const needsAttention = printFindings(preview);
   printText('\nNothing was graded: this was a dry run.\n');
-  return unsettled ? exitCode.notPassed : exitCode.success;
+  return needsAttention ? exitCode.notPassed : exitCode.success;
 }

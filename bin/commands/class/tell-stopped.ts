@@ -1,11 +1,17 @@
 import type { CourseClass, Gradebook } from '../../../classroom/index.ts';
-import { tell } from './tell-findings.ts';
+import { printSection } from './tell-findings.ts';
 
 const maxLines = 8;
 
-/** Names the learners who lose a whole exercise to one slip, such as a missing brace. That is a grade, so it holds nothing up. */
-export async function tellStopped(course: CourseClass, grades: Gradebook): Promise<void> {
-  // A zero for the whole assignment is among the penalties, with the same cause.
+/**
+ * Lists the learners who lose a whole exercise to one small mistake, such as a missing brace. The
+ * zero is a valid grade, so it doesn't block anything.
+ */
+export async function printUnrunnableSubmissions(
+  course: CourseClass,
+  grades: Gradebook,
+): Promise<void> {
+  // A zero for the whole assignment is already listed under the penalties, with the same cause.
   const zeros = grades.rows.filter(({ total, undecided }) => total === 0 && undecided === 0);
   const lines = (await course.listStopped(grades))
     .filter(
@@ -16,7 +22,7 @@ export async function tellStopped(course: CourseClass, grades: Gradebook): Promi
       ({ learner: { id, name }, exercise, cause }) =>
         `${name === id ? id : `${name} (${id})`}, ${exercise}: ${cause}`,
     );
-  tell(
+  printSection(
     "No points because the tests couldn't run",
     lines.length > maxLines
       ? [

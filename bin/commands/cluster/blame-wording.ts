@@ -3,16 +3,16 @@ import type { ResultRecord } from '../../../grader/index.ts';
 import { sum } from '../../../platform/index.ts';
 import { countNoun, listNames } from '../../../text/words.ts';
 
-/** Parts that are to blame, and what showed it. */
+/** The parts that cause a failure, and the failed check that revealed it. */
 export interface Blame {
   readonly parts: readonly string[];
   readonly report: DiagnosisReport;
 }
 
-/** What `cluster blame` says when it has found something. */
-export function blameText({ parts, report }: Blame): string {
-  const { check, request, correct, came, thrown } = report;
-  const place = thrown?.place;
+/** Formats the output of `cluster blame` when it has found the cause. */
+export function formatBlame({ parts, report }: Blame): string {
+  const { check, request, correct, came: actual, thrown } = report;
+  const location = thrown?.place;
   return [
     parts.length === 1
       ? `The problem is in your ${parts[0]}. Every correct cluster passes this check, but yours doesn't:`
@@ -22,33 +22,39 @@ export function blameText({ parts, report }: Blame): string {
     '',
     `  Request          ${request}`,
     `  Correct cluster  ${correct}`,
-    `  Your cluster     ${came}`,
+    `  Your cluster     ${actual}`,
     ...(thrown ? [`  Your code threw  ${thrown.error}`] : []),
-    ...(place ? [`                   in ${place.file}, line ${place.line}`] : []),
+    ...(location ? [`                   in ${location.file}, line ${location.line}`] : []),
     '',
     `Next: npx course grade ${parts.join(' ')}`,
     '',
   ].join('\n');
 }
 
-type Happenings = ClusterView['happenings'];
+type ClusterEvents = ClusterView['happenings'];
 
-/** The same for programs, when the tests of exercises have found it; null if they have not. */
-export function failedBlame(failed: readonly ResultRecord[]): Blame | null {
+/** Builds a Blame for JSON output from failing exercise results. Returns null if there are none. */
+export function blameFromTestResults(failed: readonly ResultRecord[]): Blame | null {
   if (failed.length === 0) return null;
   const parts = failed.map(({ exercise }) => exercise);
   const correct = `${sum(failed.map(({ maxPoints }) => maxPoints))} points`;
-  const came = `${sum(failed.map(({ points }) => points))} points`;
+  const actual = `${sum(failed.map(({ points }) => points))} points`;
   const request = `npx course grade ${parts.join(' ')}`;
-  return { parts, report: { check: 'Each file passes its tests.', request, correct, came } };
+  return {
+    parts,
+    report: { check: 'Each file passes its tests.', request, correct, came: actual },
+  };
 }
 
-/** What it says when the cluster does all that was tried, but files do not pass the tests of their exercises. */
-export function failedText(failed: readonly ResultRecord[]): string {
+/**
+ * Formats the output for when the cluster passes every check, but some files fail their exercise's
+ * tests.
+ */
+export function formatFailingExercises(failed: readonly ResultRecord[]): string {
   const ids = failed.map(({ exercise }) => exercise);
-  const [it, its] = ids.length === 1 ? ['fails', 'its'] : ['fail', 'their'];
+  const [verb, pronoun] = ids.length === 1 ? ['fails', 'its'] : ['fail', 'their'];
   return [
-    `Your ${listNames(ids)} ${it} ${its} tests, so look there first:`,
+    `Your ${listNames(ids)} ${verb} ${pronoun} tests, so look there first:`,
     '',
     ...failed.map(({ exercise, points, maxPoints }) => {
       return `  ${exercise}  ${points} of ${maxPoints} points`;
@@ -59,17 +65,20 @@ export function failedText(failed: readonly ResultRecord[]): string {
   ].join('\n');
 }
 
-/** As many checks can be read at a glance. */
-const mostChecks = 8;
+/** Keeps the list short enough to read at a glance. */
+const maxListedChecks = 8;
 
-/** What it says when it has found nothing: what it has tried, because there can be more. */
-export function nothingFoundText(
+/**
+ * Formats the output for when nothing was found. Lists the checks that ran, because they may have
+ * missed a bug.
+ */
+export function formatNothingFound(
   own: readonly string[],
   checks: readonly { readonly name: string; readonly suspect: string }[],
-  faults: Happenings,
+  errors: ClusterEvents,
 ): string {
-  const about = checks.filter(({ suspect }) => own.includes(suspect));
-  const rest = checks.length - Math.min(about.length, mostChecks);
+  const relevant = checks.filter(({ suspect }) => own.includes(suspect));
+  const otherCount = checks.length - Math.min(relevant.length, maxListedChecks);
   const files = own.length === 1 ? `your ${own[0]}` : `your ${own.length} files`;
   return [
     `No bugs found in ${files}, though there may be one that these checks don't trigger.`,
@@ -78,21 +87,21 @@ export function nothingFoundText(
       ? 'It passes its tests, and a new cluster running it passed these checks:'
       : 'They pass their tests, and a new cluster running them passed these checks:',
     '',
-    ...about.slice(0, mostChecks).map(({ name }) => `  ${name}`),
-    `  And ${countNoun(rest, 'other check')}.`,
-    faultsText(faults),
+    ...relevant.slice(0, maxListedChecks).map(({ name }) => `  ${name}`),
+    `  And ${countNoun(otherCount, 'other check')}.`,
+    formatRecentErrors(errors),
   ].join('\n');
 }
 
-/** What it says when the learner has no part in the cluster. */
-export function nothingOwnText(faults: Happenings): string {
-  return `None of the components run your code yet, so your files aren't the cause.\nTo try a file that hasn't passed: npx course cluster blame --with etcd/mvcc-store\n${faultsText(faults)}`;
+/** Formats the output for when none of the cluster's parts use the learner's code. */
+export function formatNoLearnerParts(errors: ClusterEvents): string {
+  return `None of the components run your code yet, so your files aren't the cause.\nTo try a file that hasn't passed: npx course cluster blame --with etcd/mvcc-store\n${formatRecentErrors(errors)}`;
 }
 
-function faultsText(faults: Happenings): string {
-  const last = faults.slice(-5).map((fault) => {
-    const time = new Date(fault.at).toTimeString().slice(0, 8);
-    return fault.kind === 'fault' ? `  ${time}  ${fault.component}: ${fault.message}\n` : '';
+function formatRecentErrors(errors: ClusterEvents): string {
+  const recent = errors.slice(-5).map((event) => {
+    const time = new Date(event.at).toTimeString().slice(0, 8);
+    return event.kind === 'fault' ? `  ${time}  ${event.component}: ${event.message}\n` : '';
   });
-  return last.length > 0 ? `\nRecent errors in the running cluster:\n${last.join('')}` : '';
+  return recent.length > 0 ? `\nRecent errors in the running cluster:\n${recent.join('')}` : '';
 }

@@ -5,11 +5,11 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import {
-  blameText,
-  failedBlame,
-  failedText,
-  nothingFoundText,
-  nothingOwnText,
+  blameFromTestResults,
+  formatBlame,
+  formatFailingExercises,
+  formatNoLearnerParts,
+  formatNothingFound,
 } from './blame-wording.ts';
 import { findRoot } from './cluster-here.ts';
 import { findBlame } from './find-blame.ts';
@@ -19,27 +19,34 @@ interface BlameOptions extends Omit<OwnPartsOptions, 'references'> {
   readonly json?: boolean;
 }
 
-/** Finds out which of the learner's files makes the cluster behave oddly. Exit code 1 when there is one. */
+/**
+ * Finds which of the learner's files makes the cluster misbehave. The exit code is 1 if there is
+ * one.
+ */
 export async function blame({ json, ...options }: BlameOptions): Promise<ExitCode> {
   const root = findRoot(options);
   const view = await (await findCluster(root))?.view();
   const own = chooseFiles(options, view);
-  const found = await findBlame(root, own);
-  // The tests of the exercises know more mistakes than a client can see in a minute.
-  const failed = found || own.length === 0 ? [] : await findFailed(root, own);
-  const faults = (view?.happenings ?? []).filter(({ kind }) => kind === 'fault');
-  if (json) printJson({ own, blame: found ?? failedBlame(failed) });
-  else if (found) printText(blameText(found));
-  else if (failed.length > 0) printText(failedText(failed));
-  else if (own.length === 0) printText(nothingOwnText(faults));
-  else printText(nothingFoundText(own, await listDiagnosisChecks(), faults));
-  return found || failed.length > 0 ? exitCode.notPassed : exitCode.success;
+  const culprit = await findBlame(root, own);
+  // The exercises' own tests catch more bugs than a client can observe in a minute.
+  const failed = culprit || own.length === 0 ? [] : await findFailed(root, own);
+  const errors = (view?.happenings ?? []).filter(({ kind }) => kind === 'fault');
+  if (json) printJson({ own, blame: culprit ?? blameFromTestResults(failed) });
+  else if (culprit) printText(formatBlame(culprit));
+  else if (failed.length > 0) printText(formatFailingExercises(failed));
+  else if (own.length === 0) printText(formatNoLearnerParts(errors));
+  else printText(formatNothingFound(own, await listDiagnosisChecks(), errors));
+  return culprit || failed.length > 0 ? exitCode.notPassed : exitCode.success;
 }
 
-/** Those that were named, else those with which the cluster runs, else those that have passed. */
+/**
+ * Returns the exercises named by `--with`, or else those in the running cluster, or else those that
+ * have passed.
+ */
 function chooseFiles(options: OwnPartsOptions, view: ClusterView | undefined): readonly string[] {
   if (view && !options.with)
-    // A file with a note was put aside: it has stopped the cluster, or does not start.
+    // A part with a note was swapped out because the learner's file crashed the cluster or didn't
+    // start.
     return view.parts.filter(({ own, note }) => own || note).map(({ exercise }) => exercise);
   return chooseOwnParts(clusterTarget, readCatalog(courseRoot), options).own;
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { checkReport, checkText } from './check-wording.ts';
+import { createCheckReport, formatCheckReport } from './check-wording.ts';
 
-it('tests that this computer cannot try are told apart, and are no fault of the cluster', () => {
+it("lists tests that can't run on this machine separately, without blaming the cluster", () => {
   const leftOut = [
     { test: 'Sysctls', why: 'It sets a kernel parameter.', never: true },
     { test: 'Privileged', why: 'Pods need the program ip.', notHere: true },
   ] as const;
   const area = { name: 'sig-node', passed: 3, all: 3, failed: [], leftOut };
-  expect(checkText(checkReport([area], [], undefined), [])).toBe(
+  expect(formatCheckReport(createCheckReport([area], [], undefined), [])).toBe(
     `Your cluster passes 3 of 3 checks based on the Kubernetes conformance tests.
 
   sig-node    3 of 3

@@ -2,22 +2,25 @@ import type { AreaReport } from '../../../cluster/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
 import { sum } from '../../../platform/index.ts';
 import { countNoun } from '../../../text/words.ts';
-import { type Blame, blameText } from './blame-wording.ts';
+import { type Blame, formatBlame } from './blame-wording.ts';
 
-/** What `cluster check --json` prints. */
+/** The output of `cluster check --json`. */
 export interface CheckReport {
   readonly format: 'course/cluster-check/v1';
   readonly passed: number;
-  /** How many official tests can apply to a cluster whose Pods are processes, and can be tried on this computer. */
+  /**
+   * The number of conformance tests that apply to a cluster whose Pods are processes and that can
+   * run on this machine.
+   */
   readonly all: number;
   readonly areas: readonly AreaReport[];
-  /** The exercises whose files were the learner's. */
+  /** The exercises that used the learner's own file. */
   readonly own: readonly string[];
-  /** The learner's files that cause what fails; null when none was found. */
+  /** The learner's files that cause the failures, or null if none were identified. */
   readonly blame: Blame | null;
 }
 
-export function checkReport(
+export function createCheckReport(
   areas: readonly AreaReport[],
   own: readonly string[],
   blame: Blame | undefined,
@@ -27,8 +30,8 @@ export function checkReport(
   return { format: 'course/cluster-check/v1', passed, all, areas, own, blame: blame ?? null };
 }
 
-/** The same for people: the number, the areas, and what does not work. */
-export function checkText(report: CheckReport, catalog: readonly Exercise[]): string {
+/** Formats the report as text: the total, a table of areas, and the failures. */
+export function formatCheckReport(report: CheckReport, catalog: readonly Exercise[]): string {
   const { passed, all, areas, blame } = report;
   const width = Math.max(...areas.map(({ name }) => name.length));
   const table = areas.map((area) => {
@@ -39,42 +42,50 @@ export function checkText(report: CheckReport, catalog: readonly Exercise[]): st
     '',
     ...table,
     '',
-    ...areas.flatMap((area) => failedLines(area, report, catalog)),
-    ...leftOutLines('Not checked:', areas, false),
-    ...leftOutLines(notTried(areas), areas, true),
-    ...(blame ? [blameText(blame)] : []),
+    ...areas.flatMap((area) => formatFailures(area, report, catalog)),
+    ...formatSkippedTests('Not checked:', areas, false),
+    ...formatSkippedTests(formatCannotRunTitle(areas), areas, true),
+    ...(blame ? [formatBlame(blame)] : []),
   ].join('\n');
 }
 
-function failedLines(
+function formatFailures(
   { name, failed }: AreaReport,
   { own }: CheckReport,
   catalog: readonly Exercise[],
 ): string[] {
-  return failed.flatMap(({ test, suspect, request, correct, came }) => {
+  return failed.flatMap(({ test, suspect, request, correct, came: actual }) => {
     const exercise = catalog.find(({ id }) => id === suspect);
     const part = exercise && own.includes(exercise.id) ? `your ${exercise.file}` : suspect;
     return [
       `[${name}] ${test}`,
       `  Request          ${request}`,
       `  Correct cluster  ${correct}`,
-      `  Your cluster     ${came}`,
+      `  Your cluster     ${actual}`,
       ...(exercise ? [`  Most likely      ${part}`, `  Lesson           ${exercise.lesson}`] : []),
       '',
     ];
   });
 }
 
-function notTried(areas: readonly AreaReport[]): string {
+function formatCannotRunTitle(areas: readonly AreaReport[]): string {
   const count = areas.flatMap(({ leftOut }) => leftOut).filter(({ notHere }) => notHere).length;
   return `${countNoun(count, 'more test')} can't run on this computer. Your cluster isn't at fault:`;
 }
 
-/** What this course or this computer cannot check, so that nobody looks for it in their own code. */
-function leftOutLines(title: string, areas: readonly AreaReport[], isLack: boolean): string[] {
+/**
+ * Lists the skipped tests by reason, so that learners don't look for the cause in their own code.
+ * `isMachineLimit` selects those that this machine can't run rather than those that the course
+ * doesn't check.
+ */
+function formatSkippedTests(
+  title: string,
+  areas: readonly AreaReport[],
+  isMachineLimit: boolean,
+): string[] {
   const reasons = new Map<string, string[]>();
   for (const { name, leftOut } of areas)
-    for (const { test, why } of leftOut.filter(({ notHere = false }) => notHere === isLack))
+    for (const { test, why } of leftOut.filter(({ notHere = false }) => notHere === isMachineLimit))
       reasons.set(why, [...(reasons.get(why) ?? []), `[${name}] ${test}`]);
   if (reasons.size === 0) return [];
   const groups = [...reasons].flatMap(([why, tests]) => [

@@ -13,7 +13,7 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { clearLine } from '../class/class-progress.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
-import { checkReport, checkText } from './check-wording.ts';
+import { createCheckReport, formatCheckReport } from './check-wording.ts';
 import { findRoot } from './cluster-here.ts';
 import { findBlame } from './find-blame.ts';
 
@@ -36,11 +36,11 @@ export async function check({ only, fresh, json, ...options }: CheckOptions): Pr
     const found = await checkCluster({ ...place, tell: showProgress });
     const failed = found.some((area) => area.failed.length > 0);
     const blame = failed && own.length > 0 ? await findBlame(root, own) : undefined;
-    const report = checkReport(found, own, blame);
+    const report = createCheckReport(found, own, blame);
     // The map tells of the learner's own cluster.
     if (!only && !options.references) keepScore(root, report);
     if (json) printJson(report);
-    else printText(checkText(report, catalog));
+    else printText(formatCheckReport(report, catalog));
     return failed ? exitCode.notPassed : exitCode.success;
   } finally {
     await beside?.remove();

@@ -15,7 +15,7 @@ import {
 } from '../../../learner/index.ts';
 import { measureBuilt, renderBuiltPage, saveBuiltPage } from '../../built/built-page.ts';
 import type { WorkspacePort } from '../../tui/ports.ts';
-import { referenceText } from '../solution.ts';
+import { readReferenceSolution } from '../solution.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** The learner's folder for the screens. */
@@ -37,9 +37,9 @@ export function workspacePort(desk: LearnerDesk): WorkspacePort {
       const exercise = desk.exercise(id);
       return against === 'stub'
         ? diffWithStub(workspace(), exercise)
-        : diffWithText(workspace(), exercise, referenceText(exercise));
+        : diffWithText(workspace(), exercise, readReferenceSolution(exercise));
     },
-    solution: (id) => referenceText(desk.exercise(id)),
+    solution: (id) => readReferenceSolution(desk.exercise(id)),
     reset: (id) => void resetExercise(workspace(), desk.exercise(id)),
     undo: (id) => undo(workspace(), id) !== null,
     canUndo: (id) => canUndo(workspace(), id),
