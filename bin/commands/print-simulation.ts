@@ -6,7 +6,7 @@ import {
   formatSimulationText,
   type RecordedFrame,
   type SimulationRunInfo,
-} from './simulation-text.ts';
+} from './format-simulation.ts';
 
 interface PrintOptions {
   readonly pictures?: boolean;

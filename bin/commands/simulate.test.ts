@@ -6,7 +6,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseHere } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
-import { formatSimulationText } from './simulation-text.ts';
+import { formatSimulationText } from './format-simulation.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 let folder: string;

@@ -9,9 +9,9 @@ import {
 import { UsageError } from '../../platform/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
+import type { RecordedFrame } from './format-simulation.ts';
 import { chooseOwnParts, type OwnParts, type OwnPartsOptions } from './own-parts.ts';
 import { printSimulation, reportMissingPart } from './print-simulation.ts';
-import type { RecordedFrame } from './simulation-text.ts';
 
 interface SimulateOptions extends OwnPartsOptions {
   readonly seed: number;

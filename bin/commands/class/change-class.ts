@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { type CourseClass, openClass } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { logStatus } from './tell-line.ts';
+import { logStatus } from './log-status.ts';
 
 /** Opens the graded class in the directory `out`, calls `use` and closes the class again. */
 export async function withClass<T>(

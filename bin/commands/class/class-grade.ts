@@ -16,18 +16,18 @@ import { makeVisible } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { requireDirectoryPath } from './class-files.ts';
-import { createProgressReporter } from './class-progress.ts';
 import { confirmReplace } from './confirm-replace.ts';
-import { requireSandbox } from './demand-box.ts';
+import { logStatus } from './log-status.ts';
+import { printDryRun } from './print-dry-run.ts';
+import { printFindings } from './print-findings.ts';
+import { printGradeChanges } from './print-grade-changes.ts';
 import { printPenalties } from './print-penalties.ts';
+import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
 import { printWrapped } from './print-wrapped.ts';
+import { createProgressReporter } from './progress-reporter.ts';
+import { requireDirectoryPath } from './require-directory-path.ts';
+import { requireSandbox } from './require-sandbox.ts';
 import { listenForStop } from './stop-signal.ts';
-import { printGradeChanges } from './tell-changes.ts';
-import { printFindings } from './tell-findings.ts';
-import { logStatus } from './tell-line.ts';
-import { printDryRun } from './tell-preview.ts';
-import { printUnrunnableSubmissions } from './tell-stopped.ts';
 
 /** The options of `course class grade`. */
 export interface ClassGradeOptions extends RunRequest {

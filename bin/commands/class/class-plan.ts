@@ -13,7 +13,7 @@ import {
 } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import { requireDirectoryPath } from './class-files.ts';
+import { requireDirectoryPath } from './require-directory-path.ts';
 
 interface PlanOptions {
   readonly start?: string;

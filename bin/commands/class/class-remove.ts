@@ -1,6 +1,6 @@
 import { ClassInputError, openClassDatabase } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
-import { logStatus } from './tell-line.ts';
+import { logStatus } from './log-status.ts';
 
 /** Deletes a class from a database, including all its learners' data. */
 export async function classRemove(

@@ -1,8 +1,8 @@
 import { type ClassStatus, openClassDatabase } from '../../../classroom/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { formatTimeLeft } from './class-progress.ts';
-import { logStatus } from './tell-line.ts';
+import { logStatus } from './log-status.ts';
+import { formatTimeLeft } from './progress-reporter.ts';
 
 /** The options of `course class status`. */
 export interface ClassStatusOptions {

@@ -5,14 +5,14 @@ import { courseRoot } from '../../../grader/index.ts';
 import { makeVisible } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { requireDirectoryPath } from './class-files.ts';
 import {
   prepareOutput,
   rejectUnusedOptions,
   resolveExportFormat,
   writeOutput,
 } from './export-options.ts';
-import { logStatus } from './tell-line.ts';
+import { logStatus } from './log-status.ts';
+import { requireDirectoryPath } from './require-directory-path.ts';
 
 /** The options of `course class term`. */
 export interface ClassTermOptions extends Omit<TermRequest, 'folders' | 'weights' | 'into'> {

@@ -5,10 +5,10 @@ import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { createProgressReporter } from './class-progress.ts';
-import { requireSandbox } from './demand-box.ts';
+import { logStatus } from './log-status.ts';
+import { createProgressReporter } from './progress-reporter.ts';
+import { requireSandbox } from './require-sandbox.ts';
 import { listenForStop } from './stop-signal.ts';
-import { logStatus } from './tell-line.ts';
 
 /** The options of `course class work`. */
 export interface ClassWorkOptions {

@@ -1,4 +1,4 @@
-import { logStatus } from './tell-line.ts';
+import { logStatus } from './log-status.ts';
 
 /**
  * Returns a signal that aborts on the first SIGINT or SIGTERM, so that long-running work can finish

@@ -11,7 +11,7 @@ import { courseRoot } from '../../../grader/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { clearLine } from '../class/class-progress.ts';
+import { clearLine } from '../class/progress-reporter.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { createCheckReport, formatCheckReport } from './check-wording.ts';
 import { findRoot } from './cluster-here.ts';

@@ -1,5 +1,5 @@
 import { makeVisible } from '../../../text/index.ts';
-import { clearLine } from './class-progress.ts';
+import { clearLine } from './progress-reporter.ts';
 
 /**
  * Logs a status message, such as waiting for the database, to stderr so that it never mixes with

@@ -1,7 +1,7 @@
 import type { Preview } from '../../../classroom/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { printFindings, printSection } from './tell-findings.ts';
+import { printFindings, printSection } from './print-findings.ts';
 
 /**
  * Prints the result of a dry run: which files would be graded for whom, and what has to be resolved

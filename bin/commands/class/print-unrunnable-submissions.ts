@@ -1,5 +1,5 @@
 import type { CourseClass, Gradebook } from '../../../classroom/index.ts';
-import { printSection } from './tell-findings.ts';
+import { printSection } from './print-findings.ts';
 
 const maxLines = 8;
 
