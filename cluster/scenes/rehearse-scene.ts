@@ -117,7 +117,7 @@ async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<Scen
       ...learnerBundle,
       open,
       hasPassed,
-      ...(fallback === 'unwritten' && { openAlone: openStandalone }),
+      ...(fallback === 'unwritten' && { openStandalone }),
     };
     const result = await simulateScene(scene, setup, (event) => {
       events.push(event);

@@ -77,13 +77,13 @@ export class TestMachine {
   async hear<Kind extends MachineEvent['news']>(
     kind: Kind,
     id?: string,
-  ): Promise<Extract<MachineEvent, { events: Kind }>> {
+  ): Promise<Extract<MachineEvent, { news: Kind }>> {
     for (;;) {
       this.events.push(...this.machine.takeEvents());
       const event = this.events.find(
         (each) => each.news === kind && (id === undefined || ('id' in each && each.id === id)),
       );
-      if (event) return event as Extract<MachineEvent, { events: Kind }>;
+      if (event) return event as Extract<MachineEvent, { news: Kind }>;
       await new Promise<void>((resolve) => {
         this.machine.onEvents = resolve;
       });
