@@ -11,8 +11,8 @@ import type { FreshCluster } from './conformance/fresh-cluster.ts';
 import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
-import type { StartedCluster, StartRequest } from './daemon/start-cluster.ts';
-import type { Throwaway } from './daemon/throwaway.ts';
+import type { StartClusterOptions, StartedCluster } from './daemon/start-cluster.ts';
+import type { ThrowawayCluster } from './daemon/throwaway.ts';
 import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
@@ -27,13 +27,13 @@ import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-fil
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
 export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
 export type {
+  ActivityEntry,
   ClusterView,
   ComponentView,
-  HaltView,
-  Happening,
   MemberView,
   NodeView,
   ObjectView,
+  PauseLocation,
 } from './daemon/control/cluster-view.ts';
 export {
   type Domain,
@@ -66,7 +66,7 @@ export type {
   RunningCluster,
   SceneEnd,
   SceneEvent,
-  Throwaway,
+  ThrowawayCluster,
 };
 
 /** The cluster of a workspace; undefined when it does not run. Throws MachineFault when no command reaches it. */
@@ -90,7 +90,7 @@ export async function connectCluster(workspace: string): Promise<LiveCluster | u
 }
 
 /** Starts the cluster of a workspace in the background, unless it runs. Resolves when it answers. */
-export async function startCluster(request: StartRequest): Promise<StartedCluster> {
+export async function startCluster(request: StartClusterOptions): Promise<StartedCluster> {
   demandUnix();
   return (await import('./daemon/start-cluster.ts')).startInBackground(request);
 }
@@ -98,8 +98,8 @@ export async function startCluster(request: StartRequest): Promise<StartedCluste
 export { demandUnix };
 
 /** The cluster in which a workspace plays the goals that break the control plane, whether there is one now or not. */
-export async function throwawayOf(workspace: string): Promise<Throwaway> {
-  return new (await import('./daemon/throwaway.ts')).Throwaway(workspace);
+export async function throwawayOf(workspace: string): Promise<ThrowawayCluster> {
+  return new (await import('./daemon/throwaway.ts')).ThrowawayCluster(workspace);
 }
 
 /** What a file of `etcdctl snapshot save` holds; undefined if it is no whole one. */

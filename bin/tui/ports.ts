@@ -1,6 +1,6 @@
 import type { ClusterPicture } from '#simulation';
 import type {
-  Happening as ClusterHappening,
+  ActivityEntry as ClusterHappening,
   ClusterView,
   ComponentView,
   ConformanceScore,

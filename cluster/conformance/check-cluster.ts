@@ -35,8 +35,8 @@ export interface CheckRequest {
 
 /** Does what the official conformance tests do, in namespaces of its own. */
 export async function checkCluster({ root, only, tell }: CheckRequest): Promise<AreaReport[]> {
-  const { apiserver: port, ask, remark } = (await findCluster(root))!;
-  const compact = (revision: number) => ask({ etcd: { call: 'compact', revision } });
+  const { apiserver: port, request, remark } = (await findCluster(root))!;
+  const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const { certificates } = new ClusterFolder(root).readSettings()!;
   // The cluster's remark says why its Pods have no walls. Bubblewrap can have been installed since it started.
   const computer = thisComputer(remark === undefined);

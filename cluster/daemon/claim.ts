@@ -2,9 +2,9 @@ import { rmSync } from 'node:fs';
 import { MachineFault } from '../../grader/index.ts';
 import { readClaim, writeClaim } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { findHolder } from './find-holder.ts';
-import { answerWord, hearWords } from './knock.ts';
-import { makeRunFolder } from './run-folder.ts';
+import { findLockHolder } from './find-holder.ts';
+import { acknowledgeFileSignal, readFileSignals } from './knock.ts';
+import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
 /** The right to run the cluster of a workspace: two programs would spoil its state. */
@@ -23,9 +23,9 @@ const lookMs = 1000;
 
 /** Takes the right, and removes what a program that was killed has left. Rejects while another program has it. */
 export async function claimCluster(folder: ClusterFolder): Promise<Claim> {
-  if (await findHolder(folder)) throw taken();
+  if (await findLockHolder(folder)) throw taken();
   rmSync(folder.running, { force: true });
-  const runFolder = await makeRunFolder();
+  const runFolder = await createRunFolder();
   if (writeClaim(folder, runFolder)) return guardClaim(folder, runFolder);
   removeRunFolder(runFolder);
   throw taken();
@@ -51,8 +51,8 @@ function look(folder: ClusterFolder, text: string | undefined, claim: Claim): vo
   try {
     if (readClaim(folder) !== text) return void claim.onEnd();
     claim.onLook();
-    for (const word of hearWords(folder)) {
-      answerWord(folder, word);
+    for (const word of readFileSignals(folder)) {
+      acknowledgeFileSignal(folder, word);
       if (word === 'stop') claim.onEnd();
     }
   } catch {

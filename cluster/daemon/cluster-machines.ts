@@ -22,7 +22,7 @@ import { ServiceListeners } from '../servers/services/service-listeners.ts';
 import { askComponent } from '../supervisor/ask-component.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
-import { PolicyUpdates } from './policy-updates.ts';
+import { PolicyUpdater } from './policy-updates.ts';
 
 /** Of what ClusterMachines are made. */
 export interface MachinesOptions {
@@ -49,7 +49,7 @@ export class ClusterMachines {
   readonly logs = new Map<string, LogFolder>();
   readonly #network: PodNetwork;
   readonly #firewall: Firewall;
-  readonly policies: PolicyUpdates;
+  readonly policies: PolicyUpdater;
   readonly #doors: ServiceListeners;
   readonly #curlrc: Curlrc;
   #isClosed = false;
@@ -74,7 +74,7 @@ export class ClusterMachines {
       routeDatagrams: (uid, door) => this.#route(door, uid),
     });
     this.#doors = new ServiceListeners((...call) => this.#dialFromOutside(...call));
-    this.policies = new PolicyUpdates(this.#firewall, () => this.#network.applyPolicies());
+    this.policies = new PolicyUpdater(this.#firewall, () => this.#network.applyPolicies());
     this.#network.onChange = () => {
       void this.#showDoors();
       this.policies.refresh();

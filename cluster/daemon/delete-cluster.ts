@@ -4,7 +4,7 @@ import { createDeadEndKubeconfig } from '../servers/certificates/dead-end.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { releaseNetwork } from './choose-network.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { throwawayLink } from './throwaway-note.ts';
+import { getThrowawayLink } from './throwaway-note.ts';
 
 const told = {
   own: 'This cluster was deleted. To create a new one, run: npx course cluster up',
@@ -22,7 +22,7 @@ export function deleteCluster(root: string): void {
 /** The same for a throwaway cluster, with all else in its folder. */
 export function deleteThrowaway(root: string): void {
   const { path, kubeconfig, realKubeconfig } = new ClusterFolder(root);
-  rmSync(throwawayLink(root), { force: true });
+  rmSync(getThrowawayLink(root), { force: true });
   const kept = [kubeconfig, realKubeconfig].flatMap((file) => close(file, told.throwaway));
   deleteAllBut(root, kept);
   releaseNetwork(path);

@@ -1,6 +1,6 @@
 import { findIsolation, type Isolation } from '../runtime/isolation/find-isolation.ts';
 import { tryPod } from '../runtime/try-pod.ts';
-import { makeRunFolder } from './run-folder.ts';
+import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
 /** How Pods fare on this computer. */
@@ -17,6 +17,6 @@ export async function examinePods(): Promise<PodReport> {
 }
 
 async function tryInRunFolder(): Promise<string | undefined> {
-  const folder = await makeRunFolder();
+  const folder = await createRunFolder();
   return tryPod(folder).finally(() => removeRunFolder(folder));
 }

@@ -17,18 +17,18 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Claim, claimCluster } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findHolder } from './find-holder.ts';
-import { controlSocket } from './running-record.ts';
+import { findLockHolder } from './find-holder.ts';
+import { getControlSocketPath } from './running-record.ts';
 
 let root: string;
 let folder: ClusterFolder;
-let claim: Claim | undefined;
+let lock: Claim | undefined;
 const servers: Server[] = [];
 
-function makeFolder(name: string): ClusterFolder {
-  const made = new ClusterFolder(join(root, name));
-  mkdirSync(made.state, { recursive: true });
-  return made;
+function createFolder(name: string): ClusterFolder {
+  const created = new ClusterFolder(join(root, name));
+  mkdirSync(created.state, { recursive: true });
+  return created;
 }
 
 async function listen(socket: string): Promise<void> {
@@ -40,89 +40,95 @@ async function listen(socket: string): Promise<void> {
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'holder-'));
   vi.stubEnv('XDG_STATE_HOME', root);
-  folder = makeFolder('w');
+  folder = createFolder('w');
 });
 afterEach(() => {
-  claim?.release();
-  claim = undefined;
+  lock?.release();
+  lock = undefined;
   for (const server of servers.splice(0)) server.close();
   vi.unstubAllEnvs();
   rmSync(root, { recursive: true });
 });
 
-it('a program whose sockets were deleted is found, and makes new ones', async () => {
-  claim = await claimCluster(folder);
-  const socket = controlSocket(claim);
-  claim.onLook = () => {
+it('finds a daemon whose sockets were deleted, and makes it recreate them', async () => {
+  lock = await claimCluster(folder);
+  const socket = getControlSocketPath(lock);
+  lock.onLook = () => {
     if (existsSync(socket)) return;
-    mkdirSync(claim!.runFolder, { recursive: true });
+    mkdirSync(lock!.runFolder, { recursive: true });
     listen(socket);
   };
-  rmSync(claim.runFolder, { recursive: true });
-  expect(await findHolder(folder)).toMatchObject({ hears: true });
+  rmSync(lock.runFolder, { recursive: true });
+  expect(await findLockHolder(folder)).toMatchObject({ hears: true });
 });
 
-it('a copy of the workspace is nobody’s, and a workspace that was moved is still its program’s', async () => {
-  claim = await claimCluster(folder);
-  await listen(controlSocket(claim));
+it('finds no holder for a copied workspace, but still finds the holder of a moved one', async () => {
+  lock = await claimCluster(folder);
+  await listen(getControlSocketPath(lock));
   const copy = new ClusterFolder(join(root, 'copy'));
   cpSync(join(root, 'w'), join(root, 'copy'), { recursive: true });
-  expect(await findHolder(copy)).toBeUndefined();
+  expect(await findLockHolder(copy)).toBeUndefined();
   renameSync(join(root, 'w'), join(root, 'moved'));
-  expect(await findHolder(new ClusterFolder(join(root, 'moved')))).toMatchObject({ hears: true });
+  expect(await findLockHolder(new ClusterFolder(join(root, 'moved')))).toMatchObject({
+    hears: true,
+  });
 });
 
-it('a program that has lost its folder, or is asked to stop there, ends', async () => {
-  claim = await claimCluster(folder);
+it('signals the daemon to exit when a stop file appears or its directory is deleted', async () => {
+  lock = await claimCluster(folder);
   const ended = new Promise<void>((resolve) => {
-    claim!.onEnd = resolve;
+    lock!.onEnd = resolve;
   });
   writeFileSync(join(folder.path, 'stop'), '');
   await ended;
   const endedAgain = new Promise<void>((resolve) => {
-    claim!.onEnd = resolve;
+    lock!.onEnd = resolve;
   });
   rmSync(join(root, 'w'), { recursive: true });
   await endedAgain;
 });
 
-it('a note of another computer whose program does not answer counts for nothing', async () => {
-  const note = { pid: process.pid, place: 'elsewhere', host: 'there', runFolder: '/none' };
-  writeFileSync(folder.claim, JSON.stringify({ ...note, path: folder.claim, inode: 1 }));
-  expect(await findHolder(folder)).toBeUndefined();
+it("ignores a lock from another host whose daemon doesn't respond", async () => {
+  const lockInfo = { pid: process.pid, place: 'elsewhere', host: 'there', runFolder: '/none' };
+  writeFileSync(folder.claim, JSON.stringify({ ...lockInfo, path: folder.claim, inode: 1 }));
+  expect(await findLockHolder(folder)).toBeUndefined();
 });
 
 it.skipIf(process.platform !== 'linux')(
-  'a cluster of an older course is found by the files that it has open',
+  'finds a daemon from an older version by its open files',
   async () => {
-    const [left, copy] = [join(root, 'course-gone'), makeFolder('copy')];
+    const [staleRunFolder, copy] = [join(root, 'course-gone'), createFolder('copy')];
     const log = openSync(join(folder.state, 'log.0'), 'a');
-    const program = spawn('sleep', ['60'], { stdio: ['ignore', log, 'ignore'] });
-    for (const each of [folder, copy]) {
-      writeFileSync(each.claim, left);
-      writeFileSync(each.running, JSON.stringify({ pid: program.pid, runFolder: left }));
+    const daemon = spawn('sleep', ['60'], { stdio: ['ignore', log, 'ignore'] });
+    for (const target of [folder, copy]) {
+      writeFileSync(target.claim, staleRunFolder);
+      writeFileSync(target.running, JSON.stringify({ pid: daemon.pid, runFolder: staleRunFolder }));
     }
-    const holder = await findHolder(folder);
-    expect(holder).toMatchObject({ hears: false, outOfReach: expect.stringContaining(left) });
-    expect(await findHolder(copy)).toBeUndefined();
+    const holder = await findLockHolder(folder);
+    expect(holder).toMatchObject({
+      hears: false,
+      outOfReach: expect.stringContaining(staleRunFolder),
+    });
+    expect(await findLockHolder(copy)).toBeUndefined();
     await holder!.stop();
-    await once(program, 'exit');
-    expect(holder!.lives()).toBe(false);
-    expect(await findHolder(folder)).toBeUndefined();
+    await once(daemon, 'exit');
+    expect(holder!.isAlive()).toBe(false);
+    expect(await findLockHolder(folder)).toBeUndefined();
   },
 );
 
 it.skipIf(process.platform !== 'linux')(
-  'it is also found if it closes another file meanwhile',
+  'finds an older daemon even if it closes another file during the scan',
   async () => {
-    // The list of this process's files is itself open only for a moment, and gets a number before that of the log.
+    // Listing /proc/<pid>/fd briefly opens a descriptor of its own. Free some low numbers so that
+    // it's listed before the log.
     const spares = Array.from({ length: 8 }, () => openSync(import.meta.filename, 'r'));
     const log = openSync(join(folder.state, 'log.0'), 'a');
     for (const spare of spares) closeSync(spare);
-    const left = join(root, 'course-gone');
-    writeFileSync(folder.claim, left);
-    writeFileSync(folder.running, JSON.stringify({ pid: process.pid, runFolder: left }));
-    const holder = await findHolder(folder).finally(() => closeSync(log));
+    const staleRunFolder = join(root, 'course-gone');
+    writeFileSync(folder.claim, staleRunFolder);
+    writeFileSync(folder.running, JSON.stringify({ pid: process.pid, runFolder: staleRunFolder }));
+    const holder = await findLockHolder(folder).finally(() => closeSync(log));
     expect(holder).toMatchObject({ hears: false });
   },
 );

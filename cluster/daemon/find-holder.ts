@@ -1,54 +1,72 @@
 import { type ClaimNote, forgetClaim, isHere, parseClaim, readClaim } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { askControl } from './control/control-client.ts';
-import type { Holder } from './holder.ts';
+import { sendControlRequest } from './control/control-client.ts';
+import type { LockHolder } from './holder.ts';
 import { isAlive } from './is-alive.ts';
-import { sayThroughFolder } from './knock.ts';
-import { findOldHolder } from './old-holder.ts';
-import { controlSocket, isHeard, readRecord, removeRunFolder } from './running-record.ts';
+import { sendFileSignal } from './knock.ts';
+import { findLegacyHolder } from './old-holder.ts';
+import {
+  getControlSocketPath,
+  isListening,
+  readRunningRecord,
+  removeRunFolder,
+} from './running-record.ts';
 
-/** Undefined when nobody has the cluster. What a program that was killed has left of its sockets is removed. */
-export async function findHolder(folder: ClusterFolder): Promise<Holder | undefined> {
-  const text = readClaim(folder);
-  if (text === undefined) return findUnclaimed(folder);
-  const claim = parseClaim(folder, text);
+/**
+ * Finds the daemon that holds the cluster's lock, or returns undefined if there is none. Removes
+ * the stale lock and sockets of a daemon that was killed.
+ */
+export async function findLockHolder(folder: ClusterFolder): Promise<LockHolder | undefined> {
+  const lockText = readClaim(folder);
+  if (lockText === undefined) return findWithoutLockFile(folder);
+  const lock = parseClaim(folder, lockText);
   const holder =
-    typeof claim === 'string'
-      ? await findOldHolder(folder, claim)
-      : claim && (await findLiving(folder, claim));
-  if (!holder) forgetClaim(folder, text);
+    typeof lock === 'string'
+      ? await findLegacyHolder(folder, lock)
+      : lock && (await findLiveHolder(folder, lock));
+  if (!holder) forgetClaim(folder, lockText);
   return holder;
 }
 
-/** Somebody has deleted the claim, but not what else is noted. */
-function findUnclaimed(folder: ClusterFolder): Promise<Holder | undefined> | undefined {
-  const record = readRecord(folder);
-  return record && findOldHolder(folder, record.runFolder);
+/** Falls back to the running record, for when only the lock file has been deleted. */
+function findWithoutLockFile(folder: ClusterFolder): Promise<LockHolder | undefined> | undefined {
+  const record = readRunningRecord(folder);
+  return record && findLegacyHolder(folder, record.runFolder);
 }
 
-async function findLiving(folder: ClusterFolder, claim: ClaimNote): Promise<Holder | undefined> {
-  const socket = controlSocket(claim);
-  if (await isHeard(socket, folder.claim)) return describe(folder, claim, true);
-  const canLive = !isHere(claim) || isAlive(claim.pid);
-  // Its socket can have been deleted. It makes a new one before it answers.
-  if (canLive && (await sayThroughFolder(folder, 'knock')))
-    return describe(folder, claim, await isHeard(socket, folder.claim));
-  removeRunFolder(claim.runFolder);
+async function findLiveHolder(
+  folder: ClusterFolder,
+  lock: ClaimNote,
+): Promise<LockHolder | undefined> {
+  const socket = getControlSocketPath(lock);
+  if (await isListening(socket, folder.claim)) return createLockHolder(folder, lock, true);
+  const mayBeAlive = !isHere(lock) || isAlive(lock.pid);
+  // The daemon's socket may have been deleted. It recreates the socket before it acknowledges the
+  // ping.
+  if (mayBeAlive && (await sendFileSignal(folder, 'knock')))
+    return createLockHolder(folder, lock, await isListening(socket, folder.claim));
+  removeRunFolder(lock.runFolder);
   return undefined;
 }
 
-function describe(folder: ClusterFolder, claim: ClaimNote, hears: boolean): Holder {
-  const { pid, host } = claim;
-  const here = isHere(claim);
-  const text = readClaim(folder);
+function createLockHolder(
+  folder: ClusterFolder,
+  lock: ClaimNote,
+  isReachable: boolean,
+): LockHolder {
+  const { pid, host } = lock;
+  const isLocal = isHere(lock);
+  const lockText = readClaim(folder);
   return {
-    hears,
-    outOfReach: `Your cluster is running in another container or on another computer (${host}) that shares this directory.`,
-    lives: () => (here ? isAlive(pid) : readClaim(folder) === text),
+    isReachable,
+    unreachableReason: `Your cluster is running in another container or on another computer (${host}) that shares this directory.`,
+    isAlive: () => (isLocal ? isAlive(pid) : readClaim(folder) === lockText),
     stop: () =>
-      hears ? askControl(controlSocket(claim), { ask: 'stop' }) : sayThroughFolder(folder, 'stop'),
+      isReachable
+        ? sendControlRequest(getControlSocketPath(lock), { ask: 'stop' })
+        : sendFileSignal(folder, 'stop'),
     kill: () => {
-      if (here) process.kill(pid, 'SIGKILL');
+      if (isLocal) process.kill(pid, 'SIGKILL');
     },
   };
 }

@@ -5,13 +5,13 @@ import type { AdminClient } from '../supervisor/admin-client.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 
 const url = '/apis/networking.k8s.io/v1/networkpolicies';
-const mostNames = 5;
+const maxListedNames = 5;
 
-/** Tells whether there is a policy to enforce, whenever one has changed. */
-export async function followPolicies(
+/** Watches NetworkPolicies and, after each change, reports whether there are any to enforce. */
+export async function watchNetworkPolicies(
   client: AdminClient,
   isClosed: () => boolean,
-  tell: (hasPolicies: boolean) => void,
+  onChange: (hasPolicies: boolean) => void,
 ): Promise<void> {
   if (!enforcesNetworkPolicies()) return;
   const keys = new Set<string>();
@@ -19,27 +19,34 @@ export async function followPolicies(
     if (type === 'BOOKMARK' || type === 'ERROR') continue;
     if (type === 'DELETED') keys.delete(keyOf(object));
     else keys.add(keyOf(object));
-    tell(keys.size > 0);
+    onChange(keys.size > 0);
   }
 }
 
-/** What `up` says of policies that had no effect when the cluster ran last. The file `mark` exists if they had. */
-export async function announcePolicies(client: AdminClient, mark: string): Promise<string[]> {
+/**
+ * Returns the warning that `cluster up` prints about policies that weren't enforced the last time
+ * the cluster ran. The marker file exists if they were.
+ */
+export async function getEnforcementWarnings(
+  client: AdminClient,
+  markerPath: string,
+): Promise<string[]> {
   const isEnforced = enforcesNetworkPolicies();
-  if (!isEnforced) rmSync(mark, { force: true });
-  if (!isEnforced || existsSync(mark)) return [];
+  if (!isEnforced) rmSync(markerPath, { force: true });
+  if (!isEnforced || existsSync(markerPath)) return [];
   try {
     const { items } = await client.get<{ items: Stored<NetworkPolicy>[] }>(url);
-    replaceFile(mark, '');
-    return items.length > 0 ? [tellEnforced(items.map(keyOf))] : [];
+    replaceFile(markerPath, '');
+    return items.length > 0 ? [formatEnforcementWarning(items.map(keyOf))] : [];
   } catch {
-    // A cluster with a broken part or a full disk must still start. The next start says it.
+    // A cluster with a broken part or a full disk must still start. The next start prints the
+    // warning.
     return [];
   }
 }
 
-function tellEnforced(keys: readonly string[]): string {
-  const more = keys.length > mostNames ? ` and ${keys.length - mostNames} more` : '';
-  const names = `${keys.slice(0, mostNames).join(', ')}${more}`;
+function formatEnforcementWarning(keys: readonly string[]): string {
+  const more = keys.length > maxListedNames ? ` and ${keys.length - maxListedNames} more` : '';
+  const names = `${keys.slice(0, maxListedNames).join(', ')}${more}`;
   return `This cluster now enforces NetworkPolicies instead of just storing them, so these policies may block traffic: ${names}. If a connection hangs, check them with \`kubectl describe networkpolicies -A\`.`;
 }

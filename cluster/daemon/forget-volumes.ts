@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import type { PersistentVolume, Stored } from 'course/kit';
 import type { AdminClient } from '../supervisor/admin-client.ts';
 
-/** Deletes what was in persistent volumes that are deleted, if they say so. In a real cluster, their provisioner does it. */
-export async function forgetVolumes(
+/**
+ * Removes the data of deleted PersistentVolumes whose reclaim policy is Delete. In a real cluster,
+ * the provisioner does this.
+ */
+export async function reclaimVolumes(
   client: AdminClient,
   isClosed: () => boolean,
   disk: string,

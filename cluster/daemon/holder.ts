@@ -1,13 +1,16 @@
-/** The program that starts, runs or stops the cluster of a folder. */
-export interface Holder {
-  /** Whether it hears commands. One that still starts does not, nor one in another container or on another computer. */
-  readonly hears: boolean;
-  /** What people should know if it does not. */
-  readonly outOfReach: string;
-  /** Whether it still has the cluster. */
-  lives(): boolean;
-  /** Asks it to end. */
+/** The daemon that holds a cluster's lock while it starts, runs or stops the cluster. */
+export interface LockHolder {
+  /**
+   * Whether its control socket accepts commands. False while it's starting, or if it runs in
+   * another container or on another host.
+   */
+  readonly isReachable: boolean;
+  /** The explanation to show the user if it's unreachable. */
+  readonly unreachableReason: string;
+  /** Whether it still holds the lock. */
+  isAlive(): boolean;
+  /** Asks it to shut down. */
   stop(): Promise<unknown>;
-  /** Ends it at once, if it runs here. */
+  /** Kills it immediately, if it runs on this host. */
   kill(): void;
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** Whether a process with this number runs. One that has ended can still have its number, if nobody has asked how it went. */
+/** Returns whether the process is running. A zombie still has its PID but doesn't count. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);

@@ -6,7 +6,7 @@ import { parse, stringify } from 'yaml';
 import { renewCertificates } from '../servers/certificates/certificates.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
 import { deleteCluster } from './delete-cluster.ts';
-import { keepKubeconfig } from './keep-kubeconfig.ts';
+import { updateKubeconfig } from './keep-kubeconfig.ts';
 
 let [root, folder, settings] = [] as unknown as [string, ClusterFolder, ClusterSettings];
 beforeEach(async () => {
@@ -19,13 +19,13 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 async function start(next: ClusterSettings, port: number) {
   folder.saveSettings({ ...next, ports: { apiserver: port } });
-  await keepKubeconfig(folder, next, port);
+  await updateKubeconfig(folder, next, port);
   return read();
 }
 
 const read = () => parse(readFileSync(folder.kubeconfig, 'utf8'), { version: '1.1' });
 
-it('a start keeps the namespace, users and contexts that people have set, and renews the rest', async () => {
+it("preserves the user's namespace, users and contexts, and updates the rest", async () => {
   const config = read();
   config.contexts[0].context.namespace = 'no';
   config.contexts.push({ name: 'bob', context: { cluster: 'home', user: 'bob' } });
@@ -46,30 +46,33 @@ it('a start keeps the namespace, users and contexts that people have set, and re
   expect(atob(after.users[0].user['client-certificate-data'])).toBe(certificates.admin.certificate);
 });
 
-it('a start brings back what people have deleted', async () => {
-  const whole = read();
+it('restores entries that the user deleted', async () => {
+  const original = read();
   writeFileSync(folder.kubeconfig, 'contexts: null\nusers: []\ncurrent-context: gone\n');
-  expect(await start(settings, 6443)).toEqual(whole);
+  expect(await start(settings, 6443)).toEqual(original);
 });
 
-it.each(['', 'words', '- 1', 'users: 3', 'a: [b'])('the text %j is put aside', async (text) => {
-  const whole = read();
-  writeFileSync(folder.kubeconfig, text);
-  expect(await start(settings, 6443)).toEqual(whole);
-  expect(readFileSync(`${folder.kubeconfig}.damaged`, 'utf8')).toBe(text);
-});
+it.each(['', 'words', '- 1', 'users: 3', 'a: [b'])(
+  'backs up and replaces the invalid kubeconfig %j',
+  async (text) => {
+    const original = read();
+    writeFileSync(folder.kubeconfig, text);
+    expect(await start(settings, 6443)).toEqual(original);
+    expect(readFileSync(`${folder.kubeconfig}.damaged`, 'utf8')).toBe(text);
+  },
+);
 
-it('the kubeconfig of a copy does not lead to the original', async () => {
+it('drops the original cluster from the kubeconfig of a copied workspace', async () => {
   const { clusters, 'current-context': current } = await start({ ...settings, name: 'copy' }, 7443);
   expect([current, clusters.length]).toEqual(['copy', 1]);
 });
 
-it('the kubeconfig of a copy leads nowhere until the copy has started', () => {
+it('gives a copied workspace a placeholder kubeconfig until its cluster starts', () => {
   folder.saveSettings({ ...settings, name: 'copy' });
   expect(read().clusters[0].cluster.server).toMatch(/^127.0.0.1:0\/ .* not started/);
 });
 
-it('a deleted cluster leaves only kubeconfigs, which lead nowhere and tell why', () => {
+it('leaves only placeholder kubeconfigs that say the cluster was deleted', () => {
   writeFileSync(folder.realKubeconfig, 'keys');
   deleteCluster(root);
   expect(readdirSync(folder.path).sort()).toEqual(['kubeconfig', 'real.kubeconfig']);
@@ -88,9 +91,9 @@ it('a deleted cluster leaves only kubeconfigs, which lead nowhere and tell why',
     });
 });
 
-it('the next cluster keeps nothing of the kubeconfig that led nowhere', async () => {
-  const whole = read();
+it('discards the placeholder kubeconfig when a new cluster starts', async () => {
+  const original = read();
   deleteCluster(root);
-  expect(await start(settings, 6443)).toEqual(whole);
+  expect(await start(settings, 6443)).toEqual(original);
   expect(readdirSync(folder.path).sort()).toEqual(['kubeconfig', 'settings.json']);
 });

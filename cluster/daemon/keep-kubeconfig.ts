@@ -2,19 +2,22 @@ import { writeKubeconfig } from '../servers/certificates/kubeconfig.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 
-/** Makes the kubeconfig lead to the cluster at this port. What people have set in it stays. One that cannot be read is put aside. */
-export async function keepKubeconfig(
+/**
+ * Points the kubeconfig at the cluster on this port, preserving the user's edits. A file that can't
+ * be parsed is saved as `kubeconfig.damaged`.
+ */
+export async function updateKubeconfig(
   folder: ClusterFolder,
   settings: ClusterSettings,
   port: number,
 ): Promise<void> {
-  const fresh = writeKubeconfig({ ...settings, port });
-  const [path, kept] = [folder.kubeconfig, folder.readKubeconfig()];
-  if (kept === undefined) return replaceFile(path, fresh);
-  if (kept === fresh) return;
-  // Few starts need a reader of YAML.
+  const generated = writeKubeconfig({ ...settings, port });
+  const [path, existing] = [folder.kubeconfig, folder.readKubeconfig()];
+  if (existing === undefined) return replaceFile(path, generated);
+  if (existing === generated) return;
+  // Imported lazily, because most starts don't need the YAML parser.
   const { mergeKubeconfig } = await import('../servers/certificates/merge-kubeconfig.ts');
-  const merged = mergeKubeconfig(kept, fresh);
-  if (merged === undefined) replaceFile(`${path}.damaged`, kept);
-  replaceFile(path, merged ?? fresh);
+  const merged = mergeKubeconfig(existing, generated);
+  if (merged === undefined) replaceFile(`${path}.damaged`, existing);
+  replaceFile(path, merged ?? generated);
 }

@@ -3,37 +3,40 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { keepRunning } from './keep-running.ts';
+import { withRestartOnCrash } from './keep-running.ts';
 
 let folder = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'keep-'));
-  writeFileSync(claim(), '');
+  writeFileSync(lockPath(), '');
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const claim = () => join(folder, 'claim');
+const lockPath = () => join(folder, 'claim');
 
-/** How a program has ended that does `last` at its second start, and how often it was started. */
-function run(first: string, last: string): { status: number | null; starts: number } {
+/**
+ * Supervises a process that runs `firstRun` on its first start and `laterRuns` after that. Returns
+ * the exit status and the number of starts.
+ */
+function run(firstRun: string, laterRuns: string): { status: number | null; starts: number } {
   const starts = join(folder, 'starts');
-  const program = `echo x >> ${starts}; if [ $(wc -l < ${starts}) -eq 1 ]; then ${first}; fi; ${last}`;
-  const [shell, ...args] = keepRunning(claim(), ['sh', '-c', program]);
+  const script = `echo x >> ${starts}; if [ $(wc -l < ${starts}) -eq 1 ]; then ${firstRun}; fi; ${laterRuns}`;
+  const [shell, ...args] = withRestartOnCrash(lockPath(), ['sh', '-c', script]);
   const { status } = spawnSync(shell!, args);
   return { status, starts: readFileSync(starts, 'utf8').length / 2 };
 }
 
-it('a program that is killed is started again, until it ends as it should', () => {
+it('restarts a killed process until it exits cleanly', () => {
   expect(run('kill -9 $$', 'exit 0')).toEqual({ status: 0, starts: 2 });
 });
 
-it('one that is stopped stays down, however it ends', () => {
+it("doesn't restart after a clean exit, or once the lock file is gone", () => {
   expect(run('exit 0', 'exit 1')).toEqual({ status: 0, starts: 1 });
   rmSync(join(folder, 'starts'));
-  expect(run(`rm ${claim()}; kill -9 $$`, 'exit 0')).toEqual({ status: 137, starts: 1 });
-  expect(existsSync(claim())).toBe(false);
+  expect(run(`rm ${lockPath()}; kill -9 $$`, 'exit 0')).toEqual({ status: 137, starts: 1 });
+  expect(existsSync(lockPath())).toBe(false);
 });
 
-it('one that cannot live is given up', () => {
+it('gives up on a process that keeps crashing', () => {
   expect(run('exit 1', 'exit 1')).toEqual({ status: 1, starts: 4 });
 });

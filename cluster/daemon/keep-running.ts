@@ -1,8 +1,10 @@
 /**
- * Starts the program again that follows the first argument, as long as the file exists which that names. A program that ends as it
- * should removes it, and so does whoever kills the program on purpose. After three ends in a minute, it stays down.
+ * A shell script that runs a command and restarts it after a crash. Its first argument is the lock
+ * file, and it only restarts while that file exists: a clean shutdown removes it, and so does
+ * anyone who kills the daemon on purpose. It gives up after three restarts, unless a run lasts over
+ * a minute.
  */
-const script = `
+const restartScript = `
 claim=$1
 shift
 ends=0
@@ -18,7 +20,10 @@ while :; do
   sleep 1
 done`;
 
-/** The command line of a program that comes back after a crash. A shell waits for it, which costs less than another Node. */
-export function keepRunning(claim: string, command: readonly string[]): string[] {
-  return ['sh', '-c', script, 'course-cluster', claim, ...command];
+/**
+ * Wraps a command so that it restarts after a crash. The supervisor is a shell, which is cheaper
+ * than another Node process.
+ */
+export function withRestartOnCrash(lockPath: string, command: readonly string[]): string[] {
+  return ['sh', '-c', restartScript, 'course-cluster', lockPath, ...command];
 }

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterFolder } from './cluster-folder.ts';
-import { answerWord, sayThroughFolder } from './knock.ts';
+import { acknowledgeFileSignal, sendFileSignal } from './knock.ts';
 
-it('an answer counts that comes while the program that knocks stands still', async () => {
+it('accepts an acknowledgment that arrives while the sender is paused', async () => {
   const root = mkdtempSync(join(tmpdir(), 'knock-'));
   onTestFinished(() => {
     vi.useRealTimers();
@@ -14,8 +14,8 @@ it('an answer counts that comes while the program that knocks stands still', asy
   const folder = new ClusterFolder(root);
   mkdirSync(folder.path, { recursive: true });
   vi.useFakeTimers();
-  const heard = sayThroughFolder(folder, 'knock');
-  answerWord(folder, 'knock');
+  const acknowledged = sendFileSignal(folder, 'knock');
+  acknowledgeFileSignal(folder, 'knock');
   vi.advanceTimersByTime(60_000);
-  expect(await heard).toBe(true);
+  expect(await acknowledged).toBe(true);
 });

@@ -3,36 +3,41 @@ import { join } from 'node:path';
 import type { ClusterFolder } from './cluster-folder.ts';
 
 /**
- * What one program can say to another through the folder of a cluster, where no socket leads from one to the other: from another
- * container or computer that has the same workspace. `knock` asks whether it lives, `stop` asks it to end.
+ * A signal sent to the daemon by creating a file of this name in the cluster directory. It works
+ * where sockets don't: from another container or host that shares the workspace. `knock` is a
+ * liveness ping, and `stop` requests a shutdown.
  */
-export type Word = 'knock' | 'stop';
+export type FileSignal = 'knock' | 'stop';
 
-/** A program looks into its folder once a second. A busy one can be late. */
-const patienceMs = 4000;
-const lookMs = 50;
+/** The daemon polls its directory once a second, and may be late when it's busy. */
+const ackTimeoutMs = 4000;
+const pollIntervalMs = 50;
 
-/** Says a word to the program that has the cluster. Gives false if nobody hears it. */
-export async function sayThroughFolder({ path }: ClusterFolder, word: Word): Promise<boolean> {
-  const file = join(path, word);
+/** Sends a signal to the daemon. Returns false if it isn't acknowledged in time. */
+export async function sendFileSignal(
+  { path }: ClusterFolder,
+  signal: FileSignal,
+): Promise<boolean> {
+  const file = join(path, signal);
   writeFileSync(file, '', { mode: 0o600 });
-  // Looks are counted, so that the time in which this program stands still is not held against the other one.
-  for (let waited = 0; waited < patienceMs; waited += lookMs) {
+  // Count polls rather than elapsed time, so that a pause in this process doesn't use up the
+  // timeout.
+  for (let waitedMs = 0; waitedMs < ackTimeoutMs; waitedMs += pollIntervalMs) {
     if (!existsSync(file)) return true;
-    await new Promise((resolve) => setTimeout(resolve, lookMs));
+    await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
   rmSync(file, { force: true });
   return false;
 }
 
-/** The words that wait in a folder. Throws when the folder is gone. */
-export function hearWords({ path }: ClusterFolder): Word[] {
-  // A look at the whole folder, because network drives remember for long that a file is not there.
+/** Returns the pending signals. Throws if the directory is gone. */
+export function readFileSignals({ path }: ClusterFolder): FileSignal[] {
+  // List the whole directory, because network drives cache negative lookups for a long time.
   const names = readdirSync(path);
-  return (['knock', 'stop'] as const).filter((word) => names.includes(word));
+  return (['knock', 'stop'] as const).filter((signal) => names.includes(signal));
 }
 
-/** Shows that a word was heard. */
-export function answerWord({ path }: ClusterFolder, word: Word): void {
-  rmSync(join(path, word), { force: true });
+/** Acknowledges a signal by deleting its file. */
+export function acknowledgeFileSignal({ path }: ClusterFolder, signal: FileSignal): void {
+  rmSync(join(path, signal), { force: true });
 }

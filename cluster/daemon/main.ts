@@ -1,5 +1,6 @@
-// The program of a cluster that runs in the background. Its parent sends an order and hears how it went; then it lives alone. What
-// ends it against its will starts it again, with exit codes other than 0.
+// The entry point of the daemon that runs a cluster in the background. The parent sends it the
+// start options, waits for the result and then detaches. A nonzero exit code counts as a crash and
+// restarts the daemon.
 import { rmSync } from 'node:fs';
 import { DebugPort, loadEsbuild } from '../../grader/hosting.ts';
 import { courseVersion, MachineFault } from '../../grader/index.ts';
@@ -8,68 +9,68 @@ import { type Claim, claimCluster } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { ControlServer } from './control/control-server.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
-import { keepKubeconfig } from './keep-kubeconfig.ts';
+import { updateKubeconfig } from './keep-kubeconfig.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
-import { proveLoopback } from './prove-loopback.ts';
-import { controlSocket, noteRunning, type RunningRecord } from './running-record.ts';
-import { type StartProblem, tellProblem } from './start-problem.ts';
+import { checkLoopback } from './prove-loopback.ts';
+import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
+import { type SerializedStartError, serializeStartError } from './start-problem.ts';
 import { isAbandoned } from './throwaway-note.ts';
 
-/** What the parent sends. */
-export interface StartOrder {
+/** The message that the parent sends to the daemon. */
+export interface DaemonOptions {
   readonly root: string;
   readonly own: readonly string[];
-  /** Lets debuggers in at this port. */
+  /** The port on which to listen for debuggers. */
   readonly debugPort?: number;
 }
 
-/** What it hears. */
-export type StartNews =
+/** The daemon's reply. */
+export type DaemonStartResult =
   | { readonly running: RunningRecord; readonly remarks: readonly string[] }
-  | StartProblem;
+  | SerializedStartError;
 
-async function start(order: StartOrder): Promise<StartNews> {
-  await proveLoopback();
-  const folder = new ClusterFolder(order.root);
-  const claim = await claimCluster(folder);
+async function start(options: DaemonOptions): Promise<DaemonStartResult> {
+  await checkLoopback();
+  const folder = new ClusterFolder(options.root);
+  const lock = await claimCluster(folder);
   try {
-    return await startClaimed(order, folder, claim);
+    return await startWithLock(options, folder, lock);
   } catch (error) {
-    claim.release();
+    lock.release();
     throw error;
   }
 }
 
-async function startClaimed(
-  { root, own, debugPort }: StartOrder,
+async function startWithLock(
+  { root, own, debugPort }: DaemonOptions,
   folder: ClusterFolder,
-  claim: Claim,
-): Promise<StartNews> {
-  const { runFolder } = claim;
+  lock: Claim,
+): Promise<DaemonStartResult> {
+  const { runFolder } = lock;
   const settings = folder.readSettings()!;
-  const door = debugPort === undefined ? undefined : await openDoor(debugPort);
-  const cluster = await openCluster({ folder, settings, root, own, runFolder, door });
-  const walls = findIsolation();
+  const debugServer = debugPort === undefined ? undefined : await openDebugPort(debugPort);
+  const cluster = await openCluster({ folder, settings, root, own, runFolder, debugServer });
+  const isolation = findIsolation();
   const record = {
     pid: process.pid,
     course: courseVersion,
     runFolder,
-    ...(!walls.isAvailable && {
-      remark: `${walls.description} For details, run \`npx course doctor\`.`,
+    ...(!isolation.isAvailable && {
+      remark: `${isolation.description} For details, run \`npx course doctor\`.`,
     }),
     apiserver: cluster.web.port,
     etcd: cluster.etcd.endpoints,
-    ...(door && { debugPort: door.port }),
+    ...(debugServer && { debugPort: debugServer.port }),
   };
-  const [one, two, three] = record.etcd.map((endpoint) => Number(new URL(endpoint).port));
-  const used = { apiserver: record.apiserver, etcd: [one!, two!, three!] as const };
-  folder.saveSettings({ ...settings, ports: used });
-  await keepKubeconfig(folder, settings, record.apiserver);
-  await watchOver(cluster, root, record, claim);
+  const [port1, port2, port3] = record.etcd.map((endpoint) => Number(new URL(endpoint).port));
+  const ports = { apiserver: record.apiserver, etcd: [port1!, port2!, port3!] as const };
+  folder.saveSettings({ ...settings, ports });
+  await updateKubeconfig(folder, settings, record.apiserver);
+  await serveUntilShutdown(cluster, root, record, lock);
   return { running: record, remarks: cluster.remarks };
 }
 
-async function openDoor(port: number): Promise<DebugPort> {
+async function openDebugPort(port: number): Promise<DebugPort> {
   return DebugPort.open(port, 'My cluster').catch((error: NodeJS.ErrnoException) => {
     throw new MachineFault(
       `Can't listen for debuggers on port ${port} (${error.code})`,
@@ -78,69 +79,75 @@ async function openDoor(port: number): Promise<DebugPort> {
   });
 }
 
-/** Ends the cluster properly when somebody asks for it, its folder or its goal is gone, or the computer is switched off. */
-async function watchOver(
+/**
+ * Serves the control socket, and shuts the cluster down cleanly on request, on a signal (such as at
+ * system shutdown), or when its directory or its goal is gone.
+ */
+async function serveUntilShutdown(
   cluster: OpenCluster,
   root: string,
   record: RunningRecord,
-  claim: Claim,
+  lock: Claim,
 ): Promise<void> {
   const folder = new ClusterFolder(root);
-  let isEnding = false;
-  const end = async () => {
-    if (isEnding) return;
-    isEnding = true;
+  let isShuttingDown = false;
+  const shutDown = async () => {
+    if (isShuttingDown) return;
+    isShuttingDown = true;
     rmSync(folder.running, { force: true });
     control.close();
-    // A program of its own, which would outlive this one for a moment.
+    // esbuild runs as a separate process, which would briefly outlive this one.
     loadEsbuild().stop();
-    // Without its folder, some of it cannot end as it should. What was written is on disk.
+    // Closing can fail if the directory is gone. Everything that was written is already on disk.
     await cluster.close().catch((error) => console.error(error));
-    claim.release();
+    lock.release();
     if (isAbandoned(root)) deleteThrowaway(root);
     process.exit(0);
   };
-  const control = new ControlServer(cluster, controlSocket(record), () => void end());
+  const control = new ControlServer(cluster, getControlSocketPath(record), () => void shutDown());
   await control.open();
-  noteRunning(folder, record);
-  claim.onLook = () => {
-    if (isEnding) return;
-    if (cluster.state.isLost || isAbandoned(root)) void end();
+  writeRunningRecord(folder, record);
+  lock.onLook = () => {
+    if (isShuttingDown) return;
+    if (cluster.state.isLost || isAbandoned(root)) void shutDown();
     else control.repair();
   };
-  claim.onEnd = () => void end();
+  lock.onEnd = () => void shutDown();
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
-    process.on(signal, () => void end());
+    process.on(signal, () => void shutDown());
 }
 
-// What it and its Pods write is nobody else's business.
+// Files written by the daemon and its Pods are private to this user.
 process.umask(0o077);
 
-// What the system refuses to one client or one file is no reason to end the cluster. Any other fault is: its objects are on disk.
+// A system error for one client or one file shouldn't take the cluster down. Any other error does,
+// which is safe because the objects are on disk.
 process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
   console.error(error);
   if (error.code === undefined) process.exit(1);
 });
 
 if (process.send)
-  process.once('message', async (order: StartOrder) => {
-    const news = await start(order).catch(tellProblem);
-    process.send!(news, () => {
-      // Its parent can have been stopped, and the cluster runs all the same.
+  process.once('message', async (options: DaemonOptions) => {
+    const result = await start(options).catch(serializeStartError);
+    process.send!(result, () => {
+      // The parent may have been killed. The cluster keeps running regardless.
       if (process.connected) process.disconnect();
-      if ('problem' in news) process.exit(0);
+      if ('problem' in result) process.exit(0);
     });
   });
-else void startAgain();
+else void restartAfterCrash();
 
-/** After a crash, nobody is there to send an order. */
-async function startAgain(): Promise<void> {
-  const [, , root = '', door] = process.argv;
+/** Restarts after a crash, when there's no parent to send the options. */
+async function restartAfterCrash(): Promise<void> {
+  const [, , root = '', debugPortArg] = process.argv;
   const own = new ClusterFolder(root).readOwnParts();
-  const news = await start({ root, own, ...(door && { debugPort: Number(door) }) }).catch(
-    tellProblem,
-  );
-  if (!('problem' in news)) return;
-  console.error(news.problem);
+  const result = await start({
+    root,
+    own,
+    ...(debugPortArg && { debugPort: Number(debugPortArg) }),
+  }).catch(serializeStartError);
+  if (!('problem' in result)) return;
+  console.error(result.problem);
   process.exit(0);
 }

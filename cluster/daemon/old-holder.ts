@@ -1,34 +1,40 @@
 import { existsSync, readdirSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { askControl } from './control/control-client.ts';
-import type { Holder } from './holder.ts';
+import { sendControlRequest } from './control/control-client.ts';
+import type { LockHolder } from './holder.ts';
 import { isAlive } from './is-alive.ts';
-import { controlSocket, isHeard, readRecord, removeRunFolder } from './running-record.ts';
+import {
+  getControlSocketPath,
+  isListening,
+  readRunningRecord,
+  removeRunFolder,
+} from './running-record.ts';
 
 /**
- * The same for a cluster that an older course has started. It notes only the folder with its sockets, which can be gone, and a copy
- * of the workspace has the same note. So the files that its process has open say whose cluster it runs.
+ * Finds a daemon started by an older version of `course`. Its lock file contains only the path of
+ * its run directory, which may be gone, and a copied workspace has the same lock file. The
+ * process's open files show which cluster it's really running.
  */
-export async function findOldHolder(
+export async function findLegacyHolder(
   folder: ClusterFolder,
   runFolder: string,
-): Promise<Holder | undefined> {
-  const pid = readRecord(folder)?.pid;
-  const socket = controlSocket({ runFolder });
-  const hears = await isHeard(socket, folder.running);
-  const starts = !hears && (await isHeard(join(runFolder, 'life'), folder.claim));
-  const holds = pid === undefined ? undefined : hasOpen(pid, folder.state);
-  if (!(holds ?? hears) && !starts) {
-    if (!hears) removeRunFolder(runFolder);
+): Promise<LockHolder | undefined> {
+  const pid = readRunningRecord(folder)?.pid;
+  const socket = getControlSocketPath({ runFolder });
+  const isReachable = await isListening(socket, folder.running);
+  const isStarting = !isReachable && (await isListening(join(runFolder, 'life'), folder.claim));
+  const hasStateOpen = pid === undefined ? undefined : hasOpenFileIn(pid, folder.state);
+  if (!(hasStateOpen ?? isReachable) && !isStarting) {
+    if (!isReachable) removeRunFolder(runFolder);
     return undefined;
   }
   return {
-    hears,
-    outOfReach: `Your cluster is running as process ${pid}, but commands can't reach it because its directory ${runFolder} was deleted.`,
-    lives: () => pid !== undefined && isAlive(pid),
+    isReachable,
+    unreachableReason: `Your cluster is running as process ${pid}, but commands can't reach it because its directory ${runFolder} was deleted.`,
+    isAlive: () => pid !== undefined && isAlive(pid),
     stop: async () => {
-      if (hears) await askControl(socket, { ask: 'stop' });
+      if (isReachable) await sendControlRequest(socket, { ask: 'stop' });
       else if (pid !== undefined) process.kill(pid, 'SIGTERM');
     },
     kill: () => {
@@ -37,20 +43,28 @@ export async function findOldHolder(
   };
 }
 
-/** Whether a process has a file of this folder open. Undefined where the system does not tell. */
-function hasOpen(pid: number, folder: string): boolean | undefined {
+/**
+ * Returns whether the process has a file open in this directory, or undefined if the platform can't
+ * tell.
+ */
+function hasOpenFileIn(pid: number, folder: string): boolean | undefined {
   if (process.platform !== 'linux' || !existsSync(folder)) return undefined;
   try {
-    const real = `${realpathSync(folder)}/`;
-    const files = `/proc/${pid}/fd`;
-    return readdirSync(files).some((name) => leadsInto(join(files, name), real));
+    const realPath = `${realpathSync(folder)}/`;
+    const fdDirectory = `/proc/${pid}/fd`;
+    return readdirSync(fdDirectory).some((name) =>
+      linkPointsInto(join(fdDirectory, name), realPath),
+    );
   } catch {
     return false;
   }
 }
 
-/** A process closes files all the time, so one that was listed can be gone. */
-function leadsInto(link: string, folder: string): boolean {
+/**
+ * Returns false if the link can't be read: the process may have closed the file since it was
+ * listed.
+ */
+function linkPointsInto(link: string, folder: string): boolean {
   try {
     return readlinkSync(link).startsWith(folder);
   } catch {

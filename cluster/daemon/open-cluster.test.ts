@@ -10,16 +10,16 @@ import { viewCluster } from './control/view-cluster.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
 
 const part = 'controllers/replicaset';
-const keys = join(courseRoot, 'grader', 'answer-keys', part);
+const answerKeyFolder = join(courseRoot, 'grader', 'answer-keys', part);
 let root: string;
 let settings: ClusterSettings;
 let cluster: OpenCluster;
-const mine = () => join(root, `${part}.ts`);
+const learnerFile = () => join(root, `${part}.ts`);
 
 beforeAll(() => {
   root = mkdtempSync(join(tmpdir(), 'course-live-'));
-  mkdirSync(dirname(mine()), { recursive: true });
-  copyFileSync(join(keys, 'reference.ts'), mine());
+  mkdirSync(dirname(learnerFile()), { recursive: true });
+  copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
   settings = new ClusterFolder(root).makeSettings(1, 'token');
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -30,20 +30,20 @@ async function open(own: readonly string[]): Promise<void> {
   cluster = await openCluster({ folder, settings, root, own, runFolder: join(root, 'run') });
 }
 
-/** A request over the network, as kubectl makes it. */
+/** Sends a request over HTTPS, as kubectl would. */
 function send(method: string, path: string, body?: object): Promise<string> {
   const { certificate: cert, key } = settings.certificates.admin;
   const options = { method, port: cluster.web.port, path, cert, key, host: '127.0.0.1' };
   return new Promise((resolve, reject) => {
     const headers = { 'content-type': 'application/json' };
     const ca = settings.certificates.authority;
-    const sent = askHttps({ ...options, headers, ca }, async (response) => {
+    const request = askHttps({ ...options, headers, ca }, async (response) => {
       const chunks: Buffer[] = [];
       for await (const chunk of response) chunks.push(chunk);
       resolve(Buffer.concat(chunks).toString());
     });
-    sent.once('error', reject);
-    sent.end(body && JSON.stringify(body));
+    request.once('error', reject);
+    request.end(body && JSON.stringify(body));
   });
 }
 
@@ -54,47 +54,49 @@ function deploy(name: string, replicas: number): Promise<string> {
   return send('POST', '/apis/apps/v1/namespaces/default/deployments', { metadata: { name }, spec });
 }
 
-interface Pods {
+interface PodList {
   readonly items: readonly { readonly status: { readonly phase: string } }[];
 }
 
 async function countRunning(name: string): Promise<number> {
-  const { items }: Pods = JSON.parse(await send('GET', `/api/v1/pods?labelSelector=app%3D${name}`));
+  const { items }: PodList = JSON.parse(
+    await send('GET', `/api/v1/pods?labelSelector=app%3D${name}`),
+  );
   return items.filter(({ status }) => status.phase === 'Running').length;
 }
 
-const patience = { timeout: 100_000, interval: 100 };
+const pollOptions = { timeout: 100_000, interval: 100 };
 
-it('a Deployment runs, and is still there after another start', async () => {
+it('runs a Deployment and keeps it across a restart', async () => {
   await open([]);
   await deploy('web', 2);
-  await expect.poll(() => countRunning('web'), patience).toBe(2);
+  await expect.poll(() => countRunning('web'), pollOptions).toBe(2);
   await cluster.close();
   await open([]);
-  await expect.poll(() => countRunning('web'), patience).toBe(2);
+  await expect.poll(() => countRunning('web'), pollOptions).toBe(2);
 });
 
-it('a file that is saved and passes plays its part; its mistakes are told with their line', async () => {
+it('switches to a saved file that passes, and reports its errors with line numbers', async () => {
   await open([]);
-  const text = readFileSync(join(keys, 'reference.ts'), 'utf8');
+  const text = readFileSync(join(answerKeyFolder, 'reference.ts'), 'utf8');
   const broken = text.replace(
     /\n {2}sync\((\w+): string[^{]*\{/,
     (head, key) => `${head}\n    if (${key}.includes('odd')) throw new TypeError('how odd');`,
   );
   const line = broken.split('\n').findIndex((each) => each.includes('how odd')) + 1;
-  writeFileSync(mine(), broken);
-  await expect.poll(() => cluster.core.own, patience).toEqual([part]);
-  const remembered = () => JSON.parse(readFileSync(new ClusterFolder(root).ownParts, 'utf8'));
-  await expect.poll(remembered, patience).toEqual([part]);
+  writeFileSync(learnerFile(), broken);
+  await expect.poll(() => cluster.core.own, pollOptions).toEqual([part]);
+  const readSavedParts = () => JSON.parse(readFileSync(new ClusterFolder(root).ownParts, 'utf8'));
+  await expect.poll(readSavedParts, pollOptions).toEqual([part]);
   await deploy('odd', 1);
-  const fault = () => cluster.faults.lastOf('replicaset controller')?.message;
-  await expect.poll(fault, patience).toBe(`TypeError: how odd in ${part}.ts, line ${line}`);
+  const lastError = () => cluster.faults.lastOf('replicaset controller')?.message;
+  await expect.poll(lastError, pollOptions).toBe(`TypeError: how odd in ${part}.ts, line ${line}`);
 });
 
-it('a file that stops the whole cluster is left out, and everybody else goes on', async () => {
-  const text = readFileSync(join(keys, 'reference.ts'), 'utf8');
+it('excludes a file that hangs the whole cluster, and keeps running', async () => {
+  const text = readFileSync(join(answerKeyFolder, 'reference.ts'), 'utf8');
   writeFileSync(
-    mine(),
+    learnerFile(),
     text.replace(
       /\n {2}sync\((\w+): string[^{]*\{/,
       (head, key) => `${head}\n    if (${key}.includes('endless')) for (;;) {}`,
@@ -102,12 +104,12 @@ it('a file that stops the whole cluster is left out, and everybody else goes on'
   );
   await open([part]);
   await deploy('endless', 1);
-  await expect.poll(() => countRunning('endless'), patience).toBe(1);
+  await expect.poll(() => countRunning('endless'), pollOptions).toBe(1);
   expect([...cluster.core.leftOut]).toEqual([part]);
 });
 
 it(
-  'a watch that never comes to an end is the fault of the hub, and not of who had a turn then',
+  'blames an endless watch on the watch hub, not on the part that was running at the time',
   nightly,
   async () => {
     const hub = 'etcd/watch';
@@ -119,27 +121,27 @@ it(
       join(root, `${hub}.ts`),
       text.replace('const events = this.#readNews(watcher);', endless),
     );
-    copyFileSync(join(keys, 'reference.ts'), mine());
+    copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
     await open([part, hub]);
     await cluster.core.askStream({ etcd: { call: 'watch', key: 'endless' } });
     await cluster.core.ask({ etcd: { call: 'put', key: 'endless', value: 'x' } });
     await expect
-      .poll(() => [...cluster.core.leftOut], { ...patience, timeout: 60_000 })
+      .poll(() => [...cluster.core.leftOut], { ...pollOptions, timeout: 60_000 })
       .toEqual([hub]);
     expect(cluster.core.own).toEqual([part]);
     expect(cluster.faults.lastOf('etcd')?.message).toContain('it never finished');
   },
 );
 
-it('a file that is no TypeScript at the start is left out, and the others play their parts', async () => {
+it("excludes a file with a syntax error at startup, and runs the learner's other files", async () => {
   const broken = 'scheduler/taints-tolerations';
-  copyFileSync(join(keys, 'reference.ts'), mine());
+  copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
   mkdirSync(join(root, 'scheduler'));
   writeFileSync(join(root, `${broken}.ts`), 'export const = ;');
   await open([part, broken]);
   expect(cluster.core.own).toEqual([part]);
-  const noted = (await viewCluster(cluster)).parts.filter(({ note }) => note);
-  expect(noted).toMatchObject([
+  const partsWithNotes = (await viewCluster(cluster)).parts.filter(({ note }) => note);
+  expect(partsWithNotes).toMatchObject([
     { exercise: broken, note: expect.stringContaining(`start with it: ${broken}.ts:1:14`) },
   ]);
 });

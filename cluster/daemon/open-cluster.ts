@@ -32,38 +32,37 @@ import { answerWeb } from './answer-web.ts';
 import { callOutside } from './call-outside.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { ClusterMachines } from './cluster-machines.ts';
-import { followEvents } from './control/follow-events.ts';
-import { Happenings } from './control/happenings.ts';
+import { watchEvents } from './control/follow-events.ts';
+import { ActivityLog } from './control/happenings.ts';
 import { coreEtcd } from './core-etcd.ts';
 import { describeComputer } from './describe-computer.ts';
 import { Faults } from './faults.ts';
-import { announcePolicies, followPolicies } from './follow-policies.ts';
-import { forgetVolumes } from './forget-volumes.ts';
+import { getEnforcementWarnings, watchNetworkPolicies } from './follow-policies.ts';
+import { reclaimVolumes } from './forget-volumes.ts';
 import { signRequests } from './sign-requests.ts';
-import { readThrowaway } from './throwaway-note.ts';
+import { readThrowawayInfo } from './throwaway-note.ts';
 
-/** As often as the real metrics server. */
-const measureMs = 15_000;
+/** The same interval as the real metrics server. */
+const metricsIntervalMs = 15_000;
 
-/** For the shells of clusters that an older course has made. */
-const etcdAsks =
+/** Shown for clusters created by an older version, whose shells have no etcd certificate. */
+const etcdCertificateWarning =
   'etcd requires a client certificate. To use etcdctl, open a new `npx course cluster shell`.';
 
-/** What a cluster is opened with. */
-export interface OpenRequest {
+export interface OpenClusterOptions {
   readonly folder: ClusterFolder;
   readonly settings: ClusterSettings;
-  /** The workspace, in which the learner's files lie. */
+  /** The workspace that contains the learner's files. */
   readonly root: string;
-  /** The exercises whose files are the learner's. */
+  /** The exercises that use the learner's file instead of the reference solution. */
   readonly own: readonly string[];
-  /** For sockets and the files of Pods. */
+  /** The directory for sockets and Pod files. */
   readonly runFolder: string;
-  /** Where debuggers come in, if they may. */
-  readonly door?: DebugPort | undefined;
+  /** The server that debuggers attach to, if debugging is enabled. */
+  readonly debugServer?: DebugPort | undefined;
 }
 
-/** A cluster that runs in this process and the processes below it. */
+/** A cluster that's running in this process and its child processes. */
 export interface OpenCluster {
   readonly exercises: readonly Exercise[];
   readonly core: LivingCore;
@@ -74,33 +73,33 @@ export interface OpenCluster {
   readonly web: HttpsServer;
   readonly etcd: EtcdServer;
   readonly addons: OpenAddons;
-  readonly door?: DebugPort | undefined;
-  readonly happenings: Happenings;
+  readonly debugServer?: DebugPort | undefined;
+  readonly activity: ActivityLog;
   readonly faults: Faults;
-  /** Why the file of an exercise that was saved last does not run, by exercise. */
-  readonly partNotes: ReadonlyMap<string, string>;
-  /** What people should know of the start. */
+  /** For each exercise, the reason its most recently saved file isn't running. */
+  readonly partProblems: ReadonlyMap<string, string>;
+  /** Startup warnings to show the user. */
   readonly remarks: readonly string[];
   close(): Promise<void>;
 }
 
-/** Starts the core, the machines and the doors. Resolves when clients get answers. */
-export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
-  const { folder, settings, root, own, runFolder, door } = request;
+/** Starts the core, the machines and the servers. Resolves once the cluster is serving requests. */
+export async function openCluster(options: OpenClusterOptions): Promise<OpenCluster> {
+  const { folder, settings, root, own, runFolder, debugServer } = options;
   const { certificates, nodes, network = 0, ports, user } = settings;
   const addresses = planAddresses(network);
   const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
-  const mistake = readThrowaway(root)?.mistake;
+  const mistake = readThrowawayInfo(root)?.mistake;
   const code = await readCoreCode();
-  const files = new TakenFiles(root, door !== undefined);
-  const happenings = new Happenings((part) => core?.own.includes(part) ?? false);
+  const files = new TakenFiles(root, debugServer !== undefined);
+  const activity = new ActivityLog((part) => core?.own.includes(part) ?? false);
   const faults = new Faults();
   continueFrom(findLastWrite(folder.state));
   const state = new StateFiles(folder.state);
   let core: LivingCore | undefined;
-  const names = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
+  const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
   const machines = new ClusterMachines({
-    nodes: names,
+    nodes: nodeNames,
     addresses,
     folder: runFolder,
     disk: folder.disk,
@@ -108,8 +107,8 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
     core: () => core!,
     logs: (node) => new LogFolder(folder.logsOf(node), true),
   });
-  const noteFaults = (list: readonly ComponentFailure[]) => {
-    for (const fault of list) happenings.noteFault(fault, faults.note(fault, core));
+  const recordFailures = (failures: readonly ComponentFailure[]) => {
+    for (const failure of failures) activity.recordFailure(failure, faults.note(failure, core));
   };
   core = await LivingCore.start(
     {
@@ -117,8 +116,8 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
       books: new BookFile(folder.books),
       castOf: (ids) => castCore(code, { exercises, own: ids, files, mistake }),
       own,
-      door,
-      callOutside: (call) => callOutside(call, (...place) => machines.dialService(...place)),
+      door: debugServer,
+      callOutside: (call) => callOutside(call, (...target) => machines.dialService(...target)),
       beginning: {
         nodes,
         network,
@@ -135,46 +134,46 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
     {
       orders: (orders) => machines.carryOut(orders),
       writes: (writes) => {
-        happenings.noteWrites(writes);
-        machines.policies.hear(writes);
+        activity.recordWrites(writes);
+        machines.policies.onWrites(writes);
       },
-      work: (work) => happenings.noteWork(work),
-      faults: noteFaults,
+      work: (work) => activity.recordCallCounts(work),
+      faults: recordFailures,
     },
   );
-  const living = core;
-  const admin = new AdminClient(living, certificates.admin);
+  const startedCore = core;
+  const admin = new AdminClient(startedCore, certificates.admin);
   let isClosed = false;
   void followServices(
     admin,
     () => isClosed,
     (services) => machines.setServices(services),
   );
-  void followPolicies(
+  void watchNetworkPolicies(
     admin,
     () => isClosed,
-    (hasPolicies) => machines.policies.turn(hasPolicies),
+    (hasPolicies) => machines.policies.onPoliciesChanged(hasPolicies),
   );
-  void forgetVolumes(admin, () => isClosed, folder.disk);
+  void reclaimVolumes(admin, () => isClosed, folder.disk);
   void signRequests(admin, () => isClosed, certificates.signer, clusterNow);
-  void followEvents(admin, () => isClosed, happenings);
-  const partNotes = new Map<string, string>();
+  void watchEvents(admin, () => isClosed, activity);
+  const partProblems = new Map<string, string>();
   const parts = followParts({
     exercises,
     root,
     files,
-    core: living,
+    core: startedCore,
     tell({ id }, problem) {
-      if (problem) partNotes.set(id, problem);
+      if (problem) partProblems.set(id, problem);
       else {
-        partNotes.delete(id);
-        replaceFile(folder.ownParts, JSON.stringify(living.own));
-        for (const { name, parts } of living.components)
+        partProblems.delete(id);
+        replaceFile(folder.ownParts, JSON.stringify(startedCore.own));
+        for (const { name, parts } of startedCore.components)
           if (parts.includes(id as never)) faults.forget(name);
       }
       const message = problem ?? 'the cluster is now using your new file';
       const [warning, reason] = [problem !== undefined, problem ? 'NotExchanged' : 'Exchanged'];
-      happenings.noteEvent({
+      activity.recordEvent({
         at: clusterNow(),
         warning,
         object: `Component ${id}`,
@@ -183,63 +182,70 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
       });
     },
   });
-  const measuring = setInterval(async () => living.hearUsage(await machines.measure()), measureMs);
-  const remarks = [...state.remarks, ...(await announcePolicies(admin, folder.policyMark))];
-  const web = await openWhereItWas(ports.apiserver, remarks, (port) =>
+  const metricsTimer = setInterval(
+    async () => startedCore.hearUsage(await machines.measure()),
+    metricsIntervalMs,
+  );
+  const remarks = [...state.remarks, ...(await getEnforcementWarnings(admin, folder.policyMark))];
+  const web = await openOnPreviousPorts(ports.apiserver, remarks, (port) =>
     openHttpsServer({
       certificates,
       ...(port && { port }),
-      answer: (asked) => answerWeb(living, asked),
+      answer: (httpRequest) => answerWeb(startedCore, httpRequest),
       machineOf: (node) => machines.find(node),
       dial: (address, port) => machines.dialPod(address, port),
     }),
   );
   machines.setApiServerPort(web.port);
-  if (ports.etcd && !existsSync(folder.etcd)) remarks.push(etcdAsks);
-  const etcd = await openWhereItWas(ports.etcd, remarks, (own) =>
+  if (ports.etcd && !existsSync(folder.etcd)) remarks.push(etcdCertificateWarning);
+  const etcd = await openOnPreviousPorts(ports.etcd, remarks, (own) =>
     openEtcdServer({
-      ...coreEtcd(living),
+      ...coreEtcd(startedCore),
       certificates: keepEtcdCertificates(folder.etcd, Date.now()),
       ...(own && { ports: own }),
     }),
   );
-  const opened = await openAddons(addons, {
+  const openedAddons = await openAddons(addons, {
     machines,
     folder: folder.addons,
-    ask: (component, question) => askComponent(living, component, question),
+    ask: (component, query) => askComponent(startedCore, component, query),
   });
   return {
     exercises,
-    core: living,
+    core: startedCore,
     parts,
     state,
     machines,
     admin,
     web,
     etcd,
-    happenings,
+    activity,
     faults,
-    partNotes,
-    addons: opened,
-    door,
-    remarks: [...remarks, ...opened.remarks],
+    partProblems,
+    addons: openedAddons,
+    debugServer,
+    remarks: [...remarks, ...openedAddons.remarks],
     async close() {
       isClosed = true;
-      // Who stands still at a breakpoint goes on then.
-      door?.close();
-      clearInterval(measuring);
+      // This resumes any code that's paused at a breakpoint.
+      debugServer?.close();
+      clearInterval(metricsTimer);
       await parts.stop();
       etcd.close();
       await web.close();
-      // Together: an add-on can wait for an answer of a core that does not start any more.
-      await Promise.all([opened.close(), living.close()]);
+      // Close both at once: an add-on may be waiting for a response from a core that will never
+      // restart.
+      await Promise.all([openedAddons.close(), startedCore.close()]);
       await machines.close();
     },
   };
 }
 
-/** Shells know the ports of last time. Where another program has taken one, any other will do. */
-async function openWhereItWas<Ports, Server>(
+/**
+ * Reuses the previous ports, because open shells still point to them. Falls back to any free port
+ * if one is taken.
+ */
+async function openOnPreviousPorts<Ports, Server>(
   ports: Ports | undefined,
   remarks: string[],
   open: (ports?: Ports) => Promise<Server>,
@@ -256,9 +262,12 @@ async function openWhereItWas<Ports, Server>(
   }
 }
 
-/** The key says its name, the hash of its public part, so that others find it in the list of the issuer's keys. */
+/**
+ * Converts the service account key to a JWK. Its `kid` is the hash of the public key, so verifiers
+ * can find it in the issuer's key set.
+ */
 function readTokenKey({ publicKey, privateKey }: Certificates['serviceAccounts']): PrivateJwk {
   const key = createPrivateKey(privateKey).export({ format: 'jwk' }) as unknown as PrivateJwk;
-  const open = createPublicKey(publicKey).export({ type: 'spki', format: 'der' });
-  return { ...key, kid: createHash('sha256').update(open).digest('base64url') };
+  const publicKeyDer = createPublicKey(publicKey).export({ type: 'spki', format: 'der' });
+  return { ...key, kid: createHash('sha256').update(publicKeyDer).digest('base64url') };
 }

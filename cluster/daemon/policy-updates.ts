@@ -1,16 +1,19 @@
 import type { WriteRecord } from '../kubernetes/live/exchange.ts';
 import type { Firewall } from '../runtime/network/firewall.ts';
 
-/** A verdict depends on these, besides the policies. */
-const inputs: readonly string[] = ['pods', 'namespaces', 'services', 'endpointslices'];
-/** For changes of which no write tells, such as a new file of the learner's. */
-const patrolMs = 1000;
+/** Besides the policies themselves, these resources affect whether a connection is allowed. */
+const relevantResources: readonly string[] = ['pods', 'namespaces', 'services', 'endpointslices'];
+/** A periodic resync catches changes that involve no write, such as a new learner file. */
+const resyncIntervalMs = 1000;
 
-/** Decides when the Pods' doors are brought in line with the policies. Without a policy, it does nothing. */
-export class PolicyUpdates {
+/**
+ * Decides when to reapply NetworkPolicies to the Pods' ports. Does nothing while there are no
+ * policies.
+ */
+export class PolicyUpdater {
   readonly #firewall: Firewall;
   readonly #apply: () => Promise<void>;
-  #patrol: NodeJS.Timeout | undefined;
+  #resyncTimer: NodeJS.Timeout | undefined;
   #isStale = false;
   #isApplying = false;
   #isClosed = false;
@@ -20,14 +23,14 @@ export class PolicyUpdates {
     this.#apply = apply;
   }
 
-  /** A policy has come, changed or gone. */
-  turn(hasPolicies: boolean): void {
+  /** Called whenever a policy is added, changed or deleted. */
+  onPoliciesChanged(hasPolicies: boolean): void {
     this.#firewall.isEnabled = hasPolicies;
     void this.#update();
   }
 
-  hear(writes: readonly WriteRecord[]): void {
-    if (writes.some(({ resource }) => inputs.includes(resource))) this.refresh();
+  onWrites(writes: readonly WriteRecord[]): void {
+    if (writes.some(({ resource }) => relevantResources.includes(resource))) this.refresh();
   }
 
   refresh(): void {
@@ -36,10 +39,12 @@ export class PolicyUpdates {
 
   close(): void {
     this.#isClosed = true;
-    clearTimeout(this.#patrol);
+    clearTimeout(this.#resyncTimer);
   }
 
-  /** One update at a time. All changes that come meanwhile share the next one. */
+  /**
+   * Runs one update at a time. Changes that arrive in the meantime are batched into the next one.
+   */
   async #update(): Promise<void> {
     this.#isStale = true;
     if (this.#isApplying) return;
@@ -49,7 +54,7 @@ export class PolicyUpdates {
       await this.#apply();
     }
     this.#isApplying = false;
-    clearTimeout(this.#patrol);
-    this.#patrol = setTimeout(() => this.refresh(), patrolMs).unref();
+    clearTimeout(this.#resyncTimer);
+    this.#resyncTimer = setTimeout(() => this.refresh(), resyncIntervalMs).unref();
   }
 }

@@ -6,53 +6,53 @@ import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
 import { prepareSettings } from './prepare-settings.ts';
 
 const now = Date.now();
-const year = 365 * 24 * 3_600_000;
+const yearMs = 365 * 24 * 3_600_000;
 let root: string;
 let folder: ClusterFolder;
-let first: ClusterSettings;
+let original: ClusterSettings;
 
-/** A cluster that has run. */
+/** Set up a cluster that has run before. */
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'settings-'));
   folder = new ClusterFolder(join(root, 'my-cluster'));
   for (const path of [folder.state, ...[1, 2, 3].map((node) => folder.logsOf(`node-${node}`))])
     mkdirSync(path, { recursive: true });
   const { settings } = prepareSettings(folder, 3, now);
-  first = { ...settings, ports: { apiserver: 6443 } };
-  folder.saveSettings(first);
+  original = { ...settings, ports: { apiserver: 6443 } };
+  folder.saveSettings(original);
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-it('a cluster keeps its settings, also when its workspace is moved', () => {
-  expect(prepareSettings(folder, undefined, now)).toEqual({ settings: first, remarks: [] });
+it('keeps the settings, even when the workspace is moved', () => {
+  expect(prepareSettings(folder, undefined, now)).toEqual({ settings: original, remarks: [] });
   renameSync(join(root, 'my-cluster'), join(root, 'moved'));
   const moved = prepareSettings(new ClusterFolder(join(root, 'moved')), undefined, now).settings;
-  expect({ ...moved, place: first.place }).toEqual(first);
+  expect({ ...moved, place: original.place }).toEqual(original);
 });
 
-it('a copy has a name, ports and certificates of its own', () => {
+it('gives a copied workspace its own name, ports and certificates', () => {
   cpSync(join(root, 'my-cluster'), join(root, 'second'), { recursive: true });
   const copy = prepareSettings(new ClusterFolder(join(root, 'second')), undefined, now);
   expect(copy.settings).toMatchObject({ name: 'second', ports: {}, nodes: 3 });
-  expect(copy.settings.certificates.authority).not.toBe(first.certificates.authority);
+  expect(copy.settings.certificates.authority).not.toBe(original.certificates.authority);
   expect(copy.remarks).toEqual([]);
 });
 
-it('a cluster from before gets a signer for the certificates of people', () => {
-  const { signer: _, ...old } = first.certificates;
-  folder.saveSettings({ ...first, certificates: old as typeof first.certificates });
+it('adds a certificate signer to a cluster created by an older version', () => {
+  const { signer: _, ...old } = original.certificates;
+  folder.saveSettings({ ...original, certificates: old as typeof original.certificates });
   const { certificates } = prepareSettings(folder, undefined, now).settings;
   expect(certificates).toMatchObject(old);
   expect(certificates.signer.certificate).toContain('BEGIN CERTIFICATE');
 });
 
-it('certificates that do not hold are renewed, and people hear of it', () => {
-  const { settings, remarks } = prepareSettings(folder, undefined, now + 11 * year);
-  expect(settings.certificates.admin).not.toEqual(first.certificates.admin);
-  expect([remarks.length, settings.ports]).toEqual([1, first.ports]);
+it('renews expired certificates and warns about it', () => {
+  const { settings, remarks } = prepareSettings(folder, undefined, now + 11 * yearMs);
+  expect(settings.certificates.admin).not.toEqual(original.certificates.admin);
+  expect([remarks.length, settings.ports]).toEqual([1, original.ports]);
 });
 
-it('a cluster that has lost its settings gets new ones, with as many nodes', () => {
+it('recreates corrupted settings with the same node count, but rejects an unknown format', () => {
   for (const text of ['', '{}', '{"format":"course/clu']) {
     writeFileSync(join(folder.path, 'settings.json'), text);
     const { settings, remarks } = prepareSettings(folder, undefined, now);
@@ -62,7 +62,7 @@ it('a cluster that has lost its settings gets new ones, with as many nodes', () 
   expect(() => prepareSettings(folder, undefined, now)).toThrow('course/cluster/v9');
 });
 
-it('a cluster whose objects are gone says so', () => {
+it('warns when the saved state is missing', () => {
   rmSync(folder.state, { recursive: true });
   expect(prepareSettings(folder, undefined, now).remarks[0]).toContain('without your objects');
 });

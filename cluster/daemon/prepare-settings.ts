@@ -9,15 +9,15 @@ import { chooseNetwork, claimNetwork } from './choose-network.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { findPlace, isCopyOf } from './disk-place.ts';
 
-/** The settings with which a cluster starts here and now, and what people should know of them. */
+/** The settings to start a cluster with, and any warnings to show the user. */
 export interface PreparedSettings {
   readonly settings: ClusterSettings;
   readonly remarks: readonly string[];
 }
 
-const usualNodes = 2;
+const defaultNodeCount = 2;
 
-const told = {
+const warnings = {
   damaged:
     "Your cluster's settings were missing or corrupted, so they've been recreated. Open a new `npx course cluster shell`.",
   empty: "Your cluster's saved state is missing, so it's starting without your objects.",
@@ -26,50 +26,54 @@ const told = {
 };
 
 /**
- * Reads the settings of a cluster, or makes those of a new one with so many nodes. Its folder must be there. It gets new
- * certificates if its own do not hold at this time, and if it is a copy: else programs that know one of the two clusters would take
- * the other for it.
+ * Loads a cluster's settings, or creates them for a new cluster with `nodes` nodes. The directory
+ * must exist.
+ * Renews the certificates if they aren't valid at `now`, or if the workspace is a copy. Otherwise,
+ * clients of one cluster would mistake the other for it.
  */
 export function prepareSettings(
   folder: ClusterFolder,
   nodes: number | undefined,
   now: number,
 ): PreparedSettings {
-  const kept = folder.readSettings();
-  if (!kept) {
-    const remarks = existsSync(folder.state) ? [told.damaged] : [];
-    return { settings: makeSettings(folder, nodes ?? countNodes(folder)), remarks };
+  const saved = folder.readSettings();
+  if (!saved) {
+    const remarks = existsSync(folder.state) ? [warnings.damaged] : [];
+    return { settings: createSettings(folder, nodes ?? countNodes(folder)), remarks };
   }
-  claimNetwork(folder.path, kept.network ?? 0);
-  const place = findPlace(folder.path);
-  const isCopy = kept.place !== undefined && isCopyOf(place, kept.place);
-  const holds = areCertificatesValid(kept.certificates, now);
-  const isEmpty = kept.ports.apiserver !== undefined && !existsSync(folder.state);
+  claimNetwork(folder.path, saved.network ?? 0);
+  const location = findPlace(folder.path);
+  const isCopy = saved.place !== undefined && isCopyOf(location, saved.place);
+  const certificatesAreValid = areCertificatesValid(saved.certificates, now);
+  const isEmpty = saved.ports.apiserver !== undefined && !existsSync(folder.state);
   return {
     settings: {
-      ...kept,
-      place,
+      ...saved,
+      place: location,
       ...(isCopy && { name: folder.name, ports: {} }),
       certificates:
-        isCopy || !holds
-          ? renewCertificates(kept.certificates, now, kept.network)
-          : // Clusters from before have none.
-            { ...kept.certificates, signer: kept.certificates.signer ?? createSigner(now) },
+        isCopy || !certificatesAreValid
+          ? renewCertificates(saved.certificates, now, saved.network)
+          : // Clusters created by older versions have no signer.
+            { ...saved.certificates, signer: saved.certificates.signer ?? createSigner(now) },
     },
-    remarks: [...(holds ? [] : [told.expired]), ...(isEmpty ? [told.empty] : [])],
+    remarks: [
+      ...(certificatesAreValid ? [] : [warnings.expired]),
+      ...(isEmpty ? [warnings.empty] : []),
+    ],
   };
 }
 
-function makeSettings(folder: ClusterFolder, nodes: number): ClusterSettings {
-  const made = folder.makeSettings(
+function createSettings(folder: ClusterFolder, nodes: number): ClusterSettings {
+  const settings = folder.makeSettings(
     nodes,
     randomBytes(16).toString('hex'),
     chooseNetwork(folder.path),
   );
-  return { ...made, place: findPlace(folder.path) };
+  return { ...settings, place: findPlace(folder.path) };
 }
 
-/** As many as there were, if a cluster has lost its settings. */
+/** Returns the previous node count of a cluster that lost its settings, or else the default. */
 function countNodes({ nodes }: ClusterFolder): number {
-  return (existsSync(nodes) && readdirSync(nodes).length) || usualNodes;
+  return (existsSync(nodes) && readdirSync(nodes).length) || defaultNodeCount;
 }

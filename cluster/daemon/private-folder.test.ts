@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { makePrivateFolder } from './private-folder.ts';
+import { createPrivateFolder } from './private-folder.ts';
 
 let home: string;
 beforeEach(() => {
@@ -21,14 +21,14 @@ afterEach(() => rmSync(home, { recursive: true }));
 
 const modeOf = (path: string) => (statSync(path).mode & 0o777).toString(8);
 
-it('a new folder is its owner’s, whatever others are used to get', () => {
-  const before = process.umask(0);
-  const remark = makePrivateFolder(join(home, '.course/cluster'));
-  process.umask(before);
-  expect([remark, modeOf(join(home, '.course/cluster'))]).toEqual([undefined, '700']);
+it('creates the directory with mode 700, regardless of the umask', () => {
+  const previousUmask = process.umask(0);
+  const warning = createPrivateFolder(join(home, '.course/cluster'));
+  process.umask(previousUmask);
+  expect([warning, modeOf(join(home, '.course/cluster'))]).toEqual([undefined, '700']);
 });
 
-it('files that lie there with wider modes are closed to others, and what links name is left alone', () => {
+it('restricts existing files to the owner, without following symlinks', () => {
   const cluster = join(home, 'cluster');
   const foreign = join(home, 'foreign');
   mkdirSync(join(cluster, 'state'), { recursive: true });
@@ -36,10 +36,10 @@ it('files that lie there with wider modes are closed to others, and what links n
     writeFileSync(file, 'secret');
   symlinkSync(foreign, join(cluster, 'link'));
   execFileSync('chmod', ['-R', 'a+rwX', home]);
-  expect(makePrivateFolder(cluster)).toBeUndefined();
-  const inside = ['.', 'kubeconfig', 'state', 'state/log.1'].map((name) =>
+  expect(createPrivateFolder(cluster)).toBeUndefined();
+  const modes = ['.', 'kubeconfig', 'state', 'state/log.1'].map((name) =>
     modeOf(join(cluster, name)),
   );
-  expect(inside).toEqual(['700', '600', '700', '600']);
+  expect(modes).toEqual(['700', '600', '700', '600']);
   expect([modeOf(foreign), readdirSync(cluster)]).toEqual(['666', ['kubeconfig', 'link', 'state']]);
 });

@@ -1,34 +1,34 @@
 import { chmodSync, lstatSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Who is not the owner has none of these rights. */
-const ofOthers = 0o077;
+const groupAndOtherBits = 0o077;
 
 /**
- * Makes a folder that only its owner can enter. What lies there already can come from a copy or an older course, so it is closed
- * to others, too, but for what is in `shown`: containers have files of their own there. Gives a remark if the disk cannot do that.
+ * Creates a directory that only its owner can access. Existing contents may come from a copy or an
+ * older version, so they're restricted too, except under `excluded`, where containers keep their
+ * own files. Returns a warning if the file system can't enforce this.
  */
-export function makePrivateFolder(path: string, shown?: string): string | undefined {
+export function createPrivateFolder(path: string, excluded?: string): string | undefined {
   mkdirSync(path, { recursive: true, mode: 0o700 });
-  closeToOthers(path);
+  restrictToOwner(path);
   for (const entry of readdirSync(path, { withFileTypes: true, recursive: true })) {
-    const place = join(entry.parentPath, entry.name);
-    const isShown = shown !== undefined && `${place}/`.startsWith(`${shown}/`);
-    if (!entry.isSymbolicLink() && !isShown) closeToOthers(place);
+    const entryPath = join(entry.parentPath, entry.name);
+    const isExcluded = excluded !== undefined && `${entryPath}/`.startsWith(`${excluded}/`);
+    if (!entry.isSymbolicLink() && !isExcluded) restrictToOwner(entryPath);
   }
   if (!isOpenToOthers(path)) return undefined;
   return `Other users on this computer can read the keys in ${path}, because this file system doesn't track file ownership. Use a workspace in your home directory.`;
 }
 
-function closeToOthers(path: string): void {
+function restrictToOwner(path: string): void {
   if (!isOpenToOthers(path)) return;
   try {
     chmodSync(path, lstatSync(path).mode & 0o700);
   } catch {
-    // The remark tells it.
+    // The caller checks the result and returns a warning.
   }
 }
 
 function isOpenToOthers(path: string): boolean {
-  return (lstatSync(path).mode & ofOthers) !== 0;
+  return (lstatSync(path).mode & groupAndOtherBits) !== 0;
 }

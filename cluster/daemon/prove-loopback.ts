@@ -2,8 +2,11 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { MachineFault } from '../../grader/index.ts';
 
-/** Throws MachineFault where programs cannot reach 127.0.0.1, as in some containers. A cluster would start, and nobody could use it. */
-export async function proveLoopback(): Promise<void> {
+/**
+ * Throws if 127.0.0.1 is unreachable, as it is in some containers. The cluster would start, but no
+ * client could connect to it.
+ */
+export async function checkLoopback(): Promise<void> {
   const server = createServer((socket) => socket.destroy());
   try {
     await once(server.listen(0, '127.0.0.1'), 'listening');

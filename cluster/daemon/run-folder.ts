@@ -3,30 +3,33 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { personalFolder } from '../../platform/index.ts';
-import { controlSocket, removeRunFolder } from './running-record.ts';
+import { getControlSocketPath, removeRunFolder } from './running-record.ts';
 
-/** Everywhere, the path of a socket can have so many bytes. */
-const longestSocket = 103;
+/** The longest Unix socket path that works on every platform. */
+const maxSocketPathBytes = 103;
 
 /**
- * Makes the folder for the sockets of a cluster that runs and for the files of its Pods. It lies in the person's own folder,
- * because computers clean `/tmp` after some days, and `/run/user` when the person logs out.
+ * Creates the directory for a running cluster's sockets and Pod files. It prefers the user's state
+ * directory, because `/tmp` is cleaned after a few days and `/run/user` at logout.
  */
-export async function makeRunFolder(): Promise<string> {
-  for (const place of [personalFolder('state'), tmpdir()]) {
-    const folder = place && (await tryPlace(place));
+export async function createRunFolder(): Promise<string> {
+  for (const parent of [personalFolder('state'), tmpdir()]) {
+    const folder = parent && (await tryCreateIn(parent));
     if (folder) return folder;
   }
   return mkdtempSync('/tmp/course-');
 }
 
-/** Undefined where a folder cannot be made, or has no room for sockets: some network drives have none. */
-async function tryPlace(place: string): Promise<string | undefined> {
+/**
+ * Returns undefined if the directory can't be created or can't hold sockets, as on some network
+ * drives.
+ */
+async function tryCreateIn(parent: string): Promise<string | undefined> {
   let folder = '';
   try {
-    mkdirSync(place, { recursive: true, mode: 0o700 });
-    folder = mkdtempSync(join(place, 'course-'));
-    await proveSocket(controlSocket({ runFolder: folder }));
+    mkdirSync(parent, { recursive: true, mode: 0o700 });
+    folder = mkdtempSync(join(parent, 'course-'));
+    await checkCanListen(getControlSocketPath({ runFolder: folder }));
     return folder;
   } catch {
     removeRunFolder(folder);
@@ -34,10 +37,10 @@ async function tryPlace(place: string): Promise<string | undefined> {
   }
 }
 
-function proveSocket(path: string): Promise<void> {
+function checkCanListen(path: string): Promise<void> {
   const server = createServer();
   return new Promise((resolve, reject) => {
-    if (Buffer.byteLength(path) > longestSocket) throw new Error('the path is too long');
+    if (Buffer.byteLength(path) > maxSocketPathBytes) throw new Error('the path is too long');
     server.once('error', reject).listen(path, () => server.close(() => resolve()));
   });
 }

@@ -7,50 +7,56 @@ import type { Reachable } from '../servers/services/service-listener.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import type { ClusterView } from './control/cluster-view.ts';
-import { askControl } from './control/control-client.ts';
-import { findRunning } from './find-running.ts';
+import { sendControlRequest } from './control/control-client.ts';
+import { findRunningRecord } from './find-running.ts';
 import type { RunningRecord } from './running-record.ts';
-import { controlSocket } from './running-record.ts';
+import { getControlSocketPath } from './running-record.ts';
 
-/** The cluster of a workspace that runs, for commands. */
+/** A client for a workspace's running cluster, used by the CLI commands. */
 export interface RunningCluster {
   readonly pid: number;
   readonly kubeconfig: string;
-  /** The folder with the settings by which curl finds its addresses. */
+  /** The directory with the curl config that lets curl reach the cluster's addresses. */
   readonly curlHome: string;
-  /** Its port on 127.0.0.1. */
+  /** The apiserver's port on 127.0.0.1. */
   readonly apiserver: number;
-  /** `https://127.0.0.1:2379`, for each member. */
+  /** One endpoint per member, such as `https://127.0.0.1:2379`. */
   readonly etcd: readonly string[];
-  /** The network of its Services. */
+  /** The Service CIDR. */
   readonly services: string;
-  /** Where the certificates lie with which clients reach etcd. */
+  /** The paths of the certificates that clients need to connect to etcd. */
   readonly etcdFiles: Pick<EtcdCertificates, 'authority' | 'client'>;
-  /** How Pods are kept apart, where that is less than usual. */
+  /** A warning, present if Pod isolation is weaker than usual. */
   readonly remark?: string;
   view(): Promise<ClusterView>;
-  /** Where Services and Pods can be reached from this computer. */
-  places(): Promise<readonly Reachable[]>;
-  /** The apiserver's answer to a GET. Rejects with its words. */
+  /** Lists the addresses at which Services and Pods are reachable from this host. */
+  listReachable(): Promise<readonly Reachable[]>;
+  /** Sends a GET to the apiserver. Rejects with the apiserver's error message. */
   get<T>(url: string, accept: string): Promise<T>;
-  /** Asks the apiserver or etcd for anything but a watch, as the admin. */
-  ask(request: NewRequest): Promise<CoreResponse>;
-  /** Runs a command in a container, or reads its log. Null if an older course has started the cluster. */
-  inside(request: InsideRequest): Promise<InsideAnswer | null>;
-  /** Goes on with the files of these exercises as they are saved now. They must pass. */
-  use(exercises: readonly string[]): Promise<null>;
+  /** Sends any request other than a watch to the apiserver or etcd, as the admin. */
+  request(request: NewRequest): Promise<CoreResponse>;
+  /**
+   * Runs a command in a container or reads its log. Resolves to null if an older version started
+   * the cluster.
+   */
+  accessContainer(request: InsideRequest): Promise<InsideAnswer | null>;
+  /** Switches to the currently saved files of these exercises, which must pass their tests. */
+  useParts(exercises: readonly string[]): Promise<null>;
 }
 
-/** The cluster of a workspace; undefined when it does not run. Throws ClusterOutOfReach. */
+/**
+ * Returns a client for the workspace's cluster, or undefined if it isn't running. Throws
+ * ClusterOutOfReach.
+ */
 export async function findCluster(root: string): Promise<RunningCluster | undefined> {
   const folder = new ClusterFolder(root);
-  const running = await findRunning(folder);
-  return running && reachCluster(folder, running);
+  const running = await findRunningRecord(folder);
+  return running && createClusterClient(folder, running);
 }
 
-function reachCluster(folder: ClusterFolder, record: RunningRecord): RunningCluster {
+function createClusterClient(folder: ClusterFolder, record: RunningRecord): RunningCluster {
   const { pid, apiserver, etcd, remark } = record;
-  const socket = controlSocket(record);
+  const socket = getControlSocketPath(record);
   return {
     pid,
     apiserver,
@@ -60,12 +66,12 @@ function reachCluster(folder: ClusterFolder, record: RunningRecord): RunningClus
     services: planAddresses(folder.readSettings()?.network).services,
     etcdFiles: etcdFiles(folder.etcd),
     ...(remark && { remark }),
-    view: () => askControl(socket, { ask: 'view' }),
-    places: () => askControl(socket, { ask: 'places' }),
+    view: () => sendControlRequest(socket, { ask: 'view' }),
+    listReachable: () => sendControlRequest(socket, { ask: 'places' }),
     get: async <T>(url: string, accept: string) =>
-      (await askControl(socket, { ask: 'get', url, accept })) as T,
-    ask: (request) => askControl(socket, { ask: 'request', request }),
-    inside: (request) => askControl(socket, { ask: 'inside', request }),
-    use: (exercises) => askControl(socket, { ask: 'use', exercises }),
+      (await sendControlRequest(socket, { ask: 'get', url, accept })) as T,
+    request: (request) => sendControlRequest(socket, { ask: 'request', request }),
+    accessContainer: (request) => sendControlRequest(socket, { ask: 'inside', request }),
+    useParts: (exercises) => sendControlRequest(socket, { ask: 'use', exercises }),
   };
 }

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findRunning } from './find-running.ts';
-import { controlSocket, noteRunning, type RunningRecord } from './running-record.ts';
+import { findRunningRecord } from './find-running.ts';
+import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
 
 const isRoot = process.getuid?.() === 0;
 if (!isRoot) console.warn('SKIPPED: only root can give a folder to another user');
@@ -22,19 +22,19 @@ beforeEach(async () => {
   mkdirSync(runFolder);
   record = { pid: process.pid, course: '0.1.0', apiserver: 1, etcd: [], runFolder };
   listener = createServer();
-  await new Promise<void>((open) => listener.listen(controlSocket(record), open));
-  noteRunning(folder, record);
+  await new Promise<void>((resolve) => listener.listen(getControlSocketPath(record), resolve));
+  writeRunningRecord(folder, record);
 });
 afterEach(() => {
   listener.close();
   rmSync(root, { recursive: true });
 });
 
-it('a cluster that listens is found', async () => {
-  expect(await findRunning(folder)).toEqual(record);
+it('finds a cluster that is listening on its socket', async () => {
+  expect(await findRunningRecord(folder)).toEqual(record);
 });
 
-it.runIf(isRoot)('another user who listens in its place is not taken for it', async () => {
+it.runIf(isRoot)('ignores a socket in a directory owned by another user', async () => {
   chownSync(record.runFolder, 61_234, 61_234);
-  expect(await findRunning(folder)).toBeUndefined();
+  expect(await findRunningRecord(folder)).toBeUndefined();
 });

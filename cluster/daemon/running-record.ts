@@ -5,51 +5,61 @@ import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 
-/** Where a cluster that runs can be reached. */
+/**
+ * Describes how to reach a running cluster. The daemon saves it as JSON in the cluster directory.
+ */
 export interface RunningRecord {
   readonly pid: number;
   readonly course: string;
-  /** Its port on 127.0.0.1. */
+  /** The apiserver's port on 127.0.0.1. */
   readonly apiserver: number;
-  /** `https://127.0.0.1:2379`, for each member. */
+  /** One endpoint per member, such as `https://127.0.0.1:2379`. */
   readonly etcd: readonly string[];
-  /** Where debuggers come in, if they may. */
+  /** The port that debuggers attach to, if debugging is enabled. */
   readonly debugPort?: number;
-  /** How Pods are kept apart, where that is less than usual. */
+  /** A warning, present if Pod isolation is weaker than usual. */
   readonly remark?: string;
-  /** Sockets and the files of Pods: gone when the cluster stops. */
+  /** The directory for sockets and Pod files. It's removed when the cluster stops. */
   readonly runFolder: string;
 }
 
-export function noteRunning(folder: ClusterFolder, record: RunningRecord): void {
+export function writeRunningRecord(folder: ClusterFolder, record: RunningRecord): void {
   replaceFile(folder.running, JSON.stringify(record));
 }
 
-/** The socket on which the cluster hears the course's own commands. */
-export function controlSocket({ runFolder }: Pick<RunningRecord, 'runFolder'>): string {
+/** Returns the path of the socket on which the daemon accepts CLI commands. */
+export function getControlSocketPath({ runFolder }: Pick<RunningRecord, 'runFolder'>): string {
   return join(runFolder, 'control');
 }
 
-/** What is noted; undefined when nothing is, or only half of it, after a crash. */
-export function readRecord({ running }: ClusterFolder): RunningRecord | undefined {
+/** Returns the saved record, or undefined if it's missing or a crash left it incomplete. */
+export function readRunningRecord({ running }: ClusterFolder): RunningRecord | undefined {
   return readJson(running) as RunningRecord | undefined;
 }
 
-/** Only folders that the cluster makes: the path stands in a file of the workspace, which anybody can have written. */
+/**
+ * Only removes directories named like ours, because the path comes from a workspace file that
+ * anyone could have written.
+ */
 export function removeRunFolder(path: string): void {
   if (!basename(path).startsWith('course-')) return;
   try {
     rmSync(path, { recursive: true, force: true });
   } catch {
-    // It is gone, and another user has made one of the same name.
+    // Ours is already gone, and another user has created a directory with the same name.
   }
 }
 
-/** Whether a program of the cluster listens on this socket, whose path stood in the file `record`. */
-export async function isHeard(socket: string, record: string): Promise<boolean> {
-  // Once the folder is gone, another user can make one of the same name, and would hear all that we say.
-  const [owner, ours] = [dirname(socket), record].map(ownerOf);
-  if (owner === undefined || ![process.getuid?.(), ours].includes(owner)) return false;
+/**
+ * Returns whether the daemon is listening on this socket. `sourceFile` is the file that the
+ * socket's path came from.
+ */
+export async function isListening(socket: string, sourceFile: string): Promise<boolean> {
+  // Check ownership first. Once our directory is gone, another user could recreate it and intercept
+  // our requests.
+  const [socketOwner, sourceOwner] = [dirname(socket), sourceFile].map(ownerOf);
+  if (socketOwner === undefined || ![process.getuid?.(), sourceOwner].includes(socketOwner))
+    return false;
   return new Promise((resolve) => {
     const connection = createConnection(socket);
     connection.once('connect', () => {

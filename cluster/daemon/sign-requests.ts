@@ -7,7 +7,10 @@ type Request = Stored<CertificateSigningRequest>;
 
 const url = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 
-/** Signs the requests for certificates that somebody has approved. In a real cluster, the controller manager has the key for it. */
+/**
+ * Signs approved CertificateSigningRequests. In a real cluster, the controller manager holds the
+ * signing key and does this.
+ */
 export async function signRequests(
   client: AdminClient,
   isClosed: () => boolean,
@@ -16,17 +19,23 @@ export async function signRequests(
 ): Promise<void> {
   for await (const { type, object } of client.watch<Request>(url, isClosed)) {
     if (type !== 'ADDED' && type !== 'MODIFIED') continue;
-    const status = judge(object, signer, now());
-    // If somebody else was faster, the change of theirs comes next.
+    const status = computeStatus(object, signer, now());
+    // On a conflict, the watch delivers the newer version next.
     if (status) await client.put(`${url}/${object.metadata.name}/status`, { ...object, status });
   }
 }
 
-/** What the signer makes of a request; undefined when there is nothing to do. */
-function judge(request: Request, signer: KeyAndCertificate, now: number): Request['status'] {
+/**
+ * Returns the request's new status, either signed or failed, or undefined if there's nothing to do.
+ */
+function computeStatus(
+  request: Request,
+  signer: KeyAndCertificate,
+  now: number,
+): Request['status'] {
   const { conditions = [], certificate } = request.status ?? {};
-  const has = (type: string) => conditions.some((each) => each.type === type);
-  if (certificate || !has('Approved') || has('Failed')) return undefined;
+  const hasCondition = (type: string) => conditions.some((each) => each.type === type);
+  if (certificate || !hasCondition('Approved') || hasCondition('Failed')) return undefined;
   try {
     const signed = signRequest(request, signer, now);
     return signed ? { conditions, certificate: Buffer.from(signed).toString('base64') } : undefined;

@@ -2,64 +2,69 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { builtFile } from '../../grader/hosting.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findRunning } from './find-running.ts';
-import { keepRunning } from './keep-running.ts';
-import type { StartNews, StartOrder } from './main.ts';
+import { findRunningRecord } from './find-running.ts';
+import { withRestartOnCrash } from './keep-running.ts';
+import type { DaemonOptions, DaemonStartResult } from './main.ts';
 import { prepareSettings } from './prepare-settings.ts';
-import { makePrivateFolder } from './private-folder.ts';
+import { createPrivateFolder } from './private-folder.ts';
 import type { RunningRecord } from './running-record.ts';
-import { problemError } from './start-problem.ts';
+import { deserializeStartError } from './start-problem.ts';
 
-/** What to start. */
-export interface StartRequest extends StartOrder {
-  /** Also the files that the cluster had taken while it ran last: they have passed, though nobody has graded them otherwise. */
+export interface StartClusterOptions extends DaemonOptions {
+  /**
+   * Also use the learner files that the cluster picked up during its last run. They passed then,
+   * even if they haven't been graded since.
+   */
   readonly goOn?: boolean;
-  /** For a new cluster: how many nodes it gets. */
+  /** The number of nodes, if the cluster is new. */
   readonly nodes?: number;
 }
 
-/** A cluster that runs, and what there is to say of its start. */
+/** A running cluster and its startup warnings. */
 export interface StartedCluster {
   readonly running: RunningRecord;
   readonly remarks: readonly string[];
-  /** False when it ran already. */
+  /** False if it was already running. */
   readonly isNew: boolean;
 }
 
-/** Starts the cluster of a workspace in the background, unless it runs. Resolves when it answers. Throws MachineFault, or ClusterNotStarted. */
+/**
+ * Starts a workspace's cluster in the background unless it's already running, and resolves once it
+ * responds. Throws MachineFault or ClusterNotStarted.
+ */
 export async function startInBackground({
   root,
   own,
-  goOn = false,
+  goOn: resumeParts = false,
   nodes,
   debugPort,
-}: StartRequest): Promise<StartedCluster> {
+}: StartClusterOptions): Promise<StartedCluster> {
   const folder = new ClusterFolder(root);
-  const before = await findRunning(folder);
-  if (before) return { running: before, remarks: [], isNew: false };
-  const remark = makePrivateFolder(folder.path, folder.disk);
+  const existing = await findRunningRecord(folder);
+  if (existing) return { running: existing, remarks: [], isNew: false };
+  const permissionsWarning = createPrivateFolder(folder.path, folder.disk);
   const { settings, remarks } = prepareSettings(folder, nodes, Date.now());
   folder.saveSettings(settings);
-  const last = goOn ? folder.readOwnParts() : [];
-  const news = await launchProgram(folder, {
+  const previousParts = resumeParts ? folder.readOwnParts() : [];
+  const result = await spawnDaemon(folder, {
     root,
-    own: [...new Set([...own, ...last])],
+    own: [...new Set([...own, ...previousParts])],
     ...(debugPort !== undefined && { debugPort }),
   });
-  if ('problem' in news) throw problemError(news);
+  if ('problem' in result) throw deserializeStartError(result);
   return {
-    ...news,
-    remarks: [...(remark ? [remark] : []), ...remarks, ...news.remarks],
+    ...result,
+    remarks: [...(permissionsWarning ? [permissionsWarning] : []), ...remarks, ...result.remarks],
     isNew: true,
   };
 }
 
-function launchProgram(folder: ClusterFolder, order: StartOrder): Promise<StartNews> {
+function spawnDaemon(folder: ClusterFolder, options: DaemonOptions): Promise<DaemonStartResult> {
   const log = openSync(folder.log, 'w', 0o600);
   const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
-  const door = String(order.debugPort ?? '');
-  const program = [process.execPath, builtFile('cluster-program.js'), order.root, door];
-  const [shell, ...args] = keepRunning(folder.claim, program);
+  const debugPortArg = String(options.debugPort ?? '');
+  const command = [process.execPath, builtFile('cluster-program.js'), options.root, debugPortArg];
+  const [shell, ...args] = withRestartOnCrash(folder.claim, command);
   const child = spawn(shell!, args, {
     detached: true,
     cwd: '/',
@@ -67,12 +72,12 @@ function launchProgram(folder: ClusterFolder, order: StartOrder): Promise<StartN
     stdio: ['ignore', log, log, 'ipc'],
   });
   closeSync(log);
-  child.send(order);
+  child.send(options);
   return new Promise((resolve) => {
-    child.once('message', (news: StartNews) => {
+    child.once('message', (result: DaemonStartResult) => {
       child.disconnect();
       child.unref();
-      resolve(news);
+      resolve(result);
     });
     child.once('exit', () =>
       resolve({ problem: `its process exited. For details, see ${folder.log}.` }),

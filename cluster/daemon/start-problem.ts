@@ -1,29 +1,33 @@
 import { MachineFault } from '../../grader/index.ts';
 
-/** Why a cluster did not start, as its program tells the command that has started it. */
-export interface StartProblem {
+/** A startup error, serialized so that the daemon can send it to the command that launched it. */
+export interface SerializedStartError {
   readonly problem: string;
-  /** What to do, where that is known. */
+  /** The suggested fix, if there is one. */
   readonly fix?: string;
-  /** What the system has refused, and for which file. */
+  /** The system error code. `path` is the file that it applies to. */
   readonly code?: string;
   readonly path?: string;
 }
 
-/** It did not start. The message says why, and `code` what the system has refused. */
+/** Thrown when the cluster fails to start. If the cause was a system error, `code` is set. */
 export class ClusterNotStarted extends Error {
   override readonly name = 'ClusterNotStarted';
 }
 
-export function tellProblem(error: Error): StartProblem {
+export function serializeStartError(error: Error): SerializedStartError {
   if (error instanceof MachineFault) return { problem: error.what, fix: error.fix };
   const { message, code, path } = error as NodeJS.ErrnoException;
   return { problem: message, ...(code && { code }), ...(path && { path }) };
 }
 
-/** The error again, on the other side. */
-export function problemError({ problem, fix, ...system }: StartProblem): Error {
+/** Rebuilds the error in the parent process. */
+export function deserializeStartError({
+  problem,
+  fix,
+  ...systemFields
+}: SerializedStartError): Error {
   return fix === undefined
-    ? Object.assign(new ClusterNotStarted(problem), system)
+    ? Object.assign(new ClusterNotStarted(problem), systemFields)
     : new MachineFault(problem, fix);
 }

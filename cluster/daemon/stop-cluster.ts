@@ -2,35 +2,40 @@ import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MachineFault } from '../../grader/index.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findHolder } from './find-holder.ts';
-import type { Holder } from './holder.ts';
+import { findLockHolder } from './find-holder.ts';
+import type { LockHolder } from './holder.ts';
 
-/** So long a cluster can take to end all its Pods. Then it is ended as a whole; its objects are on disk. */
-const patienceMs = 20_000;
-/** So long a process that was killed can take to be gone. */
-const lastMs = 5000;
+/**
+ * How long the daemon gets to stop its Pods before it's killed. Its objects are already on disk.
+ */
+const gracePeriodMs = 20_000;
+/** How long to wait for the killed process to disappear. */
+const killTimeoutMs = 5000;
 
-/** Stops the cluster of a workspace, wherever it runs. Resolves when nothing of it runs any more, with false if nothing did. Throws MachineFault. */
+/**
+ * Stops a workspace's cluster, wherever it's running, and waits until it has exited. Resolves to
+ * false if it wasn't running. Throws MachineFault.
+ */
 export async function stopCluster(root: string): Promise<boolean> {
   const folder = new ClusterFolder(root);
-  const holder = await findHolder(folder);
+  const holder = await findLockHolder(folder);
   if (!holder) return false;
-  // One that hangs does not answer.
+  // Don't wait for a response, because a hung daemon won't send one.
   holder.stop().catch(() => {});
-  if (await endsIn(patienceMs, holder)) return true;
-  // Or it would be started again.
+  if (await exitsWithin(gracePeriodMs, holder)) return true;
+  // Remove the lock first, or the daemon would be restarted.
   rmSync(folder.claim, { force: true });
   holder.kill();
-  if (await endsIn(lastMs, holder)) return true;
+  if (await exitsWithin(killTimeoutMs, holder)) return true;
   throw new MachineFault(
-    `Can't stop your cluster. ${holder.outOfReach}`,
+    `Can't stop your cluster. ${holder.unreachableReason}`,
     "Stop it where it's running: npx course cluster down",
   );
 }
 
-async function endsIn(ms: number, { lives }: Holder): Promise<boolean> {
-  for (const end = performance.now() + ms; performance.now() < end; ) {
-    if (!lives()) return true;
+async function exitsWithin(timeoutMs: number, { isAlive }: LockHolder): Promise<boolean> {
+  for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; ) {
+    if (!isAlive()) return true;
     await sleep(20);
   }
   return false;

@@ -3,41 +3,53 @@ import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { isAlive } from './is-alive.ts';
 
-/** What a throwaway cluster is for. */
-export interface ThrowawayNote {
+/**
+ * The saved metadata of a throwaway cluster: a temporary cluster for a goal that breaks the control
+ * plane.
+ */
+export interface ThrowawayInfo {
   readonly goal: string;
-  /** The cluster goes when this process ends. Absent: it stays until a command removes it. */
+  /**
+   * The cluster is deleted when the process with this PID exits. If absent, it stays until a
+   * command removes it.
+   */
   readonly owner?: number | undefined;
-  /** The code of the goal's Mistake. */
+  /** The source code of the bug that the goal injects into a component. */
   readonly mistake?: string | undefined;
 }
 
-/** The folder that plays the workspace for the throwaway cluster of a workspace. */
-export function throwawayRoot(workspace: string): string {
+/** Returns the directory that acts as the workspace of the throwaway cluster. */
+export function getThrowawayRoot(workspace: string): string {
   return join(workspace, '.course', 'throwaway');
 }
 
-/** A second name of its kubeconfig, which is there only as long as the cluster. The first name stays, as a dead end. */
-export function throwawayLink(root: string): string {
+/**
+ * Returns the path of a symlink to the kubeconfig. The link is removed with the cluster, while the
+ * kubeconfig itself remains as a placeholder.
+ */
+export function getThrowawayLink(root: string): string {
   return join(root, 'kubeconfig');
 }
 
-/** Undefined for each other folder, whatever lies in it: a folder with a note gets deleted. */
-export function readThrowaway(root: string): ThrowawayNote | undefined {
+/**
+ * Returns undefined for any directory other than `.course/throwaway`, whatever it contains, because
+ * a directory with this metadata will be deleted.
+ */
+export function readThrowawayInfo(root: string): ThrowawayInfo | undefined {
   if (basename(root) !== 'throwaway' || basename(dirname(root)) !== '.course') return undefined;
-  return readJson(noteOf(root)) as ThrowawayNote | undefined;
+  return readJson(getInfoPath(root)) as ThrowawayInfo | undefined;
 }
 
-export function noteThrowaway(root: string, note: ThrowawayNote): void {
-  replaceFile(noteOf(root), JSON.stringify(note));
+export function writeThrowawayInfo(root: string, info: ThrowawayInfo): void {
+  replaceFile(getInfoPath(root), JSON.stringify(info));
 }
 
-/** Whether this is a throwaway cluster whose command has ended. */
+/** Returns whether this is a throwaway cluster whose owner process has exited. */
 export function isAbandoned(root: string): boolean {
-  const owner = readThrowaway(root)?.owner;
+  const owner = readThrowawayInfo(root)?.owner;
   return owner !== undefined && !isAlive(owner);
 }
 
-function noteOf(root: string): string {
+function getInfoPath(root: string): string {
   return join(root, '.course', 'goal.json');
 }

@@ -4,46 +4,59 @@ import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { saveSnapshot } from '../servers/etcd/snapshot/save-snapshot.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
-import { findRunning } from './find-running.ts';
+import { findRunningRecord } from './find-running.ts';
 import { findCluster } from './running-cluster.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
-import { noteThrowaway, readThrowaway, throwawayLink, throwawayRoot } from './throwaway-note.ts';
+import {
+  getThrowawayLink,
+  getThrowawayRoot,
+  readThrowawayInfo,
+  writeThrowawayInfo,
+} from './throwaway-note.ts';
 
-/** The cluster beside a workspace's own in which goals break the control plane. It has only the course's parts. */
-export class Throwaway {
-  /** What takes the place of the workspace for all that asks for one. */
+/**
+ * A temporary cluster, next to the workspace's own, for goals that break the control plane. It runs
+ * only reference solutions.
+ */
+export class ThrowawayCluster {
+  /** The directory to pass wherever a workspace is expected. */
   readonly root: string;
   readonly kubeconfig: string;
-  /** The same file, for a shell that goes on with another cluster when this one is gone. */
+  /**
+   * A symlink to the kubeconfig that's removed with the cluster, so that a shell can fall back to
+   * another cluster.
+   */
   readonly link: string;
 
   constructor(workspace: string) {
-    this.root = throwawayRoot(workspace);
+    this.root = getThrowawayRoot(workspace);
     this.kubeconfig = new ClusterFolder(this.root).kubeconfig;
-    this.link = throwawayLink(this.root);
+    this.link = getThrowawayLink(this.root);
   }
 
-  /** The goal for which it was made, also while it does not run. */
+  /** The goal that the cluster was created for, even if it isn't running. */
   get goal(): string | undefined {
-    return readThrowaway(this.root)?.goal;
+    return readThrowawayInfo(this.root)?.goal;
   }
 
-  async runs(): Promise<boolean> {
+  async isRunning(): Promise<boolean> {
     return (
-      this.goal !== undefined && (await findRunning(new ClusterFolder(this.root))) !== undefined
+      this.goal !== undefined &&
+      (await findRunningRecord(new ClusterFolder(this.root))) !== undefined
     );
   }
 
-  /** Starts a new one, which removes itself when this process ends. */
-  async start(goal: string, planted?: Mistake): Promise<void> {
+  /** Starts a fresh cluster, which deletes itself when this process exits. */
+  async start(goal: string, injectedBug?: Mistake): Promise<void> {
     await this.remove();
     mkdirSync(join(this.root, '.course'), { recursive: true, mode: 0o700 });
-    // It holds keys.
+    // The directory contains private keys.
     writeFileSync(join(this.root, '.gitignore'), '*\n');
     const mistake =
-      planted && `{ component: ${JSON.stringify(planted.component)}, plant: ${planted.plant} }`;
-    noteThrowaway(this.root, { goal, owner: process.pid, mistake });
+      injectedBug &&
+      `{ component: ${JSON.stringify(injectedBug.component)}, plant: ${injectedBug.plant} }`;
+    writeThrowawayInfo(this.root, { goal, owner: process.pid, mistake });
     symlinkSync(relative(this.root, this.kubeconfig), this.link);
     await startInBackground({ root: this.root, own: [] }).catch(async (error) => {
       await this.remove();
@@ -51,20 +64,23 @@ export class Throwaway {
     });
   }
 
-  /** Saves a snapshot of its etcd in its folder `backups`. */
+  /** Saves an etcd snapshot in the `backups` directory. */
   async backUp(name: string): Promise<void> {
-    const { ask } = (await findCluster(this.root))!;
+    const { request } = (await findCluster(this.root))!;
     mkdirSync(join(this.root, 'backups'), { recursive: true });
-    writeFileSync(join(this.root, 'backups', name), await saveSnapshot(ask));
+    writeFileSync(join(this.root, 'backups', name), await saveSnapshot(request));
   }
 
-  /** Lets it outlive this process. */
-  keep(): void {
-    const note = readThrowaway(this.root);
-    if (note) noteThrowaway(this.root, { ...note, owner: undefined });
+  /** Lets the cluster outlive this process. */
+  detach(): void {
+    const info = readThrowawayInfo(this.root);
+    if (info) writeThrowawayInfo(this.root, { ...info, owner: undefined });
   }
 
-  /** Stops it and leaves only a kubeconfig that leads nowhere. Does nothing if there is none. */
+  /**
+   * Stops and deletes the cluster, leaving only a placeholder kubeconfig. Does nothing if there is
+   * no cluster.
+   */
   async remove(): Promise<void> {
     await stopCluster(this.root);
     deleteThrowaway(this.root);

@@ -28,7 +28,7 @@ export async function playLive(
   { root, cluster }: LiveWorkspace,
   listener: SceneListener,
 ): Promise<SceneEnd> {
-  await cluster.use(Object.keys(scene.listens));
+  await cluster.useParts(Object.keys(scene.listens));
   const files = new StandaloneFiles((id) =>
     buildSceneBundle(root, [...partNames, id], [id], 'none'),
   );
@@ -36,7 +36,7 @@ export async function playLive(
     namespace: `scene-${randomBytes(2).toString('hex')}`,
     isSimulated: false,
     call: files.call,
-    ask: cluster.ask,
+    ask: cluster.request,
     pause: () => setTimeout(pollIntervalMs),
     visit: (address: string, port: number) => findResponder(cluster, address, port),
   };
@@ -49,7 +49,7 @@ export async function playLive(
  * Returns the name of the Pod that responds. The `web` image starts its response with that name.
  */
 async function findResponder(cluster: RunningCluster, address: string, port: number) {
-  const endpoints = await cluster.places();
+  const endpoints = await cluster.listReachable();
   const endpoint = endpoints.find(
     ({ target }) => target.address === address && target.port === port,
   );

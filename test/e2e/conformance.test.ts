@@ -14,8 +14,8 @@ afterAll(() => workspace.remove());
 
 it('a cluster of references does what the official tests ask for', async () => {
   const { certificates, cluster } = workspace;
-  const { apiserver: port, ask } = cluster;
-  const compact = (revision: number) => ask({ etcd: { call: 'compact', revision } });
+  const { apiserver: port, request } = cluster;
+  const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const areas = conformanceAreas.map((area) =>
     fitArea(area, thisComputer(findIsolation().isAvailable)),
   );

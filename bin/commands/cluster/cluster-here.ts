@@ -2,7 +2,7 @@ import { delimiter, resolve } from 'node:path';
 import {
   findCluster,
   type RunningCluster,
-  type Throwaway,
+  type ThrowawayCluster,
   throwawayOf,
 } from '../../../cluster/index.ts';
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
@@ -38,11 +38,13 @@ export function aimFault(error: Error, options: ClusterOptions): Error {
  * The throwaway cluster of a goal, while it runs: commands reach it then, and say so. Throws UsageError in a shell of one that is
  * gone, where a command must not reach the learner's own cluster by surprise.
  */
-export async function findThrowaway(options: ClusterOptions): Promise<Throwaway | undefined> {
+export async function findThrowaway(
+  options: ClusterOptions,
+): Promise<ThrowawayCluster | undefined> {
   const throwaway = await throwawayOf(findRoot(options));
   const first = process.env.KUBECONFIG?.split(delimiter)[0];
   const isItsShell = process.env.KUBECONFIG === throwaway.kubeconfig;
-  if (await throwaway.runs()) {
+  if (await throwaway.isRunning()) {
     const elsewhere =
       first !== undefined && first !== throwaway.kubeconfig && first !== throwaway.link
         ? 'To use kubectl with it, open a new `npx course cluster shell`.\n'

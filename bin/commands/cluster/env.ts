@@ -9,7 +9,7 @@ export async function env(options: ClusterOptions): Promise<void> {
   const cluster = await requireCluster(options);
   const variables = Object.entries({
     ...clusterEnvironment(cluster),
-    ...proxyExceptions(process.env, await cluster.places(), cluster.services),
+    ...proxyExceptions(process.env, await cluster.listReachable(), cluster.services),
   });
   const lines = variables.map(([name, value]) => `export ${name}=${quoteWord(value)}\n`);
   const programs = wrapEtcdctl(cluster);

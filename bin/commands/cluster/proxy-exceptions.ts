@@ -1,6 +1,6 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
 
-type Places = Awaited<ReturnType<RunningCluster['places']>>;
+type Places = Awaited<ReturnType<RunningCluster['listReachable']>>;
 
 /**
  * This computer, as programs read it: most know networks, Node ranges, and some only single names. The `.localhost` is for

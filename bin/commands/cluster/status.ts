@@ -1,4 +1,4 @@
-import type { ClusterView, HaltView, RunningCluster } from '../../../cluster/index.ts';
+import type { ClusterView, PauseLocation, RunningCluster } from '../../../cluster/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from './cluster-here.ts';
@@ -12,14 +12,14 @@ interface StatusOptions extends ClusterOptions {
 /** Says which parts are the learner's, and how everything is. */
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
   const cluster = await requireCluster(options);
-  const [view, places] = await Promise.all([cluster.view(), cluster.places()]);
+  const [view, places] = await Promise.all([cluster.view(), cluster.listReachable()]);
   if (json) return printJson({ ...view, happenings: view.happenings.filter(isTold), places });
   const remarks = [...tellPlaces(places), ...(cluster.remark ? [cluster.remark] : [])];
   printText(`${aimCommands(statusText(view, remarks), options)}\n`);
 }
 
 /** What is not at its own address on this computer. Pods that have only moved are left out, because people call Services. */
-export function tellPlaces(places: Awaited<ReturnType<RunningCluster['places']>>): string[] {
+export function tellPlaces(places: Awaited<ReturnType<RunningCluster['listReachable']>>): string[] {
   const told = places.filter(
     ({ target, at, problem }) => problem && !(at && target.name.startsWith('Pod ')),
   );
@@ -48,7 +48,7 @@ export function statusText(view: ClusterView, remarks: readonly string[] = []): 
   ].join('\n');
 }
 
-function tellHalt({ file, line }: HaltView): string[] {
+function tellHalt({ file, line }: PauseLocation): string[] {
   return [
     `Your debugger has paused the cluster at ${file}${line > 0 ? `:${line}` : ''}.`,
     'Every component will wait until you resume it, and so will kubectl.',

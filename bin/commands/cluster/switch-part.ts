@@ -14,7 +14,7 @@ export async function switchPart(
   const cluster = await requireCluster(options);
   const part = findSwitch(listSwitches(await cluster.view()), verb, words.join(' '));
   const changes = part.runs === (verb === 'stop');
-  if (changes) await cluster.ask(part[verb]);
+  if (changes) await cluster.request(part[verb]);
   printText(`${aimCommands(resultText(verb, part.name, changes), options)}\n`);
 }
 

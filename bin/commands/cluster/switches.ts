@@ -1,6 +1,6 @@
 import type { ClusterView, RunningCluster } from '../../../cluster/index.ts';
 
-type Request = Parameters<RunningCluster['ask']>[0];
+type Request = Parameters<RunningCluster['request']>[0];
 
 /** A part of a cluster that people can stop and start. */
 export interface Switch {

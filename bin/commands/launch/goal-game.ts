@@ -52,7 +52,7 @@ export class GoalGame {
   /** Undefined when the goal is not set up. While a throwaway cluster runs, shells reach only that one. */
   async open({ name, throwaway: isApart }: Goal): Promise<GoalChecker | undefined> {
     const throwaway = await throwawayOf(this.workspace);
-    const isThere = (await throwaway.runs())
+    const isThere = (await throwaway.isRunning())
       ? throwaway.goal === name
       : !isApart && (await findCluster(this.workspace)) !== undefined;
     if (!isThere) return undefined;

@@ -1,39 +1,41 @@
+// The snapshot of a running cluster that the daemon sends over its control socket. The daemon may
+// be from an older version, so field names must stay stable.
 import type { AddonView } from '../../addons/open-addons.ts';
 import type { Interference } from '../../kubernetes/live/exchange.ts';
 
-/** An exercise as a part of the running cluster. */
+/** An exercise's module in the running cluster. */
 export interface PartView {
-  /** `scheduler/scheduling-cycle`. */
+  /** For example, `scheduler/scheduling-cycle`. */
   readonly exercise: string;
   readonly title: string;
   readonly own: boolean;
-  /** Why a file that is there does not run: it has not passed, it was put aside after a fault. */
+  /** Why the learner's file isn't in use: it hasn't passed, or it was excluded after a failure. */
   readonly note?: string;
 }
 
-/** A program of the cluster: `scheduler`, `node-1`, `apiserver`. */
+/** A cluster component, such as `scheduler`, `node-1` or `apiserver`. */
 export interface ComponentView {
   readonly name: string;
-  /** The exercises of which it is made. */
+  /** The exercises that make up the component. */
   readonly parts: readonly string[];
   readonly restarts: number;
-  /** `cluster stop` or a goal has stopped it. */
+  /** Set if `cluster stop` or a goal stopped it. */
   readonly stopped?: true;
-  /** It threw and waits until then, in milliseconds since 1970. */
+  /** When its backoff after an error ends, in Unix milliseconds. */
   readonly backsOffUntil?: number;
-  /** What it did wrong last. */
+  /** Its most recent error. */
   readonly fault?: string;
 }
 
 export interface NodeView {
   readonly name: string;
   readonly ready: boolean;
-  /** Somebody has cut its connection. */
+  /** Whether the node has been disconnected on purpose. */
   readonly cut: boolean;
   readonly unschedulable: boolean;
 }
 
-/** A member of etcd. */
+/** An etcd member. */
 export interface MemberView {
   readonly id: number;
   readonly runs: boolean;
@@ -42,79 +44,90 @@ export interface MemberView {
   readonly revision: number;
 }
 
-/** A place in the learner's files. */
-export interface HaltView {
+/** The location in the learner's code where a debugger has paused. */
+export interface PauseLocation {
   readonly file: string;
   readonly line: number;
 }
 
-/** A line of the table of objects. */
+/** A row in the object table. */
 export interface ObjectView {
   readonly resource: string;
   readonly namespace: string;
   readonly name: string;
-  /** As `kubectl get` shows it: `1/1  Running`, `3/3`. */
+  /** The status as `kubectl get` shows it, such as `1/1  Running` or `3/3`. */
   readonly state: string;
   readonly isWell: boolean;
   readonly node?: string;
   readonly ageMs: number;
 }
 
-/** Something that happened: a request that was answered, an Event object, work of the learner's files, or a fault. */
-export type Happening = { readonly at: number } & (
+/**
+ * An entry in the activity log: a completed request, an Event, calls into the learner's code, or a
+ * component error.
+ */
+export type ActivityEntry = { readonly at: number } & (
   | {
       readonly kind: 'request';
-      /** `you`, or the component as the cluster calls it: `deployment controller`, `node-1`. */
+      /** `you`, or a component name such as `deployment controller` or `node-1`. */
       readonly who: string;
-      /** Verb, resource with its subresource, name: `create pods/binding web-1`, `list pods`. */
+      /**
+       * The verb, resource, subresource and name, such as `create pods/binding web-1` or
+       * `list pods`.
+       */
       readonly what: string;
       readonly status: number;
-      /** The exercise whose code asked; absent for people. */
+      /** The exercise whose code made the request. Absent for user requests. */
       readonly part?: string;
       readonly own: boolean;
     }
   | {
       readonly kind: 'event';
       readonly warning: boolean;
-      /** Kind and name: `Pod web-1`. */
+      /** The kind and name, such as `Pod web-1`. */
       readonly object: string;
       readonly reason: string;
       readonly message: string;
     }
   | {
       readonly kind: 'work';
-      /** The folder of the files: `etcd`. */
+      /** The exercises' directory, such as `etcd`. */
       readonly component: string;
-      /** How often each was called within some seconds, by exercise. */
+      /** Call counts by exercise, over a window of a few seconds. */
       readonly calls: Readonly<Record<string, number>>;
     }
   | { readonly kind: 'fault'; readonly component: string; readonly message: string }
 );
 
-/** The whole cluster at one moment. */
+/** A snapshot of the whole cluster. */
 export interface ClusterView {
   readonly at: number;
   readonly parts: readonly PartView[];
   readonly components: readonly ComponentView[];
   readonly nodes: readonly NodeView[];
-  /** Why there are none: the apiserver gives no answer. */
+  /** Explains why there are no nodes when the apiserver isn't responding. */
   readonly trouble?: string;
-  /** Where somebody's debugger has stopped everything: then only parts and what happened are known. */
-  readonly halt?: HaltView;
+  /**
+   * Set while a debugger has paused the cluster. Only `parts` and `happenings` are filled in then.
+   */
+  readonly halt?: PauseLocation;
   readonly members: readonly MemberView[];
   readonly objects: readonly ObjectView[];
   readonly addons: readonly AddonView[];
-  /** The latest ones, oldest first. */
-  readonly happenings: readonly Happening[];
+  /** Recent activity, oldest first. */
+  readonly happenings: readonly ActivityEntry[];
 }
 
-/** A running cluster, as a screen sees it. */
+/** The UI's connection to a running cluster. */
 export interface LiveCluster {
-  /** Called at once and then whenever something has changed, at most ten times a second. Gives a function that ends it. */
-  follow(show: (view: ClusterView) => void): () => void;
-  /** Does something to its machines. */
-  interfere(deed: Interference): Promise<void>;
-  /** Resolves when the cluster has stopped, or cannot be reached any more. */
+  /**
+   * Calls the listener immediately and then on every change, at most ten times a second. Returns an
+   * unsubscribe function.
+   */
+  follow(listener: (view: ClusterView) => void): () => void;
+  /** Applies a disruption, such as stopping a component or disconnecting a node. */
+  interfere(action: Interference): Promise<void>;
+  /** Resolves when the cluster stops or becomes unreachable. */
   readonly ended: Promise<void>;
   close(): void;
 }

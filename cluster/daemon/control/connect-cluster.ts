@@ -1,33 +1,34 @@
 import { createConnection } from 'node:net';
 import { ClusterFolder } from '../cluster-folder.ts';
-import { findRunning } from '../find-running.ts';
-import { controlSocket } from '../running-record.ts';
+import { findRunningRecord } from '../find-running.ts';
+import { getControlSocketPath } from '../running-record.ts';
 import type { ClusterView, LiveCluster } from './cluster-view.ts';
-import { askControl, readAnswers } from './control-client.ts';
+import { sendControlRequest, streamControlResponses } from './control-client.ts';
 
-/** Follows the cluster of a workspace; undefined when it does not run. */
+/** Subscribes to a workspace's cluster. Returns undefined if it isn't running. */
 export async function connectCluster(root: string): Promise<LiveCluster | undefined> {
-  const running = await findRunning(new ClusterFolder(root));
-  return running && followCluster(controlSocket(running));
+  const running = await findRunningRecord(new ClusterFolder(root));
+  return running && connectToSocket(getControlSocketPath(running));
 }
 
-function followCluster(path: string): LiveCluster {
+function connectToSocket(path: string): LiveCluster {
   const socket = createConnection(path);
-  const followers = new Set<(view: ClusterView) => void>();
-  let last: ClusterView | undefined;
+  const listeners = new Set<(view: ClusterView) => void>();
+  let latestView: ClusterView | undefined;
   const listen = async () => {
-    for await (const view of readAnswers(socket, { ask: 'follow' })) {
-      last = view as ClusterView;
-      for (const show of followers) show(last);
+    for await (const view of streamControlResponses(socket, { ask: 'follow' })) {
+      latestView = view as ClusterView;
+      for (const listener of listeners) listener(latestView);
     }
   };
   return {
-    follow(show) {
-      followers.add(show);
-      if (last) show(last);
-      return () => followers.delete(show);
+    follow(listener) {
+      listeners.add(listener);
+      if (latestView) listener(latestView);
+      return () => listeners.delete(listener);
     },
-    interfere: async (deed) => void (await askControl(path, { ask: 'interfere', deed })),
+    interfere: async (action) =>
+      void (await sendControlRequest(path, { ask: 'interfere', deed: action })),
     ended: listen().catch(() => {}),
     close: () => socket.destroy(),
   };

@@ -4,24 +4,27 @@ import type { Reachable } from '../../servers/services/service-listener.ts';
 import type { NewRequest } from '../../supervisor/request-queue.ts';
 import type { ClusterView } from './cluster-view.ts';
 
-/** What a command of the course asks a running cluster; one line of JSON on its control socket. */
+/**
+ * A request from a CLI command to the daemon, sent as one line of JSON on the control socket. `ask`
+ * is the request type. The daemon may be from an older version, so field names must stay stable.
+ */
 export type ControlRequest =
   | { readonly ask: 'view' }
-  /** Views go on until the connection ends. */
+  /** Streams views until the connection closes. */
   | { readonly ask: 'follow' }
   | { readonly ask: 'places' }
   | { readonly ask: 'interfere'; readonly deed: Interference }
-  /** A GET of the apiserver, as the admin. */
+  /** Sends a GET to the apiserver, as the admin. */
   | { readonly ask: 'get'; readonly url: string; readonly accept: string }
-  /** Anything that clients ask, as the admin. Not for watches. */
+  /** Sends any client request other than a watch, as the admin. */
   | { readonly ask: 'request'; readonly request: NewRequest }
   | { readonly ask: 'inside'; readonly request: InsideRequest }
-  /** The files of these exercises pass, and are to run as they are saved now. */
+  /** Switches to the currently saved files of these exercises, which have passed their tests. */
   | { readonly ask: 'use'; readonly exercises: readonly string[] }
   | { readonly ask: 'stop' };
 
-/** What each gives. */
-export interface ControlAnswers {
+/** The response type for each request type. */
+export interface ControlResponses {
   view: ClusterView;
   follow: ClusterView;
   places: readonly Reachable[];
@@ -33,5 +36,5 @@ export interface ControlAnswers {
   stop: null;
 }
 
-/** Each line of an answer. */
+/** One line of a response. */
 export type ControlLine = { readonly value: unknown } | { readonly problem: string };

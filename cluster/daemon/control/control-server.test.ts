@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { OpenCluster } from '../open-cluster.ts';
-import { askControl } from './control-client.ts';
+import { sendControlRequest } from './control-client.ts';
 import { ControlServer } from './control-server.ts';
 
 let folder: string;
@@ -16,15 +16,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A cluster that has as many places as asked for, and takes its time. */
-function slowCluster(get: () => Promise<unknown>): OpenCluster {
+/** Creates a fake cluster that only handles GET requests. */
+function createFakeCluster(get: () => Promise<unknown>): OpenCluster {
   return { admin: { get } } as unknown as OpenCluster;
 }
 
-it('a client that leaves before its answer comes does no harm', async () => {
-  // Such an error would end the cluster, and here the whole test run.
-  const answered = vi.fn(async () => 'x'.repeat(1_000_000));
-  const server = new ControlServer(slowCluster(answered), path, () => {});
+it('survives clients that disconnect before the response arrives', async () => {
+  // An unhandled socket error would crash the daemon, or in this case the test run.
+  const get = vi.fn(async () => 'x'.repeat(1_000_000));
+  const server = new ControlServer(createFakeCluster(get), path, () => {});
   await server.open();
   const request = { ask: 'get', url: '/', accept: '' } as const;
   for (let i = 0; i < 20; i++) {
@@ -32,31 +32,31 @@ it('a client that leaves before its answer comes does no harm', async () => {
     client.write(`${JSON.stringify(request)}\n`, () => client.destroy());
     await once(client, 'close');
   }
-  expect(await askControl(path, request)).toHaveLength(1_000_000);
-  await expect.poll(() => answered.mock.calls.length).toBeGreaterThan(1);
+  expect(await sendControlRequest(path, request)).toHaveLength(1_000_000);
+  await expect.poll(() => get.mock.calls.length).toBeGreaterThan(1);
   server.close();
 });
 
-it('a socket that was deleted is made anew', async () => {
+it('recreates a deleted socket', async () => {
   const server = new ControlServer(
-    slowCluster(async () => 'well'),
+    createFakeCluster(async () => 'well'),
     path,
     () => {},
   );
   await server.open();
   rmSync(path);
   server.repair();
-  expect(await askControl(path, { ask: 'get', url: '/', accept: '' })).toBe('well');
+  expect(await sendControlRequest(path, { ask: 'get', url: '/', accept: '' })).toBe('well');
   server.close();
 });
 
-it('a cluster that breaks the connection, or says nothing, does not keep anybody waiting', async () => {
-  const ask = (server: Server, ms?: number) =>
-    askControl(path, { ask: 'view' }, ms).finally(() => server.close());
-  const breaking = createServer((socket) => socket.once('data', () => socket.destroy()));
-  await once(breaking.listen(path), 'listening');
-  await expect(ask(breaking)).rejects.toThrow('exited before');
+it('rejects instead of hanging when the daemon drops the connection or never responds', async () => {
+  const requestView = (server: Server, timeoutMs?: number) =>
+    sendControlRequest(path, { ask: 'view' }, timeoutMs).finally(() => server.close());
+  const disconnecting = createServer((socket) => socket.once('data', () => socket.destroy()));
+  await once(disconnecting.listen(path), 'listening');
+  await expect(requestView(disconnecting)).rejects.toThrow('exited before');
   const silent = createServer(() => {});
   await once(silent.listen(path), 'listening');
-  await expect(ask(silent, 50)).rejects.toThrow("Your cluster isn't responding.");
+  await expect(requestView(silent, 50)).rejects.toThrow("Your cluster isn't responding.");
 });

@@ -11,17 +11,17 @@ import type { ControlLine, ControlRequest } from './control-messages.ts';
 import { reachInside } from './reach-inside.ts';
 import { viewCluster } from './view-cluster.ts';
 
-/** So often a follower hears of changes. */
-const paceMs = 250;
+/** How often to check for changes to send to a `follow` client. */
+const followIntervalMs = 250;
 
-/** Answers the course's own commands on a socket that only its user can reach. */
+/** Serves CLI commands on a Unix socket that only the current user can access. */
 export class ControlServer {
   readonly #cluster: OpenCluster;
   readonly #path: string;
   readonly #stop: () => void;
   readonly #server: Server;
 
-  /** `stop` is called when somebody wants the cluster to end. */
+  /** `stop` is called when a client requests a shutdown. */
   constructor(cluster: OpenCluster, path: string, stop: () => void) {
     this.#cluster = cluster;
     this.#path = path;
@@ -33,7 +33,7 @@ export class ControlServer {
     await once(this.#server.listen(this.#path), 'listening');
   }
 
-  /** Makes the socket anew if something has deleted it, as programs do that clean up. */
+  /** Recreates the socket if it has been deleted, for example by a cleanup tool. */
   repair(): void {
     if (existsSync(this.#path)) return;
     mkdirSync(dirname(this.#path), { recursive: true, mode: 0o700 });
@@ -41,7 +41,7 @@ export class ControlServer {
     this.#server.listen(this.#path);
   }
 
-  /** Nobody new is heard. */
+  /** Stops accepting new connections. */
   close(): void {
     this.#server.close();
   }
@@ -49,24 +49,24 @@ export class ControlServer {
   #serve(socket: Socket): void {
     socket.on('error', () => {});
     const lines = createInterface({ input: socket });
-    // It says again what the socket has said.
+    // readline re-emits the socket's errors.
     lines.on('error', () => {});
-    lines.once('line', (line) => void this.#answer(line, socket));
+    lines.once('line', (line) => void this.#handleRequest(line, socket));
   }
 
-  async #answer(line: string, socket: Socket): Promise<void> {
+  async #handleRequest(line: string, socket: Socket): Promise<void> {
     const send = (message: ControlLine) => socket.write(`${JSON.stringify(message)}\n`);
     try {
       const request = JSON.parse(line) as ControlRequest;
       if (request.ask === 'follow') await this.#follow(socket, (value) => send({ value }));
-      else send({ value: (await this.#carryOut(request)) ?? null });
+      else send({ value: (await this.#execute(request)) ?? null });
     } catch (error) {
       send({ problem: (error as Error).message });
     }
     socket.end();
   }
 
-  #carryOut(request: Exclude<ControlRequest, { ask: 'follow' }>): unknown {
+  #execute(request: Exclude<ControlRequest, { ask: 'follow' }>): unknown {
     const { machines, admin } = this.#cluster;
     switch (request.ask) {
       case 'view':
@@ -90,24 +90,24 @@ export class ControlServer {
     }
   }
 
-  async #interfere(deed: Interference): Promise<CoreResponse> {
+  async #interfere(action: Interference): Promise<CoreResponse> {
     const { core, etcd } = this.#cluster;
-    if (deed.do === 'stop-member') etcd.stopMember(deed.member);
-    if (deed.do === 'start-member') await etcd.startMember(deed.member);
-    await core.interfere(deed);
+    if (action.do === 'stop-member') etcd.stopMember(action.member);
+    if (action.do === 'start-member') await etcd.startMember(action.member);
+    await core.interfere(action);
     return { id: 0, done: true };
   }
 
-  /** Tells every change, until the follower goes. */
+  /** Sends a new view after every change, until the client disconnects. */
   async #follow(socket: Socket, send: (view: ClusterView) => void): Promise<void> {
-    let told = '';
+    let previous = '';
     while (!socket.destroyed) {
       const view = await viewCluster(this.#cluster);
       const { at: _, objects, ...rest } = view;
-      const seen = JSON.stringify([rest, objects.map(({ ageMs: __, ...object }) => object)]);
-      if (seen !== told) send(view);
-      told = seen;
-      await sleep(paceMs);
+      const current = JSON.stringify([rest, objects.map(({ ageMs: __, ...object }) => object)]);
+      if (current !== previous) send(view);
+      previous = current;
+      await sleep(followIntervalMs);
     }
   }
 }

@@ -1,22 +1,22 @@
 import type { Event, Stored } from 'course/kit';
 import type { AdminClient } from '../../supervisor/admin-client.ts';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
-import type { Happenings } from './happenings.ts';
+import type { ActivityLog } from './happenings.ts';
 
-/** Notes the Events that components write for people. */
-export async function followEvents(
+/** Watches Kubernetes Events and adds new ones to the activity log. */
+export async function watchEvents(
   client: AdminClient,
   isClosed: () => boolean,
-  happenings: Happenings,
+  activity: ActivityLog,
 ): Promise<void> {
-  const begun = clusterNow();
+  const startedAt = clusterNow();
   for await (const { type, object } of client.watch<Stored<Event>>('/api/v1/events', isClosed)) {
     if (type !== 'ADDED' && type !== 'MODIFIED') continue;
     const at = Date.parse(object.lastTimestamp ?? object.metadata.creationTimestamp);
-    // A watch begins with all that there is. Times of Events have whole seconds.
-    if (at < begun - 1000) continue;
+    // A watch starts by replaying existing Events. Their timestamps are truncated to whole seconds.
+    if (at < startedAt - 1000) continue;
     const { kind = '', name = '' } = object.involvedObject;
-    happenings.noteEvent({
+    activity.recordEvent({
       at,
       warning: object.type === 'Warning',
       object: `${kind} ${name}`,

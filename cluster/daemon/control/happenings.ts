@@ -1,13 +1,13 @@
 import type { CallCount, ComponentFailure, WriteRecord } from '../../kubernetes/live/exchange.ts';
-import type { Happening } from './cluster-view.ts';
+import type { ActivityEntry } from './cluster-view.ts';
 
-/** As many as a screen can want to scroll back. */
-const most = 500;
+/** Enough for the UI's scrollback. */
+const maxEntries = 500;
 
-/** The work of so long a time is one line. */
-const workMs = 5000;
+/** Calls within this window are merged into one entry. */
+const callWindowMs = 5000;
 
-/** Writes that are called otherwise on the wire. */
+/** Maps internal write verbs to the verb and subresource that the HTTP API uses. */
 const wireNames: Partial<
   Record<WriteRecord['verb'], readonly [verb: string, subresource: string]>
 > = {
@@ -15,54 +15,61 @@ const wireNames: Partial<
   updateStatus: ['update', '/status'],
 };
 
-/** What happened last in a cluster: requests, events, and faults of its parts. */
-export class Happenings {
+/** A bounded log of a cluster's recent requests, Events and component errors. */
+export class ActivityLog {
   readonly #isOwn: (part: string) => boolean;
-  #all: Happening[] = [];
+  #entries: ActivityEntry[] = [];
 
   constructor(isOwn: (part: string) => boolean) {
     this.#isOwn = isOwn;
   }
 
-  get latest(): readonly Happening[] {
-    return this.#all;
+  get latest(): readonly ActivityEntry[] {
+    return this.#entries;
   }
 
-  noteWrites(writes: readonly WriteRecord[]): void {
-    this.#note(
-      writes.filter(({ resource }) => resource !== 'events').map((deal) => this.#tell(deal)),
+  recordWrites(writes: readonly WriteRecord[]): void {
+    this.#append(
+      writes.filter(({ resource }) => resource !== 'events').map((write) => this.#toEntry(write)),
     );
   }
 
-  /** Most parts never ask the apiserver, so only their calls show that they work. */
-  noteWork(work: readonly CallCount[]): void {
-    for (const { at, exercise, calls } of work) {
+  /**
+   * Records call counts. Most parts never call the apiserver, so these are the only sign that
+   * they're running.
+   */
+  recordCallCounts(callCounts: readonly CallCount[]): void {
+    for (const { at, exercise, calls } of callCounts) {
       const component = exercise.split('/')[0]!;
-      const index = this.#all.findLastIndex(
-        (each) => each.kind === 'work' && each.component === component && at - each.at < workMs,
+      const index = this.#entries.findLastIndex(
+        (each) =>
+          each.kind === 'work' && each.component === component && at - each.at < callWindowMs,
       );
-      const open = this.#all[index];
-      if (open?.kind === 'work') {
-        const sum = (open.calls[exercise] ?? 0) + calls;
-        this.#all = this.#all.with(index, { ...open, calls: { ...open.calls, [exercise]: sum } });
-      } else this.#note([{ at, kind: 'work', component, calls: { [exercise]: calls } }]);
+      const existing = this.#entries[index];
+      if (existing?.kind === 'work') {
+        const sum = (existing.calls[exercise] ?? 0) + calls;
+        this.#entries = this.#entries.with(index, {
+          ...existing,
+          calls: { ...existing.calls, [exercise]: sum },
+        });
+      } else this.#append([{ at, kind: 'work', component, calls: { [exercise]: calls } }]);
     }
   }
 
-  noteFault({ at, component }: ComponentFailure, message: string): void {
-    this.#note([{ at, kind: 'fault', component, message }]);
+  recordFailure({ at, component }: ComponentFailure, message: string): void {
+    this.#append([{ at, kind: 'fault', component, message }]);
   }
 
-  noteEvent(event: Omit<Extract<Happening, { kind: 'event' }>, 'kind'>): void {
-    this.#note([{ ...event, kind: 'event' }]);
+  recordEvent(event: Omit<Extract<ActivityEntry, { kind: 'event' }>, 'kind'>): void {
+    this.#append([{ ...event, kind: 'event' }]);
   }
 
-  #tell({ at, by, byUser, verb, resource, key, part }: WriteRecord): Happening {
+  #toEntry({ at, by, byUser, verb, resource, key, part }: WriteRecord): ActivityEntry {
     const [name, subresource] = wireNames[verb] ?? [verb, ''];
     return {
       at,
       kind: 'request',
-      who: byUser ? personBehind(key) : by,
+      who: byUser ? describeUser(key) : by,
       status: verb === 'create' ? 201 : 200,
       what: `${name} ${resource}${subresource} ${key.split('/').at(-1)}`,
       ...(part && { part }),
@@ -70,12 +77,14 @@ export class Happenings {
     };
   }
 
-  #note(happenings: readonly Happening[]): void {
-    this.#all = [...this.#all, ...happenings].slice(-most);
+  #append(entries: readonly ActivityEntry[]): void {
+    this.#entries = [...this.#entries, ...entries].slice(-maxEntries);
   }
 }
 
-/** A scene asks as the admin, too, but in a namespace of its own. */
-function personBehind(key: string): string {
+/**
+ * Labels a request from the admin user. Scenes also act as the admin, but in their own namespace.
+ */
+function describeUser(key: string): string {
   return /(^|\/)scene-[0-9a-f]{4}(\/|$)/.test(key) ? 'a scene' : 'you';
 }

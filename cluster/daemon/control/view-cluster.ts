@@ -5,11 +5,11 @@ import { listMembers, listNodes, listObjects } from './observe-cluster.ts';
 
 /** Looks at everything that a screen shows of a cluster. Where a debugger has stopped it, nobody waits for its answers. */
 export async function viewCluster(cluster: OpenCluster): Promise<ClusterView> {
-  const { door } = cluster;
+  const { debugServer } = cluster;
   const answered = new AbortController();
   const observed = observeCluster(cluster);
-  const view = door
-    ? await Promise.race([observed, door.whenPaused(answered.signal)]).finally(() =>
+  const view = debugServer
+    ? await Promise.race([observed, debugServer.whenPaused(answered.signal)]).finally(() =>
         answered.abort(),
       )
     : await observed;
@@ -17,8 +17,8 @@ export async function viewCluster(cluster: OpenCluster): Promise<ClusterView> {
 }
 
 function viewHalted(cluster: OpenCluster): ClusterView {
-  const { happenings, addons, core, door } = cluster;
-  const place = door?.pausedAt ? core.place(door.pausedAt) : null;
+  const { activity, addons, core, debugServer } = cluster;
+  const place = debugServer?.pausedAt ? core.place(debugServer.pausedAt) : null;
   return {
     at: clusterNow(),
     objects: [],
@@ -26,14 +26,14 @@ function viewHalted(cluster: OpenCluster): ClusterView {
     members: [],
     halt: place ?? { file: "one of the course's files", line: 0 },
     addons: addons.views,
-    happenings: happenings.latest,
+    happenings: activity.latest,
     parts: listParts(cluster),
     components: listComponents(cluster),
   };
 }
 
 async function observeCluster(cluster: OpenCluster): Promise<ClusterView> {
-  const { admin, core, happenings, addons } = cluster;
+  const { admin, core, activity, addons } = cluster;
   const at = clusterNow();
   let trouble: string | undefined;
   const [objects, nodes, status] = await Promise.all([
@@ -53,7 +53,7 @@ async function observeCluster(cluster: OpenCluster): Promise<ClusterView> {
     objects,
     nodes,
     addons: addons.views,
-    happenings: happenings.latest,
+    happenings: activity.latest,
     ...(trouble && { trouble }),
     parts: listParts(cluster),
     components: listComponents(cluster),
@@ -71,10 +71,10 @@ export function leftOutNote(id: string, { faults }: Pick<OpenCluster, 'faults'>)
 }
 
 function listParts(cluster: OpenCluster): PartView[] {
-  const { exercises, core, partNotes } = cluster;
+  const { exercises, core, partProblems } = cluster;
   return exercises.map(({ id, title }) => {
     const own = core.own.includes(id);
-    const note = core.leftOut.has(id) ? leftOutNote(id, cluster) : partNotes.get(id);
+    const note = core.leftOut.has(id) ? leftOutNote(id, cluster) : partProblems.get(id);
     return { exercise: id, title, own, ...(note && { note }) };
   });
 }

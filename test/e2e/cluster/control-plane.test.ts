@@ -45,7 +45,7 @@ it('a part stops and starts, and an unknown one is a wrong usage', () => {
 it('a restore of the own cluster takes away what came later, but only after a yes', async () => {
   writeFileSync(
     join(workspace, 'backup.db'),
-    await saveSnapshot((await findCluster(workspace))!.ask),
+    await saveSnapshot((await findCluster(workspace))!.request),
   );
   cluster('install hello');
   expect(cluster('restore package.json --yes').code).toBe(2);

@@ -62,10 +62,12 @@ it('the next sitting finds the goal, sees its repair, and removes it', async () 
   const look = (await game.open(harbor))!;
   expect(await game.open(goalOf('bakery'))).toBeUndefined();
   expect(await look()).toContain('still in the harbor');
-  const { ask } = (await findCluster(workspace))!;
+  const { request } = (await findCluster(workspace))!;
   const url = '/api/v1/namespaces/harbor/configmaps/aurora';
   const headers = { 'content-type': ['application/merge-patch+json'] };
-  await ask({ web: { method: 'PATCH', url, headers, body: '{"metadata":{"finalizers":null}}' } });
+  await request({
+    web: { method: 'PATCH', url, headers, body: '{"metadata":{"finalizers":null}}' },
+  });
   await expect.poll(look).toBeUndefined();
   await game.leave(harbor);
   expect(await game.open(harbor)).toBeUndefined();

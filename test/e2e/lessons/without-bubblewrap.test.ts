@@ -112,11 +112,11 @@ function needsBubblewrap({ needs = [] }: Goal): boolean {
 }
 
 async function playSolution(goal: Goal, trial: TrialCluster): Promise<void> {
-  const { ask, inside } = (await findCluster(trial.workspace))!;
+  const { request, accessContainer } = (await findCluster(trial.workspace))!;
   const player = { meanwhile: async () => {} };
   const pause = () => sleep(250).then(() => player.meanwhile());
   const rules = await loadRules(goal.name);
-  const cluster = await setUpGoal(goal, rules, { ask, inside, pause });
+  const cluster = await setUpGoal(goal, rules, { ask: request, inside: accessContainer, pause });
   const { solution } = await import(`../../../cluster/goals/${goal.name}/plays.ts`);
   await solution(cluster, player);
   const isReached = async () => (await rules.check(cluster)) === undefined;

@@ -160,7 +160,7 @@ export class PolicyCluster {
     const web = await api.get<Service>(`${inDefault}/services/web`);
     const { status } = await api.get<Pod>(`${inDefault}/pods/web`);
     const { port, nodePort } = web.spec!.ports![0]!;
-    const places = await cluster.places();
+    const places = await cluster.listReachable();
     const findOwn = (address?: string, port?: number) => {
       const { at, problem } = places.find(
         ({ target }) => target.address === address && target.port === port,

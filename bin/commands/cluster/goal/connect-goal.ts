@@ -3,7 +3,7 @@ import {
   findCluster,
   type GoalConnection,
   type RunningCluster,
-  type Throwaway,
+  type ThrowawayCluster,
   throwawayOf,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
@@ -20,10 +20,10 @@ type Reach = <T>(ask: (cluster: RunningCluster) => Promise<T>) => Promise<T>;
  */
 export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
   const throwaway = await throwawayOf(findRoot(options));
-  let reach = (await throwaway.runs()) ? reachThrowaway(throwaway) : reachOwn(options);
+  let reach = (await throwaway.isRunning()) ? reachThrowaway(throwaway) : reachOwn(options);
   return {
-    ask: (request) => reach((cluster) => cluster.ask(request)),
-    inside: (request) => reach((cluster) => cluster.inside(request)),
+    ask: (request) => reach((cluster) => cluster.request(request)),
+    inside: (request) => reach((cluster) => cluster.accessContainer(request)),
     async findHttpsPort() {
       const { addons } = await reach((cluster) => cluster.view());
       return addons.find(({ httpsPort }) => httpsPort)?.httpsPort;
@@ -59,7 +59,7 @@ function reachOwn(options: ClusterOptions): Reach {
 }
 
 /** It looks for the cluster at each request, because a restore starts it again. */
-function reachThrowaway(throwaway: Throwaway): Reach {
+function reachThrowaway(throwaway: ThrowawayCluster): Reach {
   const { goal, root } = throwaway;
   return async (ask) => {
     const answer = await findCluster(root)

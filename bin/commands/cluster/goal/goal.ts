@@ -134,7 +134,7 @@ async function playGoal(
   progress.update((before) => revealGoalHint(before, wanted.name, 0));
   const cd = formatCd(findRoot(options));
   print(taskText(wanted, wait, cd));
-  if (!wait && wanted.throwaway) (await throwawayOf(findRoot(options))).keep();
+  if (!wait && wanted.throwaway) (await throwawayOf(findRoot(options))).detach();
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
     tellMissing: (missing, before) => print(missingText(missing, before)),
@@ -176,7 +176,7 @@ async function checkGoal(wanted: Goal, _: ProgressFile, options: GoalOptions): P
   const cluster = await openGoalCluster(name, await connectGoal(options));
   const throwaway = await throwawayOf(findRoot(options));
   // The control plane of a throwaway cluster can be too broken to answer.
-  const isSetUp = (await throwaway.runs())
+  const isSetUp = (await throwaway.isRunning())
     ? throwaway.goal === name
     : !wanted.throwaway && (await tellTrouble(isStanding(cluster)));
   if (!isSetUp)

@@ -19,7 +19,7 @@ export async function shell(options: ClusterOptions & { readonly drill?: boolean
   const cluster = await requireCluster(options, root);
   const variables = {
     ...clusterEnvironment(cluster),
-    ...proxyExceptions(process.env, await cluster.places(), cluster.services),
+    ...proxyExceptions(process.env, await cluster.listReachable(), cluster.services),
   };
   printText(shellText(missingKubectl(), listMissingTools()));
   const program = process.env.SHELL || '/bin/sh';
