@@ -12,7 +12,7 @@ import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartClusterOptions, StartedCluster } from './daemon/start-cluster.ts';
-import type { ThrowawayCluster } from './daemon/throwaway.ts';
+import type { ThrowawayCluster } from './daemon/throwaway-cluster.ts';
 import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
@@ -99,7 +99,7 @@ export { demandUnix };
 
 /** The cluster in which a workspace plays the goals that break the control plane, whether there is one now or not. */
 export async function throwawayOf(workspace: string): Promise<ThrowawayCluster> {
-  return new (await import('./daemon/throwaway.ts')).ThrowawayCluster(workspace);
+  return new (await import('./daemon/throwaway-cluster.ts')).ThrowawayCluster(workspace);
 }
 
 /** What a file of `etcdctl snapshot save` holds; undefined if it is no whole one. */

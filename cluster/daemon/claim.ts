@@ -2,8 +2,8 @@ import { rmSync } from 'node:fs';
 import { MachineFault } from '../../grader/index.ts';
 import { readClaim, writeClaim } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { findLockHolder } from './find-holder.ts';
-import { acknowledgeFileSignal, readFileSignals } from './knock.ts';
+import { acknowledgeFileSignal, readFileSignals } from './file-signal.ts';
+import { findLockHolder } from './find-lock-holder.ts';
 import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 

@@ -22,7 +22,7 @@ import { ServiceListeners } from '../servers/services/service-listeners.ts';
 import { askComponent } from '../supervisor/ask-component.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
-import { PolicyUpdater } from './policy-updates.ts';
+import { PolicyUpdater } from './policy-updater.ts';
 
 /** Of what ClusterMachines are made. */
 export interface MachinesOptions {

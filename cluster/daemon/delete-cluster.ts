@@ -4,7 +4,7 @@ import { createDeadEndKubeconfig } from '../servers/certificates/dead-end.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { releaseNetwork } from './choose-network.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { getThrowawayLink } from './throwaway-note.ts';
+import { getThrowawayLink } from './throwaway-info.ts';
 
 const told = {
   own: 'This cluster was deleted. To create a new one, run: npx course cluster up',

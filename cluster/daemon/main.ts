@@ -5,16 +5,16 @@ import { rmSync } from 'node:fs';
 import { DebugPort, loadEsbuild } from '../../grader/hosting.ts';
 import { courseVersion, MachineFault } from '../../grader/index.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
+import { checkLoopback } from './check-loopback.ts';
 import { type Claim, claimCluster } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { ControlServer } from './control/control-server.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
-import { updateKubeconfig } from './keep-kubeconfig.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
-import { checkLoopback } from './prove-loopback.ts';
 import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
-import { type SerializedStartError, serializeStartError } from './start-problem.ts';
-import { isAbandoned } from './throwaway-note.ts';
+import { type SerializedStartError, serializeStartError } from './start-error.ts';
+import { isAbandoned } from './throwaway-info.ts';
+import { updateKubeconfig } from './update-kubeconfig.ts';
 
 /** The message that the parent sends to the daemon. */
 export interface DaemonOptions {

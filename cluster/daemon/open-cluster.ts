@@ -32,15 +32,15 @@ import { answerWeb } from './answer-web.ts';
 import { callOutside } from './call-outside.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { ClusterMachines } from './cluster-machines.ts';
-import { watchEvents } from './control/follow-events.ts';
-import { ActivityLog } from './control/happenings.ts';
+import { ActivityLog } from './control/activity-log.ts';
+import { watchEvents } from './control/watch-events.ts';
 import { coreEtcd } from './core-etcd.ts';
 import { describeComputer } from './describe-computer.ts';
 import { Faults } from './faults.ts';
-import { getEnforcementWarnings, watchNetworkPolicies } from './follow-policies.ts';
-import { reclaimVolumes } from './forget-volumes.ts';
+import { reclaimVolumes } from './reclaim-volumes.ts';
 import { signRequests } from './sign-requests.ts';
-import { readThrowawayInfo } from './throwaway-note.ts';
+import { readThrowawayInfo } from './throwaway-info.ts';
+import { getEnforcementWarnings, watchNetworkPolicies } from './watch-network-policies.ts';
 
 /** The same interval as the real metrics server. */
 const metricsIntervalMs = 15_000;

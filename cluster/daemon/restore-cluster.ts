@@ -3,7 +3,7 @@ import { serializeSnapshot } from '../kubernetes/etcd/saved/snapshot.ts';
 import type { SnapshotContents } from '../servers/etcd/snapshot/read-snapshot-file.ts';
 import { StateFiles } from '../supervisor/store/state-files.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findRunningRecord } from './find-running.ts';
+import { findRunningRecord } from './find-running-record.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
 

@@ -8,7 +8,7 @@ import type { NewRequest } from '../supervisor/request-queue.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import type { ClusterView } from './control/cluster-view.ts';
 import { sendControlRequest } from './control/control-client.ts';
-import { findRunningRecord } from './find-running.ts';
+import { findRunningRecord } from './find-running-record.ts';
 import type { RunningRecord } from './running-record.ts';
 import { getControlSocketPath } from './running-record.ts';
 

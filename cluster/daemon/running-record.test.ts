@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findRunningRecord } from './find-running.ts';
+import { findRunningRecord } from './find-running-record.ts';
 import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
 
 const isRoot = process.getuid?.() === 0;

@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { builtFile } from '../../grader/hosting.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findRunningRecord } from './find-running.ts';
-import { withRestartOnCrash } from './keep-running.ts';
+import { findRunningRecord } from './find-running-record.ts';
 import type { DaemonOptions, DaemonStartResult } from './main.ts';
 import { prepareSettings } from './prepare-settings.ts';
 import { createPrivateFolder } from './private-folder.ts';
+import { withRestartOnCrash } from './restart-on-crash.ts';
 import type { RunningRecord } from './running-record.ts';
-import { deserializeStartError } from './start-problem.ts';
+import { deserializeStartError } from './start-error.ts';
 
 export interface StartClusterOptions extends DaemonOptions {
   /**

@@ -2,8 +2,8 @@ import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MachineFault } from '../../grader/index.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findLockHolder } from './find-holder.ts';
-import type { LockHolder } from './holder.ts';
+import { findLockHolder } from './find-lock-holder.ts';
+import type { LockHolder } from './lock-holder.ts';
 
 /**
  * How long the daemon gets to stop its Pods before it's killed. Its objects are already on disk.

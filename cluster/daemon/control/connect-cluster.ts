@@ -1,6 +1,6 @@
 import { createConnection } from 'node:net';
 import { ClusterFolder } from '../cluster-folder.ts';
-import { findRunningRecord } from '../find-running.ts';
+import { findRunningRecord } from '../find-running-record.ts';
 import { getControlSocketPath } from '../running-record.ts';
 import type { ClusterView, LiveCluster } from './cluster-view.ts';
 import { sendControlRequest, streamControlResponses } from './control-client.ts';

@@ -1,7 +1,7 @@
 import type { Event, Stored } from 'course/kit';
 import type { AdminClient } from '../../supervisor/admin-client.ts';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
-import type { ActivityLog } from './happenings.ts';
+import type { ActivityLog } from './activity-log.ts';
 
 /** Watches Kubernetes Events and adds new ones to the activity log. */
 export async function watchEvents(

@@ -1,10 +1,10 @@
 import { type ClaimNote, forgetClaim, isHere, parseClaim, readClaim } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { sendControlRequest } from './control/control-client.ts';
-import type { LockHolder } from './holder.ts';
+import { sendFileSignal } from './file-signal.ts';
+import { findLegacyHolder } from './find-legacy-holder.ts';
 import { isAlive } from './is-alive.ts';
-import { sendFileSignal } from './knock.ts';
-import { findLegacyHolder } from './old-holder.ts';
+import type { LockHolder } from './lock-holder.ts';
 import {
   getControlSocketPath,
   isListening,

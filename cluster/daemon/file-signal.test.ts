@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterFolder } from './cluster-folder.ts';
-import { acknowledgeFileSignal, sendFileSignal } from './knock.ts';
+import { acknowledgeFileSignal, sendFileSignal } from './file-signal.ts';
 
 it('accepts an acknowledgment that arrives while the sender is paused', async () => {
   const root = mkdtempSync(join(tmpdir(), 'knock-'));

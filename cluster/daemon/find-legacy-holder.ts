@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { sendControlRequest } from './control/control-client.ts';
-import type { LockHolder } from './holder.ts';
 import { isAlive } from './is-alive.ts';
+import type { LockHolder } from './lock-holder.ts';
 import {
   getControlSocketPath,
   isListening,

@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Claim, claimCluster } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { findLockHolder } from './find-holder.ts';
+import { findLockHolder } from './find-lock-holder.ts';
 import { getControlSocketPath } from './running-record.ts';
 
 let root: string;

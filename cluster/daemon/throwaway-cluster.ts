@@ -4,7 +4,7 @@ import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { saveSnapshot } from '../servers/etcd/snapshot/save-snapshot.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
-import { findRunningRecord } from './find-running.ts';
+import { findRunningRecord } from './find-running-record.ts';
 import { findCluster } from './running-cluster.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
@@ -13,7 +13,7 @@ import {
   getThrowawayRoot,
   readThrowawayInfo,
   writeThrowawayInfo,
-} from './throwaway-note.ts';
+} from './throwaway-info.ts';
 
 /**
  * A temporary cluster, next to the workspace's own, for goals that break the control plane. It runs

@@ -1,6 +1,6 @@
 import { MachineFault } from '../../grader/index.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { findLockHolder } from './find-holder.ts';
+import { findLockHolder } from './find-lock-holder.ts';
 import { type RunningRecord, readRunningRecord } from './running-record.ts';
 
 /** Thrown when a cluster is running but commands can't reach it from here. */

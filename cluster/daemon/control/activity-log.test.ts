@@ -3,7 +3,7 @@ import { loadReferences } from '../../client/load-references.ts';
 import { madeUpBeginning } from '../../client/simulate-cluster.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
 import { createCertificates } from '../../servers/certificates/certificates.ts';
-import { ActivityLog } from './happenings.ts';
+import { ActivityLog } from './activity-log.ts';
 
 it('a new cluster has done nothing in the name of its owner', async () => {
   const access = { tokens: {}, authorities: [createCertificates(0).authority] };

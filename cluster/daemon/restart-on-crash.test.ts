@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { withRestartOnCrash } from './keep-running.ts';
+import { withRestartOnCrash } from './restart-on-crash.ts';
 
 let folder = '';
 beforeEach(() => {

@@ -6,7 +6,7 @@ import { parse, stringify } from 'yaml';
 import { renewCertificates } from '../servers/certificates/certificates.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
 import { deleteCluster } from './delete-cluster.ts';
-import { updateKubeconfig } from './keep-kubeconfig.ts';
+import { updateKubeconfig } from './update-kubeconfig.ts';
 
 let [root, folder, settings] = [] as unknown as [string, ClusterFolder, ClusterSettings];
 beforeEach(async () => {
