@@ -2,7 +2,7 @@ import type { Answers } from '../assignment/answers.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { DecodedName } from '../intake/file-name.ts';
-import type { FoundWork } from '../intake/find-work/find-work.ts';
+import type { ExerciseMatches } from '../intake/find-work/find-work.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
@@ -30,7 +30,7 @@ export interface LoadedAttempt extends Attempt {
   /** The submission time, or null if unknown. */
   readonly time: SourcedTime | null;
   readonly contents: AttemptContents;
-  readonly matches: FoundWork;
+  readonly matches: ExerciseMatches;
   /** Maps each exercise that was only worked on in an ungraded git branch to that branch. */
   readonly otherBranches: ReadonlyMap<string, string>;
 }

@@ -15,7 +15,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
-import { stubOf } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/find-work/stubs.ts';
 import { type Files, git, writeFiles, writeTarGz, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -133,7 +133,7 @@ it.each(Object.keys(layouts))('dates %s by the last change to a graded file', as
 
 describe('work that was committed on time stays on time', () => {
   beforeEach(() => commit(9, { [file]: 'solved;' }));
-  const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;
+  const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;
 
   it.each<[string, () => void]>([
     [

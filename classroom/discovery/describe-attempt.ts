@@ -51,7 +51,7 @@ export function describeUnusedFiles(
   ];
   return [
     ...exercises.flatMap((id) => {
-      const files = matches.passedOver.get(id);
+      const files = matches.duplicates.get(id);
       return files
         ? [`${matches.files.get(id)} was used for ${id} instead of ${formatQuotedList(files)}.`]
         : [];
@@ -91,8 +91,8 @@ function describeExerciseProblem(
   id: string,
 ): string[] {
   const [files, unfit, branch] = [
-    matches.unclear.get(id),
-    matches.unfit.get(id),
+    matches.ambiguous.get(id),
+    matches.invalid.get(id),
     otherBranches.get(id),
   ];
   if (branch === 'HEAD')
@@ -101,7 +101,7 @@ function describeExerciseProblem(
     return [
       `The work on ${id} is only on the branch "${branch}". Check out that branch or merge it.`,
     ];
-  if (unfit) return [`"${unfit.path}" can't be graded as ${id}: ${unfit.why}.`];
+  if (unfit) return [`"${unfit.path}" can't be graded as ${id}: ${unfit.reason}.`];
   if (!files) return [];
   const multipleLearnersHint = files.every((file) => file.includes('/'))
     ? ` If "${name}" contains several students' work, run the command on that folder.`
@@ -121,12 +121,15 @@ function describeUnknownFiles(
 ): string[] {
   const named = contents.notes.filter((note) => missing.some((id) => isNamedAfter(note, id)));
   const others = [...contents.ungradable, ...named];
-  const unknown = `${formatQuotedList(matches.others)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
+  const unknown = `${formatQuotedList(matches.unrecognized)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
   const hasNoTypeScript = contents.files.size === 0 && contents.skippedFiles.length === 0;
   const other = hasNoTypeScript
     ? `It contains no TypeScript, only ${formatQuotedList(others)}.`
     : `${formatQuotedList(others)} can't be graded, and ${formatMissing(missing)}.`;
-  return [...(matches.others.length > 0 ? [unknown] : []), ...(others.length > 0 ? [other] : [])];
+  return [
+    ...(matches.unrecognized.length > 0 ? [unknown] : []),
+    ...(others.length > 0 ? [other] : []),
+  ];
 }
 
 function formatMissing(exercises: readonly string[]): string {

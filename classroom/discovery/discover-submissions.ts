@@ -11,7 +11,7 @@ import type { SubmissionEntry } from '../intake/entry.ts';
 import { readFileLists } from '../intake/file-lists.ts';
 import { findEntries } from '../intake/find-entries.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
-import { findWork } from '../intake/find-work/find-work.ts';
+import { matchExerciseFiles } from '../intake/find-work/find-work.ts';
 import { findWorkOnOtherBranches } from '../intake/find-work/find-work-on-other-branches.ts';
 import { normalizeFileName } from '../intake/find-work/normalize-file-name.ts';
 import { ingestAttempt } from '../intake/ingest-attempt.ts';
@@ -213,7 +213,7 @@ async function readUploads(
   const ungradable = ingested.ungradable.filter((name) => !isIgnored(kindOfEnding(name), answers));
   const contents = { ...ingested, ungradable };
   const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
-  const find = (paths: readonly string[]) => findWork(catalog, paths, readText);
+  const find = (paths: readonly string[]) => matchExerciseFiles(catalog, paths, readText);
   const matches = find([...contents.files.keys()]);
   const { path, late, serial, zone, parts, notes = [] } = attempt;
   const combined: LoadedAttempt = {

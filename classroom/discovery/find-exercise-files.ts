@@ -23,13 +23,13 @@ export function findExerciseFiles(
   const missing = exercises.filter((id) => !matches.files.has(id) || otherBranches.has(id));
   const mayContainAny =
     contents.problem !== null ||
-    matches.others.length > 0 ||
+    matches.unrecognized.length > 0 ||
     contents.skippedFiles.some((name) => getFileKind(name) !== 'typescript') ||
     (listUngradableFiles(attempt).length > 0 &&
       listUngradableFiles(attempt).length >= missing.length) ||
     (contents.files.size === 0 && contents.ungradable.length > 0);
   const mayContain = (id: string) =>
-    [matches.unclear, matches.unfit, otherBranches].some((uncertain) => uncertain.has(id)) ||
+    [matches.ambiguous, matches.invalid, otherBranches].some((uncertain) => uncertain.has(id)) ||
     [...contents.skippedFiles, ...contents.ungradable, ...contents.notes].some((name) =>
       isNamedAfter(name, id),
     );

@@ -7,12 +7,12 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { stubOf } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/find-work/stubs.ts';
 import { git, makeRepository, writeZip } from '../testing/made-archives.ts';
 import type { GroupMeaning } from './class-submissions.ts';
 
 const catalog = readCatalog(courseRoot);
-const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;
+const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;
 const rules = {
   exercises: { 'etcd/lease': 10 },
   due: '2020-11-20T23:59:00Z',

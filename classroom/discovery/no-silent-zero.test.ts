@@ -7,12 +7,12 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { stubOf } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/find-work/stubs.ts';
 import { git, makeRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
 import type { Findings } from './findings.ts';
 
 const catalog = readCatalog(courseRoot);
-const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;
+const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;
 const solution = 'export class Lessor { grant() {} }\n';
 const date = '2026-11-03T10:00:00Z';
 

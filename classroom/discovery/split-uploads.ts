@@ -1,6 +1,6 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { getFileKind } from '../intake/entry.ts';
-import type { FoundWork } from '../intake/find-work/find-work.ts';
+import type { ExerciseMatches } from '../intake/find-work/find-work.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import { chooseTime, type SourcedTime } from '../intake/sourced-time.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
@@ -8,7 +8,7 @@ import { isNamedAfter } from './find-exercise-files.ts';
 import { compareUploads, copyWindowMs, parseUploadVersion } from './upload-order.ts';
 
 /** Matches a subset of a submission's paths to exercises. */
-export type MatchFiles = (paths: readonly string[]) => FoundWork;
+export type MatchFiles = (paths: readonly string[]) => ExerciseMatches;
 
 /** Names that people use for discarded versions. */
 const discardedPattern = /(?<!\p{L})(?:old|alt|backups?|bak|orig|original|drafts?)(?!\p{L})/iu;
@@ -126,13 +126,13 @@ function listContainedExercises(
   exercises: readonly string[],
 ): string[] {
   return exercises.filter((id) =>
-    [matches.files, matches.unclear, matches.unfit].some((map) => map.has(id)),
+    [matches.files, matches.ambiguous, matches.invalid].some((map) => map.has(id)),
   );
 }
 
 function mayContainWork(attempt: LoadedAttempt, exercises: readonly string[]): boolean {
   const { upload, contents, matches } = attempt;
-  const hasUnknownFiles = contents.skippedFiles.length + matches.others.length > 0;
+  const hasUnknownFiles = contents.skippedFiles.length + matches.unrecognized.length > 0;
   const isNamed = contents.skippedFiles.some((name) => exercises.some((id) => isCopyOf(name, id)));
   return (
     listContainedExercises(attempt, exercises).length > 0 ||
@@ -171,7 +171,7 @@ function splitDuplicates(
     const file = matches.files.get(id);
     if (file === undefined) return [];
     const others = [
-      ...(matches.passedOver.get(id) ?? []),
+      ...(matches.duplicates.get(id) ?? []),
       ...contents.skippedFiles.filter((name) => isCopyOf(name, id)),
     ];
     return others.filter((other) => !isOutdated(other, file, contents));

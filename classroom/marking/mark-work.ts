@@ -9,102 +9,111 @@ import type { OpenedClass } from '../opened-class.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
 
-const text = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));
-const points = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
-const work = { learner: v.string(), exercise: v.string() };
+const textSchema = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));
+const pointsSchema = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
+const workFields = { learner: v.string(), exercise: v.string() };
 
-/** What somebody decides on the page. `was` is what they saw before: nothing of another person's is overwritten unseen. */
+/**
+ * A change submitted from the marking page. `was` is the value that the marker last saw, so that no
+ * one overwrites another person's change without seeing it.
+ */
 export const markSchema = v.variant('do', [
   v.strictObject({
     do: v.literal('comment'),
-    ...work,
+    ...workFields,
     line: v.pipe(v.number(), v.integer(), v.minValue(1)),
-    text: v.nullable(text),
+    text: v.nullable(textSchema),
     was: v.nullable(v.string()),
-    /** What the same page has sent before, without an answer yet. */
+    /** A value that this page sent earlier and hasn't had a response to yet. */
     sent: v.optional(v.nullable(v.string())),
   }),
   v.strictObject({
     do: v.literal('overall'),
-    ...work,
-    text: v.nullable(text),
+    ...workFields,
+    text: v.nullable(textSchema),
     was: v.nullable(v.string()),
     sent: v.optional(v.nullable(v.string())),
   }),
-  // `was` is the upload that the marker has seen.
-  v.strictObject({ do: v.literal('marked'), ...work, marked: v.boolean(), was: v.string() }),
+  // `was` identifies the upload that the marker saw.
+  v.strictObject({ do: v.literal('marked'), ...workFields, marked: v.boolean(), was: v.string() }),
   v.strictObject({
     do: v.literal('points'),
-    ...work,
+    ...workFields,
     group: v.nullable(v.string()),
-    points,
-    reason: text,
+    points: pointsSchema,
+    reason: textSchema,
     bonus: v.optional(v.boolean()),
     latePenalty: v.optional(v.boolean()),
-    was: points,
+    was: pointsSchema,
     wasReason: v.optional(v.string()),
-    sent: v.optional(points),
+    sent: v.optional(pointsSchema),
   }),
   v.strictObject({
     do: v.literal('excuse'),
-    ...work,
+    ...workFields,
     excused: v.boolean(),
-    reason: text,
+    reason: textSchema,
     was: v.boolean(),
   }),
   v.strictObject({
     do: v.literal('extend'),
-    ...work,
-    text: v.nullable(text),
+    ...workFields,
+    text: v.nullable(textSchema),
     was: v.nullable(v.string()),
   }),
   v.strictObject({
     do: v.literal('attempt'),
-    ...work,
+    ...workFields,
     attempt: v.nullable(v.number()),
-    reason: text,
+    reason: textSchema,
     was: v.nullable(v.number()),
   }),
 ]);
 
-export type Mark = v.InferOutput<typeof markSchema>;
+export type MarkRequest = v.InferOutput<typeof markSchema>;
 
-/** So often somebody else may decide something just before us. */
-const tries = 20;
+/** How many times to try if concurrent changes keep getting in first. */
+const maxTries = 20;
 
 /**
- * Keeps a decision; gives the work as it is then, and whether it was kept: it is not if somebody else has changed the same since it
- * was seen. Throws ClassInputError for what cannot be.
+ * Saves a change and returns the updated view of the work. `saved` is false if someone else changed
+ * the same value after the marker saw it. Throws ClassInputError for an invalid change.
  */
-export async function markWork(
+export async function applyMarkRequest(
   course: OpenedClass,
-  mark: Mark,
-): Promise<{ readonly kept: boolean; readonly work: WorkView }> {
+  request: MarkRequest,
+): Promise<{ readonly saved: boolean; readonly work: WorkView }> {
   for (let attempt = 1; ; attempt++) {
-    const before = await getWorkView(course, mark.learner, mark.exercise);
-    const known = [mark.was, ...('sent' in mark && mark.sent !== undefined ? [mark.sent] : [])];
-    if (!known.includes(readValue(before, mark)) || hasOtherReason(before, mark))
-      return { kept: false, work: before };
+    const before = await getWorkView(course, request.learner, request.exercise);
+    const expectedValues = [
+      request.was,
+      ...('sent' in request && request.sent !== undefined ? [request.sent] : []),
+    ];
+    if (
+      !expectedValues.includes(getCurrentValue(before, request)) ||
+      hasReasonChanged(before, request)
+    )
+      return { saved: false, work: before };
     try {
-      await carryOut(course, { ...mark, learner: before.learner }, before.version);
-      return { kept: true, work: await getWorkView(course, mark.learner, mark.exercise) };
+      await saveChange(course, { ...request, learner: before.learner }, before.version);
+      return { saved: true, work: await getWorkView(course, request.learner, request.exercise) };
     } catch (error) {
-      if (!(error instanceof ConcurrentChangeError) || attempt === tries) throw error;
+      if (!(error instanceof ConcurrentChangeError) || attempt === maxTries) throw error;
     }
   }
 }
 
-/** What a mark would change, as it is. */
-function readValue(view: WorkView, mark: Mark): Mark['was'] {
-  switch (mark.do) {
+/** Returns the current value of the field that a request would change. */
+function getCurrentValue(view: WorkView, request: MarkRequest): MarkRequest['was'] {
+  switch (request.do) {
     case 'comment':
-      return view.comments[mark.line] ?? null;
+      return view.comments[request.line] ?? null;
     case 'overall':
       return view.overall;
     case 'marked':
       return view.upload;
     case 'points':
-      return findGiven(view, mark.group)?.points ?? null;
+      return findOverride(view, request.group)?.points ?? null;
     case 'excuse':
       return view.excused;
     case 'extend':
@@ -114,43 +123,44 @@ function readValue(view: WorkView, mark: Mark): Mark['was'] {
   }
 }
 
-function hasOtherReason(view: WorkView, mark: Mark): boolean {
-  if (mark.do !== 'points' || mark.wasReason === undefined) return false;
-  return mark.wasReason !== (findGiven(view, mark.group)?.reason ?? '');
+function hasReasonChanged(view: WorkView, request: MarkRequest): boolean {
+  if (request.do !== 'points' || request.wasReason === undefined) return false;
+  return request.wasReason !== (findOverride(view, request.group)?.reason ?? '');
 }
 
-function findGiven(view: WorkView, group: string | null): ManualPoints | null {
+function findOverride(view: WorkView, group: string | null): ManualPoints | null {
   return (
-    (group === null ? view : view.groups.find((each) => each.group === group))?.override ?? null
+    (group === null ? view : view.groups.find((candidate) => candidate.group === group))
+      ?.override ?? null
   );
 }
 
-async function carryOut(course: OpenedClass, mark: Mark, since: number): Promise<void> {
-  switch (mark.do) {
+async function saveChange(course: OpenedClass, request: MarkRequest, since: number): Promise<void> {
+  switch (request.do) {
     case 'comment':
-      await commentLine(course, { ...mark, since });
+      await commentLine(course, { ...request, since });
       break;
     case 'overall':
-      await commentOverall(course, { ...mark, since });
+      await commentOverall(course, { ...request, since });
       break;
     case 'marked':
-      await course.store.data.adjustments.mark({ ...mark, upload: mark.was }, since);
+      await course.store.data.adjustments.mark({ ...request, upload: request.was }, since);
       break;
     case 'points':
       await setPoints(course, {
-        ...mark,
-        group: mark.group ?? undefined,
+        ...request,
+        group: request.group ?? undefined,
         unit: 'assignment',
         since,
       });
       break;
     case 'excuse':
-      await excuseLearner(course, { ...mark, since });
+      await excuseLearner(course, { ...request, since });
       break;
     case 'extend':
-      await extendLearner(course, { ...mark, reason: '', since });
+      await extendLearner(course, { ...request, reason: '', since });
       break;
     case 'attempt':
-      await chooseAttempt(course, { ...mark, since });
+      await chooseAttempt(course, { ...request, since });
   }
 }

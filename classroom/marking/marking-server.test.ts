@@ -29,8 +29,8 @@ afterAll(async () => {
 
 const key = () => marking.address.split('#')[1]!;
 
-/** Asks as a program can, with any headers. */
-function ask(
+/** Sends a raw HTTP request with arbitrary headers. */
+function sendRequest(
   path: string,
   headers: Record<string, string>,
   mark?: object | string,
@@ -38,53 +38,58 @@ function ask(
   const { port } = new URL(marking.address);
   const method = mark ? 'POST' : 'GET';
   return new Promise((resolve, reject) => {
-    const asking = request({ port, host: '127.0.0.1', path, headers, method }, async (response) => {
-      let body = '';
-      for await (const part of response) body += part;
-      resolve({ status: response.statusCode!, body });
-    });
-    asking.on('error', reject).end(typeof mark === 'object' ? JSON.stringify(mark) : mark);
+    const clientRequest = request(
+      { port, host: '127.0.0.1', path, headers, method },
+      async (response) => {
+        let body = '';
+        for await (const part of response) body += part;
+        resolve({ status: response.statusCode!, body });
+      },
+    );
+    clientRequest.on('error', reject).end(typeof mark === 'object' ? JSON.stringify(mark) : mark);
   });
 }
 
-it('gives nothing of the class to who does not know the key, or comes by another name', async () => {
-  const page = await ask('/', {});
+it('serves no class data without the key, or under another host name', async () => {
+  const page = await sendRequest('/', {});
   expect(page.status).toBe(200);
   for (const text of ['ada', 'Ada', key()]) expect(page.body).not.toContain(`"${text}`);
   for (const headers of [{}, { 'x-course-key': 'x' }, { 'x-course-key': `${key()}x` }])
-    expect(await ask('/class', headers as Record<string, string>)).toMatchObject({ status: 403 });
-  const led = { 'x-course-key': key(), host: 'evil.example' };
-  expect(await ask('/class', led)).toMatchObject({ status: 403 });
-  expect(await ask('/class', { 'x-course-key': key() })).toMatchObject({ status: 200 });
+    expect(await sendRequest('/class', headers as Record<string, string>)).toMatchObject({
+      status: 403,
+    });
+  const foreignHost = { 'x-course-key': key(), host: 'evil.example' };
+  expect(await sendRequest('/class', foreignHost)).toMatchObject({ status: 403 });
+  expect(await sendRequest('/class', { 'x-course-key': key() })).toMatchObject({ status: 200 });
 });
 
-it('keeps points of which the other person knew, and refuses those of which not', async () => {
+it('accepts points based on the current value, and rejects a stale update with 409', async () => {
   const mark = { do: 'points', learner: 'ada', exercise, group: null, points: 9, reason: 'r' };
   const send = (was: number | null, points = 9) =>
-    ask('/mark', { 'x-course-key': key() }, { ...mark, was, points });
+    sendRequest('/mark', { 'x-course-key': key() }, { ...mark, was, points });
   expect(await send(null)).toMatchObject({ status: 200 });
-  const late = await send(null, 3);
-  expect(late.status).toBe(409);
-  expect(JSON.parse(late.body)).toMatchObject({ override: { points: 9 } });
+  const stale = await send(null, 3);
+  expect(stale.status).toBe(409);
+  expect(JSON.parse(stale.body)).toMatchObject({ override: { points: 9 } });
   expect(await send(9, 3)).toMatchObject({ status: 200 });
   const { overrides } = { overrides: await course.store.data.adjustments.overrides() };
   expect(overrides.map(({ points }) => points).slice(-2)).toEqual([9, 3]);
 });
 
-it('keeps the rest of a comment whose beginning has no answer yet', async () => {
-  // The database of an older class came without the files that were handed in.
+it('accepts the rest of a comment while its first part is still unacknowledged', async () => {
+  // The fixture database doesn't include the submitted files.
   vi.spyOn(course, 'readHandedIn').mockResolvedValue('let taints;\n');
   const mark = { do: 'comment', learner: 'ada', exercise, line: 1, was: null };
-  const send = async (more: object) =>
-    (await ask('/mark', { 'x-course-key': key() }, { ...mark, ...more })).status;
+  const send = async (fields: object) =>
+    (await sendRequest('/mark', { 'x-course-key': key() }, { ...mark, ...fields })).status;
   expect(await send({ text: 'Half' })).toBe(200);
   expect(await send({ text: 'Half a sentence', sent: 'Half' })).toBe(200);
   expect(await send({ text: 'Of somebody else', sent: 'Half' })).toBe(409);
 });
 
-it('says what is wrong with a decision', async () => {
+it('responds with 400 and the reason for an invalid change', async () => {
   const headers = { 'x-course-key': key() };
-  const nobody = {
+  const unknownLearner = {
     do: 'excuse',
     learner: 'nobody',
     exercise,
@@ -92,39 +97,39 @@ it('says what is wrong with a decision', async () => {
     reason: '',
     was: false,
   };
-  const answer = await ask('/mark', headers, nobody);
-  expect([answer.status, answer.body]).toEqual([400, expect.stringContaining('no student')]);
-  expect(await ask('/mark', headers, { do: 'delete' })).toMatchObject({ status: 400 });
+  const response = await sendRequest('/mark', headers, unknownLearner);
+  expect([response.status, response.body]).toEqual([400, expect.stringContaining('no student')]);
+  expect(await sendRequest('/mark', headers, { do: 'delete' })).toMatchObject({ status: 400 });
 });
 
-it('refuses what another page sends, also with the key', async () => {
+it('rejects cross-origin requests, even with the key', async () => {
   const { origin } = new URL(marking.address);
-  const from = async (origin: string) =>
-    (await ask('/class', { 'x-course-key': key(), origin })).status;
+  const getStatusFrom = async (origin: string) =>
+    (await sendRequest('/class', { 'x-course-key': key(), origin })).status;
   for (const other of ['https://other.example', 'null', 'http://127.0.0.1:1', `${origin}.example`])
-    expect(await from(other), other).toBe(403);
-  expect(await from(origin)).toBe(200);
+    expect(await getStatusFrom(other), other).toBe(403);
+  expect(await getStatusFrom(origin)).toBe(200);
 });
 
-it('answers what it cannot read with 400, and goes on', async () => {
+it('responds to a malformed request with 400 and keeps running', async () => {
   for (const body of ['{"do":', 'null', '[]', ' '])
-    expect(await ask('/mark', { 'x-course-key': key() }, body), body).toMatchObject({
+    expect(await sendRequest('/mark', { 'x-course-key': key() }, body), body).toMatchObject({
       status: 400,
     });
-  expect(await ask('//', {})).toMatchObject({ status: 400 });
+  expect(await sendRequest('//', {})).toMatchObject({ status: 400 });
 });
 
-it('tells why work has no grade', async () => {
+it('explains why work has no grade', async () => {
   const work = await getWorkView(course, 'cleo', exercise);
   expect(work).toMatchObject({ isDecided: false, status: 'could not be graded' });
   expect(work.causes).toEqual([expect.stringMatching(/^The upload couldn't be read: \w/)]);
 });
 
-it('calls a learner marked when all their work is, and no longer after a new upload', async () => {
+it('shows a student as marked once all their work is, until they upload again', async () => {
   const readRow = async () => (await course.gradebook()).rows.find((r) => r.learner.id === 'ada')!;
   const send = async (exercise: string, was: string) => {
     const mark = { do: 'marked', learner: 'ada', exercise, marked: true, was };
-    return (await ask('/mark', { 'x-course-key': key() }, mark)).status;
+    return (await sendRequest('/mark', { 'x-course-key': key() }, mark)).status;
   };
   expect(await send(exercise, 'an earlier upload')).toBe(409);
   for (const { exercise, status } of (await readRow()).cells) {
@@ -134,7 +139,10 @@ it('calls a learner marked when all their work is, and no longer after a new upl
   }
   expect((await readRow()).marked).toBe(true);
   const { data } = course.store;
-  const learners = (await data.learners()).map((one) => ({ ...one, tree: `new ${one.tree}` }));
+  const learners = (await data.learners()).map((learner) => ({
+    ...learner,
+    tree: `new ${learner.tree}`,
+  }));
   await data.enroll(learners, await data.works());
   expect((await readRow()).marked).toBeUndefined();
 });

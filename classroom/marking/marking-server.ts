@@ -7,25 +7,26 @@ import { builtFile } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CourseClass } from '../class.ts';
 import type { ClassPages } from '../class-pages.ts';
-import { type Mark, markSchema, markWork } from './mark-work.ts';
-import { markingPage } from './marking-page.ts';
+import { applyMarkRequest, type MarkRequest, markSchema } from './mark-work.ts';
+import { renderMarkingPage } from './marking-page.ts';
 import { getClassView, getWorkView } from './marking-view.ts';
 
-/** A comment is short, and nobody sends a file. */
-const mostBytes = 100_000;
-/** The class's own pages are written anew when nothing was decided for so long. */
-const restMs = 3000;
+/** Comments are short, and there are no file uploads. */
+const maxBodyBytes = 100_000;
+/** The class's static pages are regenerated after this long without a change. */
+const pageUpdateDelayMs = 3000;
 
 /**
- * Shows a class in a browser of this computer, to be marked. The page itself says nothing; all else is given only to who knows the key,
- * which stands behind the `#` of the address, where neither other pages nor other users see it.
+ * The local HTTP server for marking a class in a browser. The page itself has no data. Everything
+ * else requires a secret key, which is passed in the URL fragment so that other sites and users
+ * can't see it.
  */
 export class MarkingServer {
   readonly #course: CourseClass;
   readonly #pages: ClassPages;
   readonly #server: Server;
   readonly #key = randomBytes(24).toString('base64url');
-  #resting: NodeJS.Timeout | undefined;
+  #pageUpdateTimer: NodeJS.Timeout | undefined;
 
   private constructor(course: CourseClass, pages: ClassPages) {
     this.#course = course;
@@ -33,7 +34,9 @@ export class MarkingServer {
     this.#server = createServer((request, response) => void this.#serve(request, response));
   }
 
-  /** Opens a port, 0 for any. Rejects with node's error where it is taken. */
+  /**
+   * Starts the server. Pass 0 for any free port. Rejects with Node's error if the port is in use.
+   */
   static async open(course: CourseClass, port: number): Promise<MarkingServer> {
     const marking = new MarkingServer(course, await course.followPages());
     await new Promise<void>((resolve, reject) => {
@@ -46,16 +49,16 @@ export class MarkingServer {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/#${this.#key}`;
   }
 
-  /** What was decided is in the store already; the class's own pages are written once more. */
+  /** Stops the server and regenerates the static pages one last time. Changes are already saved. */
   async close(): Promise<void> {
     this.#server.close();
     this.#server.closeAllConnections();
-    clearTimeout(this.#resting);
+    clearTimeout(this.#pageUpdateTimer);
     await this.#writePages();
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { status, type = 'application/json', body } = await this.#answer(request);
+    const { status, type = 'application/json', body } = await this.#route(request);
     response.writeHead(status, {
       'content-type': `${type}; charset=utf-8`,
       'cache-control': 'no-store',
@@ -66,22 +69,22 @@ export class MarkingServer {
     response.end(typeof body === 'string' ? body : JSON.stringify(body));
   }
 
-  async #answer(
+  async #route(
     request: IncomingMessage,
   ): Promise<{ readonly status: number; readonly type?: string; readonly body: unknown }> {
-    if (!isFromHere(request))
+    if (!isLocalRequest(request))
       return { status: 403, body: { problem: 'Use the link that the command printed.' } };
     if (!URL.canParse(request.url ?? '/', 'http://here'))
       return { status: 400, body: { problem: "That isn't a valid page address." } };
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://here');
-    if (pathname === '/') return { status: 200, type: 'text/html', body: this.#page() };
-    if (!this.#knowsKey(request))
+    if (pathname === '/') return { status: 200, type: 'text/html', body: this.#renderPage() };
+    if (!this.#hasValidKey(request))
       return {
         status: 403,
         body: { problem: 'Open the full link that the command printed.' },
       };
     try {
-      const asked = [
+      const query = [
         searchParams.get('learner') ?? '',
         searchParams.get('exercise') ?? '',
       ] as const;
@@ -92,32 +95,35 @@ export class MarkingServer {
         };
       if (pathname === '/class') return { status: 200, body: await getClassView(this.#course) };
       if (pathname === '/work')
-        return { status: 200, body: await getWorkView(this.#course, ...asked) };
+        return { status: 200, body: await getWorkView(this.#course, ...query) };
       if (pathname !== '/mark' || request.method !== 'POST')
         return { status: 404, body: { problem: 'There is no such page.' } };
-      const mark = parseMark(await readBody(request));
-      const marked = await markWork(this.#course, mark);
-      if (marked.kept) this.#restLater();
-      return { status: marked.kept ? 200 : 409, body: marked.work };
+      const mark = parseMarkRequest(await readBody(request));
+      const result = await applyMarkRequest(this.#course, mark);
+      if (result.saved) this.#schedulePageUpdate();
+      return { status: result.saved ? 200 : 409, body: result.work };
     } catch (error) {
       const { message } = error as Error;
       return { status: error instanceof ClassInputError ? 400 : 500, body: { problem: message } };
     }
   }
 
-  #page(): string {
-    return markingPage(readFileSync(builtFile('marking-page.js'), 'utf8'));
+  #renderPage(): string {
+    return renderMarkingPage(readFileSync(builtFile('marking-page.js'), 'utf8'));
   }
 
-  #knowsKey({ headers }: IncomingMessage): boolean {
-    const given = Buffer.from(String(headers['x-course-key'] ?? ''));
+  #hasValidKey({ headers }: IncomingMessage): boolean {
+    const provided = Buffer.from(String(headers['x-course-key'] ?? ''));
     const key = Buffer.from(this.#key);
-    return given.length === key.length && timingSafeEqual(given, key);
+    return provided.length === key.length && timingSafeEqual(provided, key);
   }
 
-  #restLater(): void {
-    clearTimeout(this.#resting);
-    this.#resting = setTimeout(() => void this.#writePages().catch(() => {}), restMs);
+  #schedulePageUpdate(): void {
+    clearTimeout(this.#pageUpdateTimer);
+    this.#pageUpdateTimer = setTimeout(
+      () => void this.#writePages().catch(() => {}),
+      pageUpdateDelayMs,
+    );
   }
 
   async #writePages(): Promise<void> {
@@ -126,15 +132,15 @@ export class MarkingServer {
 }
 
 /**
- * Another page can give its own name our address, which `Host` shows, or send to our address, which `Origin` shows. Any port will
- * do, because a tunnel has one of its own.
+ * Blocks requests from other sites: `Host` reveals DNS rebinding, and `Origin` reveals a
+ * cross-origin request. Any port is allowed, because a tunnel uses its own.
  */
-function isFromHere({ headers: { host = '', origin } }: IncomingMessage): boolean {
-  const isOurHost = /^(?:127\.0\.0\.1|localhost)(?::\d+)?$/.test(host);
-  return isOurHost && (origin === undefined || origin === `http://${host}`);
+function isLocalRequest({ headers: { host = '', origin } }: IncomingMessage): boolean {
+  const isLocalHost = /^(?:127\.0\.0\.1|localhost)(?::\d+)?$/.test(host);
+  return isLocalHost && (origin === undefined || origin === `http://${host}`);
 }
 
-function parseMark(body: string): Mark {
+function parseMarkRequest(body: string): MarkRequest {
   try {
     return v.parse(markSchema, JSON.parse(body));
   } catch (error) {
@@ -146,12 +152,12 @@ function parseMark(body: string): Mark {
 }
 
 async function readBody(request: IncomingMessage): Promise<string> {
-  const parts: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let length = 0;
-  for await (const part of request) {
-    length += (part as Buffer).length;
-    if (length > mostBytes) throw new ClassInputError('The text is too long.', 'Shorten it.');
-    parts.push(part as Buffer);
+  for await (const chunk of request) {
+    length += (chunk as Buffer).length;
+    if (length > maxBodyBytes) throw new ClassInputError('The text is too long.', 'Shorten it.');
+    chunks.push(chunk as Buffer);
   }
-  return Buffer.concat(parts).toString('utf8');
+  return Buffer.concat(chunks).toString('utf8');
 }

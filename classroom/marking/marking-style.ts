@@ -1,4 +1,8 @@
-/** What the marking page adds to the style of the class's pages. Made for a laptop: list, code and verdict beside each other. Signs are drawn, so they need no font. */
+/**
+ * The marking page's CSS, added to the styles shared by all class pages. It's laid out for a
+ * laptop, with the student list, code and results side by side. Icons are drawn in CSS, so they
+ * need no font.
+ */
 export const markingStyle = `
 :root { --keyword: #b3261e; --string: #0a5c36; --number: #0550ae; --title: #6f36c5; --type: #8a4600; }
 @media (prefers-color-scheme: dark) { :root { --keyword: #ff8f87; --string: #8ddb9c; --number: #79c0ff; --title: #d2a8ff; --type: #ffb672; } }

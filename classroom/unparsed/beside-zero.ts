@@ -51,7 +51,7 @@ export function askBesideZeros(
 /** The files of a learner that are neither graded nor known to be harmless. */
 export function listUngraded({ attempts, sideFiles }: LearnerSubmissions): SideFile[] {
   const names = attempts.flatMap(({ name, contents, matches }) =>
-    [...contents.ungradable, ...contents.skippedFiles, ...matches.others].map(
+    [...contents.ungradable, ...contents.skippedFiles, ...matches.unrecognized].map(
       (path) => `${name}/${path}`,
     ),
   );

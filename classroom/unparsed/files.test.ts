@@ -12,14 +12,14 @@ import { discoverSubmissions } from '../discovery/discover-submissions.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
 import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
-import { stubOf } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/find-work/stubs.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
 import { listPenalties } from './doubts.ts';
 import { readOwnFields } from './read-fields.ts';
 
 const catalog = readCatalog(courseRoot);
-const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;
+const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;
 const root = mkdtempSync(join(tmpdir(), 'unread '));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 

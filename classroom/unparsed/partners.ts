@@ -10,7 +10,7 @@ import type {
 import { formatLearner } from '../discovery/format-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
-import { stubOf } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/find-work/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { splitWords } from '../matching/find-mentions.ts';
 import type { NameSearch } from '../matching/name-search.ts';
@@ -102,7 +102,7 @@ function listComments(
       const text = file ? decodeText(readFileSync(join(trees, contents.tree, file))) : '';
       const comments = text.match(/\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g) ?? [];
       const lines = comments.flatMap((comment) => comment.split('\n')).map((line) => line.trim());
-      return lines.filter((line) => !stubOf(exercise).text.includes(line));
+      return lines.filter((line) => !getStub(exercise).text.includes(line));
     }),
   );
 }

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
 import type { BranchFile } from '../file-collector.ts';
-import { type FoundWork, findWork } from './find-work.ts';
+import { type ExerciseMatches, matchExerciseFiles } from './find-work.ts';
 
 /**
  * Finds the exercises that were only worked on in another git branch. Returns a map from exercise
@@ -8,15 +8,15 @@ import { type FoundWork, findWork } from './find-work.ts';
  */
 export function findWorkOnOtherBranches(
   catalog: readonly Exercise[],
-  { files, untouched }: FoundWork,
+  { files, untouched }: ExerciseMatches,
   branchFiles: readonly BranchFile[],
 ): ReadonlyMap<string, string> {
   const branchByExercise = new Map<string, string>();
   for (const branch of new Set(branchFiles.map((file) => file.branch))) {
     const filesOnBranch = branchFiles.filter((file) => file.branch === branch);
     const texts = new Map(filesOnBranch.map(({ path, text }) => [path, text]));
-    const matches = findWork(catalog, [...texts.keys()], (path) => texts.get(path)!);
-    const worked = [...matches.files.keys(), ...matches.unclear.keys()].filter(
+    const matches = matchExerciseFiles(catalog, [...texts.keys()], (path) => texts.get(path)!);
+    const worked = [...matches.files.keys(), ...matches.ambiguous.keys()].filter(
       (exercise) => !matches.untouched.has(exercise),
     );
     for (const exercise of worked)

@@ -4,31 +4,34 @@ import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 import { isSameIgnoringComments } from '../../../text/index.ts';
 import { getExportedNames } from './exported-names.ts';
 
-/** What learners get of an exercise before they begin. */
+/** The starter file that students get for an exercise. */
 export interface Stub {
   readonly text: string;
   readonly exports: ReadonlySet<string>;
 }
 
-const read = new Map<string, Stub>();
+const stubsByDir = new Map<string, Stub>();
 
-/** An exercise's stub. It is read once. */
-export function stubOf({ dir }: Pick<Exercise, 'dir'>): Stub {
-  const known = read.get(dir);
-  if (known) return known;
+/** Returns an exercise's stub, which is cached after the first read. */
+export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
+  const cached = stubsByDir.get(dir);
+  if (cached) return cached;
   const text = readFileSync(join(dir, publicFiles.stub), 'utf8');
-  const stub = { text: plainText(text), exports: getExportedNames(text) };
-  read.set(dir, stub);
+  const stub = { text: normalizeText(text), exports: getExportedNames(text) };
+  stubsByDir.set(dir, stub);
   return stub;
 }
 
-/** Whether the code is still the stub's. It may have been formatted, or carry the comments of an older stub. */
-export function isUntouched(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
-  return isSameIgnoringComments(text, stubOf(exercise).text);
+/**
+ * Returns whether the code is still the stub, ignoring formatting and comments, which may be from
+ * an older version.
+ */
+export function isUnchangedStub(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
+  return isSameIgnoringComments(text, getStub(exercise).text);
 }
 
-/** Editors change line ends and the file's end. */
-function plainText(text: string): string {
+/** Normalizes what editors change: line endings, the byte-order mark and surrounding whitespace. */
+function normalizeText(text: string): string {
   return text
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')

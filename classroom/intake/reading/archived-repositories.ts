@@ -6,9 +6,12 @@ import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { readGit } from './read-git.ts';
-import { noteNestedCommits, recordFiles, type WorkingFile } from './working-copy.ts';
+import { recordFiles, recordNestedCommits, type WorkingFile } from './working-copy.ts';
 
-/** A file of git's own in `.git/` or in a bare `name.git/`. Captures the directory and the path in it. */
+/**
+ * Matches an internal git file in `.git/` or a bare `name.git/`. Captures the directory and the
+ * path inside it.
+ */
 const gitFile =
   /^(.*\.git)\/(HEAD|packed-refs|shallow|config|description|(?:objects|refs)\/.+|hooks\/.+\.sample|info\/(?:exclude|refs))$/;
 /** The only paths that are written to disk, so an archive can't plant a config, a hook or an alternate. */
@@ -19,26 +22,29 @@ const maxRefBytes = 1024 * 1024;
 const bareAdvice =
   "it's part of a bare git repository. Unpack the archive and clone the repository in its place";
 
-/** Sets aside the git repositories in an archive while its other files are collected. */
+/**
+ * Extracts the git repositories in an archive to temporary directories while its other files are
+ * collected.
+ */
 export class ArchivedRepositories {
   /** Pass this to the archive's reader. */
   readonly sink: FileSink;
   readonly #files: FileSink;
-  readonly #kept: readonly WorkingFile[];
-  /** By the name of the git directory in the archive. */
+  readonly #storedFiles: readonly WorkingFile[];
+  /** Keyed by the git directory's path in the archive. */
   readonly #repositories = new Map<string, { readonly dir: string; refs: string }>();
   #hasWorkingFiles = false;
   #bytes = 0;
   #entries = 0;
 
   constructor(files: FileSink) {
-    const [sink, kept] = recordFiles(files);
+    const [sink, storedFiles] = recordFiles(files);
     this.#files = files;
-    this.#kept = kept;
+    this.#storedFiles = storedFiles;
     this.sink = {
       ...sink,
       offer: (name, bytes) => {
-        if (isGitFile(name)) return this.#wants(name, bytes) ? name : null;
+        if (isGitFile(name)) return this.#shouldExtract(name, bytes) ? name : null;
         this.#hasWorkingFiles ||= !isInIgnoredFolder(name);
         return sink.offer(name, bytes);
       },
@@ -48,21 +54,22 @@ export class ArchivedRepositories {
   }
 
   /**
-   * Records when the collected files were committed. If the archive holds one repository and no working copy, collects the files of its
-   * HEAD instead and returns that commit's time. Throws IntakeProblem.
+   * Records when the collected files were committed. If the archive has one repository and no
+   * working copy, collects the files in its HEAD instead and returns that commit's time. Throws
+   * IntakeProblem.
    */
   async read(): Promise<SourcedTime | null> {
     for (const [name, { dir, refs }] of this.#repositories) {
       const isBare = !/(?:^|\/)\.git$/.test(name);
-      const isAlone =
+      const isOnlyContent =
         this.#repositories.size === 1 &&
-        (isBare ? this.#kept.length === 0 : !this.#hasWorkingFiles);
-      const isReadable = !this.#isTooLarge() && (isAlone || !isBare);
+        (isBare ? this.#storedFiles.length === 0 : !this.#hasWorkingFiles);
+      const isReadable = !this.#isTooLarge() && (isOnlyContent || !isBare);
       if (isBare && !isReadable) this.#files.skip(`${name}/HEAD`, bareAdvice);
       if (!isReadable) continue;
       writeFileSync(join(dir, 'packed-refs'), refs);
-      if (isAlone) return readGit(dir, 'repository', this.#files);
-      await noteNestedCommits(dir, name.replace(/[^/]*$/, ''), this.#kept, this.#files);
+      if (isOnlyContent) return readGit(dir, 'repository', this.#files);
+      await recordNestedCommits(dir, name.replace(/[^/]*$/, ''), this.#storedFiles, this.#files);
     }
     return null;
   }
@@ -72,7 +79,7 @@ export class ArchivedRepositories {
       rmSync(dir, { recursive: true, force: true });
   }
 
-  #wants(name: string, bytes: number): boolean {
+  #shouldExtract(name: string, bytes: number): boolean {
     const path = gitFile.exec(name)![2]!;
     if (!unpackedFile.test(path) && !(refFile.test(path) && bytes < maxRefBytes)) return false;
     this.#bytes += bytes;
@@ -105,7 +112,7 @@ export class ArchivedRepositories {
   }
 }
 
-/** Repositories in places such as `node_modules` aren't the learner's. */
+/** Excludes repositories in folders such as `node_modules`, which aren't the student's. */
 function isGitFile(name: string): boolean {
   const [, gitDir] = gitFile.exec(name) ?? [];
   return gitDir !== undefined && !isInIgnoredFolder(gitDir);

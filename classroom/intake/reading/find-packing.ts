@@ -6,27 +6,30 @@ import { IntakeProblem } from '../intake-problem.ts';
 
 const headBytes = 1024;
 
-/** How the first bytes of each kind of archive read as Latin-1. A tar archive begins with a file's name, so it comes first. */
-const opened: readonly (readonly [RegExp, EntryKind])[] = [
+/**
+ * The magic bytes of each supported format, read as Latin-1. Tar is checked first, because it
+ * starts with an arbitrary file name.
+ */
+const supportedFormats: readonly (readonly [RegExp, EntryKind])[] = [
   [/^.{257}ustar/s, 'tar'],
   [/^PK/, 'zip'],
   [/^.\x8b/s, 'tar.gz'],
   [/^# v\d git bundle\n/, 'bundle'],
 ];
 
-const unpack = (kind: string) =>
+const unpackAdvice = (kind: string) =>
   `it's a ${kind} archive, which isn't supported. Unpack it in place, or repack it as .zip`;
-const askForFiles = (kind: string) => `it's ${kind}, not an archive. Ask for the .ts files`;
+const notArchiveAdvice = (kind: string) => `it's ${kind}, not an archive. Ask for the .ts files`;
 
-const refused: readonly (readonly [RegExp, string])[] = [
-  [/^Rar!/, unpack('rar')],
-  [/^7z\xbc\xaf/, unpack('7z')],
-  [/^\xfd7zXZ/, unpack('tar.xz')],
-  [/^BZh\d/, unpack('tar.bz2')],
-  [/^\(\xb5\/\xfd/, unpack('tar.zst')],
-  [/^%PDF-/, askForFiles('a PDF document')],
-  [/^(?:\xd0\xcf|\{\\rtf)/, askForFiles('an office document')],
-  [/^(?:\x89PNG|\xff\xd8\xff|GIF8)/, askForFiles('a picture')],
+const unsupportedFormats: readonly (readonly [RegExp, string])[] = [
+  [/^Rar!/, unpackAdvice('rar')],
+  [/^7z\xbc\xaf/, unpackAdvice('7z')],
+  [/^\xfd7zXZ/, unpackAdvice('tar.xz')],
+  [/^BZh\d/, unpackAdvice('tar.bz2')],
+  [/^\(\xb5\/\xfd/, unpackAdvice('tar.zst')],
+  [/^%PDF-/, notArchiveAdvice('a PDF document')],
+  [/^(?:\xd0\xcf|\{\\rtf)/, notArchiveAdvice('an office document')],
+  [/^(?:\x89PNG|\xff\xd8\xff|GIF8)/, notArchiveAdvice('a picture')],
   [
     /^(?:\xef\xbb\xbf)?\s*<(?:!doctype html|!--|html|head|body|script|meta|\?xml)/i,
     "it's a web page (possibly a login page), not an archive. Download it again",
@@ -37,21 +40,24 @@ const refused: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** What an archive is by its first bytes; `named` where they tell nothing. Throws IntakeProblem for what is not opened here. */
-export function findPacking(path: string, named: EntryKind): EntryKind {
+/**
+ * Detects an archive's format from its first bytes, falling back to `kindByName`. Throws
+ * IntakeProblem for an unsupported format.
+ */
+export function detectArchiveFormat(path: string, kindByName: EntryKind): EntryKind {
   const head = readHead(path);
-  const kind = opened.find(([begins]) => begins.test(head))?.[1];
-  // A file that is called .gz need not hold a tar archive.
-  if (named === 'packed' && (!kind || kind === 'tar.gz'))
+  const kind = supportedFormats.find(([magic]) => magic.test(head))?.[1];
+  // A .gz file doesn't necessarily contain a tar archive.
+  if (kindByName === 'packed' && (!kind || kind === 'tar.gz'))
     throw new IntakeProblem(unsupportedArchiveAdvice);
   if (kind) return kind;
-  const refusal = refused.find(([begins]) => begins.test(head))?.[1];
-  if (refusal) throw new IntakeProblem(refusal);
-  return named;
+  const advice = unsupportedFormats.find(([magic]) => magic.test(head))?.[1];
+  if (advice) throw new IntakeProblem(advice);
+  return kindByName;
 }
 
-/** What to say when a library gives up on an archive. Its own words would not help a teacher. */
-export function brokenArchive(error: unknown): IntakeProblem {
+/** Wraps an archive library's error, whose own message wouldn't help a teacher. */
+export function toDamagedArchiveError(error: unknown): IntakeProblem {
   if (error instanceof IntakeProblem) return error;
   return new IntakeProblem(
     "it's damaged or truncated, possibly from an interrupted upload. Download it again, or ask for a new copy",

@@ -17,26 +17,29 @@ import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { chooseHead, parseRefs, type Ref, readRefs, readShallow } from './refs.ts';
 
-const timeout = 60_000;
+const timeoutMs = 60_000;
 
-/** How a repository names its objects. */
+/** The hash algorithm that a repository uses for object ids. */
 type ObjectFormat = 'sha1' | 'sha256';
 
 /**
- * A repository of our own that sees the objects of somebody else's. Their configuration, hooks and attributes, which can
- * name programs to run, are never read by git.
+ * A temporary repository that exposes the objects of an untrusted one. Git never reads the
+ * original's config, hooks or attributes, which can name programs to run.
  */
 export class GitObjects {
   private readonly dir = mkdtempSync(join(tmpdir(), 'course-git-'));
 
-  /** `refs` are those of the repository, and `shallow` lists the commits whose parents it lacks. */
+  /** `shallow` lists the commits whose parents the repository doesn't have. */
   private constructor(
     readonly refs: readonly Ref[],
     readonly shallow: readonly string[] = [],
   ) {}
 
-  /** Opens a bare repository and gives the commit that counts, which is that of its HEAD. Throws IntakeProblem. */
-  static async ofRepository(path: string): Promise<[GitObjects, string]> {
+  /**
+   * Opens a bare repository. Also returns the commit to grade, which is its HEAD. Throws
+   * IntakeProblem.
+   */
+  static async fromRepository(path: string): Promise<[GitObjects, string]> {
     const refs = readRefs(path);
     const commit = chooseHead(refs);
     if (existsSync(encodePath(join(path, 'objects', 'info', 'alternates'))))
@@ -53,14 +56,17 @@ export class GitObjects {
     return [git, commit];
   }
 
-  /** Unpacks a bundle and gives the commit of its HEAD, else of main or master, else of its only branch. Throws IntakeProblem. */
-  static async ofBundle(path: string): Promise<[GitObjects, string]> {
+  /**
+   * Unpacks a bundle. Also returns the commit to grade: HEAD, or else main or master, or else the
+   * only branch. Throws IntakeProblem.
+   */
+  static async fromBundle(path: string): Promise<[GitObjects, string]> {
     const refs: Ref[] = [];
-    const format = formatOfBundle(path);
+    const format = readBundleFormat(path);
     const git = new GitObjects(refs);
     let commit = '';
     await git.openRepository(format, async () => {
-      // An argument of a program cannot hold a name that is not UTF-8.
+      // Copy the bundle first, because a command-line argument can't carry a name that isn't UTF-8.
       const bundle = join(git.dir, 'handed-in.bundle');
       copyFileSync(encodePath(path), bundle);
       refs.push(...parseRefs(await git.text('bundle', 'list-heads', bundle)));
@@ -70,12 +76,15 @@ export class GitObjects {
     return [git, commit];
   }
 
-  /** Runs git here and gives what it printed. Throws IntakeProblem with what git says, and IntakeInterrupted. */
+  /**
+   * Runs git and returns its output as text. Throws IntakeProblem with git's message, or
+   * IntakeInterrupted.
+   */
   async text(...args: string[]): Promise<string> {
     return (await this.run(args)).toString('utf8').trimEnd();
   }
 
-  /** Runs git here with input and gives the bytes that it printed. */
+  /** Runs git with optional input, and returns its raw output. */
   async run(args: readonly string[], input?: string): Promise<Buffer> {
     try {
       const { stdout } = await execa('git', ['--no-pager', '--git-dir', this.dir, ...args], {
@@ -83,7 +92,7 @@ export class GitObjects {
         extendEnv: false,
         cwd: this.dir,
         encoding: 'buffer',
-        timeout,
+        timeout: timeoutMs,
         maxBuffer: intakeLimits.unpackedBytes,
         stripFinalNewline: false,
         ...(input === undefined ? { stdin: 'ignore' as const } : { input }),
@@ -91,13 +100,14 @@ export class GitObjects {
       return Buffer.from(stdout);
     } catch (error) {
       const { stderr, shortMessage } = error as { stderr?: Uint8Array; shortMessage: string };
-      const said = Buffer.from(stderr ?? '')
+      const message = Buffer.from(stderr ?? '')
         .toString('utf8')
         .trim()
         .split('\n')[0];
       if (wasKilled(error)) throw new IntakeInterrupted(`git was killed by ${error.signal}`);
-      if (said && helperKilled.test(said)) throw new IntakeInterrupted(`git reported: ${said}`);
-      throw new IntakeProblem(`git can't read it (${said || shortMessage})`);
+      if (message && helperKilledPattern.test(message))
+        throw new IntakeInterrupted(`git reported: ${message}`);
+      throw new IntakeProblem(`git can't read it (${message || shortMessage})`);
     }
   }
 
@@ -105,11 +115,11 @@ export class GitObjects {
     rmSync(this.dir, { recursive: true, force: true });
   }
 
-  private async openRepository(format: ObjectFormat, fill: () => Promise<void>): Promise<void> {
+  private async openRepository(format: ObjectFormat, populate: () => Promise<void>): Promise<void> {
     try {
-      const form = `--object-format=${format}`;
-      await this.run(['init', '--quiet', '--bare', '--template=', form, this.dir]);
-      await fill();
+      const formatFlag = `--object-format=${format}`;
+      await this.run(['init', '--quiet', '--bare', '--template=', formatFlag, this.dir]);
+      await populate();
     } catch (error) {
       this.close();
       throw error;
@@ -117,10 +127,10 @@ export class GitObjects {
   }
 }
 
-/** What git says when a program that it started, such as index-pack, was killed. */
-const helperKilled = / died of signal \d+/;
+/** Matches git's message when one of its subprocesses, such as index-pack, is killed. */
+const helperKilledPattern = / died of signal \d+/;
 
-/** By somebody else: time and output have limits of ours. */
+/** Returns whether git was killed from outside, rather than by our timeout or output limit. */
 function wasKilled(error: unknown): error is ExecaError {
   return (
     error instanceof ExecaError &&
@@ -140,8 +150,10 @@ function cleanEnvironment(): Record<string, string> {
   };
 }
 
-/** A bundle says on its second line when its objects have longer names (gitformat-bundle). */
-function formatOfBundle(path: string): ObjectFormat {
+/**
+ * Reads a bundle's object format. SHA-256 is declared on its second line (see gitformat-bundle).
+ */
+function readBundleFormat(path: string): ObjectFormat {
   const start = Buffer.alloc(100);
   const fd = openSync(encodePath(path), 'r');
   try {

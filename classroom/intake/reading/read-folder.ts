@@ -8,11 +8,14 @@ import { chooseTime, type SourcedTime } from '../sourced-time.ts';
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 const skippedFolders = new Set(['node_modules', '.git', '.course', '__MACOSX']);
 
-/** Collects the ordinary files below a folder. Links are never followed. Gives the time of the newest kept file, or null. */
+/**
+ * Recursively collects the regular files in a folder, without following symlinks. Returns the time
+ * of the newest stored file, or null.
+ */
 export function readFolder(root: string, files: FileSink): SourcedTime | null {
   const times: (SourcedTime | null)[] = [];
   const visit = (folder: string, prefix: string, depth: number) => {
-    const entries = prefix ? listInner(folder, prefix.slice(0, -1), files) : listFolder(folder);
+    const entries = prefix ? listSubfolder(folder, prefix.slice(0, -1), files) : listFolder(folder);
     for (const entry of entries) {
       const name = prefix + entry.name;
       if (entry.isFolder) {
@@ -21,7 +24,7 @@ export function readFolder(root: string, files: FileSink): SourcedTime | null {
         else if (skippedFolders.has(entry.name)) files.offer(`${name}/.`, 0);
         else visit(entry.path, `${name}/`, depth + 1);
       } else if (entry.isFile) {
-        times.push(readOne(entry.path, name, files));
+        times.push(readSingleFile(entry.path, name, files));
       } else files.skip(name, "it's a link or a device, not a regular file");
     }
   };
@@ -29,13 +32,13 @@ export function readFolder(root: string, files: FileSink): SourcedTime | null {
   return chooseTime(times);
 }
 
-/** Something in a learner's folder. A link is neither a file nor a folder. */
+/** An item in a student's folder. A symlink is neither a file nor a folder. */
 interface ListedItem extends DirectoryItem {
   readonly isFolder: boolean;
   readonly isFile: boolean;
 }
 
-/** What lies in a folder. Throws IntakeProblem when that cannot be seen. */
+/** Lists a folder. Throws IntakeProblem if it can't be read. */
 export function listFolder(folder: string): ListedItem[] {
   try {
     return readDirectory(folder).map((item) => {
@@ -49,8 +52,10 @@ export function listFolder(folder: string): ListedItem[] {
   }
 }
 
-/** The same for a folder in a submission: what cannot be seen is left out, and does not spoil the rest. */
-function listInner(folder: string, name: string, files: FileSink): ListedItem[] {
+/**
+ * Lists a subfolder of a submission. If it can't be read, it's skipped without affecting the rest.
+ */
+function listSubfolder(folder: string, name: string, files: FileSink): ListedItem[] {
   try {
     return listFolder(folder);
   } catch (error) {
@@ -59,8 +64,8 @@ function listInner(folder: string, name: string, files: FileSink): ListedItem[] 
   }
 }
 
-/** Collects one file under a name of its own. Gives its time, or null when it is not kept. */
-export function readOne(path: string, name: string, files: FileSink): SourcedTime | null {
+/** Collects one file as `name`. Returns its time, or null if it isn't stored. */
+export function readSingleFile(path: string, name: string, files: FileSink): SourcedTime | null {
   let fd: number;
   try {
     fd = openSync(encodePath(path), openFlags);
@@ -74,10 +79,10 @@ export function readOne(path: string, name: string, files: FileSink): SourcedTim
   try {
     const stat = fstatSync(fd);
     if (!stat.isFile()) return null;
-    const kept = files.offer(name, stat.size);
-    if (kept === null) return null;
+    const storedPath = files.offer(name, stat.size);
+    if (storedPath === null) return null;
     const time: SourcedTime = { ms: stat.mtimeMs, source: 'files' };
-    return files.add(kept, readFileSync(fd), time) ? time : null;
+    return files.add(storedPath, readFileSync(fd), time) ? time : null;
   } finally {
     closeSync(fd);
   }

@@ -5,10 +5,10 @@ import { listBranches } from './refs.ts';
 
 /** Older commits aren't searched, as if the clone were shallow. */
 const maxCommits = 2000;
-/** An author date this much older than its commit is worth pointing out. */
+/** An author date this much older than the commit date is worth pointing out. */
 const rewrittenAfterSeconds = 3600;
 
-/** When `head` was committed. Throws IntakeProblem. */
+/** Returns when `head` was committed. Throws IntakeProblem. */
 export async function readCommitTime(git: GitObjects, head: string): Promise<SourcedTime> {
   // Unlike `git show`, this doesn't need the commit's parents.
   const [seconds] = (
@@ -18,8 +18,9 @@ export async function readCommitTime(git: GitObjects, head: string): Promise<Sou
 }
 
 /**
- * Finds when each of some blobs was first committed, on any branch and under any path. Going by content means that a rename, a
- * merge or a revert doesn't count as a change. `headBlobs` are the blobs of `head`; others are left out if no commit has them.
+ * Finds when each blob was first committed, on any branch and under any path. Matching by content
+ * means that a rename, a merge or a revert doesn't count as a change. `headBlobs` are the blobs in
+ * `head`. Any of `otherBlobs` that no commit contains is omitted.
  */
 export async function dateBlobs(
   git: GitObjects,
@@ -52,7 +53,8 @@ async function listObjects(git: GitObjects, tips: readonly string[]): Promise<st
   };
   try {
     const order = ['--in-commit-order', '--date-order', '--reverse', '--format=%ct %at %as %P'];
-    // A partial clone may lack old blobs, but without a tree we can't know what its commit held.
+    // A partial clone may be missing old blobs, which is fine, but without a tree we can't know
+    // what a commit contained.
     const log = await list(...order, '--missing=print');
     if (log.includes('\n?')) await list('--filter=blob:none', '--quiet');
     return log;

@@ -7,13 +7,16 @@ import { encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { decodeIfText, isIrrelevantPath, type SideFile } from '../side-file.ts';
 
-/** The files at and below `path`, but for the paths in `used` and for what is known to be harmless. Links are not followed. */
+/**
+ * Recursively reads the ungraded files at `path`, without following symlinks. Skips `excludedPaths`
+ * and files that can't affect a grade.
+ */
 export async function readSideFiles(
   path: string,
   name: string,
-  used: ReadonlySet<string> = new Set(),
+  excludedPaths: ReadonlySet<string> = new Set(),
 ): Promise<SideFile[]> {
-  if (used.has(path) || isIrrelevantPath(name)) return [];
+  if (excludedPaths.has(path) || isIrrelevantPath(name)) return [];
   try {
     const stat = lstatSync(encodePath(path));
     if (stat.isFile() && stat.size <= intakeLimits.listBytes) return await readFile(path, name);
@@ -22,15 +25,17 @@ export async function readSideFiles(
       (isOutputDir(path, stat) || (stat.isDirectory() && isIrrelevantPath(`${name}/.`)))
     )
       return [];
-    const isOpen =
+    const shouldDescend =
       getEntryKind(path, name, stat) === 'folder' && !draftsFolderPattern.test(basename(name));
-    if (name !== '' && !isOpen) return [{ name, text: null }];
-    const found: SideFile[] = [];
+    if (name !== '' && !shouldDescend) return [{ name, text: null }];
+    const files: SideFile[] = [];
     for (const item of readDirectory(path))
-      found.push(...(await readSideFiles(item.path, `${name}${name && '/'}${item.name}`, used)));
-    return found;
+      files.push(
+        ...(await readSideFiles(item.path, `${name}${name && '/'}${item.name}`, excludedPaths)),
+      );
+    return files;
   } catch {
-    // It is told as unread, like any file that is no text.
+    // Report it as unreadable, like a binary file.
     return [{ name, text: null }];
   }
 }
@@ -47,8 +52,8 @@ function withComments({ text, annotations = [] }: Sheet): string {
   const comments = annotations.filter(({ kind }) => kind === 'comment');
   if (comments.length === 0) return text;
   const byLine = groupBy(comments, ({ line }) => line);
-  const lines = text.split('\n').map((row, at) => {
-    const words = (byLine.get(at + 1) ?? []).map((comment) => comment.text).join(' ');
+  const lines = text.split('\n').map((row, index) => {
+    const words = (byLine.get(index + 1) ?? []).map((comment) => comment.text).join(' ');
     return row && `${row},"${words.replace(/["\s]+/g, ' ')}"`;
   });
   return lines.join('\n');

@@ -1,13 +1,16 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { encodePath } from '../file-name.ts';
 
-const mostBytes = 1024 * 1024;
+const maxBytes = 1024 * 1024;
 
-/** The text of an ordinary file that a learner may have made; null where there is none, or too much. Links are not followed. */
+/**
+ * Reads an untrusted file as text. Returns null if it's missing, too large or not a regular file.
+ * Doesn't follow symlinks.
+ */
 export function readSmallFile(path: string): string | null {
   try {
     const stat = lstatSync(encodePath(path));
-    return stat.isFile() && stat.size < mostBytes ? readFileSync(encodePath(path), 'utf8') : null;
+    return stat.isFile() && stat.size < maxBytes ? readFileSync(encodePath(path), 'utf8') : null;
   } catch {
     return null;
   }

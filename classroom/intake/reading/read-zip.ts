@@ -6,11 +6,11 @@ import { decodeName, encodePath } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { getLaterMs, toArchiveTime } from '../sourced-time.ts';
-import { brokenArchive } from './find-packing.ts';
+import { toDamagedArchiveError } from './find-packing.ts';
 
 /**
- * Collects the ordinary files of a zip archive. Gives when the newest of them was changed, ms, or null. Throws IntakeProblem when
- * it is no zip archive, is cut off, or is a bomb.
+ * Collects the regular files in a zip archive. Returns the newest modification time in epoch ms, or
+ * null. Throws IntakeProblem if the archive is invalid, truncated or a zip bomb.
  */
 export async function readZip(
   path: string,
@@ -22,104 +22,113 @@ export async function readZip(
     let bytes = 0;
     let newest: number | null = null;
     for await (const entry of zip.eachEntry()) {
-      if (!isInIgnoredFolder(nameOf(entry))) refuseBomb(entry);
-      const kept = offerEntry(entry, files);
-      if (kept === null) continue;
+      if (!isInIgnoredFolder(getEntryName(entry))) rejectZipBomb(entry);
+      const storedPath = offerEntry(entry, files);
+      if (storedPath === null) continue;
       bytes += entry.uncompressedSize;
       if (bytes > intakeLimits.unpackedBytes)
         throw new IntakeProblem(`it's more than ${intakeLimits.unpackedBytes} bytes unpacked`);
-      const ms = changedMs(entry, timeZone);
-      if (files.add(kept, await readContent(zip, entry), toArchiveTime(ms)))
+      const ms = getModifiedMs(entry, timeZone);
+      if (files.add(storedPath, await readContent(zip, entry), toArchiveTime(ms)))
         newest = getLaterMs(newest, ms);
     }
     return newest;
   } catch (error) {
-    throw brokenArchive(error);
+    throw toDamagedArchiveError(error);
   } finally {
     if (zip.isOpen) zip.close();
   }
 }
 
-/** The names at the top of a zip archive; none when it cannot be read. */
+/** Lists the top-level names in a zip archive. Returns an empty array if it can't be read. */
 export async function listZip(path: string): Promise<string[]> {
   const names = new Set<string>();
   try {
     const zip = await openZip(path);
     try {
       for await (const entry of zip.eachEntry()) {
-        names.add(nameOf(entry).split('/')[0]!);
+        names.add(getEntryName(entry).split('/')[0]!);
         if (names.size > intakeLimits.files) break;
       }
     } finally {
       if (zip.isOpen) zip.close();
     }
   } catch {
-    // Whoever opens it to read it tells why.
+    // The error is reported later, when the archive is read.
   }
   return [...names];
 }
 
 async function openZip(path: string): Promise<ZipFile> {
   try {
-    // The library hands its path to node, which takes bytes, too.
+    // The library passes the path to Node, which also accepts a Buffer.
     return await openPromise(encodePath(path) as unknown as string, {
       lazyEntries: true,
       autoClose: false,
       decodeStrings: false,
     });
   } catch (error) {
-    throw brokenArchive(error);
+    throw toDamagedArchiveError(error);
   }
 }
 
 function offerEntry(entry: Entry, files: FileSink): string | null {
-  const name = nameOf(entry);
+  const name = getEntryName(entry);
   if (name.endsWith('/')) return null;
-  if (!isOrdinary(entry)) {
+  if (!isRegularFile(entry)) {
     files.skip(name, "it's a link or a device, not a regular file");
     return null;
   }
   if (!entry.canDecodeFileData()) {
-    const why = entry.isEncrypted()
+    const reason = entry.isEncrypted()
       ? "it's encrypted. Ask for an archive without a password"
       : "its compression method isn't supported. Unpack the archive in place";
-    files.skip(name, why);
+    files.skip(name, reason);
     return null;
   }
   return files.offer(name, entry.uncompressedSize);
 }
 
-/** Names are decoded here: the library would refuse a whole archive for one name that leads out of it. */
-function nameOf(entry: Entry): string {
+/**
+ * Decodes an entry's name. We do this ourselves, because the library rejects the whole archive if
+ * one path escapes it.
+ */
+function getEntryName(entry: Entry): string {
   const raw = entry.fileNameRaw ?? (entry.fileName as unknown as Buffer);
-  // Whatever the flags say, programs write UTF-8 or the code page of their computer.
+  // Regardless of the flags, archivers write either UTF-8 or the local code page.
   const name = entry.extraFields.some(({ id }) => id === unicodePathField)
     ? getFileNameLowLevel(entry.generalPurposeBitFlag, raw, entry.extraFields, false)
     : decodeName(raw)[0]!.name;
-  // Some programs for Windows separate folders by backslashes, against APPNOTE.TXT 4.4.17.
+  // Some Windows tools use backslashes as separators, in violation of APPNOTE.TXT 4.4.17.
   return name.replaceAll('\\', '/');
 }
 
 const unicodePathField = 0x7075;
 
 const formatBits = 0o170000;
-const ordinaryFile = 0o100000;
+const regularFileFormat = 0o100000;
 
-/** A zip made on Unix holds the file's mode in the upper half; 0 where there is none. */
-function isOrdinary({ externalFileAttributes, versionMadeBy }: Entry): boolean {
+/**
+ * Zips created on Unix store the file mode in the upper 16 bits of the attributes, or 0 if there is
+ * none.
+ */
+function isRegularFile({ externalFileAttributes, versionMadeBy }: Entry): boolean {
   const madeOnUnix = versionMadeBy >>> 8 === 3;
   const format = (externalFileAttributes >>> 16) & formatBits;
-  return !madeOnUnix || format === 0 || format === ordinaryFile;
+  return !madeOnUnix || format === 0 || format === regularFileFormat;
 }
 
-/** Many programs add the moment to the time of the clock, which alone does not tell its zone. */
-function changedMs(entry: Entry, timeZone: string | null): number {
-  const isMoment = entry.extraFields.some(({ id }) => id === 0x5455 || id === 0x000a);
-  if (isMoment || timeZone === null) return entry.getLastModDate().getTime();
+/**
+ * Returns an entry's modification time. The basic field has no zone, but many archivers add a UTC
+ * time in an extra field: 0x5455 (extended timestamp) or 0x000a (NTFS).
+ */
+function getModifiedMs(entry: Entry, timeZone: string | null): number {
+  const hasUtcTime = entry.extraFields.some(({ id }) => id === 0x5455 || id === 0x000a);
+  if (hasUtcTime || timeZone === null) return entry.getLastModDate().getTime();
   return wallClockToEpochMs(entry.getLastModDate({ timezone: 'UTC' }).getTime(), timeZone);
 }
 
-function refuseBomb({ compressedSize, uncompressedSize }: Entry): void {
+function rejectZipBomb({ compressedSize, uncompressedSize }: Entry): void {
   if (
     uncompressedSize > intakeLimits.fileBytes &&
     uncompressedSize > compressedSize * intakeLimits.ratio

@@ -3,21 +3,24 @@ import { IntakeProblem } from '../intake-problem.ts';
 import { listFolder } from './read-folder.ts';
 import { readSmallFile } from './read-small-file.ts';
 
-/** A name in a repository, such as `refs/heads/main`, and the commit that it stands for. */
+/** A git ref, such as `refs/heads/main`, and the commit that it points to. */
 export interface Ref {
   readonly name: string;
   readonly commit: string;
 }
 
 const objectId = /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/;
-const mostRefs = 1000;
+const maxRefs = 1000;
 
-/** Reads the refs of a repository by ourselves, its HEAD first. The configuration beside them is the learner's. */
+/**
+ * Reads a repository's refs, HEAD first. Doesn't run git, because the student controls the
+ * repository's config.
+ */
 export function readRefs(repository: string): Ref[] {
   const loose = listFiles(join(repository, 'refs')).map((path) => {
     return `${readSmallFile(path)?.trim()} ${relative(repository, path)}`;
   });
-  // A ref that was changed since it was packed has a file of its own.
+  // A ref that changed since it was packed has its own loose file.
   const refs = parseRefs(
     [...loose, readSmallFile(join(repository, 'packed-refs')) ?? ''].join('\n'),
   );
@@ -32,7 +35,7 @@ export function readShallow(repository: string): string[] {
   return lines.filter((line) => objectId.test(line));
 }
 
-/** Reads lines such as `<commit> refs/heads/main`, as git writes them. */
+/** Parses lines in git's `<commit> refs/heads/main` format. */
 export function parseRefs(text: string): Ref[] {
   return text.split('\n').flatMap((line) => {
     const [commit = '', name = ''] = line.split(' ');
@@ -40,20 +43,24 @@ export function parseRefs(text: string): Ref[] {
   });
 }
 
-/** The commit of HEAD, else of main or master, else of the only branch. Throws IntakeProblem. */
+/**
+ * Picks the commit to grade: HEAD, or else main or master, or else the only branch. Throws
+ * IntakeProblem.
+ */
 export function chooseHead(refs: readonly Ref[]): string {
-  const commitOf = (wanted: string) => refs.find(({ name }) => name === wanted)?.commit;
-  const [only, ...more] = new Set(listBranches(refs).map(({ commit }) => commit));
-  const commit = commitOf('HEAD') ?? commitOf('refs/heads/main') ?? commitOf('refs/heads/master');
-  if (commit ?? (more.length === 0 && only)) return (commit ?? only)!;
+  const findCommit = (wanted: string) => refs.find(({ name }) => name === wanted)?.commit;
+  const [only, ...others] = new Set(listBranches(refs).map(({ commit }) => commit));
+  const commit =
+    findCommit('HEAD') ?? findCommit('refs/heads/main') ?? findCommit('refs/heads/master');
+  if (commit ?? (others.length === 0 && only)) return (commit ?? only)!;
   throw new IntakeProblem(
     only === undefined
       ? "its HEAD doesn't point to a commit. Perhaps nothing was pushed"
-      : `it has no HEAD, main or master, only ${more.length + 1} other branches`,
+      : `it has no HEAD, main or master, only ${others.length + 1} other branches`,
   );
 }
 
-/** Branches, also those of which only a copy of the server's is there. */
+/** Lists local and remote-tracking branches. */
 export function listBranches(refs: readonly Ref[]): Ref[] {
   return refs.filter(({ name }) => /^refs\/(?:heads|remotes)\//.test(name));
 }
@@ -62,7 +69,7 @@ function listFiles(folder: string): string[] {
   try {
     return listFolder(folder)
       .flatMap(({ path, isFolder }) => (isFolder ? listFiles(path) : [path]))
-      .slice(0, mostRefs);
+      .slice(0, maxRefs);
   } catch {
     return [];
   }

@@ -6,7 +6,7 @@ import type { Head } from './read-elsewhere.ts';
 import { dateBlobs } from './read-history.ts';
 import { listTree } from './read-tree.ts';
 
-/** A file that was collected, and that a repository beside it may know. */
+/** A collected file that may be tracked by a git repository. */
 export interface WorkingFile {
   /** Its name in the folder or archive. */
   readonly name: string;
@@ -15,9 +15,12 @@ export interface WorkingFile {
   readonly content: Buffer;
 }
 
-/** Returns a sink that passes everything on to `files`, and the list in which it records the files that were kept. */
+/**
+ * Returns a sink that forwards everything to `files`, and an array in which it records the files
+ * that were stored.
+ */
 export function recordFiles(files: FileSink): [FileSink, readonly WorkingFile[]] {
-  const kept: WorkingFile[] = [];
+  const storedFiles: WorkingFile[] = [];
   const names = new Map<string | null, string>();
   const sink: FileSink = {
     offer(name, bytes) {
@@ -26,53 +29,62 @@ export function recordFiles(files: FileSink): [FileSink, readonly WorkingFile[]]
       return path;
     },
     add(path, content, time) {
-      const isKept = files.add(path, content, time);
-      if (isKept) kept.push({ name: names.get(path)!, path, content });
-      return isKept;
+      const isStored = files.add(path, content, time);
+      if (isStored) storedFiles.push({ name: names.get(path)!, path, content });
+      return isStored;
     },
     skip: (name, why) => files.skip(name, why),
     recordBranchFile: (file) => files.recordBranchFile(file),
     recordCommit: (path, commit) => files.recordCommit(path, commit),
   };
-  return [sink, kept];
+  return [sink, storedFiles];
 }
 
-/** Records when each file of a working copy was committed. Names are relative to its root. Throws IntakeProblem. */
-export async function noteCommits(
+/**
+ * Records when each file in a working copy was committed. Names are relative to its root. Throws
+ * IntakeProblem.
+ */
+export async function recordCommits(
   git: GitObjects,
   { commit, entries }: Head,
-  kept: readonly WorkingFile[],
+  storedFiles: readonly WorkingFile[],
   files: FileSink,
 ): Promise<void> {
   const blobs = entries.filter(({ kind }) => kind === 'file');
-  const ids = kept.map(({ content }) => blobIds(content));
+  const ids = storedFiles.map(({ content }) => listBlobIds(content));
   const headBlobs = blobs.map(({ id }) => id);
   const times = await dateBlobs(git, commit, headBlobs, ids.flat());
-  kept.forEach(({ name, path }, index) => {
-    const own = ids[index]!.find((id) => times.has(id));
-    const id = own ?? blobs.find((entry) => entry.path === name)?.id;
-    if (id) files.recordCommit(path, { time: times.get(id)!, isModified: own === undefined });
+  storedFiles.forEach(({ name, path }, index) => {
+    const committedId = ids[index]!.find((id) => times.has(id));
+    const id = committedId ?? blobs.find((entry) => entry.path === name)?.id;
+    if (id)
+      files.recordCommit(path, { time: times.get(id)!, isModified: committedId === undefined });
   });
 }
 
 /**
- * The same for a repository somewhere in a folder or archive, whose files' names start with `prefix`. If it can't be read, the
- * files keep their own times.
+ * Records commit times for a repository nested in a folder or archive, whose file names start with
+ * `prefix`. If it can't be read, the files keep their own times.
  */
-export async function noteNestedCommits(
+export async function recordNestedCommits(
   repository: string,
   prefix: string,
-  kept: readonly WorkingFile[],
+  storedFiles: readonly WorkingFile[],
   files: FileSink,
 ): Promise<void> {
-  const own = kept
+  const nestedFiles = storedFiles
     .filter(({ name }) => name.startsWith(prefix))
     .map((file) => ({ ...file, name: file.name.slice(prefix.length) }));
-  if (own.length === 0) return;
+  if (nestedFiles.length === 0) return;
   try {
-    const [git, commit] = await GitObjects.ofRepository(repository);
+    const [git, commit] = await GitObjects.fromRepository(repository);
     try {
-      await noteCommits(git, { commit, entries: await listTree(git, commit) }, own, files);
+      await recordCommits(
+        git,
+        { commit, entries: await listTree(git, commit) },
+        nestedFiles,
+        files,
+      );
     } finally {
       git.close();
     }
@@ -81,13 +93,18 @@ export async function noteNestedCommits(
   }
 }
 
-/** What git can call a file's content. On Windows, it can write other line ends than it keeps. */
-export function blobIds(content: Buffer): string[] {
-  const plain = Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
-  return [content, plain].flatMap((bytes) => ['sha1', 'sha256'].map((hash) => blobId(hash, bytes)));
+/**
+ * Lists the blob ids that git could have for this content. On Windows, it may check out different
+ * line endings than it stores.
+ */
+export function listBlobIds(content: Buffer): string[] {
+  const withLf = Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
+  return [content, withLf].flatMap((bytes) =>
+    ['sha1', 'sha256'].map((hash) => computeBlobId(hash, bytes)),
+  );
 }
 
 /** https://git-scm.com/book/en/v2/Git-Internals-Git-Objects */
-function blobId(hash: string, content: Buffer): string {
+function computeBlobId(hash: string, content: Buffer): string {
   return createHash(hash).update(`blob ${content.length}\0`).update(content).digest('hex');
 }

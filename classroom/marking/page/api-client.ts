@@ -1,10 +1,10 @@
 // The marking page's client for the HTTP API of `class mark`.
-import type { Mark } from '../mark-work.ts';
+import type { MarkRequest } from '../mark-work.ts';
 import type { ClassView, WorkView } from '../marking-view.ts';
 
 /** A change to the submission on screen, such as points or a comment. */
-export type Decision = Mark extends infer Each
-  ? Each extends Mark
+export type Decision = MarkRequest extends infer Each
+  ? Each extends MarkRequest
     ? Omit<Each, 'learner' | 'exercise'>
     : never
   : never;
@@ -49,7 +49,7 @@ export async function fetchWork(learner: string, exercise: string): Promise<Work
 }
 
 /** Saves a decision. The request completes even if the page is closed right away. */
-export async function sendMark(mark: Mark): Promise<SaveResult> {
+export async function sendMark(mark: MarkRequest): Promise<SaveResult> {
   const response = await request('/mark', {
     method: 'POST',
     body: JSON.stringify(mark),
