@@ -7,7 +7,7 @@ import { builtFile } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CourseClass } from '../class.ts';
 import type { ClassPages } from '../class-pages.ts';
-import { applyMarkRequest, type MarkRequest, markSchema } from './mark-work.ts';
+import { applyMarkRequest, type MarkRequest, markSchema } from './apply-mark-request.ts';
 import { renderMarkingPage } from './marking-page.ts';
 import { getClassView, getWorkView } from './marking-view.ts';
 

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
 import type { BranchFile } from '../file-collector.ts';
-import { type ExerciseMatches, matchExerciseFiles } from './find-work.ts';
+import { type ExerciseMatches, matchExerciseFiles } from './match-exercise-files.ts';
 
 /**
  * Finds the exercises that were only worked on in another git branch. Returns a map from exercise

@@ -1,7 +1,7 @@
 import type { FileSink } from '../file-collector.ts';
 import type { SourcedTime } from '../sourced-time.ts';
+import { collectBranchFiles } from './collect-branch-files.ts';
 import { GitObjects } from './git-objects.ts';
-import { collectBranchFiles } from './read-elsewhere.ts';
 import { dateBlobs, readCommitTime } from './read-history.ts';
 import { listTree, readBlobs } from './read-tree.ts';
 

@@ -9,7 +9,7 @@ import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import type { SourcedTime } from '../sourced-time.ts';
 import { ArchivedRepositories } from './archived-repositories.ts';
-import { detectArchiveFormat } from './find-packing.ts';
+import { detectArchiveFormat } from './detect-archive-format.ts';
 import { readClone } from './read-clone.ts';
 import { listFolder, readFolder, readSingleFile } from './read-folder.ts';
 import { readGit } from './read-git.ts';

@@ -8,7 +8,7 @@ import { encodePath } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { getLaterMs, toArchiveTime } from '../sourced-time.ts';
-import { toDamagedArchiveError } from './find-packing.ts';
+import { toDamagedArchiveError } from './detect-archive-format.ts';
 
 const regularFileTypes = new Set<Header['type'] | undefined>([
   'file',

@@ -6,7 +6,7 @@ import { decodeName, encodePath } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { getLaterMs, toArchiveTime } from '../sourced-time.ts';
-import { toDamagedArchiveError } from './find-packing.ts';
+import { toDamagedArchiveError } from './detect-archive-format.ts';
 
 /**
  * Collects the regular files in a zip archive. Returns the newest modification time in epoch ms, or

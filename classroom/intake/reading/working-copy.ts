@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { FileSink } from '../file-collector.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
+import type { Head } from './collect-branch-files.ts';
 import { GitObjects } from './git-objects.ts';
-import type { Head } from './read-elsewhere.ts';
 import { dateBlobs } from './read-history.ts';
 import { listTree } from './read-tree.ts';
 

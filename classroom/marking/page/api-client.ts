@@ -1,5 +1,5 @@
 // The marking page's client for the HTTP API of `class mark`.
-import type { MarkRequest } from '../mark-work.ts';
+import type { MarkRequest } from '../apply-mark-request.ts';
 import type { ClassView, WorkView } from '../marking-view.ts';
 
 /** A change to the submission on screen, such as points or a comment. */

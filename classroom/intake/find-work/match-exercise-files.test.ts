@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { matchExerciseFiles } from './find-work.ts';
+import { matchExerciseFiles } from './match-exercise-files.ts';
 import { getStub } from './stubs.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -2,7 +2,7 @@ import type { Exercise } from '../../../exercises/index.ts';
 import { getExportedNames } from './exported-names.ts';
 import { getBaseName, normalizeFileName } from './normalize-file-name.ts';
 import { getStub, isUnchangedStub } from './stubs.ts';
-import { validateSourceText } from './why-unfit.ts';
+import { validateSourceText } from './validate-source-text.ts';
 
 /**
  * The result of matching a submission's files to the course's exercises. The maps are keyed by
