@@ -16,7 +16,7 @@ export interface RosterTable extends Pick<Table, 'path' | 'header' | 'rows'> {
 export function readRosterTable(bytes: Uint8Array, path: string): RosterTable {
   const { source, separator, rows, ...table } = readTable(bytes, path, countColumnNames);
   const top = source.encoding.decode(
-    bytes.subarray(source.encoding.bomBytes, source.places[0]![0]!.from),
+    bytes.subarray(source.encoding.bomBytes, source.spans[0]![0]!.from),
   );
   const lines = scanCells(top, separator).rows.map(({ cells }) =>
     cells.map(({ from, to }) =>

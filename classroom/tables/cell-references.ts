@@ -1,4 +1,4 @@
-import { columnLetters, type Position, readAddress } from './sheet-xml.ts';
+import { columnLetters, type Position, parseCellAddress } from './sheet-xml.ts';
 
 /** A rectangle of cells, including its edges. */
 export interface Range {
@@ -11,7 +11,7 @@ const maxColumn = 16_384;
 
 /** Parses `C7`, `$C$7:D9`, whole columns such as `C:D`, and whole rows such as `7:9`. */
 export function parseRange(text: string): Range {
-  const corners = text.toUpperCase().split(':').map(readAddress);
+  const corners = text.toUpperCase().split(':').map(parseCellAddress);
   const rows = corners.map(({ row }) => row);
   const columns = corners.map(({ column }) => column);
   return {
@@ -84,7 +84,7 @@ export function moveFormula(formula: string, from: Position, to: Position): stri
   const move = (part: string): string => {
     if (part.startsWith('$')) return part;
     if (/\d/.test(part)) return String(Number(part) + to.row - from.row);
-    const column = readAddress(part.toUpperCase()).column + to.column - from.column;
+    const column = parseCellAddress(part.toUpperCase()).column + to.column - from.column;
     return columnLetters(Math.max(1, column));
   };
   return formula.replace(tokenPattern, (token, sheet?: string, range?: string) =>

@@ -15,9 +15,9 @@ export interface CellChange {
  * ClassInputError if the file's encoding can't represent a character.
  */
 export function changeCells(table: Table, changes: readonly CellChange[]): Uint8Array {
-  const { bytes, encoding, places } = table.source;
+  const { bytes, encoding, spans } = table.source;
   const edits = changes.map(({ row, column, text }) => {
-    const cells = places[row + 1]!;
+    const cells = spans[row + 1]!;
     const cell = cells[column];
     if (cell) return { ...cell, text: quote(text, table.separator, cell.quoted) };
     const end = cells.at(-1)!.to;

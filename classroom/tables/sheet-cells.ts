@@ -5,7 +5,7 @@ import {
   elements,
   escapeXml,
   type Position,
-  readAddress,
+  parseCellAddress,
   unescapeXml,
   withoutAttribute,
 } from './sheet-xml.ts';
@@ -43,7 +43,7 @@ export function* parseCells(xml: string): Generator<StoredCell> {
     for (const cell of match[0].matchAll(elements('c'))) {
       const [{ length }, prefix = '', attributes = '', content = ''] = cell;
       const address = attribute(attributes, 'r');
-      ({ row, column } = address ? readAddress(address) : { row, column: column + 1 });
+      ({ row, column } = address ? parseCellAddress(address) : { row, column: column + 1 });
       const start = match.index + cell.index;
       const formula = resolveFormula({ row, column }, content);
       const result = parseResult(attributes, content);
@@ -82,9 +82,10 @@ function parseResult(attributes: string, content: string): CellResult | undefine
 }
 
 /**
- * The XML of a formula cell whose result is out of date. LibreOffice ignores `fullCalcOnLoad`, and Excel's Protected View
- * doesn't calculate, so the result has to go. It moves into an XML comment, which only `parseCells` reads: the course still sees
- * the same roster as before the export. A spreadsheet program drops the comment when it saves the new result.
+ * Returns the XML of a formula cell without its outdated result. LibreOffice ignores
+ * `fullCalcOnLoad` and Excel's Protected View doesn't calculate, so the result must be removed. It
+ * moves into an XML comment that only `parseCells` reads, so the course still sees the same roster
+ * as before the export. Spreadsheet applications drop the comment when they save the new result.
  */
 export function clearResult({ prefix, attributes, content, result }: StoredCell): string {
   const formula = elements('f').exec(content)?.[0] ?? '';

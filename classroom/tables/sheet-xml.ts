@@ -9,8 +9,9 @@ function compile(key: string, create: () => RegExp): RegExp {
 }
 
 /**
- * Finds the elements of a name, with any prefix. The groups are the prefix, the attributes and the content.
- * An unclosed element runs to the end of the text, which keeps the search linear in damaged files.
+ * Returns a pattern for elements with this name and any namespace prefix. It captures the prefix,
+ * the attributes and the content. An unclosed element runs to the end of the text, which keeps the
+ * search linear in damaged files.
  */
 export function elements(name: string): RegExp {
   return compile(`<${name}`, () => {
@@ -20,12 +21,12 @@ export function elements(name: string): RegExp {
   });
 }
 
-/** The attributes of each element of a name. */
+/** Returns the attribute string of each element with this name. */
 export function listElements(xml: string, name: string): string[] {
-  return Array.from(xml.matchAll(elements(name)), (found) => found[2]!);
+  return Array.from(xml.matchAll(elements(name)), (match) => match[2]!);
 }
 
-/** The value of an attribute, as the file spells it. */
+/** Returns an attribute's raw value, without unescaping it. */
 export function attribute(attributes: string, name: string): string | undefined {
   return attributePattern(name).exec(attributes)?.[2];
 }
@@ -41,35 +42,35 @@ function attributePattern(name: string): RegExp {
   );
 }
 
-/** The position of a cell. Rows and columns count from 1. */
+/** A cell's one-based row and column. */
 export interface Position {
   readonly row: number;
   readonly column: number;
 }
 
-/** Row and column of `C7`, both from 1. */
-export function readAddress(address: string): Position {
+/** Parses an address such as `C7` into a one-based row and column. */
+export function parseCellAddress(address: string): Position {
   const letters = [...address.replace(/[^A-Z]/g, '')];
   const column = letters.reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
   return { row: Number(address.replace(/\D/g, '')), column };
 }
 
-/** `C` for the third column, `AA` for the 27th. */
+/** Returns a column's letters: `C` for 3, `AA` for 27. */
 export function columnLetters(column: number): string {
   if (column === 0) return '';
   const rest = (column - 1) % 26;
   return columnLetters((column - 1 - rest) / 26) + String.fromCharCode(65 + rest);
 }
 
-/** The content of the first element of a name. */
+/** Returns the content of the first element with this name. */
 export function contentOf(xml: string, name: string): string | undefined {
-  const found = elements(name).exec(xml);
-  return found ? (found[3] ?? '') : undefined;
+  const match = elements(name).exec(xml);
+  return match ? (match[3] ?? '') : undefined;
 }
 
-/** The content of each element of a name. */
+/** Returns the content of each element with this name. */
 export function listContents(xml: string, name: string): string[] {
-  return Array.from(xml.matchAll(elements(name)), (found) => found[3] ?? '');
+  return Array.from(xml.matchAll(elements(name)), (match) => match[3] ?? '');
 }
 
 export function isTrue(value: string | undefined): boolean {
@@ -79,8 +80,8 @@ export function isTrue(value: string | undefined): boolean {
 const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
 export function unescapeXml(text: string): string {
-  return text.replace(/&(?:#(\d{1,6}|x[\da-fA-F]{1,5})|(\w+));/g, (whole, code, name) =>
-    code ? String.fromCodePoint(Number(`0${code}`)) : (entities[name] ?? whole),
+  return text.replace(/&(?:#(\d{1,6}|x[\da-fA-F]{1,5})|(\w+));/g, (entity, code, name) =>
+    code ? String.fromCodePoint(Number(`0${code}`)) : (entities[name] ?? entity),
   );
 }
 

@@ -1,69 +1,74 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { detectEncoding, type Encoding } from './encoding.ts';
-import { type Cell, type Row, type Scan, scanCells } from './scan-cells.ts';
+import { type CellSpan, type ScannedRow, type ScanResult, scanCells } from './scan-cells.ts';
 
 const separators = [',', ';', '\t', '|'];
-/** A title and some notes may stand above the header, but not more. */
-const rowsAboveHeader = 20;
+/** How many rows to search for the header, which may follow a title and some notes. */
+const maxHeaderSearchRows = 20;
 
 /** A row below the header. */
 export interface TableRow {
-  /** The line on which it begins, from 1, as an editor counts. */
+  /** The one-based line that the row starts on, as shown in an editor. */
   readonly line: number;
-  /** As many texts as the header has, without blanks around them; a missing one is empty. */
+  /** One trimmed value per header column. Missing values are empty strings. */
   readonly cells: readonly string[];
 }
 
-/** A text table: what it says, and where in the file each cell lies. */
+/** A parsed CSV file, along with the position of each cell in the original bytes. */
 export interface Table {
   readonly path: string;
   readonly separator: string;
   readonly header: readonly string[];
-  /** Rows in which something stands. */
+  /** The non-empty rows. */
   readonly rows: readonly TableRow[];
   readonly source: TableSource;
 }
 
-/** The file behind a table. The places are those of header and rows, in bytes. */
+/**
+ * The file that a table was read from. `spans` holds the byte ranges of the header's cells, then
+ * those of each row.
+ */
 export interface TableSource {
   readonly bytes: Uint8Array;
   readonly encoding: Encoding;
-  readonly places: readonly (readonly Cell[])[];
+  readonly spans: readonly (readonly CellSpan[])[];
 }
 
-/** How many of a row's texts are names of columns. */
-export type CountKnown = (cells: readonly string[]) => number;
+/** Counts how many of a row's values are known column names. */
+export type CountKnownColumns = (cells: readonly string[]) => number;
 
 /**
- * Reads a table as people and systems save it: any encoding, separator and line end, lines above the header, empty rows.
- * The row near the top that has the most names of columns is the header. Throws ClassInputError with line, value and remedy.
+ * Parses a CSV file with any encoding, separator and line ending, skipping empty rows and anything
+ * above the header. The header is the row near the top with the most known column names. Throws
+ * ClassInputError with the line, the value and a fix.
  */
-export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnown): Table {
+export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnownColumns): Table {
   const encoding = detectEncoding(bytes, path);
   const { unitBytes, bomBytes } = encoding;
   const content = bytes.subarray(bomBytes);
-  // Separators, quotes and line ends are the same single bytes in all encodings but UTF-16, so cells are found before they are decoded.
+  // Separators, quotes and line breaks are the same single bytes in every encoding except UTF-16,
+  // so cells can be located before decoding.
   const text = unitBytes === 2 ? encoding.decode(content) : Buffer.from(content).toString('latin1');
-  const textOf = ({ from, to, quoted }: Cell) => {
+  const textOf = ({ from, to, quoted }: CellSpan) => {
     const cell = encoding.decode(content.subarray(from * unitBytes, to * unitBytes)).trim();
     return quoted ? cell.slice(1, -1).replaceAll('""', '"').trim() : cell;
   };
-  const { scan, separator, place } = findHeader(text, textOf, countKnown);
-  if (scan.brokenQuoteLine !== null) throw brokenQuote(path, scan.brokenQuoteLine);
-  const [top, ...below] = scan.rows.slice(place);
-  if (!top)
+  const { scan, separator, headerIndex } = findHeader(text, textOf, countKnown);
+  if (scan.brokenQuoteLine !== null) throw brokenQuoteError(path, scan.brokenQuoteLine);
+  const [headerRow, ...bodyRows] = scan.rows.slice(headerIndex);
+  if (!headerRow)
     throw new ClassInputError(`${path} is empty.`, 'Export it again with the students included.');
-  const header = top.cells.map(textOf);
-  const filled = below.filter(({ cells }) => cells.some((cell) => textOf(cell) !== ''));
+  const header = headerRow.cells.map(textOf);
+  const nonEmpty = bodyRows.filter(({ cells }) => cells.some((cell) => textOf(cell) !== ''));
   return {
     path,
     separator,
     header,
-    rows: filled.map((row) => tableRow(row, header, textOf, path)),
+    rows: nonEmpty.map((row) => toTableRow(row, header, textOf, path)),
     source: {
       bytes,
       encoding,
-      places: [top, ...filled].map(({ cells }) =>
+      spans: [headerRow, ...nonEmpty].map(({ cells }) =>
         cells.map(({ from, to, quoted }) => {
           return { from: bomBytes + from * unitBytes, to: bomBytes + to * unitBytes, quoted };
         }),
@@ -73,53 +78,53 @@ export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnow
 }
 
 interface Candidate {
-  readonly scan: Scan;
+  readonly scan: ScanResult;
   readonly separator: string;
-  /** The header's place among the rows. */
-  readonly place: number;
-  readonly known: number;
+  /** The index of the header row. */
+  readonly headerIndex: number;
+  readonly knownCount: number;
 }
 
-/** Tries each separator: the right one makes the most names of columns. */
+/** Tries each separator and picks the one that yields the most known column names. */
 function findHeader(
   text: string,
-  textOf: (cell: Cell) => string,
-  countKnown: CountKnown,
+  textOf: (cell: CellSpan) => string,
+  countKnown: CountKnownColumns,
 ): Candidate {
-  const [, told] = /^sep=(.)\r?(?:\n|$)/i.exec(text) ?? [];
-  const candidates = (told ? [told] : separators).map((separator): Candidate => {
+  const [, declared] = /^sep=(.)\r?(?:\n|$)/i.exec(text) ?? [];
+  const candidates = (declared ? [declared] : separators).map((separator): Candidate => {
     const scan = scanCells(text, separator);
     const counts = scan.rows
-      .slice(0, rowsAboveHeader)
+      .slice(0, maxHeaderSearchRows)
       .map(({ cells }) => countKnown(cells.map(textOf)));
-    const known = Math.max(0, ...counts);
-    return { scan, separator, place: Math.max(0, counts.indexOf(known)), known };
+    const knownCount = Math.max(0, ...counts);
+    return { scan, separator, headerIndex: Math.max(0, counts.indexOf(knownCount)), knownCount };
   });
-  return candidates.sort((a, b) => b.known - a.known || widthOf(b) - widthOf(a))[0]!;
+  return candidates.sort((a, b) => b.knownCount - a.knownCount || widthOf(b) - widthOf(a))[0]!;
 }
 
-/** Without a known name, the separator that finds more cells is likelier. */
-function widthOf({ scan, place }: Candidate): number {
-  return scan.brokenQuoteLine === null ? (scan.rows[place]?.cells.length ?? 0) : 0;
+/** Breaks ties between separators: the one that yields more cells is more likely. */
+function widthOf({ scan, headerIndex }: Candidate): number {
+  return scan.brokenQuoteLine === null ? (scan.rows[headerIndex]?.cells.length ?? 0) : 0;
 }
 
-function tableRow(
-  { line, cells }: Row,
+function toTableRow(
+  { line, cells }: ScannedRow,
   header: readonly string[],
-  textOf: (cell: Cell) => string,
+  textOf: (cell: CellSpan) => string,
   path: string,
 ): TableRow {
   const texts = cells.map(textOf);
-  const over = texts.findLastIndex((text) => text !== '');
-  if (over >= header.length)
+  const lastFilled = texts.findLastIndex((text) => text !== '');
+  if (lastFilled >= header.length)
     throw new ClassInputError(
-      `${path}, line ${line} has ${over + 1} values, but the header has ${header.length} columns: ${texts.join(' | ')}`,
+      `${path}, line ${line} has ${lastFilled + 1} values, but the header has ${header.length} columns: ${texts.join(' | ')}`,
       'A value that contains a separator needs quotes: "Lee, Ann". Save the file again from the spreadsheet, or add the quotes.',
     );
   return { line, cells: header.map((_, index) => texts[index] ?? '') };
 }
 
-function brokenQuote(path: string, line: number): ClassInputError {
+function brokenQuoteError(path: string, line: number): ClassInputError {
   return new ClassInputError(
     `${path} isn't valid CSV: a quoted value on line ${line} isn't closed properly.`,
     'Add the closing quote. Double any quote inside a value: "Ann ""Annie"" Lee".',

@@ -5,23 +5,25 @@ import { decodeFile } from './encoding.ts';
 import { createNameFinder } from './name-finder.ts';
 import { readTable } from './table.ts';
 
-/** A text as bytes: `hex` holds those of the characters beyond ASCII, in their order. */
-function stored(text: string, hex: string): Uint8Array {
-  const odd = [...Buffer.from(hex, 'hex')];
-  return Buffer.from([...text].map((char) => (char > '\x7f' ? odd.shift()! : char.charCodeAt(0))));
+/** Encodes `text`, taking the byte for each non-ASCII character from `hex` in order. */
+function encodeWith(text: string, hex: string): Uint8Array {
+  const highBytes = [...Buffer.from(hex, 'hex')];
+  return Buffer.from(
+    [...text].map((char) => (char > '\x7f' ? highBytes.shift()! : char.charCodeAt(0))),
+  );
 }
 const utf16be = (text: string) => Buffer.from(text, 'utf16le').swap16();
 
-describe('a file of text', () => {
+describe('decodeFile', () => {
   it.each([
     ['UTF-8', Buffer.from('id\nMüller')],
     ['UTF-8 with a byte-order mark', Buffer.from('\ufeffid\nMüller')],
     ['UTF-16', Buffer.from('\ufeffid\nMüller', 'utf16le')],
-    ['UTF-16, big end first', utf16be('\ufeffid\nMüller')],
-    ['UTF-16 without a mark', Buffer.from('id\nMüller', 'utf16le')],
-    ['Windows-1252', stored('id\nMüller', 'fc')],
-    ['MS-DOS', stored('id\nMüller', '81')],
-  ])('is read from %s', (_, bytes) => {
+    ['big-endian UTF-16', utf16be('\ufeffid\nMüller')],
+    ['UTF-16 without a byte-order mark', Buffer.from('id\nMüller', 'utf16le')],
+    ['Windows-1252', encodeWith('id\nMüller', 'fc')],
+    ['MS-DOS', encodeWith('id\nMüller', '81')],
+  ])('decodes %s', (_, bytes) => {
     expect(decodeFile(bytes, 'r.csv')).toBe('id\nMüller');
   });
 
@@ -38,12 +40,12 @@ describe('a file of text', () => {
     ['O’Brien', '92'],
     ['Ann “Annie” Lee', '9394'],
     ['Week 1 – Ann’s list', '9692'],
-  ])('in a code page is recognised by its words: %s', (text, hex) => {
-    expect(decodeFile(stored(text, hex), 'r.csv')).toBe(text);
+  ])('infers the code page from the words in %s', (text, hex) => {
+    expect(decodeFile(encodeWith(text, hex), 'r.csv')).toBe(text);
   });
 
-  it('that can be read in two ways is not guessed at', () => {
-    const bytes = stored('id,name\n1,Muñoz\n', 'f1');
+  it('rejects a file that has two plausible decodings', () => {
+    const bytes = encodeWith('id,name\n1,Muñoz\n', 'f1');
     expect(() => decodeFile(bytes, 'r.csv')).toThrow(ClassInputError);
     expect(() => decodeFile(bytes, 'r.csv')).toThrow(
       /line 2 has "Muñoz" \(Windows-1252\) or "Muńoz" \(Windows-1250\)/,
@@ -58,8 +60,8 @@ describe('a file of text', () => {
     ['Luís', '92'],
     ['Muñoz', '96'],
     ['Nicolà', '85'],
-  ])('in which a letter could be a sign is not guessed at: %s', (text, hex) => {
-    expect(() => decodeFile(stored(text, hex), 'r.csv')).toThrow(/encoding is ambiguous/);
+  ])('rejects a file in which a letter could also be punctuation: %s', (text, hex) => {
+    expect(() => decodeFile(encodeWith(text, hex), 'r.csv')).toThrow(/encoding is ambiguous/);
   });
 
   it.each([
@@ -67,21 +69,21 @@ describe('a file of text', () => {
     ['PK\x03\x04..Index/Document.iwa', 'Apple Numbers'],
     ['\xd0\xcf\x11\xe0', '(.xls)'],
     ['<html><table><tr><td>id', 'a web page'],
-  ])('that is none is named as what it is', (start, kind) => {
+  ])("names the format of a file that isn't plain text", (start, kind) => {
     expect(() => decodeFile(Buffer.from(start, 'latin1'), 'r.xls')).toThrow(kind);
   });
 
-  it('that is damaged is refused with the reason', () => {
-    const mixed = Buffer.concat([Buffer.from('id\nMüller\n'), stored('José\n', 'e9')]);
+  it('reports the first undecodable line of a damaged file', () => {
+    const mixed = Buffer.concat([Buffer.from('id\nMüller\n'), encodeWith('José\n', 'e9')]);
     expect(() => decodeFile(mixed, 'r.csv')).toThrow(/unreadable characters, starting on line 3/);
-    const marked = Buffer.concat([Buffer.from('\ufeff'), mixed]);
-    expect(() => decodeFile(marked, 'r.csv')).toThrow(/unreadable characters, starting on line 3/);
+    const withBom = Buffer.concat([Buffer.from('\ufeff'), mixed]);
+    expect(() => decodeFile(withBom, 'r.csv')).toThrow(/unreadable characters, starting on line 3/);
   });
 });
 
-describe('a table', () => {
+describe('readTable', () => {
   const read = (text: string) => readTable(Buffer.from(text), 'r.csv', countColumnNames);
-  const plain = [
+  const expected = [
     ['id', 'name'],
     ['ann', 'Lee, Ann'],
   ];
@@ -93,24 +95,24 @@ describe('a table', () => {
     ['a line that names the separator', 'sep=;\r\nid;name\r\nann;Lee, Ann'],
     ['a title above the header', 'Roster of week 1,\n\nid,name\nann,"Lee, Ann"\n'],
     ['empty rows', 'id;name\n;\nann;Lee, Ann\n\n;\n'],
-    ['old line ends', 'id;name\rann;Lee, Ann\r'],
-    ['blanks around quotes', 'id, name\nann, "Lee, Ann" \n'],
-  ])('is read with %s', (_, text) => {
+    ['CR line endings', 'id;name\rann;Lee, Ann\r'],
+    ['spaces around quotes', 'id, name\nann, "Lee, Ann" \n'],
+  ])('parses a table with %s', (_, text) => {
     const { header, rows } = read(text);
-    expect([header, ...rows.map(({ cells }) => cells)]).toEqual(plain);
+    expect([header, ...rows.map(({ cells }) => cells)]).toEqual(expected);
   });
 
-  it('counts lines as an editor does, also after a line break in a value', () => {
+  it('numbers lines as an editor does, even after a line break inside a value', () => {
     const { rows } = read('id,name\nann,"Ann\nLee"\nben,"He is ""Ben"""\n');
     expect(rows.map(({ line }) => line)).toEqual([2, 4]);
     expect(rows[1]!.cells[1]).toBe('He is "Ben"');
   });
 
   it.each([
-    ['a quote that is not closed', 'id,name\nann,"Lee\n', /a quoted value on line 2/],
+    ['an unclosed quote', 'id,name\nann,"Lee\n', /a quoted value on line 2/],
     ['more values than columns', 'id,name\nann,Lee, Ann\n', /line 2 has 3 values.*2 columns/],
-    ['nothing', '', /is empty/],
-  ])('with %s is refused', (_, text, message) => {
+    ['no content', '', /is empty/],
+  ])('rejects a file with %s', (_, text, message) => {
     expect(() => read(text)).toThrow(ClassInputError);
     expect(() => read(text)).toThrow(message);
   });
@@ -126,11 +128,11 @@ it.each([
   ['LastName', 'lastName'],
   ['Nom d’utilisateur', 'login'],
   ['Week 1 (98765)', undefined],
-])('the column "%s" is %s', (name, kind) => {
+])('classifies the column "%s" as %s', (name, kind) => {
   expect(getColumnKind(name)).toBe(kind);
 });
 
-describe('names', () => {
+describe('createNameFinder', () => {
   const people = [['00123', 'ann'], ['José'], ['0077'], ['77', 'ben'], ['Ben']];
   const find = createNameFinder(people, (names) => names);
   const [ann, jose, zeros, , ben] = people;
@@ -144,11 +146,11 @@ describe('names', () => {
     ['0077', [zeros]],
     ['Ben', [ben]],
     ['', []],
-  ])('"%s" means whom people mean', (name, meant) => {
-    expect(find(name)).toEqual(meant);
+  ])('returns the intended matches for "%s"', (name, expected) => {
+    expect(find(name)).toEqual(expected);
   });
 
-  it('that fit several learners are in doubt', () => {
+  it('returns every match for an ambiguous name', () => {
     expect(find('00077')).toHaveLength(2);
     expect(find('BEN')).toHaveLength(2);
   });

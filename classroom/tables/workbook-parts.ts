@@ -23,7 +23,10 @@ export interface Relationship {
 
 export const workbookPath = 'xl/workbook.xml';
 
-/** A gradebook with 2,000 learners and 200 columns has 400,000 cells in about 15 MiB of XML. Pictures can add much more. */
+/**
+ * A gradebook with 2,000 students and 200 columns has 400,000 cells in about 15 MiB of XML. Images
+ * can add much more.
+ */
 export const maxCells = 2_000_000;
 const maxXmlMiB = 32;
 const maxUnpackedMiB = 256;
@@ -45,7 +48,10 @@ export async function unpackWorkbook(bytes: Uint8Array, path: string): Promise<W
   }
 }
 
-/** Some web servers append text to a download. Spreadsheet programs tolerate that, but yauzl doesn't. */
+/**
+ * Strips text that some web servers append to a download. Spreadsheet applications tolerate it, but
+ * yauzl doesn't.
+ */
 function withoutTrailer(bytes: Uint8Array): Buffer {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const recordEnd = file.lastIndexOf('PK\x05\x06') + 22;
@@ -88,7 +94,10 @@ export function tooLargeError(path: string, problem: string, limit: string): Cla
   );
 }
 
-/** An XML part as text, with CDATA sections turned into ordinary text; empty if there is no such part. */
+/**
+ * Returns an XML part as text, with CDATA sections converted to escaped text. Returns an empty
+ * string if the part is missing.
+ */
 export function readPart(parts: Parts, path: string): string {
   const bytes = (isXml(path) && parts.get(path)) || new Uint8Array();
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
@@ -118,7 +127,7 @@ function findPart(parts: Parts, path: string): string {
   return [...parts.keys()].find((name) => name.toLowerCase() === path.toLowerCase()) ?? path;
 }
 
-/** The XML of the part of a given type that `from` links to; empty if there is none. */
+/** Returns the XML of the part of the given type that `from` links to, or an empty string. */
 export function readLinkedPart(parts: Parts, from: string, type: string): string {
   const link = listRelationships(parts, from).find((candidate) => candidate.type === type);
   return link ? readPart(parts, link.path) : '';

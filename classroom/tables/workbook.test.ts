@@ -38,7 +38,7 @@ describe('annotations', () => {
     expect(sheet.annotations!.at(-1)).toMatchObject({ line: 7, column: 2 });
   });
 
-  it('include text that is struck through by its style or in part, but no empty cells', async () => {
+  it('include fully and partly struck-through text, but not empty cells', async () => {
     const rows = [
       `${textCell('A1', 'ann', style.struck)}<c r="B1" ${style.struck}/>${textCell('C1', 'ben')}`,
       `<c r="A2" t="s"><v>0</v></c><c r="B2" t="s" ${style.struck}><v>1</v></c>`,

@@ -3,27 +3,30 @@ import { formatAddress, parseRange } from './cell-references.ts';
 import { type CellValue, createCellReader } from './cell-values.ts';
 import { decodeFile, isXlsx } from './encoding.ts';
 import type { StoredCell } from './sheet-cells.ts';
-import { attribute, listElements, type Position, readAddress } from './sheet-xml.ts';
+import { attribute, listElements, type Position, parseCellAddress } from './sheet-xml.ts';
 import { maxCells, tooLargeError, unpackWorkbook, type Workbook } from './workbook-parts.ts';
 import { readWorksheets, type Worksheet } from './worksheets.ts';
 
-/** A table as CSV text, and how messages name it. */
+/** A table as CSV text. `path` identifies it in messages. */
 export interface Sheet {
   /** Empty for a text file. */
   readonly name: string;
   readonly path: string;
   readonly text: string;
-  /** The spreadsheet program shows no tab for it. */
+  /** Whether the sheet's tab is hidden. */
   readonly isHidden?: boolean;
   /** In reading order. A text file has none. */
   readonly annotations?: readonly CellAnnotation[];
 }
 
-/** Something about a cell that the CSV text can't express. An empty cell can lie beyond the last line or column of the text. */
+/**
+ * Information about a cell that CSV can't express. An empty cell may be beyond the text's last line
+ * or column.
+ */
 export interface CellAnnotation {
-  /** The line of the sheet's text, from 1, like `TableRow.line`. */
+  /** The one-based line in the sheet's text, like `TableRow.line`. */
   readonly line: number;
-  /** The index in that line, from 0. */
+  /** The zero-based index in that line. */
   readonly column: number;
   /** For example, `C7`. */
   readonly address: string;
@@ -32,7 +35,7 @@ export interface CellAnnotation {
   readonly text: string;
 }
 
-/** What to do about formulas without a result. */
+/** The fix for formulas that have no result. */
 export const calculateAdvice =
   'Open the workbook in your spreadsheet program, recalculate it (Ctrl+Shift+F9 in LibreOffice), save it, and try again.';
 
@@ -40,7 +43,10 @@ type Cell = StoredCell & CellValue;
 
 const maxCharacters = 32_000_000;
 
-/** The sheets of an .xlsx file, with a line for each row; a text file is one sheet. Throws ClassInputError. */
+/**
+ * Reads each sheet of an .xlsx file as CSV text, one line per row. A text file is a single sheet.
+ * Throws ClassInputError.
+ */
 export async function readSheets(bytes: Uint8Array, path: string): Promise<Sheet[]> {
   if (!isXlsx(bytes)) return [{ name: '', path, text: decodeFile(bytes, path) }];
   const workbook = await unpackWorkbook(bytes, path);
@@ -57,7 +63,7 @@ export function toSheets(workbook: Workbook, worksheets: readonly Worksheet[]): 
       .filter(({ result, formula }) => result || formula !== undefined)
       .map((cell): Cell => ({ ...cell, ...readCell(cell) }));
     const comments = readComments(workbook.parts, part).map(({ address, text }) =>
-      annotate(readAddress(address), 'comment', text),
+      annotate(parseCellAddress(address), 'comment', text),
     );
     const annotations = [...comments, ...cells.flatMap(annotateCell)].sort(
       (a, b) => a.line - b.line || a.column - b.column,
@@ -77,7 +83,7 @@ function annotate(cell: Position, kind: CellAnnotation['kind'], text: string): C
   return { line: cell.row, column: cell.column - 1, address: formatAddress(cell), kind, text };
 }
 
-/** The texts of a sheet by row and column, from 0. Both arrays are sparse. */
+/** A sheet's values by zero-based row and column. Both arrays are sparse. */
 type Rows = (string[] | undefined)[];
 
 /** A row with nothing but errors counts as empty, because formulas are often filled down past the end of a table. */
@@ -104,7 +110,10 @@ function widthOf(rows: Rows): number {
   return rows.reduce((width, row) => Math.max(width, row?.length ?? 0), 0);
 }
 
-/** Adds a sheet to the workbook's running `size`. A small file can make a huge text, with a distant cell or a repeated string. */
+/**
+ * Adds a sheet to the workbook's running `size` and enforces the limits. A distant cell or a
+ * repeated string can expand a small file into a huge text.
+ */
 function checkSize(rows: Rows, size: { cells: number; characters: number }, path: string): void {
   const filled = rows.filter((row) => row !== undefined);
   const width = widthOf(filled);

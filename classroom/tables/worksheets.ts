@@ -15,7 +15,7 @@ import {
 export interface Worksheet {
   readonly name: string;
   readonly isHidden: boolean;
-  /** Its path in the archive. */
+  /** The sheet's path in the archive. */
   readonly part: string;
   readonly xml: string;
   readonly cells: readonly StoredCell[];
@@ -62,7 +62,10 @@ function listWorksheets({ parts, path }: Workbook): Omit<Worksheet, 'xml' | 'cel
   return sheets;
 }
 
-/** XlsxWriter, which pandas uses, can't calculate. It stores 0 for every formula, and always writes these settings. */
+/**
+ * Detects files from XlsxWriter (used by pandas), which can't calculate. It stores 0 for every
+ * formula and always writes these settings.
+ */
 function hasPlaceholderResults({ parts }: Workbook, sheets: readonly Worksheet[]): boolean {
   const [settings = ''] = listElements(readPart(parts, workbookPath), 'calcPr');
   return (

@@ -11,17 +11,17 @@ import { roundPoints } from '../gradebook/points.ts';
 import type { TermFormat } from './formats.ts';
 import type { Term, TermRow } from './term.ts';
 
-type Into = Pick<ExportOptions, 'into'> & FillOptions;
-type Writer = (term: Term, options: Into) => ExportResult | Promise<ExportResult>;
+type TargetOptions = Pick<ExportOptions, 'into'> & FillOptions;
+type Writer = (term: Term, options: TargetOptions) => ExportResult | Promise<ExportResult>;
 
 const writers: Readonly<Record<TermFormat, Writer>> = {
   csv: (term, options) =>
     options.into
-      ? fillTable(asGradebook(term), filledFile(term, options))
-      : { data: termCsv(term), remarks: [], complete: true },
-  json: (term) => ({ data: termJson(term), remarks: [], complete: true }),
+      ? fillTable(asGradebook(term), toTargetFile(term, options))
+      : { data: formatTermCsv(term), remarks: [], complete: true },
+  json: (term) => ({ data: formatTermJson(term), remarks: [], complete: true }),
   canvas: (term, options) => {
-    if (options.into) return fillCanvas(asGradebook(term), filledFile(term, options));
+    if (options.into) return fillCanvas(asGradebook(term), toTargetFile(term, options));
     throw new ClassInputError(
       'Canvas can only import a gradebook that it exported.',
       "Pass your course's gradebook export: --into grades.csv",
@@ -29,23 +29,35 @@ const writers: Readonly<Record<TermFormat, Writer>> = {
   },
   moodle: (term, options) =>
     options.into
-      ? fillMoodle(asGradebook(term), filledFile(term, options))
+      ? fillMoodle(asGradebook(term), toTargetFile(term, options))
       : exportMoodleCsv(asGradebook(term)),
 };
 
-/** The term in a form for elsewhere. Throws ClassInputError for what the form needs and was not given. */
+/**
+ * Exports the term's grades. Throws ClassInputError if the format needs an option that's missing.
+ */
 export async function exportTerm(
   term: Term,
   format: TermFormat,
-  options: Into = {},
+  options: TargetOptions = {},
 ): Promise<ExportResult> {
   return writers[format](term, options);
 }
 
-/** A line a learner. What has no grade is empty. */
-function termCsv({ weeks, rows }: Term): string {
-  const who = ['id', 'name', 'email', 'group', 'status', 'total', 'of', 'so far', 'dropped'];
-  const columns = weeks.flatMap(({ title }) => [`${title} percent`, `${title} status`]);
+/** Formats one line per student. Missing grades are left empty. */
+function formatTermCsv({ weeks, rows }: Term): string {
+  const learnerColumns = [
+    'id',
+    'name',
+    'email',
+    'group',
+    'status',
+    'total',
+    'of',
+    'so far',
+    'dropped',
+  ];
+  const weekColumns = weeks.flatMap(({ title }) => [`${title} percent`, `${title} status`]);
   const lines = rows.map(({ learner, status, total, soFar, cells }) => [
     ...[learner.id, learner.name, learner.email, learner.group],
     ...[status, total ?? '', 100, soFar ?? ''],
@@ -55,11 +67,18 @@ function termCsv({ weeks, rows }: Term): string {
       status,
     ]),
   ]);
-  return formatCsv([[...who, ...columns], ...lines]);
+  return formatCsv([[...learnerColumns, ...weekColumns], ...lines]);
 }
 
-/** `course/term/v1`. What has no grade is null, so that no program takes it for a 0. */
-function termJson({ rules: { title, drop, absent, zeros = false }, weeks, rows }: Term): string {
+/**
+ * Formats the term as `course/term/v1`. Missing grades are null, so that no consumer mistakes them
+ * for 0.
+ */
+function formatTermJson({
+  rules: { title, drop, absent, zeros = false },
+  weeks,
+  rows,
+}: Term): string {
   const data = {
     format: 'course/term/v1',
     ...{ title, of: 100, drop, absent, zeros },
@@ -78,19 +97,22 @@ function termJson({ rules: { title, drop, absent, zeros = false }, weeks, rows }
   return `${JSON.stringify(data, null, 2)}\n`;
 }
 
-/** The term as one assignment of 100 points. Who has no grade is not in it, so their cell in the school's file stays as it is. */
+/**
+ * Presents the term as a single 100-point assignment. Students without a grade are left out, so
+ * their cells in the school's file stay unchanged.
+ */
 function asGradebook({ rules: { title }, rows }: Term): Gradebook {
-  const settled = rows.filter(isSettled);
-  if (settled.length === 0)
+  const finalRows = rows.filter(isFinal);
+  if (finalRows.length === 0)
     throw new ClassInputError(
       'No one has a term grade yet.',
       "Run the same command without --format to see what's still open.",
     );
   const rules = { title, exercises: [], dueMs: null, late: null, feedback: 'class' } as const;
-  return { rules, rows: settled.map(asRow), of: 100, questions: [] };
+  return { rules, rows: finalRows.map(asRow), of: 100, questions: [] };
 }
 
-function isSettled({ status }: TermRow): boolean {
+function isFinal({ status }: TermRow): boolean {
   return status === 'graded' || status === 'excused';
 }
 
@@ -99,8 +121,8 @@ function asRow({ learner, status, total }: TermRow): GradebookRow {
   return { learner, excused: status === 'excused', total: total ?? 0, ...rest };
 }
 
-function filledFile({ rows }: Term, { into, column, sheet, outOf }: Into): TableFile {
+function toTargetFile({ rows }: Term, { into, column, sheet, outOf }: TargetOptions): TableFile {
   const names = new Map(rows.map((row) => [row.learner, row.names]));
-  const others = rows.filter((row) => !isSettled(row)).map(asRow);
+  const others = rows.filter((row) => !isFinal(row)).map(asRow);
   return { ...into!, column, sheet, outOf, others, getNames: (learner) => names.get(learner)! };
 }

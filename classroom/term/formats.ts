@@ -1,4 +1,4 @@
-/** The forms in which a term can be taken elsewhere. */
+/** The export formats for term grades. */
 export const termFormats = ['csv', 'json', 'canvas', 'moodle'] as const;
 
 export type TermFormat = (typeof termFormats)[number];

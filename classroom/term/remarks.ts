@@ -2,36 +2,38 @@ import { countNoun } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { hasRoster } from './follow-learners.ts';
-import { isWaitedFor, type Term, type TermRow, type WeekStatus } from './term.ts';
+import { isPending, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
-import { tellLearner } from './wording.ts';
+import { formatLearnerName } from './wording.ts';
 
-/** What keeps a term's grades from being final, each with what to do. */
-export function listOpen(term: Term): string[] {
-  return term.weeks.filter(({ weight }) => weight > 0).flatMap((week) => listOpenIn(term, week));
+/** Lists what keeps the term's grades from being final, and how to resolve each item. */
+export function listUnresolved(term: Term): string[] {
+  return term.weeks
+    .filter(({ weight }) => weight > 0)
+    .flatMap((week) => listUnresolvedInWeek(term, week));
 }
 
-function listOpenIn({ rows }: Term, week: Week): string[] {
+function listUnresolvedInWeek({ rows }: Term, week: Week): string[] {
   const { folder, grades } = week;
   if (!grades)
     return [
       `${folder} hasn't been graded yet, so no one has a term grade. Grade it, or leave it out to see the grades so far.`,
     ];
-  const waiting = (wanted: WeekStatus) =>
+  const rowsWaitingFor = (wanted: WeekStatus) =>
     rows.filter(
       ({ status, cells }) =>
         status === 'ungraded' &&
-        cells.some((cell) => cell.week === week && cell.status === wanted && isWaitedFor(cell)),
+        cells.some((cell) => cell.week === week && cell.status === wanted && isPending(cell)),
     );
   const { length: questions } = grades.questions;
   return [
-    ...tellOf(
-      waiting('ungraded'),
+    ...describeRows(
+      rowsWaitingFor('ungraded'),
       `${folder}: no grade yet for`,
       "That week's report explains why. Resolve it there, or add --zeros to count it as 0.",
     ),
-    ...tellOf(
-      waiting('unknown'),
+    ...describeRows(
+      rowsWaitingFor('unknown'),
       hasRoster(week)
         ? `${folder}: its roster doesn't include`
         : `${folder} has no roster, and no work from`,
@@ -43,22 +45,22 @@ function listOpenIn({ rows }: Term, week: Week): string[] {
   ];
 }
 
-/** What the teacher should know although it holds no grade back. */
-export function listNotes({ rules, rows, weeks, strangers }: Term): string[] {
-  const having = (wanted: WeekStatus) =>
+/** Lists informational notes that don't block any grade. */
+export function listNotes({ rules, rows, weeks, unenrolled }: Term): string[] {
+  const rowsWithStatus = (wanted: WeekStatus) =>
     rows.filter(({ cells }) => cells.some(({ status }) => status === wanted));
-  const unknown = strangers.flatMap((person) =>
+  const unknown = unenrolled.flatMap((person) =>
     [...person].map(([{ folder }, { learner }]) => `${learner.id} in ${folder}`),
   );
   const isSkipped = rules.absent === 'skip';
   return [
-    ...tellOf(
-      having('not-joined'),
+    ...describeRows(
+      rowsWithStatus('not-joined'),
       'Joined late:',
       isSkipped ? "Their earlier weeks don't count." : 'Their earlier weeks count as 0.',
     ),
-    ...tellOf(
-      having('left'),
+    ...describeRows(
+      rowsWithStatus('left'),
       'Left the class:',
       isSkipped
         ? 'They get no grade. With --absent zero, their missing weeks count as 0.'
@@ -75,7 +77,7 @@ export function listNotes({ rules, rows, weeks, strangers }: Term): string[] {
   ];
 }
 
-function tellOf(rows: readonly TermRow[], before: string, after: string): string[] {
-  const names = rows.map(({ learner }) => tellLearner(learner));
-  return names.length > 0 ? [`${before} ${formatNameList(names)}. ${after}`] : [];
+function describeRows(rows: readonly TermRow[], prefix: string, suffix: string): string[] {
+  const names = rows.map(({ learner }) => formatLearnerName(learner));
+  return names.length > 0 ? [`${prefix} ${formatNameList(names)}. ${suffix}`] : [];
 }

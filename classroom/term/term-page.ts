@@ -4,17 +4,23 @@ import { renderPage, renderStats } from '../pages/page.ts';
 import { renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
-import type { Behind } from './behind.ts';
-import { listNotes, listOpen } from './remarks.ts';
+import type { AtRiskLearner } from './behind.ts';
+import { listNotes, listUnresolved } from './remarks.ts';
 import type { Term, TermCell, TermRow, WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
-import { listCellNotes, statusWords, tellLearner, tellPercent, tellRules } from './wording.ts';
+import {
+  describeRules,
+  formatLearnerName,
+  formatPercent,
+  listCellNotes,
+  statusLabels,
+} from './wording.ts';
 
-/** What a term's page is made from. */
-export interface TermPageFacts {
+/** The input for the term report page. */
+export interface TermPageData {
   readonly term: Term;
-  readonly behind: readonly Behind[];
-  /** The address of a week's page, or of a learner's feedback in it. */
+  readonly atRisk: readonly AtRiskLearner[];
+  /** Returns the URL of a week's report, or of a student's feedback for that week. */
   linkTo(week: Week, learner?: string): string;
 }
 
@@ -24,70 +30,73 @@ td small { display: block; color: var(--quiet); } td.number a { text-decoration:
 .dropped { color: var(--quiet); text-decoration: line-through; }
 `;
 
-/** A term at a glance: what is open, who falls behind and why, each week, each learner. */
-export function termPage(facts: TermPageFacts): string {
-  const { term, behind } = facts;
-  const open = listOpen(term);
+/**
+ * Renders the term's HTML report: unresolved issues, students who are falling behind and why, and
+ * tables of weeks and students.
+ */
+export function renderTermPage(data: TermPageData): string {
+  const { term, atRisk } = data;
+  const unresolved = listUnresolved(term);
   const body = markup`<h1>${term.rules.title}</h1>
-<p class="quiet">${tellRules(term)}</p>
-${factList(facts)}
-${open.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${open.map((text) => markup`<li>${text}</li>`)}</ul>`}
-${term.weeks.map((week) => questionList(facts, week))}
+<p class="quiet">${describeRules(term)}</p>
+${renderSummary(data)}
+${unresolved.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${unresolved.map((text) => markup`<li>${text}</li>`)}</ul>`}
+${term.weeks.map((week) => renderQuestions(data, week))}
 <h2 id="behind">Falling behind</h2>
-${behind.length > 0 ? renderTable(['Student', '#So far', 'Reason'], behind.map(behindMarkup)) : markup`<p>No one.</p>`}
+${atRisk.length > 0 ? renderTable(['Student', '#So far', 'Reason'], atRisk.map(renderAtRiskRow)) : markup`<p>No one.</p>`}
 <h2 id="weeks">Weeks</h2>
 ${renderTable(
   ['Week', '#Weight', '#Mean', '#Not submitted', '#Excused', '#No grade yet'],
-  term.weeks.map((week) => weekMarkup(facts, week)),
+  term.weeks.map((week) => renderWeekRow(data, week)),
 )}
 <h2 id="learners">Students</h2>
 ${listNotes(term).map((text) => markup`<p class="quiet">${text}</p>`)}
 ${renderTable(
   ['Student', '#Term (%)', ...term.weeks.map(({ title }) => `#${title}`)],
-  term.rows.map((row) => learnerMarkup(facts, row)),
+  term.rows.map((row) => renderLearnerRow(data, row)),
 )}`;
   return renderPage(term.rules.title, body, { script: sortScript, style });
 }
 
-function questionList({ linkTo }: TermPageFacts, week: Week): Markup | null {
+function renderQuestions({ linkTo }: TermPageData, week: Week): Markup | null {
   const questions = week.grades?.questions ?? [];
   if (questions.length === 0 || week.weight === 0) return null;
   return markup`<h3>Questions for <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(renderQuestionItem)}</ol>`;
 }
 
-function factList({ term: { rows, weeks }, behind }: TermPageFacts): Markup {
-  const staying = rows.filter(({ status }) => status !== 'left');
+function renderSummary({ term: { rows, weeks }, atRisk }: TermPageData): Markup {
+  const enrolled = rows.filter(({ status }) => status !== 'left');
   return renderStats([
-    ['students', staying.length],
+    ['students', enrolled.length],
     ['weeks graded', `${weeks.filter(({ grades }) => grades).length} of ${weeks.length}`],
-    ['mean so far', tellMean(staying.map(({ soFar }) => soFar))],
-    ['falling behind', behind.length],
+    ['mean so far', formatMean(enrolled.map(({ soFar }) => soFar))],
+    ['falling behind', atRisk.length],
   ]);
 }
 
-function behindMarkup({ row: { learner, soFar }, reasons }: Behind): Markup {
-  return markup`<tr><td class="name">${tellLearner(learner)}</td><td class="number" data-sort="${soFar}">${tellPercent(soFar!)}</td><td class="text">${reasons.join(' ')}</td></tr>`;
+function renderAtRiskRow({ row: { learner, soFar }, reasons }: AtRiskLearner): Markup {
+  return markup`<tr><td class="name">${formatLearnerName(learner)}</td><td class="number" data-sort="${soFar}">${formatPercent(soFar!)}</td><td class="text">${reasons.join(' ')}</td></tr>`;
 }
 
-function weekMarkup({ term, linkTo }: TermPageFacts, week: Week): Markup {
-  const place = term.weeks.indexOf(week);
-  const cells = term.rows.map(({ cells }) => cells[place]!);
+function renderWeekRow({ term, linkTo }: TermPageData, week: Week): Markup {
+  const index = term.weeks.indexOf(week);
+  const cells = term.rows.map(({ cells }) => cells[index]!);
   const count = (...wanted: WeekStatus[]) =>
     cells.filter(({ status }) => wanted.includes(status)).length || '';
-  const mean = tellMean(cells.map(({ row, percent }) => row && percent));
+  const mean = formatMean(cells.map(({ row, percent }) => row && percent));
   const title = week.grades ? markup`<a href="${linkTo(week)}">${week.title}</a>` : week.title;
   const counts = [count('not-submitted'), count('excused'), count('ungraded', 'unknown', 'ahead')];
-  return markup`<tr><td class="text" data-sort="${place}">${title}</td><td class="number">${week.weight}</td><td class="number" data-sort="${Number.parseFloat(mean) || 0}">${mean}</td>${counts.map((n) => markup`<td class="number" data-sort="${n || 0}">${n}</td>`)}</tr>`;
+  return markup`<tr><td class="text" data-sort="${index}">${title}</td><td class="number">${week.weight}</td><td class="number" data-sort="${Number.parseFloat(mean) || 0}">${mean}</td>${counts.map((n) => markup`<td class="number" data-sort="${n || 0}">${n}</td>`)}</tr>`;
 }
 
-function learnerMarkup(facts: TermPageFacts, row: TermRow): Markup {
+function renderLearnerRow(data: TermPageData, row: TermRow): Markup {
   const { learner, status, total, soFar, cells } = row;
-  const note = status === 'ungraded' && soFar !== null ? `${soFar} so far` : statusWords[status];
+  const note = status === 'ungraded' && soFar !== null ? `${soFar} so far` : statusLabels[status];
   const grade = total === null ? markup`–<small>${note}</small>` : markup`<b>${total}</b>`;
-  return markup`<tr><td class="name">${tellLearner(learner)}</td><td class="number" data-sort="${soFar ?? -1}">${grade}</td>${cells.map((cell) => cellMarkup(facts, cell))}</tr>`;
+  return markup`<tr><td class="name">${formatLearnerName(learner)}</td><td class="number" data-sort="${soFar ?? -1}">${grade}</td>${cells.map((cell) => renderCell(data, cell))}</tr>`;
 }
 
-function cellMarkup({ linkTo }: TermPageFacts, cell: TermCell): Markup {
+function renderCell({ linkTo }: TermPageData, cell: TermCell): Markup {
   const { week, row, percent, dropped } = cell;
   const text = percent === null ? '–' : roundPoints(percent);
   const number = dropped ? markup`<span class="dropped">${text}</span>` : text;
@@ -95,7 +104,7 @@ function cellMarkup({ linkTo }: TermPageFacts, cell: TermCell): Markup {
   return markup`<td class="number" data-sort="${percent ?? -1}">${linked}<small>${listCellNotes(cell).join(', ')}</small></td>`;
 }
 
-function tellMean(percents: readonly (number | null)[]): string {
+function formatMean(percents: readonly (number | null)[]): string {
   const known = percents.filter((percent) => percent !== null);
   if (known.length === 0) return '–';
   return `${(known.reduce((sum, percent) => sum + percent, 0) / known.length).toFixed(1)}%`;

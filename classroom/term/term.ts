@@ -3,24 +3,24 @@ import { getOutcome } from '../export/outcome.ts';
 import { type GradebookRow, hasNoWork } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { type Attendance, followLearners, hasRoster } from './follow-learners.ts';
+import { hasRoster, type LearnerWeeks, linkLearners } from './follow-learners.ts';
 import type { Week } from './week.ts';
-import { keepBest, meanOf } from './weigh.ts';
+import { keepBest, weightedMean } from './weigh.ts';
 
-/** How weeks become one grade. */
+/** The rules for combining weekly grades into a term grade. */
 export interface TermRules {
   readonly title: string;
-  /** How many of each learner's worst weeks do not count. */
+  /** How many of each student's worst weeks to drop. */
   readonly drop: number;
-  /** What a week counts in which somebody had not joined yet, or had left. */
+  /** How to count the weeks before a student joined or after they left. */
   readonly absent: 'skip' | 'zero';
-  /** Count as 0 what has no grade in a week that has a class. */
+  /** Count ungraded work as 0 in weeks that have been graded. */
   readonly zeros?: boolean | undefined;
 }
 
 /**
- * How a learner stands in a week. `ungraded`: their work has no grade. `unknown`: the week does not have them, and nothing says
- * why. `ahead`: the week has no class yet.
+ * A student's status in one week. `ungraded`: their work has no grade. `unknown`: they're missing
+ * from the week for no known reason. `ahead`: the week hasn't been graded yet.
  */
 export type WeekStatus =
   | 'graded'
@@ -32,85 +32,92 @@ export type WeekStatus =
   | 'unknown'
   | 'ahead';
 
-/** One learner's one week. */
+/** One student's result for one week. */
 export interface TermCell {
   readonly week: Week;
   readonly row: GradebookRow | null;
   readonly status: WeekStatus;
-  /** From 0 to 100, not rounded; null where nothing counts. */
+  /** From 0 to 100, unrounded. Null if the week doesn't count. */
   readonly percent: number | null;
   readonly dropped: boolean;
 }
 
-/** One learner's term. */
+/** One student's results for the whole term. */
 export interface TermRow {
-  /** As their last week knows them. */
+  /** The student's details from their latest week. */
   readonly learner: StoredLearner;
   readonly names: KnownNames;
   readonly cells: readonly TermCell[];
-  /** `excused`: no week counts for them. */
+  /** `excused` means that none of their weeks count. */
   readonly status: 'graded' | 'ungraded' | 'excused' | 'left';
-  /** The grade from 0 to 100, rounded to hundredths; null unless the status is `graded`. */
+  /** The term grade from 0 to 100, rounded to two decimals. Null unless the status is `graded`. */
   readonly total: number | null;
-  /** The same of the weeks that have a grade; null where none has. */
+  /** The grade over the weeks graded so far, or null if there are none. */
   readonly soFar: number | null;
 }
 
-/** The grades of a term. Nothing of it is stored: it follows from the weeks each time. */
+/**
+ * The grades of a term, which is a series of weekly assignments. They're computed from the weeks
+ * each time and never stored.
+ */
 export interface Term {
   readonly rules: TermRules;
   readonly weeks: readonly Week[];
   readonly rows: readonly TermRow[];
-  /** Work of somebody whom no roster knows. It is in no grade. */
-  readonly strangers: readonly Attendance[];
+  /** Work from people who aren't on any roster. It doesn't count toward any grade. */
+  readonly unenrolled: readonly LearnerWeeks[];
 }
 
-/** Makes a term of weeks, the earliest first. Throws ClassInputError where one id stands for two people. */
-export function makeTerm(rules: TermRules, weeks: readonly Week[]): Term {
-  const people = followLearners(weeks);
-  const isLearner = (person: Attendance) =>
+/**
+ * Computes the term from its weeks, earliest first. Throws ClassInputError if one id refers to two
+ * people.
+ */
+export function computeTerm(rules: TermRules, weeks: readonly Week[]): Term {
+  const people = linkLearners(weeks);
+  const isLearner = (person: LearnerWeeks) =>
     [...person].some(([week, { learner }]) => learner.inRoster || !hasRoster(week));
-  const rows = people.filter(isLearner).map((person) => makeRow(rules, weeks, person));
-  return { rules, weeks, rows, strangers: people.filter((person) => !isLearner(person)) };
+  const rows = people.filter(isLearner).map((person) => computeRow(rules, weeks, person));
+  return { rules, weeks, rows, unenrolled: people.filter((person) => !isLearner(person)) };
 }
 
-/** Whether a learner's grade must wait for this week. */
-export function isWaitedFor({ week, status, percent }: TermCell): boolean {
+/** Checks whether this week keeps the student's grade from being final. */
+export function isPending({ week, status, percent }: TermCell): boolean {
   return week.weight > 0 && percent === null && ['ungraded', 'unknown', 'ahead'].includes(status);
 }
 
-function makeRow(rules: TermRules, weeks: readonly Week[], person: Attendance): TermRow {
-  const made = weeks.map((week) => makeCell(rules, week, weeks, person));
-  const counting = made.flatMap(({ week, percent }) =>
+function computeRow(rules: TermRules, weeks: readonly Week[], person: LearnerWeeks): TermRow {
+  const weekCells = weeks.map((week) => computeCell(rules, week, weeks, person));
+  const counting = weekCells.flatMap(({ week, percent }) =>
     percent === null || week.weight === 0 ? [] : [{ week, percent, weight: week.weight }],
   );
   const kept = keepBest(counting, rules.drop);
   const dropped = counting.filter((one) => !kept.includes(one)).map(({ week }) => week);
-  const cells = made.map((cell) => ({ ...cell, dropped: dropped.includes(cell.week) }));
-  const soFar = kept.length === 0 ? null : roundPoints(meanOf(kept));
-  const status = statusOfTerm(cells);
-  const seen = [...person];
-  const [week, { learner }] = seen.findLast(([, row]) => row.learner.inRoster) ?? seen.at(-1)!;
+  const cells = weekCells.map((cell) => ({ ...cell, dropped: dropped.includes(cell.week) }));
+  const soFar = kept.length === 0 ? null : roundPoints(weightedMean(kept));
+  const status = getTermStatus(cells);
+  const appearances = [...person];
+  const [week, { learner }] =
+    appearances.findLast(([, row]) => row.learner.inRoster) ?? appearances.at(-1)!;
   const total = status === 'graded' ? soFar : null;
   return { learner, names: week.namesOf(learner), cells, status, total, soFar };
 }
 
-function statusOfTerm(cells: readonly TermCell[]): TermRow['status'] {
+function getTermStatus(cells: readonly TermCell[]): TermRow['status'] {
   const counting = cells.filter(({ week }) => week.weight > 0);
   if (counting.some(({ status, percent }) => status === 'left' && percent === null)) return 'left';
-  if (counting.some(isWaitedFor)) return 'ungraded';
+  if (counting.some(isPending)) return 'ungraded';
   return counting.some(({ percent }) => percent !== null) ? 'graded' : 'excused';
 }
 
-function makeCell(
+function computeCell(
   { absent, zeros }: TermRules,
   week: Week,
   weeks: readonly Week[],
-  person: Attendance,
+  person: LearnerWeeks,
 ): Omit<TermCell, 'dropped'> {
   const row = person.get(week);
   if (!row) {
-    const status = whyAbsent(week, weeks, person);
+    const status = getAbsenceStatus(week, weeks, person);
     const isZero = status === 'unknown' ? zeros : status !== 'ahead' && absent === 'zero';
     return { week, row: null, status, percent: isZero ? 0 : null };
   }
@@ -121,12 +128,15 @@ function makeCell(
   return { week, row, status: hasNoWork(row.cells) ? 'not-submitted' : 'graded', percent };
 }
 
-/** Only rosters tell that somebody has joined or left. */
-function whyAbsent(week: Week, weeks: readonly Week[], person: Attendance): WeekStatus {
+/**
+ * Explains why a student is missing from a week. Only rosters can show that they joined late or
+ * left.
+ */
+function getAbsenceStatus(week: Week, weeks: readonly Week[], person: LearnerWeeks): WeekStatus {
   if (!week.grades) return 'ahead';
-  const seen = [...person];
-  if (!hasRoster(week) || !seen.some(([, row]) => row.learner.inRoster)) return 'unknown';
-  const place = weeks.indexOf(week);
-  if (place < weeks.indexOf(seen[0]![0])) return 'not-joined';
-  return place > weeks.indexOf(seen.at(-1)![0]) ? 'left' : 'unknown';
+  const appearances = [...person];
+  if (!hasRoster(week) || !appearances.some(([, row]) => row.learner.inRoster)) return 'unknown';
+  const index = weeks.indexOf(week);
+  if (index < weeks.indexOf(appearances[0]![0])) return 'not-joined';
+  return index > weeks.indexOf(appearances.at(-1)![0]) ? 'left' : 'unknown';
 }

@@ -11,36 +11,39 @@ import type { StoredLearner } from '../store/parse-rows.ts';
 
 /** One assignment of a term. */
 export interface Week {
-  /** Its output folder, as the teacher named it. */
+  /** The week's output folder, as the teacher typed it. */
   readonly folder: string;
   readonly title: string;
   readonly weight: number;
-  /** Null: the folder has no class yet. */
+  /** Null if the folder has no graded class yet. */
   readonly grades: Gradebook | null;
   namesOf(learner: StoredLearner): KnownNames;
 }
 
-/** A weight that the teacher gives in place of the assignment's. */
-export interface GivenWeight {
+/** A `--weight` option, which overrides the assignment's own weight. */
+export interface WeightOverride {
   readonly folder: string;
   readonly weight: number;
 }
 
-/** Reads the classes of some output folders, the earliest first. Throws ClassInputError. */
+/**
+ * Reads the classes in these output folders and returns them earliest first. Throws
+ * ClassInputError.
+ */
 export async function readWeeks(
   folders: readonly string[],
-  weights: readonly GivenWeight[],
+  weights: readonly WeightOverride[],
   catalog: readonly Exercise[],
   options: StoreOptions = {},
 ): Promise<Week[]> {
-  checkFolders(folders, weights);
+  validateFolders(folders, weights);
   const weeks: Week[] = [];
   for (const folder of folders) {
     const week = await readWeek(folder.replace(/(?<=.)[/\\]+$/, ''), catalog, options);
-    const given = weights.findLast((one) => placeOf(one.folder) === placeOf(folder));
-    weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : (given ?? week).weight });
+    const override = weights.findLast((one) => canonicalPath(one.folder) === canonicalPath(folder));
+    weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : (override ?? week).weight });
   }
-  if (weeks.some(({ grades }) => grades)) return orderWeeks(withOwnTitles(weeks));
+  if (weeks.some(({ grades }) => grades)) return orderWeeks(withUniqueTitles(weeks));
   throw new ClassInputError(
     `None of these folders contains a graded class: ${folders.join(', ')}.`,
     'Pass the folders that you used as --out for class grade.',
@@ -52,11 +55,17 @@ async function readWeek(
   catalog: readonly Exercise[],
   options: StoreOptions,
 ): Promise<Week> {
-  const ahead = { folder, title: folder, weight: 1, grades: null, namesOf: parseKnownNames(null) };
-  if (!hasClass(folder)) return ahead;
+  const ungradedWeek = {
+    folder,
+    title: folder,
+    weight: 1,
+    grades: null,
+    namesOf: parseKnownNames(null),
+  };
+  if (!hasClass(folder)) return ungradedWeek;
   const course = await CourseClass.open(resolve(folder), catalog, options);
   try {
-    if (!course.rules()) return ahead;
+    if (!course.rules()) return ungradedWeek;
     const grades = await course.gradebook();
     const { title, weight = 1 } = grades.rules;
     const namesOf = parseKnownNames(await course.store.data.getMetadata('names'));
@@ -66,21 +75,21 @@ async function readWeek(
   }
 }
 
-function checkFolders(folders: readonly string[], weights: readonly GivenWeight[]): void {
+function validateFolders(folders: readonly string[], weights: readonly WeightOverride[]): void {
   const file = folders.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
   if (file)
     throw new ClassInputError(
       `${file} is a file, not a folder.`,
       'Pass the folders that you used as --out for class grade.',
     );
-  const places = folders.map(placeOf);
-  const twice = folders.find((_, index) => places.indexOf(places[index]!) !== index);
-  if (twice)
+  const paths = folders.map(canonicalPath);
+  const duplicate = folders.find((_, index) => paths.indexOf(paths[index]!) !== index);
+  if (duplicate)
     throw new ClassInputError(
-      `The week ${twice} is listed twice.`,
-      `List it once. To count it twice, add --weight ${twice}=2`,
+      `The week ${duplicate} is listed twice.`,
+      `List it once. To count it twice, add --weight ${duplicate}=2`,
     );
-  const unknown = weights.find(({ folder }) => !places.includes(placeOf(folder)));
+  const unknown = weights.find(({ folder }) => !paths.includes(canonicalPath(folder)));
   if (unknown)
     throw new ClassInputError(
       `There is a weight for ${unknown.folder}, which isn't one of this term's weeks.`,
@@ -88,26 +97,29 @@ function checkFolders(folders: readonly string[], weights: readonly GivenWeight[
     );
 }
 
-function placeOf(folder: string): string {
+function canonicalPath(folder: string): string {
   return statSync(folder, { throwIfNoEntry: false }) ? realpathSync(folder) : resolve(folder);
 }
 
-/** Titles are the heads of columns, so no two can be the same. */
-function withOwnTitles(weeks: readonly Week[]): Week[] {
+/** Makes titles unique, because they're used as column headers. */
+function withUniqueTitles(weeks: readonly Week[]): Week[] {
   return weeks.map((week) => {
     const isShared = weeks.some((other) => other !== week && other.title === week.title);
     return isShared ? { ...week, title: `${week.title} (${week.folder})` } : week;
   });
 }
 
-/** A shell puts `week-10` before `week-2`. So due times decide, or else the numbers of like names, or else the order as given. */
+/**
+ * Sorts weeks by due date, or else numerically if their folder names differ only in numbers (a
+ * shell puts `week-10` before `week-2`). Otherwise keeps the given order.
+ */
 export function orderWeeks(weeks: readonly Week[]): Week[] {
   const dueOf = ({ grades }: Week) => (grades ? grades.rules.dueMs : Number.MAX_SAFE_INTEGER);
   const areNumbered = new Set(weeks.map(({ folder }) => folder.replace(/\d+/g, ''))).size === 1;
-  const named = areNumbered
+  const byName = areNumbered
     ? weeks.toSorted((a, b) => a.folder.localeCompare(b.folder, 'en', { numeric: true }))
     : [...weeks];
   return weeks.some((week) => dueOf(week) === null)
-    ? named
-    : named.sort((a, b) => dueOf(a)! - dueOf(b)!);
+    ? byName
+    : byName.sort((a, b) => dueOf(a)! - dueOf(b)!);
 }

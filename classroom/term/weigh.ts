@@ -1,28 +1,29 @@
-/** A week's result, from 0 to 100, and how much it counts. */
-export interface Weighed {
+/** A week's score, from 0 to 100, and its weight. */
+export interface WeightedScore {
   readonly percent: number;
   readonly weight: number;
 }
 
-/** The weighted mean; there must be some weight. */
-export function meanOf(weeks: readonly Weighed[]): number {
+/** Returns the weighted mean. The total weight must not be zero. */
+export function weightedMean(weeks: readonly WeightedScore[]): number {
   const weight = weeks.reduce((sum, week) => sum + week.weight, 0);
   return weeks.reduce((sum, week) => sum + week.percent * week.weight, 0) / weight;
 }
 
 /**
- * The weeks to keep so that the mean is highest when `drop` of them go; one always stays. With unequal weights the lowest week is
- * not always the one that harms most, so the choice is improved until it gains nothing (Dinkelbach's method).
+ * Drops up to `drop` weeks so as to maximize the mean, always keeping at least one. With unequal
+ * weights the lowest score isn't always the most harmful, so this iterates until the mean stops
+ * improving (Dinkelbach's method).
  */
-export function keepBest<Week extends Weighed>(weeks: readonly Week[], drop: number): Week[] {
+export function keepBest<Week extends WeightedScore>(weeks: readonly Week[], drop: number): Week[] {
   const keepFor = (mean: number) =>
     weeks
       .toSorted((a, b) => (a.percent - mean) * a.weight - (b.percent - mean) * b.weight)
       .slice(Math.min(drop, weeks.length - 1));
-  let kept = keepFor(meanOf(weeks));
+  let kept = keepFor(weightedMean(weeks));
   for (;;) {
-    const next = keepFor(meanOf(kept));
-    if (!(meanOf(next) > meanOf(kept))) return kept;
+    const next = keepFor(weightedMean(kept));
+    if (!(weightedMean(next) > weightedMean(kept))) return kept;
     kept = next;
   }
 }

@@ -3,8 +3,8 @@ import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Term, TermCell, WeekStatus } from './term.ts';
 
-/** How a week's or a term's status is told. */
-export const statusWords: Readonly<Record<WeekStatus, string>> = {
+/** Labels for the status of a week or term. */
+export const statusLabels: Readonly<Record<WeekStatus, string>> = {
   graded: 'graded',
   'not-submitted': 'not submitted',
   excused: 'excused',
@@ -15,27 +15,27 @@ export const statusWords: Readonly<Record<WeekStatus, string>> = {
   ahead: 'not graded yet',
 };
 
-/** `87.5%`. */
-export function tellPercent(percent: number): string {
+/** Formats a percentage, such as `87.5%`. */
+export function formatPercent(percent: number): string {
   return `${roundPoints(percent)}%`;
 }
 
-/** A learner with name and id. */
-export function tellLearner({ id, name }: StoredLearner): string {
+/** Formats a student as `name (id)`, or just the id if there's no name. */
+export function formatLearnerName({ id, name }: StoredLearner): string {
   return name === id ? id : `${name} (${id})`;
 }
 
-/** What a week's number does not say by itself. */
+/** Returns the notes to show under a week's score, such as "late" or "dropped". */
 export function listCellNotes({ status, dropped, row }: TermCell): string[] {
   return [
-    status !== 'graded' && statusWords[status],
+    status !== 'graded' && statusLabels[status],
     status === 'graded' && row!.percentOff > 0 && 'late',
     dropped && 'dropped',
   ].filter((note) => note !== false);
 }
 
-/** How the grade is made, in a sentence or two. */
-export function tellRules({ rules: { drop, absent, zeros }, weeks }: Term): string {
+/** Describes how the term grade is calculated. */
+export function describeRules({ rules: { drop, absent, zeros }, weeks }: Term): string {
   const areEqual = new Set(weeks.map(({ weight }) => weight)).size === 1;
   return [
     areEqual ? 'All weeks count equally.' : 'Each week counts according to its weight.',

@@ -3,13 +3,16 @@ import { join, relative, sep } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { hasClass } from '../store/open-store.ts';
-import type { Behind } from './behind.ts';
+import type { AtRiskLearner } from './behind.ts';
 import type { Term } from './term.ts';
-import { termPage } from './term-page.ts';
+import { renderTermPage } from './term-page.ts';
 import type { Week } from './week.ts';
 
-/** Writes the term's page into a folder of its own, and gives its path. Throws ClassInputError for a week's folder. */
-export function writeTermPage(term: Term, behind: readonly Behind[], out: string): string {
+/**
+ * Writes the term report to its own folder and returns its path. Throws ClassInputError if `out` is
+ * a week's folder.
+ */
+export function writeTermPage(term: Term, atRisk: readonly AtRiskLearner[], out: string): string {
   if (hasClass(out))
     throw new ClassInputError(
       `${out} contains a graded class, and the term report would overwrite its report.`,
@@ -23,6 +26,6 @@ export function writeTermPage(term: Term, behind: readonly Behind[], out: string
   };
   const path = join(out, 'index.html');
   mkdirSync(out, { recursive: true });
-  writeFileSync(path, termPage({ term, behind, linkTo }));
+  writeFileSync(path, renderTermPage({ term, atRisk, linkTo }));
   return path;
 }

@@ -9,20 +9,23 @@ import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
 import type { UnreadValue } from './unread-value.ts';
 
-/** Collects the input that no reader has used, and applies the teacher's answers to it. `trees` holds the learners' files. */
+/**
+ * Collects the input that no parser consumed and applies the teacher's answers about it. `trees` is
+ * the folder that holds the students' files.
+ */
 export function applyAnswers(
-  read: Omit<ClassSubmissions, 'unparsed' | 'partners'>,
+  submissions: Omit<ClassSubmissions, 'unparsed' | 'partners'>,
   assignment: Assignment,
   trees: string,
 ): ClassSubmissions {
-  const { answers } = read;
-  const search = new NameSearch(read.learners);
-  const byId = new Map(read.learners.map((learner) => [learner.person.id, learner]));
-  const unparsed = collectValues(read, search, assignment).map((value) => {
+  const { answers } = submissions;
+  const search = new NameSearch(submissions.learners);
+  const byId = new Map(submissions.learners.map((learner) => [learner.person.id, learner]));
+  const unparsed = collectValues(submissions, search, assignment).map((value) => {
     const learner = byId.get(value.learner)!;
-    const given = answers.listForValue(value.subject, value.text, meanings);
-    const implied = answers.getText(value.subject) ? [] : impliedAnswer(value, learner);
-    for (const { meaning, isListed } of [...implied, ...given]) {
+    const explicit = answers.listForValue(value.subject, value.text, meanings);
+    const implied = answers.getText(value.subject) ? [] : getImpliedAnswer(value, learner);
+    for (const { meaning, isListed } of [...implied, ...explicit]) {
       const results =
         meaning === 'excused' && isListed
           ? [excuse(learner, value)]
@@ -36,17 +39,21 @@ export function applyAnswers(
   const learners = [...byId.values()].map((learner) => {
     return { ...learner, attempts: orderAttempts(learner.attempts, answers) };
   });
-  const partners = findPartners(read, search, assignment, trees);
-  return sharePartnersWork({ ...read, learners, unparsed, partners });
+  const partners = findPartners(submissions, search, assignment, trees);
+  return sharePartnersWork({ ...submissions, learners, unparsed, partners });
 }
 
-/** A header such as `Extension (days)` needs no question, unless the learner also has an extension in another column. */
-function impliedAnswer(
+/**
+ * A header such as `Extension (days)` needs no question, unless the student also has an extension
+ * in another column.
+ */
+function getImpliedAnswer(
   { origin, label, aside }: UnreadValue,
   { person }: LearnerSubmissions,
 ): { meaning: Meaning; isListed?: boolean }[] {
   if (origin !== 'roster' || aside || person.extension || !findDurationUnit(label)) return [];
   const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));
-  const isPlain = words.length === 2 && words.some((word) => getColumnKind(word) === 'extension');
-  return isPlain ? [{ meaning: 'extension' }] : [];
+  const isUnambiguous =
+    words.length === 2 && words.some((word) => getColumnKind(word) === 'extension');
+  return isUnambiguous ? [{ meaning: 'extension' }] : [];
 }
