@@ -20,5 +20,5 @@ export { readInputBytes } from './setup/input-files.ts';
 export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';
 export { decodeFile, isXlsx } from './tables/encoding.ts';
-export type { TermRequest } from './term/course-term.ts';
 export { termFormats } from './term/formats.ts';
+export type { TermRequest } from './term/summarize-term.ts';

@@ -31,7 +31,7 @@ export async function prepareRun(
 }
 
 /** One gradebook of several classes' output folders. Throws ClassInputError. */
-export const sumUpTerm = lazy(async () => (await import('./term/course-term.ts')).summarizeTerm);
+export const sumUpTerm = lazy(async () => (await import('./term/summarize-term.ts')).summarizeTerm);
 
 /** Grades what the classes of a database need, until nothing is left. Throws ClassInputError. */
 export const workOnClasses = lazy(

@@ -1,7 +1,7 @@
 import { countNoun } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
-import { hasRoster } from './follow-learners.ts';
+import { hasRoster } from './link-learners.ts';
 import { isPending, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
 import { formatLearnerName } from './wording.ts';

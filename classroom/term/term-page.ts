@@ -4,7 +4,7 @@ import { renderPage, renderStats } from '../pages/page.ts';
 import { renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
-import type { AtRiskLearner } from './behind.ts';
+import type { AtRiskLearner } from './at-risk.ts';
 import { listNotes, listUnresolved } from './remarks.ts';
 import type { Term, TermCell, TermRow, WeekStatus } from './term.ts';
 import type { Week } from './week.ts';

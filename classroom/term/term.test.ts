@@ -6,13 +6,13 @@ import {
   type FakeLearner,
 } from '../export/lms-table/testing/fake-gradebook.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { listAtRisk } from './behind.ts';
+import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
 import { listNotes, listUnresolved } from './remarks.ts';
 import { computeTerm, type TermRules } from './term.ts';
 import { renderTermPage } from './term-page.ts';
 import { orderWeeks, type Week } from './week.ts';
-import { keepBest, weightedMean } from './weigh.ts';
+import { keepBest, weightedMean } from './weighted-mean.ts';
 
 type TestLearner = FakeLearner & Partial<Pick<StoredLearner, 'inRoster'>>;
 

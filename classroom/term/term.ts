@@ -3,9 +3,9 @@ import { getOutcome } from '../export/outcome.ts';
 import { type GradebookRow, hasNoWork } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { hasRoster, type LearnerWeeks, linkLearners } from './follow-learners.ts';
+import { hasRoster, type LearnerWeeks, linkLearners } from './link-learners.ts';
 import type { Week } from './week.ts';
-import { keepBest, weightedMean } from './weigh.ts';
+import { keepBest, weightedMean } from './weighted-mean.ts';
 
 /** The rules for combining weekly grades into a term grade. */
 export interface TermRules {

@@ -3,7 +3,7 @@ import { join, relative, sep } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { hasClass } from '../store/open-store.ts';
-import type { AtRiskLearner } from './behind.ts';
+import type { AtRiskLearner } from './at-risk.ts';
 import type { Term } from './term.ts';
 import { renderTermPage } from './term-page.ts';
 import type { Week } from './week.ts';

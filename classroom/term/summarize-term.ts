@@ -5,7 +5,7 @@ import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/table-file.ts';
 import type { StoreOptions } from '../store/open-store.ts';
-import { listAtRisk } from './behind.ts';
+import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
 import type { TermFormat } from './formats.ts';
 import { listNotes, listUnresolved } from './remarks.ts';
