@@ -49,7 +49,7 @@ export class DaemonSetController implements Controller {
     const podsByNode = pods.listByNode();
     const nodeStates = nodes.map((node) => ({
       shouldRun: part.judgeNode(node).shouldRun,
-      there: podsByNode.get(node.name),
+      daemonPod: podsByNode.get(node.name),
     }));
     const status = calculateDaemonSetStatus(set, nodeStates);
     // The next sync replaces the Pods deleted here. If creating Pods fails, the remaining old ones

@@ -22,7 +22,7 @@ type Validation = NonNullable<Spec['validations']>[number];
  * Defaults and validates ValidatingAdmissionPolicies, including their CEL expressions.
  * Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go.
  */
-export function policyStrategy(celCompiler: ExpressionCompiler): Partial<ResourceStrategy> {
+export function policyStrategy(compiler: ExpressionCompiler): Partial<ResourceStrategy> {
   return {
     default(object) {
       const { spec = {}, ...policy } = object as ValidatingAdmissionPolicy;
@@ -39,18 +39,18 @@ export function policyStrategy(celCompiler: ExpressionCompiler): Partial<Resourc
     admit(object) {
       const { spec = {}, status, metadata } = object as ValidatingAdmissionPolicy;
       const observedGeneration = metadata?.generation;
-      const typeChecking = typeCheckPolicy(celCompiler, spec);
+      const typeChecking = typeCheckPolicy(compiler, spec);
       return {
         ...object,
         status: { ...status, observedGeneration, typeChecking },
       } as typeof object;
     },
-    validate: (object) => validatePolicy(celCompiler, object as ValidatingAdmissionPolicy),
+    validate: (object) => validatePolicy(compiler, object as ValidatingAdmissionPolicy),
   };
 }
 
 function validatePolicy(
-  celCompiler: ExpressionCompiler,
+  compiler: ExpressionCompiler,
   { metadata, spec = {} }: ValidatingAdmissionPolicy,
 ): FieldError[] {
   const { paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
@@ -66,14 +66,14 @@ function validatePolicy(
     ...(paramKind ? validateParamKind('spec.paramKind', paramKind) : []),
     ...validateMatchConstraints(matchConstraints),
     ...validateMatchConditions(
-      celCompiler,
+      compiler,
       'spec.matchConditions',
       matchConditions,
       getPolicyVariableTypes(spec, []),
     ),
     ...variables.flatMap(({ name, expression }, i) => [
       ...validateVariableName(`spec.variables[${i}].name`, name),
-      ...validateExpression(celCompiler, `spec.variables[${i}].expression`, expression, {
+      ...validateExpression(compiler, `spec.variables[${i}].expression`, expression, {
         variables: getPolicyVariableTypes(spec, names.slice(0, i)),
         results: ['dyn'],
       }),
@@ -86,7 +86,7 @@ function validatePolicy(
       : []),
     ...validations.flatMap((each, i) =>
       validateValidation(`spec.validations[${i}]`, each, (field, text, resultType) =>
-        validateExpression(celCompiler, field, text, {
+        validateExpression(compiler, field, text, {
           variables: variableTypes,
           results: [resultType],
         }),
@@ -101,7 +101,7 @@ function validatePolicy(
           ? validateString(`${field}.key`, `${metadata.name}/${key}`, qualifiedName)
           : [invalidValue(`${field}.key`, key, 'requires metadata.name be non-empty')]),
         ...validateExpression(
-          celCompiler,
+          compiler,
           `${field}.valueExpression`,
           valueExpression,
           compileOptions,

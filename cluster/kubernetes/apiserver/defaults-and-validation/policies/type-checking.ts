@@ -19,12 +19,12 @@ const maxKindsToCheck = 10;
  * warnings, so the policy still applies.
  * Upstream: apiserver pkg/admission/plugin/policy/validating/typechecking.go.
  */
-export function typeCheckPolicy(celCompiler: ExpressionCompiler, spec: Spec): TypeChecking {
+export function typeCheckPolicy(compiler: ExpressionCompiler, spec: Spec): TypeChecking {
   const kinds = listKinds(spec).slice(0, maxKindsToCheck);
   const variableNames = (spec.variables ?? []).map(({ name }) => name);
   const getWarnings = (expression: string | undefined) =>
     expression
-      ? kinds.flatMap((kind) => findTypeErrors(celCompiler, spec, variableNames, kind, expression))
+      ? kinds.flatMap((kind) => findTypeErrors(compiler, spec, variableNames, kind, expression))
       : [];
   const expressionWarnings = (spec.validations ?? []).flatMap((validation, i) =>
     (['expression', 'messageExpression'] as const).flatMap((field) => {
@@ -37,7 +37,7 @@ export function typeCheckPolicy(celCompiler: ExpressionCompiler, spec: Spec): Ty
 }
 
 function findTypeErrors(
-  celCompiler: ExpressionCompiler,
+  compiler: ExpressionCompiler,
   spec: Spec,
   variableNames: readonly string[],
   { apiVersion, kind }: ApiResource,
@@ -50,7 +50,7 @@ function findTypeErrors(
     object: type,
     oldObject: type,
   };
-  const errors = celCompiler.findTypeErrors(expression, variables);
+  const errors = compiler.findTypeErrors(expression, variables);
   return errors.length > 0 ? [`${apiVersion}, Kind=${kind}: ${errors.join('\n')}`] : [];
 }
 

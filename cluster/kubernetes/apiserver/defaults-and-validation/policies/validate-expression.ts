@@ -13,13 +13,13 @@ import { validateRequiredString } from '../fields/validators.ts';
  * Validates that a CEL expression is present, compiles, and has one of the allowed result types.
  */
 export function validateExpression(
-  celCompiler: ExpressionCompiler,
+  compiler: ExpressionCompiler,
   field: string,
   text: string | undefined,
   options: ExpressionSignature,
 ): FieldError[] {
   if (!text?.trim()) return [requiredValue(field, `${field.split('.').at(-1)} is not specified`)];
-  const { errors, canReturn, type } = celCompiler.compile(text, options);
+  const { errors, canReturn, type } = compiler.compile(text, options);
   if (errors.length > 0)
     return [invalidValue(field, text, `compilation failed: ${errors.join('\n')}`)];
   const { results } = options;
@@ -31,7 +31,7 @@ export function validateExpression(
 
 /** Validates the names and expressions of a policy's or webhook's match conditions. */
 export function validateMatchConditions(
-  celCompiler: ExpressionCompiler,
+  compiler: ExpressionCompiler,
   field: string,
   conditions: readonly MatchCondition[] = [],
   variables: VariableTypes,
@@ -41,7 +41,7 @@ export function validateMatchConditions(
     const conditionField = `${field}[${i}]`;
     return [
       ...(expression?.trim()
-        ? validateExpression(celCompiler, `${conditionField}.expression`, expression, {
+        ? validateExpression(compiler, `${conditionField}.expression`, expression, {
             variables,
             results: ['bool'],
           })
