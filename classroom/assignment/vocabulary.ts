@@ -80,7 +80,7 @@ const vocabulary = {
   platformColumn:
     /\(\d+\)$|(?:current|final) (?:score|points|grade)$|<.*>$|\[total pts|\((?:real|percentage|letter|grade)\)$|cut ?off|late due|allow submissions|letzte abgabemoglichkeit|abgabebeginn|submission (?:id|count)/,
   /** Personal details, scores, and timestamps that are unrelated to the submission. */
-  harmless: prefixes(
+  irrelevant: prefixes(
     'birth|dob\\b|geb|naissance|nacimiento|出生|age\\b|gender|sex\\b|geschlecht|性别|pronoun|preferred|nick|middle|phone|telefon|mobile|address|adresse|city|country|language|sprache',
     'program|major|degree|stud(?:y|ies|ien)|school|college|facult|department|institution|campus|course|class\\b|lecture|level|year|\\p{L}*semester|term\\b|credit|专业|院系|学院|班级',
     '(?:enrol|regist)\\p{L}* (?:date|time|on|at)|date (?:of )?(?:enrol|regist)|anmeldedatum|last (?:seen|activ)|access(?:ed)?\\b|log ?in|letzter zugriff|dernier accès|último acceso',
@@ -123,5 +123,5 @@ export function isIrrelevantField(label: string, value = ''): boolean {
     mentions(label, 'extension', 'deadline', 'allowance', 'submitted', 'late') ||
     findDurationUnit(label) === 'days';
   const isAboutPeople = mentions(label, 'excused', 'noGrade', 'status', 'team', 'group');
-  return mentions(label, 'harmless') && !isAboutTime && !isAboutPeople;
+  return mentions(label, 'irrelevant') && !isAboutTime && !isAboutPeople;
 }

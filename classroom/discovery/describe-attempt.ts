@@ -90,7 +90,7 @@ function describeExerciseProblem(
   { name, matches, otherBranches }: LoadedAttempt,
   id: string,
 ): string[] {
-  const [files, unfit, branch] = [
+  const [files, invalid, branch] = [
     matches.ambiguous.get(id),
     matches.invalid.get(id),
     otherBranches.get(id),
@@ -101,7 +101,7 @@ function describeExerciseProblem(
     return [
       `The work on ${id} is only on the branch "${branch}". Check out that branch or merge it.`,
     ];
-  if (unfit) return [`"${unfit.path}" can't be graded as ${id}: ${unfit.reason}.`];
+  if (invalid) return [`"${invalid.path}" can't be graded as ${id}: ${invalid.reason}.`];
   if (!files) return [];
   const multipleLearnersHint = files.every((file) => file.includes('/'))
     ? ` If "${name}" contains several students' work, run the command on that folder.`

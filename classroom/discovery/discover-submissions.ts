@@ -71,7 +71,7 @@ export async function discoverSubmissions(
   assignment: Assignment,
 ): Promise<ClassSubmissions> {
   const { dir, roster, groups, answers = new Answers() } = options;
-  const { labels, passedOver, ignored } = await labelAllEntries(
+  const { labels, skipped, ignored } = await labelAllEntries(
     { ...options, answers },
     assignment.title,
   );
@@ -125,7 +125,7 @@ export async function discoverSubmissions(
   return applyAnswers(
     {
       learners,
-      skipped: [...passedOver, ...strayNames],
+      skipped: [...skipped, ...strayNames],
       looseFiles: await readSideFiles(dir, '', used),
       nonUtf8Names: entries.filter(({ encoding }) => encoding),
       hasRoster: roster !== null,
@@ -149,22 +149,22 @@ async function labelAllEntries(
     answers,
   }: DiscoveryOptions & { answers: Answers },
   title: string,
-): Promise<{ labels: EntryLabel[]; passedOver: string[]; ignored: string[] }> {
+): Promise<{ labels: EntryLabel[]; skipped: string[]; ignored: string[] }> {
   const clues = createNameClues(roster, title, catalog);
   const { findLearner } = clues;
   const exercises = new Set(catalog.map(({ file }) => normalizeFileName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));
   const labels: EntryLabel[] = [];
-  const passedOver: string[] = [];
+  const skipped: string[] = [];
   const ignored: string[] = [];
   for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
     const isWork = (entry: SubmissionEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
-      if (!directory.doubtful.includes(entry) && !isTeacherFile(entry.name, roster !== null))
+      if (!directory.uncertain.includes(entry) && !isTeacherFile(entry.name, roster !== null))
         return true;
       return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;
     };
-    const candidates = [...directory.entries, ...directory.doubtful];
+    const candidates = [...directory.entries, ...directory.uncertain];
     const entries = candidates.filter(isWork);
     const rest = candidates.filter((entry) => !entries.includes(entry));
     ignored.push(...rest.filter(({ name }) => isIgnored(name, answers)).map(({ path }) => path));
@@ -182,9 +182,9 @@ async function labelAllEntries(
     });
     for (const label of labelSharedWork(directoryLabels, directory, rootDir, clues))
       labels.push({ ...label, row: rows.get(label.entry.name.normalize()) });
-    passedOver.push(...directory.passedOver, ...rest.map(({ name }) => name));
+    skipped.push(...directory.skipped, ...rest.map(({ name }) => name));
   }
-  return { labels, passedOver, ignored };
+  return { labels, skipped, ignored };
 }
 
 function listAttempts({ submissions }: MatchedLearner): LocatedAttempt[] {

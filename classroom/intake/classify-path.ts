@@ -33,9 +33,9 @@ const maybeTypeScript = /^[^.]+$|\.(?:txt|[cm]?jsx?|tsx|[cm]ts)$|\.ts\W/i;
  */
 export type PathClassification =
   | { readonly keep: string }
-  | { readonly look: string }
-  | { readonly is: 'note' | 'other' | 'trace' }
-  | { readonly refuse: string };
+  | { readonly inspect: string }
+  | { readonly category: 'note' | 'other' | 'system' }
+  | { readonly reject: string };
 
 /**
  * Classifies a path from an archive or a repository. Only plain relative paths to `.ts` files and
@@ -44,18 +44,18 @@ export type PathClassification =
 export function classifyPath(name: string): PathClassification {
   const parts = name.replace(/^(?:\.\/)+/, '').split('/');
   const file = parts.at(-1)!;
-  if (file === '' || systemFilePattern.test(file)) return { is: 'trace' };
-  if (isInIgnoredFolder(name)) return { is: 'note' };
+  if (file === '' || systemFilePattern.test(file)) return { category: 'system' };
+  if (isInIgnoredFolder(name)) return { category: 'note' };
   const problem = validatePath(name, parts);
-  if (problem) return { refuse: problem };
-  if (placeholderPattern.test(file)) return { refuse: placeholderAdvice };
-  if (workspaceFilePattern.test(file)) return { is: 'note' };
+  if (problem) return { reject: problem };
+  if (placeholderPattern.test(file)) return { reject: placeholderAdvice };
+  if (workspaceFilePattern.test(file)) return { category: 'note' };
   const kind = getFileKind(file);
   const path = parts.join('/').normalize('NFC');
-  if (kind === 'packed') return { refuse: unsupportedArchiveAdvice };
+  if (kind === 'packed') return { reject: unsupportedArchiveAdvice };
   if (kind !== 'unknown') return { keep: path.replace(typeScriptExtension, '.ts') };
-  if (maybeTypeScript.test(file)) return { look: path };
-  return { is: notePattern.test(file) ? 'note' : 'other' };
+  if (maybeTypeScript.test(file)) return { inspect: path };
+  return { category: notePattern.test(file) ? 'note' : 'other' };
 }
 
 /** Returns whether a path is inside a folder such as `node_modules`. */

@@ -67,9 +67,9 @@ export interface EntryListing {
    * Tables, links and placeholders, which only count as submissions if they're named after a
    * student.
    */
-  readonly doubtful: readonly SubmissionEntry[];
+  readonly uncertain: readonly SubmissionEntry[];
   /** The names of items that aren't submissions. */
-  readonly passedOver: readonly string[];
+  readonly skipped: readonly string[];
 }
 
 /**
@@ -84,8 +84,8 @@ export function readSubmissionsDir(
 ): EntryListing {
   const listing = {
     entries: [] as SubmissionEntry[],
-    doubtful: [] as SubmissionEntry[],
-    passedOver: [] as string[],
+    uncertain: [] as SubmissionEntry[],
+    skipped: [] as string[],
   };
   for (const { name, path, decodings } of readDirectory(dir).sort((a, b) =>
     a.name < b.name ? -1 : 1,
@@ -97,7 +97,7 @@ export function readSubmissionsDir(
       (systemFiles.test(name) && !isPlaceholder) ||
       isOutputDir(path, stat)
     ) {
-      if (!name.startsWith('.')) listing.passedOver.push(name);
+      if (!name.startsWith('.')) listing.skipped.push(name);
       continue;
     }
     const kind = getEntryKind(path, name, stat);
@@ -108,7 +108,7 @@ export function readSubmissionsDir(
     const entry = (entries.length > 1 && entries.find(matchesLearner)) || entries[0]!;
     const isUncertain =
       isPlaceholder || stat.isSymbolicLink() || (stat.isFile() && tablePattern.test(name));
-    listing[isUncertain ? 'doubtful' : 'entries'].push(entry);
+    listing[isUncertain ? 'uncertain' : 'entries'].push(entry);
   }
   return listing;
 }

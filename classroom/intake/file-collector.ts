@@ -141,22 +141,28 @@ export class FileCollector {
     if (!isInIgnoredFolder(name)) this.entryCount += 1;
     if (this.entryCount > intakeLimits.entries)
       throw new IntakeProblem(`it contains more than ${intakeLimits.entries} files and folders`);
-    const verdict = classifyPath(name);
-    if ('is' in verdict && verdict.is === 'trace') return this.offerSideFile(name, bytes);
+    const classification = classifyPath(name);
+    if ('category' in classification && classification.category === 'system')
+      return this.offerSideFile(name, bytes);
     this.count += 1;
-    if ('is' in verdict)
-      return this.recordName(name, bytes, verdict.is) ?? this.offerSideFile(name, bytes);
-    if ('look' in verdict) {
+    if ('category' in classification)
+      return (
+        this.recordName(name, bytes, classification.category) ?? this.offerSideFile(name, bytes)
+      );
+    if ('inspect' in classification) {
       // Stop inspecting once the list of notes is full, because that many means a folder of data.
       const shouldInspect =
         bytes <= intakeLimits.fileBytes &&
         (this.notes.length < maxNames || name.endsWith(handInFileName));
       return shouldInspect
-        ? verdict.look
+        ? classification.inspect
         : (this.recordName(name, bytes) ?? this.offerSideFile(name, bytes));
     }
-    const rejection = 'refuse' in verdict ? verdict.refuse : this.getRejection(verdict.keep, bytes);
-    if (rejection === null && 'keep' in verdict) return verdict.keep;
+    const rejection =
+      'reject' in classification
+        ? classification.reject
+        : this.getRejection(classification.keep, bytes);
+    if (rejection === null && 'keep' in classification) return classification.keep;
     this.skip(name, rejection!);
     return null;
   }
@@ -200,8 +206,8 @@ export class FileCollector {
   skip(name: string, reason: string): void {
     this.count += 1;
     if (isInIgnoredFolder(name)) return;
-    const verdict = classifyPath(name);
-    if (!('is' in verdict) && this.skippedFiles.length < intakeLimits.files)
+    const classification = classifyPath(name);
+    if (!('category' in classification) && this.skippedFiles.length < intakeLimits.files)
       this.skippedFiles.push(name);
     if (this.remarks.length < intakeLimits.remarks)
       this.remarks.push(
@@ -217,7 +223,11 @@ export class FileCollector {
     this.commits.set(path, commit);
   }
 
-  private recordName(name: string, bytes: number, kind: 'note' | 'other' | 'trace' = 'note'): null {
+  private recordName(
+    name: string,
+    bytes: number,
+    kind: 'note' | 'other' | 'system' = 'note',
+  ): null {
     const names = kind === 'other' ? this.ungradable : this.notes;
     const isEmptyPlatformFile = bytes === 0 && platformTexts.test(name);
     // A folder that isn't opened is offered as `node_modules/.`.

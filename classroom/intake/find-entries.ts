@@ -151,12 +151,12 @@ function containsSubmissions(
   context: SearchContext,
   isOnly: boolean,
 ): boolean {
-  const [{ entries, passedOver }, ...subdirectories] = directories as [
+  const [{ entries, skipped }, ...subdirectories] = directories as [
     EntryDirectory,
     ...EntryDirectory[],
   ];
   const learners = new Set(listLearners(directories, context)).size;
-  const owners = countOwners([...entries.map((entry) => entry.name), ...passedOver]);
+  const owners = countOwners([...entries.map((entry) => entry.name), ...skipped]);
   const iliasOwners = labelIlias(entries).filter(Boolean).length;
   if (learners > 1 || owners > 1) return true;
   if (classifyFolder(name) && learners + owners + iliasOwners > 0) return true;

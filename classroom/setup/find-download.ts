@@ -52,8 +52,8 @@ export async function findDownload(
  * extra level with its name.
  */
 export function findSubmissionsRoot(unpacked: string, archive: string): string {
-  const { entries, doubtful } = readSubmissionsDir(unpacked);
-  const [only, ...others] = [...entries, ...doubtful];
+  const { entries, uncertain } = readSubmissionsDir(unpacked);
+  const [only, ...others] = [...entries, ...uncertain];
   if (only?.kind !== 'folder' || others.length > 0) return unpacked;
   const isWrapper =
     basename(archive).startsWith(`${only.name}.`) || existsSync(join(only.path, 'assignment.json'));

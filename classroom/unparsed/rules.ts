@@ -88,7 +88,7 @@ function meaningsOfNote({ value, learner, assignment }: Candidate): Meaning[] {
   const isStamp =
     date?.timeMs != null &&
     learner.attempts.some(({ kind }) => kind === 'folder') &&
-    !(isSentence || notesFile.test(source) || mentions(text, 'harmless') || saysExtension(value));
+    !(isSentence || notesFile.test(source) || mentions(text, 'irrelevant') || saysExtension(value));
   return select({
     submitted: (named.includes('submitted') || isStamp) && !isFuture,
     extension: saysExtension(value),

@@ -187,8 +187,8 @@ it("skips files that aren't submissions, but keeps an essay", () => {
     'ann/a.ts': '',
     'essay.docx': '',
   });
-  const { entries, doubtful, passedOver } = readSubmissionsDir(dir, [join(dir, 'notes.txt')]);
+  const { entries, uncertain, skipped } = readSubmissionsDir(dir, [join(dir, 'notes.txt')]);
   expect(entries.map(({ name }) => name)).toEqual(['ann', 'essay.docx']);
-  expect(doubtful.map(({ name }) => name)).toEqual(['grades.xlsx', 'roster.csv']);
-  expect(passedOver).toHaveLength(5);
+  expect(uncertain.map(({ name }) => name)).toEqual(['grades.xlsx', 'roster.csv']);
+  expect(skipped).toHaveLength(5);
 });

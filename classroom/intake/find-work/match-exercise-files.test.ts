@@ -15,22 +15,23 @@ function matchFiles(...files: (string | [path: string, text: string])[]) {
   const matches = matchExerciseFiles(catalog, [...texts.keys()], (path) => texts.get(path)!);
   return {
     files: Object.fromEntries(matches.files),
-    unclear: Object.fromEntries(matches.ambiguous),
-    passedOver: Object.fromEntries(matches.duplicates),
-    others: matches.unrecognized,
+    ambiguous: Object.fromEntries(matches.ambiguous),
+    duplicates: Object.fromEntries(matches.duplicates),
+    unrecognized: matches.unrecognized,
   };
 }
 
 it('finds a workspace at the root', () => {
   expect(matchFiles('etcd/watch.ts', 'notes.ts')).toMatchObject({
     files: { 'etcd/watch': 'etcd/watch.ts' },
-    others: ['notes.ts'],
+    unrecognized: ['notes.ts'],
   });
 });
 
 it("doesn't report a student's own imported module as unrecognized", () => {
   expect(
-    matchFiles(['etcd/watch.ts', "import { help } from '../own/help.ts';"], 'own/help.ts').others,
+    matchFiles(['etcd/watch.ts', "import { help } from '../own/help.ts';"], 'own/help.ts')
+      .unrecognized,
   ).toEqual([]);
 });
 
@@ -39,7 +40,7 @@ it('picks the folder with the most exercise files, and reports the duplicates', 
     matchFiles('old/etcd/watch.ts', 'my-cluster/etcd/watch.ts', 'my-cluster/etcd/lease.ts'),
   ).toMatchObject({
     files: { 'etcd/watch': 'my-cluster/etcd/watch.ts', 'etcd/lease': 'my-cluster/etcd/lease.ts' },
-    passedOver: { 'etcd/watch': ['old/etcd/watch.ts'] },
+    duplicates: { 'etcd/watch': ['old/etcd/watch.ts'] },
   });
 });
 
@@ -68,14 +69,14 @@ it('finds a file with any name by its exports', () => {
 it("doesn't match a file based on one name that two exercises export", () => {
   expect(matchFiles(['help.ts', 'export function backoffMs() {}'])).toMatchObject({
     files: {},
-    others: ['help.ts'],
+    unrecognized: ['help.ts'],
   });
 });
 
 it("doesn't choose between two different files with the same name", () => {
   expect(matchFiles('a/lease.ts', 'b/lease.ts')).toMatchObject({
     files: {},
-    unclear: { 'etcd/lease': ['a/lease.ts', 'b/lease.ts'] },
+    ambiguous: { 'etcd/lease': ['a/lease.ts', 'b/lease.ts'] },
   });
 });
 
@@ -89,7 +90,7 @@ it('prefers an edited file to an unchanged stub at the expected path', () => {
   const [untouched, path] = [stub('etcd/lease').replaceAll('\n', '\r\n'), 'etcd/lease (1).ts'];
   expect(matchFiles(['etcd/lease.ts', untouched], path)).toMatchObject({
     files: { 'etcd/lease': path },
-    passedOver: {},
+    duplicates: {},
   });
   expect(matchFiles(['etcd/lease.ts', untouched]).files).toEqual({ 'etcd/lease': 'etcd/lease.ts' });
 });

@@ -69,7 +69,7 @@ export function matchExerciseFiles(
       .map(({ path }) => path);
     const reason = validateSourceText(text);
     if (best.length > 1) matches.ambiguous.set(exercise.id, best);
-    else if (reason) matches.invalid.set(exercise.id, { path: best[0], why: reason });
+    else if (reason) matches.invalid.set(exercise.id, { path: best[0], reason });
     else matches.files.set(exercise.id, best[0]);
     if (best.length === 1 && isUnchangedStub(text, exercise)) matches.untouched.add(exercise.id);
     if (best.length === 1 && rest.length > 0) matches.duplicates.set(exercise.id, rest);

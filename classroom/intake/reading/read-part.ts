@@ -88,7 +88,7 @@ function requireReadable(path: string): void {
 function describeUnsupportedEntry(path: string): string {
   const classification = classifyPath(basename(path));
   if (lstatSync(encodePath(path)).isSymbolicLink()) return "it's only a link to another location";
-  if ('refuse' in classification) return classification.refuse;
+  if ('reject' in classification) return classification.reject;
   return "it isn't a folder, a TypeScript file, a zip or tar.gz archive, a git bundle or a repository. Ask for the .ts files";
 }
 
