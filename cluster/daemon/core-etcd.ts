@@ -1,11 +1,11 @@
 import type { WatchResponse } from 'course/kit';
 import type { EtcdResponse } from '../kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
-import type { EtcdCalls } from '../servers/etcd/etcd-calls.ts';
+import type { EtcdBackend } from '../servers/etcd/etcd-calls.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** The etcd of a live cluster, for its door. */
-export function coreEtcd(core: LivingCore): EtcdCalls {
+export function coreEtcd(core: LivingCore): EtcdBackend {
   return {
     call: async (etcd) => readAnswer(await core.ask({ etcd })),
     async watch(etcd, signal) {

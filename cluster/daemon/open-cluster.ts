@@ -12,7 +12,7 @@ import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 import { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
-import { keepEtcdCertificates } from '../servers/certificates/etcd-files.ts';
+import { ensureEtcdCertificates } from '../servers/certificates/etcd-files.ts';
 import { type EtcdServer, openEtcdServer } from '../servers/etcd/etcd-server.ts';
 import { type HttpsServer, openHttpsServer } from '../servers/http/https-server.ts';
 import { followServices } from '../servers/services/follow-services.ts';
@@ -201,7 +201,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const etcd = await openOnPreviousPorts(ports.etcd, remarks, (own) =>
     openEtcdServer({
       ...coreEtcd(startedCore),
-      certificates: keepEtcdCertificates(folder.etcd, Date.now()),
+      certificates: ensureEtcdCertificates(folder.etcd, Date.now()),
       ...(own && { ports: own }),
     }),
   );

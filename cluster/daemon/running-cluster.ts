@@ -2,7 +2,7 @@ import type { InsideAnswer, InsideRequest } from '../goals/engine/goal-cluster.t
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdCertificates } from '../servers/certificates/etcd-certificates.ts';
-import { etcdFiles } from '../servers/certificates/etcd-files.ts';
+import { getEtcdCertificatePaths } from '../servers/certificates/etcd-files.ts';
 import type { Reachable } from '../servers/services/service-listener.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 import { ClusterFolder } from './cluster-folder.ts';
@@ -64,7 +64,7 @@ function createClusterClient(folder: ClusterFolder, record: RunningRecord): Runn
     kubeconfig: folder.kubeconfig,
     curlHome: folder.curlHome,
     services: planAddresses(folder.readSettings()?.network).services,
-    etcdFiles: etcdFiles(folder.etcd),
+    etcdFiles: getEtcdCertificatePaths(folder.etcd),
     ...(remark && { remark }),
     view: () => sendControlRequest(socket, { ask: 'view' }),
     listReachable: () => sendControlRequest(socket, { ask: 'places' }),

@@ -1,4 +1,4 @@
-import { writeKubeconfig } from '../servers/certificates/kubeconfig.ts';
+import { formatKubeconfig } from '../servers/certificates/kubeconfig.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 
@@ -11,7 +11,7 @@ export async function updateKubeconfig(
   settings: ClusterSettings,
   port: number,
 ): Promise<void> {
-  const generated = writeKubeconfig({ ...settings, port });
+  const generated = formatKubeconfig({ ...settings, port });
   const [path, existing] = [folder.kubeconfig, folder.readKubeconfig()];
   if (existing === undefined) return replaceFile(path, generated);
   if (existing === generated) return;

@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { MachineFault } from '../../grader/index.ts';
 import { ClusterFolder } from '../daemon/cluster-folder.ts';
 import { type Certificates, createCertificates } from '../servers/certificates/certificates.ts';
-import { writeKubeconfig } from '../servers/certificates/kubeconfig.ts';
+import { formatKubeconfig } from '../servers/certificates/kubeconfig.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { type ApiserverOptions, prepareApiserver } from './prepare-apiserver.ts';
@@ -51,7 +51,7 @@ export async function startRealApiserver(
     await child.stop();
     throw apiserverError("didn't become ready", log);
   }
-  replaceFile(kubeconfig, writeKubeconfig({ ...access, name: 'real' }));
+  replaceFile(kubeconfig, formatKubeconfig({ ...access, name: 'real' }));
   const watch = () => child.ended.then(() => Promise.reject(apiserverError('exited', log)));
   return { port: access.port, kubeconfig, log, watch };
 }

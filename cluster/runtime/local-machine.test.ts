@@ -27,7 +27,7 @@ describeBothModes((isolated) => {
   it("reports a container's exit code once its log is complete", async () => {
     host = new TestMachine({ isolated });
     const uid = host.run({ command: ['sh', '-c', 'echo one; echo two >&2; exit 3'] });
-    expect(await host.hear('ended')).toMatchObject({ exitCode: 3, reason: 'Error' });
+    expect(await host.waitForEvent('ended')).toMatchObject({ exitCode: 3, reason: 'Error' });
     expect((await host.log(uid)).split('\n').toSorted()).toEqual(['', 'one', 'two']);
   });
 
@@ -41,10 +41,10 @@ describeBothModes((isolated) => {
       await expect.poll(() => host.log(uid)).not.toBe('');
       stop(uid, 600);
     }
-    expect(await host.hear('ended', `${graceful}-0`)).toMatchObject({ exitCode: 0 });
+    expect(await host.waitForEvent('ended', `${graceful}-0`)).toMatchObject({ exitCode: 0 });
     await expect.poll(() => host.log(stubborn)).toBe('I hang.\nI ignore SIGTERM.\n');
     stop(stubborn, 0.5);
-    expect(await host.hear('ended', `${stubborn}-0`)).toMatchObject({ exitCode: 137 });
+    expect(await host.waitForEvent('ended', `${stubborn}-0`)).toMatchObject({ exitCode: 137 });
   });
 
   it('serves again after a killed web server restarts', async () => {
@@ -52,7 +52,7 @@ describeBothModes((isolated) => {
     const uid = host.run({ image: 'web' });
     await host.get(uid, 80);
     host.machine.execute([{ do: 'stop-container', id: `${uid}-0`, gracePeriodSeconds: 0 }]);
-    await host.hear('ended');
+    await host.waitForEvent('ended');
     host.start(uid, { image: 'web:2' }, { restartCount: 1 });
     expect(await host.get(uid, 80)).toContain('web-1 (web:2) answers');
   });
@@ -60,7 +60,7 @@ describeBothModes((isolated) => {
   it('reports a StartError for a missing executable', async () => {
     host = new TestMachine({ isolated });
     host.run({ command: ['no-such-program'] });
-    expect(await host.hear('ended')).toMatchObject({
+    expect(await host.waitForEvent('ended')).toMatchObject({
       exitCode: 128,
       reason: 'StartError',
       message: 'exec: "no-such-program": executable file not found in $PATH',
@@ -70,9 +70,9 @@ describeBothModes((isolated) => {
   it('leaves no processes or files behind when closed', async () => {
     host = new TestMachine({ isolated });
     host.run({ command: ['sleep', '60'] });
-    await host.hear('started');
+    await host.waitForEvent('started');
     await host.machine.close();
-    expect(await host.hear('ended')).toMatchObject({ exitCode: 137 });
+    expect(await host.waitForEvent('ended')).toMatchObject({ exitCode: 137 });
     expect(readdirSync(host.folder)).toEqual([]);
   });
 });
@@ -100,7 +100,7 @@ it.runIf(hasPgrep).each([
 it('lists the available images when an image is unknown', async () => {
   host = new TestMachine({ isolated: false });
   host.run({ image: 'oracle:17' });
-  const { message } = await host.hear('no-image');
+  const { message } = await host.waitForEvent('no-image');
   expect(message).toContain(
     'there is no image "oracle:17" in this cluster. Available images: web, hello, nginx,',
   );
@@ -113,8 +113,8 @@ it("fails only the container whose log can't be written", async () => {
   host = new TestMachine({ isolated: false, logs });
   writeFileSync(join(folder, 'default_web-1_pod-1'), 'in the way');
   const [failed, healthy] = [host.run({ image: 'pause' }), host.run({ image: 'pause' })];
-  expect(await host.hear('ended', `${failed}-0`)).toMatchObject({ exitCode: 128 });
-  await host.hear('started', `${healthy}-0`);
+  expect(await host.waitForEvent('ended', `${failed}-0`)).toMatchObject({ exitCode: 128 });
+  await host.waitForEvent('started', `${healthy}-0`);
   rmSync(folder, { recursive: true });
 });
 
@@ -125,9 +125,9 @@ it.runIf(findIsolation().isAvailable)(
     writeFileSync(disk, 'in the way');
     host = new TestMachine({ disk });
     const uid = host.run({ image: 'pause' }, {}, { disk: true });
-    expect(await host.hear('ended')).toMatchObject({ exitCode: 128, reason: 'StartError' });
+    expect(await host.waitForEvent('ended')).toMatchObject({ exitCode: 128, reason: 'StartError' });
     rmSync(disk);
     host.start(uid, { image: 'pause' }, { restartCount: 1 });
-    await host.hear('started', `${uid}-1`);
+    await host.waitForEvent('started', `${uid}-1`);
   },
 );

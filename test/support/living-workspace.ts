@@ -9,7 +9,7 @@ import { startInBackground } from '../../cluster/daemon/start-cluster.ts';
 import { stopCluster } from '../../cluster/daemon/stop-cluster.ts';
 import type { Certificates } from '../../cluster/servers/certificates/certificates.ts';
 import type { EtcdCertificates } from '../../cluster/servers/certificates/etcd-certificates.ts';
-import { keepEtcdCertificates } from '../../cluster/servers/certificates/etcd-files.ts';
+import { ensureEtcdCertificates } from '../../cluster/servers/certificates/etcd-files.ts';
 import { listDescendants } from '../../grader/sandbox/process-tree.ts';
 import { reserveNetwork } from './own-network.ts';
 
@@ -42,7 +42,7 @@ export class LivingWorkspace {
   }
 
   get etcdCertificates(): EtcdCertificates {
-    return keepEtcdCertificates(new ClusterFolder(this.root).etcd, Date.now());
+    return ensureEtcdCertificates(new ClusterFolder(this.root).etcd, Date.now());
   }
 
   /** `course cluster up`, with the workspace's files for the exercises `own`. Gives its remarks. */

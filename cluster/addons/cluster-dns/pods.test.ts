@@ -28,7 +28,7 @@ describeIsolated('a Pod with a network of its own', () => {
     });
     computer = new TestMachine({ network });
     const uid = computer.run({ image: 'pause' });
-    await computer.hear('started', `${uid}-0`);
+    await computer.waitForEvent('started', `${uid}-0`);
     const script =
       'require("dns").lookup("db", { all: true }, (_, all) => console.log(all?.length))';
     expect(await printed(uid, ['node', '-e', script])).toBe('100\n');

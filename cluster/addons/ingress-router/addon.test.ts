@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { expect, it } from 'vitest';
-import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
+import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 import type { AddonSurroundings } from '../addon.ts';
 import { ingressRouter } from './addon.ts';
 
@@ -35,7 +35,7 @@ it('HTTPS shows the certificate that the Secret has now, or else the default one
     expect(await text(socket)).toContain('No rule.');
     return CN;
   };
-  const [old, renewed] = [makeSelfSigned('old', 'a'), makeSelfSigned('renewed', 'a')];
+  const [old, renewed] = [createSelfSigned('old', 'a'), createSelfSigned('renewed', 'a')];
   try {
     expect([await shownFor(old), await shownFor(renewed)]).toEqual(['old', 'renewed']);
     for (const broken of [undefined, { ...old, key: renewed.key }, { ...old, cert: 'text' }])

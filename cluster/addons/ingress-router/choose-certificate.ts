@@ -1,14 +1,14 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TlsOptions } from 'node:tls';
 import type { CertificateResult } from '../../kubernetes/components/ingress-router/queries.ts';
-import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
+import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 
 /** Asks at each handshake for the certificate of the host. If there is none that works, the client gets the default one. */
 export function chooseCertificate(
   find: (serverName: string) => Promise<CertificateResult>,
 ): TlsOptions {
   return {
-    ...makeSelfSigned('Default certificate of the Ingress router', 'ingress.local'),
+    ...createSelfSigned('Default certificate of the Ingress router', 'ingress.local'),
     SNICallback(serverName, use) {
       void find(serverName)
         .then(readSecret)

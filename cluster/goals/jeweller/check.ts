@@ -1,6 +1,6 @@
 import type { ConfigMap } from 'course/kit';
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
-import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
+import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 import { checkDemands } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -13,7 +13,7 @@ const host = 'jeweller.localhost';
 const annotation = 'course.example/certificate';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  const { cert, key } = makeSelfSigned(host, host);
+  const { cert, key } = createSelfSigned(host, host);
   const data = { 'tls.crt': cert, 'tls.key': key };
   await cluster.create('configmaps', { metadata: { name: 'delivery' }, data });
   const metadata = { annotations: { [annotation]: cert } };

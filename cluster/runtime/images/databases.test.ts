@@ -57,7 +57,7 @@ describe('without isolation', () => {
     symlinkSync('/bin/sh', join(programs, 'sh'));
     vi.stubEnv('PATH', programs);
     const uid = test.run({ args: ['sh', '-c', 'echo out; echo err >&2'] });
-    expect(await test.hear('ended')).toMatchObject({ exitCode: 0 });
+    expect(await test.waitForEvent('ended')).toMatchObject({ exitCode: 0 });
     expect((await test.log(uid)).split('\n').sort()).toEqual(['', 'err', 'out']);
   });
 });

@@ -36,7 +36,7 @@ describeIsolated('Pods with a network of their own', () => {
       { name: 'web', namespace: 'shop', address: '127.96.0.6', ports: [80] },
     ]);
     await harness.get(server, 80);
-    await harness.hear('started', `${client}-0`);
+    await harness.waitForEvent('started', `${client}-0`);
     const response = 'web-1 (web:1.27) answers GET /x\n';
     expect(await execUntilSuccess(client, httpGetCommand('web'))).toBe(response);
     expect(await execUntilSuccess(client, httpGetCommand('web.default.svc.cluster.local'))).toBe(
@@ -63,7 +63,7 @@ describeIsolated('Pods with a network of their own', () => {
     const ports = [{ containerPort: 8080 }];
     harness.run({ image: 'agnhost', args: ['netexec', '--http-port=8080'], ports });
     const client = harness.run({ image: 'pause' });
-    await harness.hear('started', `${client}-0`);
+    await harness.waitForEvent('started', `${client}-0`);
     const address = /^127\.244\.1\.2:\d+$/;
     expect(await execUntilSuccess(client, httpGetCommand('127.244.1.1', 8080, 'clientip'))).toMatch(
       address,

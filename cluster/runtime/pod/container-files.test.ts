@@ -25,14 +25,14 @@ describeBothModes((isolated) => {
       },
       { files: [{ path: '/etc/config/a', text: 'from a map\n' }], shared: { '/data': 'v' } },
     );
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('hello web-1\nfrom a map\n');
     harness.start(
       uid,
       { name: 'second', command: ['sh', '-c', `cat ${root}/other/s`] },
       { shared: { '/other': 'v' }, restartCount: 1 },
     );
-    await harness.hear('ended', `${uid}-1`);
+    await harness.waitForEvent('ended', `${uid}-1`);
     expect(await harness.log(uid, {}, 'second')).toBe('s\n');
   });
 
@@ -42,13 +42,13 @@ describeBothModes((isolated) => {
     const links = 'ln -s / out; mkdir in; ln -s in ok; ln -s nowhere lost; ln -s .. up';
     const script = `cd ${data}; ${links}`;
     const uid = harness.run({ command: ['sh', '-c', script] }, { shared: { '/data': 'v' } });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     let restartCount = 0;
     const mount = async (subPath: string) => {
       const shared = { '/part': `v/${subPath}` };
       const id = `${uid}-${++restartCount}`;
       harness.start(uid, { name: 'b', command: ['true'] }, { shared, restartCount });
-      return harness.hear('ended', id);
+      return harness.waitForEvent('ended', id);
     };
     for (const subPath of ['out', 'out/etc', 'up', 'lost/a', '../w'])
       expect(await mount(subPath), subPath).toMatchObject({
@@ -67,7 +67,7 @@ describeBothModes((isolated) => {
       { command: ['sh', '-c', `cat ${data}/conf/a; echo b > ${data}/b; ls ${data}`] },
       { files: [{ path: '/data/conf/a', text: 'from a map\n' }], shared: { '/data': 'v' } },
     );
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('from a map\nb\nconf\n');
   });
 
@@ -76,18 +76,18 @@ describeBothModes((isolated) => {
     const root = isolated ? '' : '$POD_FILES';
     const command = ['sh', '-c', `ls ${root}/tmp; echo a > ${root}/tmp/mine`];
     const uid = harness.run({ command });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     harness.start(uid, { command }, { restartCount: 1 });
-    await harness.hear('ended', `${uid}-1`);
+    await harness.waitForEvent('ended', `${uid}-1`);
     expect(await harness.log(uid)).toBe('');
   });
 
   it('keeps the log of the previous run', async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ command: ['echo', 'first'] });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     harness.start(uid, { command: ['echo', 'second'] }, { restartCount: 1 });
-    await harness.hear('ended', `${uid}-1`);
+    await harness.waitForEvent('ended', `${uid}-1`);
     expect(await harness.log(uid)).toBe('second\n');
     expect(await harness.log(uid, { previous: true })).toBe('first\n');
   });
@@ -99,7 +99,7 @@ describeBothModes((isolated) => {
       command: ['sh', '-c', script],
       resources: { limits: { memory: '20Mi' } },
     });
-    expect(await harness.hear('ended', `${uid}-0`)).toMatchObject({
+    expect(await harness.waitForEvent('ended', `${uid}-0`)).toMatchObject({
       exitCode: 137,
       reason: 'OOMKilled',
     });
@@ -118,14 +118,14 @@ describeBothModes((isolated) => {
     harness = new TestMachine({ isolated });
     const file = isolated ? '/dev/termination-log' : '$POD_FILES/dev/termination-log';
     const uid = harness.run({ command: ['sh', '-c', `echo bye > ${file}; exit 3`] });
-    expect(await harness.hear('ended', `${uid}-0`)).toMatchObject({
+    expect(await harness.waitForEvent('ended', `${uid}-0`)).toMatchObject({
       exitCode: 3,
       message: 'bye\n',
     });
     const terminationMessagePolicy = 'FallbackToLogsOnError';
     const command = ['sh', '-c', 'echo one; echo two >&2; exit 1'];
     const next = harness.run({ command, terminationMessagePolicy });
-    const { message } = await harness.hear('ended', `${next}-0`);
+    const { message } = await harness.waitForEvent('ended', `${next}-0`);
     expect(message?.split('\n').sort()).toEqual(['', 'one', 'two']);
   });
 
@@ -136,7 +136,7 @@ describeBothModes((isolated) => {
       const demands = [{ volume: 'data', path, type }];
       const shared = { '/data': `/host${path}` };
       const uid = harness.run({ command: ['true'] }, { shared, demands }, { disk: true });
-      return harness.hear('ended', `${uid}-0`);
+      return harness.waitForEvent('ended', `${uid}-0`);
     };
     expect((await run('Directory', '/a')).message).toBe(
       'MountVolume.SetUp failed for volume "data" : hostPath type check failed: /a is not a directory',
@@ -159,7 +159,7 @@ describeBothModes((isolated) => {
         { shared, ...overrides },
         { disk: true },
       );
-      await harness.hear('ended', `${uid}-0`);
+      await harness.waitForEvent('ended', `${uid}-0`);
       return harness.log(uid);
     };
     await run(`echo kept > ${data}/a`);
@@ -184,7 +184,7 @@ describeIsolated('with isolation', () => {
       },
       { shared: { '/data': 'v' } },
     );
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toMatch(/^1000\n3000\n.*Read-only file system\nb\n$/);
   });
 
@@ -193,7 +193,7 @@ describeIsolated('with isolation', () => {
     async () => {
       harness = new TestMachine();
       const uid = harness.run({ command: ['sh', '-c', 'ps -e -o args; :'] });
-      await harness.hear('ended');
+      await harness.waitForEvent('ended');
       expect(await harness.log(uid)).toMatch(/^COMMAND\n\S*sh -c .*\nps -e -o args\n$/);
     },
   );
@@ -207,7 +207,7 @@ describeIsolated('with isolation', () => {
         process.exit();
       });`;
     const uid = harness.run({ command: ['/opt/supplied/node', '-e', program] });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect((await harness.log(uid)).match(/\S+:7000/g)).toEqual(['127.0.0.1:7000']);
   });
 
@@ -221,10 +221,10 @@ describeIsolated('with isolation', () => {
       { command: ['sh', '-c', script], workingDir: '/data/conf' },
       { files: [file('a', 'old\n'), file('a-b', ''), alone], folders, shared: { '/data': 'v' } },
     );
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     const files = [file('a', 'new\n')];
     harness.machine.execute([{ do: 'refresh-files', id: `${uid}-0`, files, folders }]);
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('new\nkept\na\nalone\n');
   });
 
@@ -233,14 +233,14 @@ describeIsolated('with isolation', () => {
     const hostAliases = [{ ip: '127.0.0.1', hostnames: ['foo.local', 'bar.local'] }];
     const command = ['sh', '-c', 'hostname; until grep foo /etc/hosts; do sleep 0.1; done'];
     const uid = harness.run({ command }, {}, { hostname: 'busy', hostAliases });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('busy\n127.0.0.1\tfoo.local\tbar.local\n');
   });
 
   it('starts a container in its workingDir, creating it if needed', async () => {
     harness = new TestMachine();
     const uid = harness.run({ command: ['pwd'], workingDir: '/app/work' });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('/app/work\n');
   });
 
@@ -251,21 +251,21 @@ describeIsolated('with isolation', () => {
     const kill =
       'for p in /proc/[0-9]*; do grep -qa "/opt/supplied/program[.]cjs" $p/cmdline && kill -9 $(basename $p); done';
     const uid = harness.run({ image: 'pause' });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     harness.start(uid, { name: 'killer', command: ['sh', '-c', kill] }, { restartCount: 1 });
-    expect(await harness.hear('ended', `${uid}-0`)).toMatchObject({ exitCode: 137 });
+    expect(await harness.waitForEvent('ended', `${uid}-0`)).toMatchObject({ exitCode: 137 });
     harness.start(uid, { command: ['echo', 'again'] }, { restartCount: 2 });
-    expect(await harness.hear('ended', `${uid}-2`)).toMatchObject({ exitCode: 0 });
+    expect(await harness.waitForEvent('ended', `${uid}-2`)).toMatchObject({ exitCode: 0 });
     expect(await harness.log(uid)).toBe('again\n');
   });
 
   it("hides other containers' files and the host's files", async () => {
     harness = new TestMachine();
     const uid = harness.run({ command: ['sh', '-c', 'echo x > /tmp/x; ls /home /work 2>&1'] });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).not.toContain('COMMON.md');
     harness.start(uid, { name: 'second', command: ['ls', '/tmp'] }, { restartCount: 1 });
-    await harness.hear('ended', `${uid}-1`);
+    await harness.waitForEvent('ended', `${uid}-1`);
     expect(await harness.log(uid, {}, 'second')).toBe('');
   });
 });

@@ -13,7 +13,7 @@ describeBothModes((isolated) => {
     const command = ['./podinfo', '--port=9000', '--port-metrics=9001', '--unready', '--h2c'];
     const env = [{ name: 'PODINFO_UI_MESSAGE', value: 'say "hi"' }];
     const uid = harness.run({ image: 'ghcr.io/stefanprodan/podinfo:6.7.1', command, env });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     expect(await harness.get(uid, 9000, '/api/info')).toContain('"message": "say \\"hi\\""');
     expect(await harness.get(uid, 9001, '/metrics')).toMatch(
       /200 OK.*version=0\.0\.4.*\n# HELP (\w+) [^\n]+\n# TYPE \1 gauge\n\1 \d+\n/s,
@@ -23,7 +23,7 @@ describeBothModes((isolated) => {
       'for page in healthz readyz; do podcli check http localhost:9000/$page >/dev/null 2>&1; echo $?; done';
     const checker = { name: 'check', image: 'podinfo', command: ['sh', '-c', script] };
     harness.start(uid, checker, { restartCount: 1 });
-    await harness.hear('ended', `${uid}-1`);
+    await harness.waitForEvent('ended', `${uid}-1`);
     expect(await harness.log(uid, {}, 'check')).toBe('0\n1\n');
   });
 
@@ -33,20 +33,20 @@ describeBothModes((isolated) => {
       const image = `docker.io/bitnamilegacy/${name}`;
       const args = ['-ec', '. /opt/bitnami/scripts/libfs.sh; is_dir_empty /opt/bitnami/logs'];
       harness.run({ image, command: ['sh'], args });
-      expect(await harness.hear('ended')).toMatchObject({ exitCode: 0 });
+      expect(await harness.waitForEvent('ended')).toMatchObject({ exitCode: 0 });
       const env = [{ name: `${name.toUpperCase()}_HTTP_PORT_NUMBER`, value: '8081' }];
       const uid = harness.run({ image, env });
-      await harness.hear('started', `${uid}-0`);
+      await harness.waitForEvent('started', `${uid}-0`);
       expect(await harness.get(uid, 8081)).toContain('200 OK');
     },
   );
 
   it("explains that a file from the real image is missing because images aren't pulled", async () => {
     harness.run({ image: 'bitnami/redis', args: ['-c', '/opt/bitnami/scripts/start.sh'] });
-    const { message } = await harness.hear('no-image');
+    const { message } = await harness.waitForEvent('no-image');
     expect(message).toContain("needs /opt/bitnami/scripts/start.sh. This cluster doesn't pull");
     harness.run({ image: 'httpd', command: ['/no-entrypoint.sh'] });
-    expect((await harness.hear('ended')).message).toContain('doesn\'t pull "httpd"');
+    expect((await harness.waitForEvent('ended')).message).toContain('doesn\'t pull "httpd"');
   });
 
   it('nginx -t reports ignored and invalid directives', async () => {
@@ -60,7 +60,7 @@ describeBothModes((isolated) => {
       'PATH="$POD_FILES/opt/image"; exec 2>&1; nginx -t && nginx -t -c /b.conf',
     ];
     const uid = harness.run({ image: 'nginx', command }, { files });
-    expect(await harness.hear('ended')).toMatchObject({ exitCode: 1 });
+    expect(await harness.waitForEvent('ended')).toMatchObject({ exitCode: 1 });
     expect(await harness.log(uid)).toMatch(
       /ignores "gzip" in .*a.conf:1\n.*successful\n.*unknown directive "evnts"/,
     );
@@ -69,7 +69,7 @@ describeBothModes((isolated) => {
   it("writes the Pod's hostname to /etc/hostname", async () => {
     const command = ['sh', '-c', 'cat "$POD_FILES/etc/hostname"'];
     const uid = harness.run({ command }, {}, { hostname: 'db-0' });
-    await harness.hear('ended');
+    await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('db-0\n');
   });
 });

@@ -14,14 +14,14 @@ async function probeContainer(
   timing: Probe = { timeoutSeconds: 60 },
 ): Promise<string> {
   const probe = { ...action, ...timing };
-  await harness.hear('started', `${uid}-0`);
+  await harness.waitForEvent('started', `${uid}-0`);
   const probeId = `question-${++probeCount}`;
   const ports = [{ name: 'http', containerPort: 8080 }];
   harness.machine.execute([
     { do: 'probe', question: probeId, container: `${uid}-0`, type: 'readiness', probe, ports },
   ]);
   for (;;) {
-    await harness.hear('answered');
+    await harness.waitForEvent('answered');
     const event = harness.events.find((each) => 'question' in each && each.question === probeId);
     if (event?.news === 'answered') return event.message || event.result;
     await new Promise((resolve) => setTimeout(resolve, 10));

@@ -22,7 +22,7 @@ describeBothModes((isolated) => {
   it('exec connects stdin, stdout and stderr, and returns the exit code', async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ image: 'pause', env: [{ name: 'COLOR', value: 'blue' }] });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     const terminal = await open(uid, ['sh', '-c', 'cat; echo $COLOR; echo oops >&2; exit 7']);
     terminal.stdin.end('hello\n');
     const [out, err] = await Promise.all([text(terminal.stdout), text(terminal.stderr)]);
@@ -32,7 +32,7 @@ describeBothModes((isolated) => {
   it('returns the output of many short concurrent commands', async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ image: 'pause' });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     const run = async (_: unknown, index: number) => {
       const { stdout, stderr } = await open(uid, ['echo', String(index)], { stdin: false });
       stderr.resume();
@@ -45,7 +45,7 @@ describeBothModes((isolated) => {
   it('tar packs and unpacks files the way kubectl cp needs', async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ image: 'pause' });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     const pack = await open(uid, ['sh', '-c', 'mkdir -p d; echo x > d/f; tar cf - --owner=1234 d']);
     pack.stdin.end();
     const unpack = await open(uid, ['tar', '-xmf', '-', '-C', isolated ? '/tmp' : 'tmp']);
@@ -61,7 +61,7 @@ describeBothModes((isolated) => {
   it('gives a shell a terminal that can be resized', async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ image: 'pause' });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     const terminal = await open(uid, ['sh'], { tty: true });
     terminal.stderr.resume();
     let output = '';
@@ -87,7 +87,7 @@ describeBothModes((isolated) => {
   it('applies a size that arrives before the terminal exists', async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ image: 'pause' });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     // stty sets the rows first and then the columns.
     const wait = 'while stty size | grep -qw 0; do sleep 0.1; done; stty size';
     const terminal = await open(uid, ['sh', '-c', wait], { tty: true });
@@ -99,19 +99,19 @@ describeBothModes((isolated) => {
   it("attach connects to the container's main process", async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ command: ['sh'], stdin: true, stdinOnce: true });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     const attached = await open(uid, [], { to: 'attach' });
     attached.stderr.resume();
     attached.stdin.end('echo $HOSTNAME; exit 4\n');
     expect(await text(attached.stdout)).toBe('web-1\n');
-    expect(await harness.hear('ended')).toMatchObject({ exitCode: 4 });
+    expect(await harness.waitForEvent('ended')).toMatchObject({ exitCode: 4 });
     expect(await harness.log(uid)).toBe('web-1\n');
   });
 
   it("detaches at the end of the client's input and leaves stdin open", async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ command: ['sh'], stdin: true });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     for (const name of ['ann', 'bob']) {
       const attached = await open(uid, [], { to: 'attach' });
       attached.stderr.resume();
@@ -124,7 +124,7 @@ describeBothModes((isolated) => {
   it("rejects immediately if the program or the container doesn't exist", async () => {
     harness = new TestMachine({ isolated });
     const uid = harness.run({ image: 'pause' });
-    await harness.hear('started');
+    await harness.waitForEvent('started');
     await expect(open(uid, ['nano-pico'])).rejects.toThrow(
       'exec: "nano-pico": executable file not found in $PATH',
     );

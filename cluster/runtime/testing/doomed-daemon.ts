@@ -7,7 +7,7 @@ const harness = new TestMachine({ isolated: process.argv[2] === 'true' });
 const server = harness.run({ image: 'web' });
 const hangingPod = harness.run({ image: 'hang' });
 await harness.get(server, 8080);
-await harness.hear('started', `${hangingPod}-0`);
+await harness.waitForEvent('started', `${hangingPod}-0`);
 void harness.get(server, 8080);
 await setImmediate();
 const forever = new Int32Array(new SharedArrayBuffer(4));

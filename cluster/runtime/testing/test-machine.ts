@@ -74,7 +74,7 @@ export class TestMachine {
   }
 
   /** Waits for the first event of this type, optionally for a specific container ID. */
-  async hear<Kind extends MachineEvent['news']>(
+  async waitForEvent<Kind extends MachineEvent['news']>(
     kind: Kind,
     id?: string,
   ): Promise<Extract<MachineEvent, { news: Kind }>> {

@@ -2,21 +2,24 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { isIssuedBy, parseCertificate } from 'course/kit';
 import { createAuthority, type KeyAndCertificate } from './authority.ts';
 
-/** With what etcd and its clients prove to each other who they are. All PEM text; the keys are secrets. */
+/** The mutual TLS credentials of etcd and its clients, all in PEM. The private keys are secret. */
 export interface EtcdCertificates {
-  /** Etcd has an authority of its own, as in real clusters: with a certificate for the apiserver, nobody gets in here. */
+  /**
+   * As in real clusters, etcd has its own CA, so a certificate for the apiserver isn't accepted
+   * here.
+   */
   readonly authority: string;
   readonly server: KeyAndCertificate;
   readonly client: KeyAndCertificate;
 }
 
-const hour = 3_600_000;
-const tenYears = 10 * 365 * 24 * hour;
+const hourMs = 3_600_000;
+const tenYearsMs = 10 * 365 * 24 * hourMs;
 
-/** Makes what the etcd of a cluster needs. `now` is in milliseconds since 1970; it all is valid for ten years. */
-export function makeEtcdCertificates(now: number): EtcdCertificates {
-  const valid = { notBefore: now - hour, notAfter: now + tenYears };
-  const { certificate: authority, issue } = createAuthority('etcd-ca', valid);
+/** Creates etcd's credentials, valid for ten years. `now` is Unix time in milliseconds. */
+export function createEtcdCertificates(now: number): EtcdCertificates {
+  const validity = { notBefore: now - hourMs, notAfter: now + tenYearsMs };
+  const { certificate: authority, issue } = createAuthority('etcd-ca', validity);
   return {
     authority,
     server: issue({ commonName: 'etcd', use: 'server', hosts: ['127.0.0.1', 'localhost'] }),
@@ -24,8 +27,14 @@ export function makeEtcdCertificates(now: number): EtcdCertificates {
   };
 }
 
-/** Whether they belong together and are valid at this time. Throws Error for text that is no certificate or key. */
-export function areValid({ authority, server, client }: EtcdCertificates, now: number): boolean {
+/**
+ * Returns true if the certificates match their keys and CA, and are valid at `now`. Throws if a
+ * certificate or key can't be parsed.
+ */
+export function areEtcdCertificatesValid(
+  { authority, server, client }: EtcdCertificates,
+  now: number,
+): boolean {
   return [server, client].every(({ certificate, key }) => {
     const { notBefore, notAfter } = parseCertificate(certificate);
     const isValid = notBefore <= now && now < notAfter && isIssuedBy(certificate, authority);

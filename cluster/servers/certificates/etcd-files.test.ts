@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { etcdFiles, keepEtcdCertificates } from './etcd-files.ts';
+import { ensureEtcdCertificates, getEtcdCertificatePaths } from './etcd-files.ts';
 
 const now = Date.parse('2026-12-01T12:00:00Z');
 const year = 365 * 24 * 3_600_000;
@@ -12,13 +12,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(join(folder, '..'), { recursive: true }));
 
-it('a cluster keeps the certificates of its etcd, so that open shells go on working', () => {
-  const made = keepEtcdCertificates(folder, now);
-  expect(keepEtcdCertificates(folder, now + year)).toEqual(made);
+it('reuses existing certificates, so that open shells keep working', () => {
+  const created = ensureEtcdCertificates(folder, now);
+  expect(ensureEtcdCertificates(folder, now + year)).toEqual(created);
 });
 
-it('only their owner can read them', () => {
-  keepEtcdCertificates(folder, now);
+it('makes the files readable only by their owner', () => {
+  ensureEtcdCertificates(folder, now);
   expect(statSync(folder).mode & 0o077).toBe(0);
   const modes = readdirSync(folder).map((name) => statSync(join(folder, name)).mode & 0o777);
   expect(modes).toEqual([0o600, 0o600, 0o600, 0o600, 0o600]);
@@ -27,18 +27,18 @@ it('only their owner can read them', () => {
 it.each([
   ['are too old', now + 11 * year, () => {}],
   ['are not valid yet', now - year, () => {}],
-  ['miss a file', now, () => rmSync(etcdFiles(folder).client.key)],
-  ['have an empty file', now, () => writeFileSync(etcdFiles(folder).authority, '')],
-])('certificates that %s are replaced by new ones that hold', (_, later, spoil) => {
-  const old = keepEtcdCertificates(folder, now);
-  spoil();
-  const made = keepEtcdCertificates(folder, later);
-  expect(made.authority).not.toBe(old.authority);
-  expect(keepEtcdCertificates(folder, later)).toEqual(made);
+  ['are missing a file', now, () => rmSync(getEtcdCertificatePaths(folder).client.key)],
+  ['have an empty file', now, () => writeFileSync(getEtcdCertificatePaths(folder).authority, '')],
+])('replaces certificates that %s', (_, later, corrupt) => {
+  const old = ensureEtcdCertificates(folder, now);
+  corrupt();
+  const created = ensureEtcdCertificates(folder, later);
+  expect(created.authority).not.toBe(old.authority);
+  expect(ensureEtcdCertificates(folder, later)).toEqual(created);
 });
 
-it('a key that belongs to another certificate is noticed', () => {
-  const old = keepEtcdCertificates(folder, now);
-  writeFileSync(etcdFiles(folder).server.key, old.client.key);
-  expect(keepEtcdCertificates(folder, now)).not.toEqual(old);
+it("replaces the certificates if a key doesn't match", () => {
+  const old = ensureEtcdCertificates(folder, now);
+  writeFileSync(getEtcdCertificatePaths(folder).server.key, old.client.key);
+  expect(ensureEtcdCertificates(folder, now)).not.toEqual(old);
 });

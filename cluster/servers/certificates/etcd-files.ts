@@ -2,10 +2,17 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile } from '../../supervisor/store/replace-file.ts';
 import type { KeyAndCertificate } from './authority.ts';
-import { areValid, type EtcdCertificates, makeEtcdCertificates } from './etcd-certificates.ts';
+import {
+  areEtcdCertificatesValid,
+  createEtcdCertificates,
+  type EtcdCertificates,
+} from './etcd-certificates.ts';
 
-/** Where the certificates and keys of a cluster's etcd lie in its folder. The names are those of real clusters. */
-export function etcdFiles(folder: string): EtcdCertificates {
+/**
+ * Returns the paths of etcd's certificates and keys in a directory. The file names match those in
+ * real clusters.
+ */
+export function getEtcdCertificatePaths(folder: string): EtcdCertificates {
   const pair = (name: string): KeyAndCertificate => ({
     certificate: join(folder, `${name}.crt`),
     key: join(folder, `${name}.key`),
@@ -13,22 +20,25 @@ export function etcdFiles(folder: string): EtcdCertificates {
   return { authority: join(folder, 'ca.crt'), server: pair('server'), client: pair('client') };
 }
 
-/** Gives the certificates that are in the folder. Where they are missing or not valid at this time, it makes new ones. */
-export function keepEtcdCertificates(folder: string, now: number): EtcdCertificates {
-  const files = etcdFiles(folder);
-  const kept = readValid(files, now);
-  if (kept) return kept;
-  const made = makeEtcdCertificates(now);
+/**
+ * Loads etcd's certificates from a directory, or creates new ones if they're missing or invalid at
+ * `now`.
+ */
+export function ensureEtcdCertificates(folder: string, now: number): EtcdCertificates {
+  const files = getEtcdCertificatePaths(folder);
+  const saved = readIfValid(files, now);
+  if (saved) return saved;
+  const created = createEtcdCertificates(now);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  replaceFile(files.authority, made.authority);
+  replaceFile(files.authority, created.authority);
   for (const side of ['server', 'client'] as const) {
-    replaceFile(files[side].certificate, made[side].certificate);
-    replaceFile(files[side].key, made[side].key);
+    replaceFile(files[side].certificate, created[side].certificate);
+    replaceFile(files[side].key, created[side].key);
   }
-  return made;
+  return created;
 }
 
-function readValid(files: EtcdCertificates, now: number): EtcdCertificates | undefined {
+function readIfValid(files: EtcdCertificates, now: number): EtcdCertificates | undefined {
   const read = (path: string) => readFileSync(path, 'utf8');
   const readPair = ({ certificate, key }: KeyAndCertificate) => ({
     certificate: read(certificate),
@@ -36,9 +46,13 @@ function readValid(files: EtcdCertificates, now: number): EtcdCertificates | und
   });
   try {
     const { authority, server, client } = files;
-    const kept = { authority: read(authority), server: readPair(server), client: readPair(client) };
-    return areValid(kept, now) ? kept : undefined;
+    const saved = {
+      authority: read(authority),
+      server: readPair(server),
+      client: readPair(client),
+    };
+    return areEtcdCertificatesValid(saved, now) ? saved : undefined;
   } catch {
-    return undefined; // A file is missing or spoilt.
+    return undefined; // A file is missing or corrupt.
   }
 }

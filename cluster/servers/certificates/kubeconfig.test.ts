@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { createCertificates } from './certificates.ts';
-import { writeKubeconfig } from './kubeconfig.ts';
+import { formatKubeconfig } from './kubeconfig.ts';
 
-it('a kubeconfig leads to the cluster, as its admin or with a token', () => {
+it('points to the cluster, with an admin user and a token user', () => {
   const certificates = createCertificates(Date.now());
   const user = { name: 'ada', token: 'a: "b"' };
-  const config = parse(writeKubeconfig({ port: 6443, certificates, user }));
+  const config = parse(formatKubeconfig({ port: 6443, certificates, user }));
   const pem = (text: string) => Buffer.from(text, 'base64').toString();
 
   expect(config['current-context']).toBe('course');
@@ -22,17 +22,17 @@ it('a kubeconfig leads to the cluster, as its admin or with a token', () => {
   expect(other).toEqual({ name: 'ada', user: { token: 'a: "b"' } });
 });
 
-it('the kubeconfigs of two clusters have nothing of the same name that kubectl would mix up', () => {
+it('uses distinct names for different clusters, so that kubectl can merge the files', () => {
   const certificates = createCertificates(Date.now());
   const user = { name: 'ada', token: 'secret' };
-  const [home, away] = ['my-cluster', "it's: far"].map((name) =>
-    parse(writeKubeconfig({ port: 6443, name, certificates, user })),
+  const [first, second] = ['my-cluster', "it's: far"].map((name) =>
+    parse(formatKubeconfig({ port: 6443, name, certificates, user })),
   );
 
-  expect(home['current-context']).toBe('my-cluster');
-  expect(away.contexts).toEqual([
+  expect(first['current-context']).toBe('my-cluster');
+  expect(second.contexts).toEqual([
     { name: "it's: far", context: { cluster: "it's: far", user: "it's: far-admin" } },
   ]);
-  expect(away.clusters[0].name).toBe("it's: far");
-  expect(away.users[0].name).toBe("it's: far-admin");
+  expect(second.clusters[0].name).toBe("it's: far");
+  expect(second.users[0].name).toBe("it's: far-admin");
 });

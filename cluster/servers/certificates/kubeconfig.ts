@@ -1,20 +1,20 @@
 import type { Certificates } from './certificates.ts';
 
-/** For whom a kubeconfig is, and where the cluster is. */
-export interface KubeconfigRequest {
+export interface KubeconfigOptions {
   readonly port: number;
-  /** Tells the cluster from others of the same person. Those that were made without one are called `course`. */
+  /** Distinguishes the cluster from the user's other clusters. Defaults to `course`. */
   readonly name?: string | undefined;
   readonly certificates: Pick<Certificates, 'authority' | 'admin'>;
-  /** A second user, who logs in with a token: `kubectl --user=ada`. */
+  /** A second user that authenticates with a token: `kubectl --user=ada`. */
   readonly user?: { readonly name: string; readonly token: string };
 }
 
 /**
- * Writes the text of a kubeconfig: its context has the cluster's name and the admin's certificate. kubectl can read the files of
- * several clusters together, so the names in them differ. It holds secrets.
+ * Generates a kubeconfig whose context is named after the cluster and uses the admin's certificate.
+ * Names are unique per cluster, because kubectl can merge several files. The result contains
+ * secrets.
  */
-export function writeKubeconfig({ port, name, certificates, user }: KubeconfigRequest): string {
+export function formatKubeconfig({ port, name, certificates, user }: KubeconfigOptions): string {
   const { authority, admin } = certificates;
   const cluster = JSON.stringify(name || 'course');
   const adminName = JSON.stringify(name ? `${name}-admin` : 'admin');
@@ -30,22 +30,22 @@ clusters:
 - name: ${cluster}
   cluster:
     server: https://127.0.0.1:${port}
-    certificate-authority-data: ${inBase64(authority)}
+    certificate-authority-data: ${toBase64(authority)}
 users:
 - name: ${adminName}
   user:
-    client-certificate-data: ${inBase64(admin.certificate)}
-    client-key-data: ${inBase64(admin.key)}
-${user ? writeUser(user) : ''}`;
+    client-certificate-data: ${toBase64(admin.certificate)}
+    client-key-data: ${toBase64(admin.key)}
+${user ? formatTokenUser(user) : ''}`;
 }
 
-function writeUser({ name, token }: NonNullable<KubeconfigRequest['user']>): string {
+function formatTokenUser({ name, token }: NonNullable<KubeconfigOptions['user']>): string {
   return `- name: ${JSON.stringify(name)}
   user:
     token: ${JSON.stringify(token)}
 `;
 }
 
-function inBase64(text: string): string {
+function toBase64(text: string): string {
   return Buffer.from(text).toString('base64');
 }

@@ -12,33 +12,34 @@ interface Kubeconfig {
 }
 
 /**
- * Puts the cluster and the first user (its admin) of a fresh kubeconfig into one that people have changed, and whatever that one
- * lacks. All else stays. Undefined if `kept` is no kubeconfig.
+ * Merges a fresh kubeconfig into one that the user has edited. The cluster and the first user (the
+ * admin) are replaced, missing entries are added, and everything else is preserved. Returns
+ * undefined if `existing` isn't a kubeconfig.
  */
-export function mergeKubeconfig(kept: string, fresh: string): string | undefined {
-  const ours: Kubeconfig = parse(fresh);
+export function mergeKubeconfig(existing: string, fresh: string): string | undefined {
+  const generated: Kubeconfig = parse(fresh);
   try {
-    const theirs: Kubeconfig = parse(kept, { logLevel: 'error' });
-    if (Object.getPrototypeOf(theirs) !== Object.prototype) return undefined;
-    const contexts = unite(theirs.contexts, ours.contexts);
-    const current = contexts.find(({ name }) => name === theirs['current-context']);
+    const edited: Kubeconfig = parse(existing, { logLevel: 'error' });
+    if (Object.getPrototypeOf(edited) !== Object.prototype) return undefined;
+    const contexts = mergeByName(edited.contexts, generated.contexts);
+    const current = contexts.find(({ name }) => name === edited['current-context']);
     const merged = {
-      ...ours,
-      ...theirs,
-      'current-context': current?.name ?? ours['current-context'],
+      ...generated,
+      ...edited,
+      'current-context': current?.name ?? generated['current-context'],
       contexts,
-      clusters: unite(ours.clusters, theirs.clusters),
-      users: unite(ours.users?.slice(0, 1), unite(theirs.users, ours.users)),
+      clusters: mergeByName(generated.clusters, edited.clusters),
+      users: mergeByName(generated.users?.slice(0, 1), mergeByName(edited.users, generated.users)),
     };
-    // kubectl reads YAML 1.1, in which a namespace `no` needs quotes.
+    // kubectl reads YAML 1.1, where a namespace called `no` must be quoted.
     return stringify(merged, { lineWidth: 0, version: '1.1' });
   } catch {
     return undefined;
   }
 }
 
-/** Of two entries with the same name, that of the first list stays. */
-function unite(first: Kubeconfig['users'], second: Kubeconfig['users']): Entry[] {
+/** Merges two lists by name. On a conflict, the first list wins. */
+function mergeByName(first: Kubeconfig['users'], second: Kubeconfig['users']): Entry[] {
   const names = new Set(first?.map(({ name }) => name));
   return [...(first ?? []), ...(second ?? []).filter(({ name }) => !names.has(name))];
 }

@@ -6,17 +6,22 @@ import {
 } from '../../kubernetes/objects/certificates/signing-request.ts';
 import type { KeyAndCertificate } from './authority.ts';
 import { signerName } from './certificates.ts';
-import { describeUse, type Issuer, listNames, signCertificate } from './issue-certificate.ts';
-import { findObjections } from './signer-rules.ts';
+import {
+  encodeAltNames,
+  encodeKeyUsage,
+  type Issuer,
+  signCertificate,
+} from './issue-certificate.ts';
+import { validateSigningRequest } from './signer-rules.ts';
 
-const minute = 60_000;
-const year = 365 * 24 * 60 * minute;
-/** Clocks differ a little. */
-const backdate = 5 * minute;
+const minuteMs = 60_000;
+const yearMs = 365 * 24 * 60 * minuteMs;
+/** Allows for clock skew. */
+const backdateMs = 5 * minuteMs;
 
 /**
- * The certificate for which somebody asks, as PEM text; undefined if the signer is none of the cluster's. Throws Error with
- * the reason why the signer does not sign it.
+ * Signs a CertificateSigningRequest and returns the certificate as PEM, or undefined if it names a
+ * signer that isn't built in. Throws with the reason if the signer rejects it.
  * Upstream: kubernetes pkg/controller/certificates/signer/signer.go and authority/policies.go.
  */
 export function signRequest(
@@ -26,38 +31,41 @@ export function signRequest(
 ): string | undefined {
   const request = readSigningRequest(spec.request);
   const usages = spec.usages ?? [];
-  const objections = findObjections(spec.signerName, request, usages);
-  if (!objections) return undefined;
-  if (!isSignedByOwner(request)) objections.push("the request's signature is invalid");
-  if (objections.length > 0) throw new Error(objections[0]);
+  const errors = validateSigningRequest(spec.signerName, request, usages);
+  if (!errors) return undefined;
+  if (!isSignedByOwner(request)) errors.push("the request's signature is invalid");
+  if (errors.length > 0) throw new Error(errors[0]);
   const { subject, publicKey, names } = request;
-  const wanted = (spec.expirationSeconds ?? Number.POSITIVE_INFINITY) * 1000;
+  const requestedMs = (spec.expirationSeconds ?? Number.POSITIVE_INFINITY) * 1000;
   const content = {
     subject: Buffer.from(subject),
     publicKey: Buffer.from(publicKey),
-    notBefore: now - backdate,
-    notAfter: now + Math.min(wanted, year),
+    notBefore: now - backdateMs,
+    notAfter: now + Math.min(requestedMs, yearMs),
     extensions: [
-      ...describeUse(findAll(usages, bits), findAll(usages, purposes)),
-      ...(names.length > 0 ? [listNames(names.map(({ raw }) => Buffer.from(raw)))] : []),
+      ...encodeKeyUsage(mapUsages(usages, keyUsageBits), mapUsages(usages, extendedUsageOids)),
+      ...(names.length > 0 ? [encodeAltNames(names.map(({ raw }) => Buffer.from(raw)))] : []),
     ],
   };
   const issuer: Issuer = { commonName: signerName, key: createPrivateKey(signer.key) };
   return signCertificate(content, issuer);
 }
 
-const bits: Readonly<Record<string, number>> = { 'digital signature': 0, 'key encipherment': 2 };
+const keyUsageBits: Readonly<Record<string, number>> = {
+  'digital signature': 0,
+  'key encipherment': 2,
+};
 
-const purposes: Readonly<Record<string, string>> = {
+const extendedUsageOids: Readonly<Record<string, string>> = {
   'server auth': '1.3.6.1.5.5.7.3.1',
   'client auth': '1.3.6.1.5.5.7.3.2',
 };
 
-function findAll<T>(usages: readonly string[], meanings: Readonly<Record<string, T>>): T[] {
-  return usages.flatMap((usage) => meanings[usage] ?? []);
+function mapUsages<T>(usages: readonly string[], table: Readonly<Record<string, T>>): T[] {
+  return usages.flatMap((usage) => table[usage] ?? []);
 }
 
-/** How requests are signed; Ed25519 hashes by itself. */
+/** The hash for each signature algorithm OID. Ed25519 doesn't take a separate one. */
 const hashes: Readonly<Record<string, string | null>> = {
   '1.2.840.113549.1.1.11': 'sha256',
   '1.2.840.113549.1.1.12': 'sha384',
@@ -68,7 +76,7 @@ const hashes: Readonly<Record<string, string | null>> = {
   '1.3.101.112': null,
 };
 
-/** Whoever asks must have the key that the certificate is for. */
+/** Verifies that the requester holds the private key for the certificate. */
 function isSignedByOwner({ publicKey, algorithm, signed, signature }: SigningRequest): boolean {
   const hash = hashes[algorithm];
   if (hash === undefined) return false;

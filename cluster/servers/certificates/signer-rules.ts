@@ -3,51 +3,55 @@ import type {
   SubjectName,
 } from '../../kubernetes/objects/certificates/signing-request.ts';
 
-/** For what a signer signs certificates. */
+/** The restrictions on what a signer will sign. */
 interface SignerRules {
-  /** The usage that has to be there. */
+  /** The required usage. */
   readonly purpose: 'client auth' | 'server auth';
-  /** Only for nodes, with these other names. */
-  readonly ofNodes?: { readonly names: readonly SubjectName['type'][] };
+  /** If set, only nodes may use the signer, and only with these types of subjectAltName. */
+  readonly nodesOnly?: { readonly names: readonly SubjectName['type'][] };
 }
 
-/** The signers that every cluster has. */
+/** The built-in signers. */
 const signers: Readonly<Record<string, SignerRules>> = {
   'kubernetes.io/kube-apiserver-client': { purpose: 'client auth' },
-  'kubernetes.io/kube-apiserver-client-kubelet': { purpose: 'client auth', ofNodes: { names: [] } },
-  'kubernetes.io/kubelet-serving': { purpose: 'server auth', ofNodes: { names: ['DNS', 'IP'] } },
+  'kubernetes.io/kube-apiserver-client-kubelet': {
+    purpose: 'client auth',
+    nodesOnly: { names: [] },
+  },
+  'kubernetes.io/kubelet-serving': { purpose: 'server auth', nodesOnly: { names: ['DNS', 'IP'] } },
 };
 
 /**
- * Why a signer does not sign a request; undefined if the cluster has no such signer. Upstream: kubernetes
- * pkg/controller/certificates/signer/signer.go and pkg/apis/certificates/helpers.go.
+ * Lists the reasons why a signer rejects a request, or returns undefined if it isn't a built-in
+ * signer. Upstream: kubernetes pkg/controller/certificates/signer/signer.go and
+ * pkg/apis/certificates/helpers.go.
  */
-export function findObjections(
+export function validateSigningRequest(
   signer: string,
   request: SigningRequest,
   usages: readonly string[],
 ): string[] | undefined {
   const rules = Object.hasOwn(signers, signer) ? signers[signer] : undefined;
   if (!rules) return undefined;
-  const { purpose, ofNodes } = rules;
+  const { purpose, nodesOnly } = rules;
   const kind = purpose === 'client auth' ? 'client' : 'server';
-  const possible = ['digital signature', 'key encipherment', purpose];
+  const allowedUsages = ['digital signature', 'key encipherment', purpose];
   return [
     ...usages
-      .filter((usage) => !possible.includes(usage))
+      .filter((usage) => !allowedUsages.includes(usage))
       .map((usage) => `invalid usage for ${kind} certificate: ${usage}`),
     ...(usages.includes(purpose)
       ? []
       : [`missing required usage for ${kind} certificate: ${purpose}`]),
-    ...(ofNodes ? findObjectionsToNode(request, ofNodes.names) : []),
+    ...(nodesOnly ? validateNodeRequest(request, nodesOnly.names) : []),
   ];
 }
 
-function findObjectionsToNode(
+function validateNodeRequest(
   { commonName, organizations, names }: SigningRequest,
   allowed: readonly SubjectName['type'][],
 ): string[] {
-  const wrong = names.filter(({ type }) => !allowed.includes(type));
+  const disallowed = names.filter(({ type }) => !allowed.includes(type));
   return [
     ...(organizations.join() === 'system:nodes'
       ? []
@@ -55,7 +59,7 @@ function findObjectionsToNode(
     ...(commonName.startsWith('system:node:')
       ? []
       : ['subject common name does not begin with system:node:']),
-    ...wrong.map(({ type }) => `${type} subjectAltNames are not allowed`),
+    ...disallowed.map(({ type }) => `${type} subjectAltNames are not allowed`),
     ...(allowed.length > 0 && names.length === 0 ? ['DNS or IP subjectAltName is required'] : []),
   ];
 }

@@ -1,34 +1,37 @@
 import type { EtcdCertificates } from '../certificates/etcd-certificates.ts';
-import type { EtcdCalls } from './etcd-calls.ts';
+import type { EtcdBackend } from './etcd-calls.ts';
 import { MemberServer } from './member-server.ts';
-import { type MemberAddress, Question } from './question.ts';
+import { type MemberAddress, RequestContext } from './question.ts';
 
 const memberIds = [1, 2, 3] as const;
 
-/** Where clients such as `etcdctl` reach etcd: one address of 127.0.0.1 for each of its three members. */
+/**
+ * The gRPC server for clients such as `etcdctl`. Each of etcd's three members has its own port on
+ * 127.0.0.1.
+ */
 export interface EtcdServer {
-  /** For `ETCDCTL_ENDPOINTS`, the members' in the order of their ids. */
+  /** The members' URLs in order of ID, for `ETCDCTL_ENDPOINTS`. */
   readonly endpoints: readonly string[];
-  /** A member has crashed: its address refuses connections from now on. */
+  /** Closes a crashed member's port, so that connections to it are refused. */
   stopMember(id: number): void;
   startMember(id: number): Promise<void>;
   close(): void;
 }
 
-export interface EtcdServerOptions extends EtcdCalls {
+export interface EtcdServerOptions extends EtcdBackend {
   readonly certificates: EtcdCertificates;
-  /** A port for each member; by default, free ones. */
+  /** One port per member. Defaults to any free ports. */
   readonly ports?: readonly [number, number, number];
 }
 
-/** Opens etcd's gRPC API. Throws if a port is taken. */
+/** Starts serving etcd's gRPC API. Throws if a port is taken. */
 export async function openEtcdServer(options: EtcdServerOptions): Promise<EtcdServer> {
   const { certificates, ports = [0, 0, 0] } = options;
   const addresses = (): MemberAddress[] =>
     memberIds.map((id, i) => ({ id, address: servers[i]!.address }));
   const servers: readonly MemberServer[] = memberIds.map(
     (id, i) =>
-      new MemberServer(ports[i]!, certificates, () => new Question(options, id, addresses())),
+      new MemberServer(ports[i]!, certificates, () => new RequestContext(options, id, addresses())),
   );
   const close = () => {
     for (const server of servers) server.close();

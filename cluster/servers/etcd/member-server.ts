@@ -2,44 +2,44 @@ import { Server, ServerCredentials } from '@grpc/grpc-js';
 import type { EtcdCertificates } from '../certificates/etcd-certificates.ts';
 import { PortTakenError } from '../port-taken-error.ts';
 import { registerMethods } from './methods/register-methods.ts';
-import type { Question } from './question.ts';
+import type { RequestContext } from './question.ts';
 
-/** Serves etcd's API on 127.0.0.1 as one member of etcd, and only to clients with a certificate of etcd's own authority. */
+/** Serves one member's gRPC API on 127.0.0.1, only to clients with a certificate from etcd's CA. */
 export class MemberServer {
-  readonly #newQuestion: () => Question;
+  readonly #createContext: () => RequestContext;
   readonly #credentials: ServerCredentials;
   #server: Server | undefined;
   #port: number;
 
-  /** For port 0, the system chooses one. */
-  constructor(port: number, certificates: EtcdCertificates, newQuestion: () => Question) {
+  /** With port 0, the OS picks a free port. */
+  constructor(port: number, certificates: EtcdCertificates, createContext: () => RequestContext) {
     this.#port = port;
-    this.#credentials = askForCertificate(certificates);
-    this.#newQuestion = newQuestion;
+    this.#credentials = createMutualTlsCredentials(certificates);
+    this.#createContext = createContext;
   }
 
-  /** `https://127.0.0.1:2379`. */
+  /** For example, `https://127.0.0.1:2379`. */
   get address(): string {
     return `https://127.0.0.1:${this.#port}`;
   }
 
-  /** Begins to listen. When it begins again, it takes the same port. */
+  /** Starts listening. After a restart, it reuses the same port. */
   async open(): Promise<void> {
     if (this.#server) return;
     const server = new Server();
     this.#server = server;
-    registerMethods(server, this.#newQuestion);
+    registerMethods(server, this.#createContext);
     this.#port = await listen(server, this.#port, this.#credentials);
   }
 
-  /** Ends all connections at once, as a crash does. */
+  /** Drops all connections immediately, as a crash would. */
   close(): void {
     this.#server?.forceShutdown();
     this.#server = undefined;
   }
 }
 
-function askForCertificate({ authority, server }: EtcdCertificates): ServerCredentials {
+function createMutualTlsCredentials({ authority, server }: EtcdCertificates): ServerCredentials {
   const pair = {
     cert_chain: Buffer.from(server.certificate),
     private_key: Buffer.from(server.key),

@@ -1,2 +1,3 @@
-// What dist/ has in the place of @grpc/proto-loader and protobufjs. gRPC asks for them only to describe itself to its developers.
+// A stub that replaces @grpc/proto-loader and protobufjs in dist/. gRPC only needs them to describe
+// itself for debugging.
 export const loadSync = (): object => ({});

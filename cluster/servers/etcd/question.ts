@@ -4,11 +4,11 @@ import type {
   EtcdResults,
   EtcdWatchCall,
 } from '../../kubernetes/live/etcd-call.ts';
-import type { EtcdCalls } from './etcd-calls.ts';
-import type { Draft } from './protobuf/message-types.ts';
-import { refuse, timeOut } from './refusal.ts';
+import type { EtcdBackend } from './etcd-calls.ts';
+import type { MessageInit } from './protobuf/message-types.ts';
+import { requestTimeoutError, toRpcError } from './refusal.ts';
 
-/** A member of etcd and where clients reach it. */
+/** An etcd member and its client URL. */
 export interface MemberAddress {
   readonly id: number;
   readonly address: string;
@@ -16,42 +16,47 @@ export interface MemberAddress {
 
 type Call = Exclude<EtcdCall, EtcdWatchCall>;
 
-/** What a client wants of one member, and the head of the response. */
-export class Question {
-  readonly #etcd: EtcdCalls;
-  /** The member that was asked. */
+/**
+ * The context of one gRPC request to a member. It forwards calls to the backend and tracks the
+ * response header.
+ */
+export class RequestContext {
+  readonly #etcd: EtcdBackend;
+  /** The ID of the member that received the request. */
   readonly member: number;
   readonly members: readonly MemberAddress[];
-  #header: Draft<'ResponseHeader'>;
+  #header: MessageInit<'ResponseHeader'>;
 
-  constructor(etcd: EtcdCalls, member: number, members: readonly MemberAddress[]) {
+  constructor(etcd: EtcdBackend, member: number, members: readonly MemberAddress[]) {
     this.#etcd = etcd;
     this.member = member;
     this.members = members;
     this.#header = { clusterId: 1, memberId: member };
   }
 
-  /** With the revision and the term of the last answer. */
-  get header(): Draft<'ResponseHeader'> {
+  /** Has the revision and Raft term of the backend's latest response. */
+  get header(): MessageInit<'ResponseHeader'> {
     return this.#header;
   }
 
-  /** Asks etcd. Throws Refusal. */
-  async ask<Name extends Call['call']>(call: Call & { call: Name }): Promise<EtcdResults[Name]> {
-    return this.read(await this.#etcd.call(call)) as EtcdResults[Name];
+  /** Calls the backend. Throws RpcError. */
+  async execute<Name extends Call['call']>(
+    call: Call & { call: Name },
+  ): Promise<EtcdResults[Name]> {
+    return this.unwrap(await this.#etcd.call(call)) as EtcdResults[Name];
   }
 
-  /** Opens a watch and gives its responses. Throws Refusal. */
+  /** Opens a watch and returns its responses. Throws RpcError. */
   async watch(call: EtcdWatchCall, signal: AbortSignal) {
-    const { answer, responses } = await this.#etcd.watch(call, signal);
-    this.read(answer);
+    const { answer: response, responses } = await this.#etcd.watch(call, signal);
+    this.unwrap(response);
     return responses;
   }
 
-  read(answer: EtcdResponse): EtcdResults[keyof EtcdResults] {
-    if ('refused' in answer) throw refuse(answer.refused);
-    if ('unavailable' in answer) throw timeOut();
-    const { value, revision, term } = answer;
+  unwrap(response: EtcdResponse): EtcdResults[keyof EtcdResults] {
+    if ('refused' in response) throw toRpcError(response.refused);
+    if ('unavailable' in response) throw requestTimeoutError();
+    const { value, revision, term } = response;
     this.#header = { ...this.#header, revision, raftTerm: term };
     return value;
   }

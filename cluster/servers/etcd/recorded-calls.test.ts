@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { makeEtcdCertificates } from '../certificates/etcd-certificates.ts';
+import { createEtcdCertificates } from '../certificates/etcd-certificates.ts';
 import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
 import type { MessageName } from './protobuf/message-types.ts';
 import { readMessage } from './protobuf/read-message.ts';
@@ -10,7 +10,7 @@ import { RealEtcd } from './testing/real-etcd.ts';
 import { openRecorder, readCalls, writeCalls } from './testing/recorded-calls.ts';
 import { runLine } from './testing/run-line.ts';
 
-const responses: Readonly<Record<string, MessageName>> = {
+const responseTypes: Readonly<Record<string, MessageName>> = {
   '/etcdserverpb.KV/Put': 'PutResponse',
   '/etcdserverpb.KV/Range': 'RangeResponse',
   '/etcdserverpb.KV/DeleteRange': 'DeleteRangeResponse',
@@ -21,7 +21,7 @@ const responses: Readonly<Record<string, MessageName>> = {
   '/etcdserverpb.Maintenance/Alarm': 'Done',
 };
 
-/** What etcdctl does for the recording. No line may need an id that etcd has chosen. */
+/** The etcdctl commands to record. None may depend on an ID that etcd chooses. */
 const lines = `
 put a 1
 put a 2 --prev-kv
@@ -56,10 +56,13 @@ alarm list
 
 // To record again: RECORD=1 npx vitest run cluster/servers/etcd/recorded-calls
 if (process.env.RECORD)
-  it('records what etcdctl and a real etcd say to each other', async () => {
+  it('records the traffic between etcdctl and a real etcd', async () => {
     const real = await RealEtcd.start();
     await runLine('until etcdctl get ready; do sleep 0.2; done', real.endpoints, tmpdir());
-    const recorder = await openRecorder(new URL(real.endpoints[0]!).host, Object.keys(responses));
+    const recorder = await openRecorder(
+      new URL(real.endpoints[0]!).host,
+      Object.keys(responseTypes),
+    );
     for (const line of lines.trim().split('\n'))
       await runLine(`etcdctl ${line}`, [recorder.address], tmpdir());
     writeCalls(recorder.calls);
@@ -67,43 +70,45 @@ if (process.env.RECORD)
     await real.close();
   });
 
-describe('the bytes of etcdctl', () => {
-  let living: LivingEtcd;
-  let door: EtcdServer;
+describe('recorded etcdctl requests', () => {
+  let backend: LivingEtcd;
+  let server: EtcdServer;
   let client: RawClient;
   beforeAll(async () => {
-    living = new LivingEtcd();
-    const certificates = makeEtcdCertificates(Date.now());
-    door = await openEtcdServer({
+    backend = new LivingEtcd();
+    const certificates = createEtcdCertificates(Date.now());
+    server = await openEtcdServer({
       certificates,
-      call: (...given) => living.call(...given),
-      watch: (...given) => living.watch(...given),
+      call: (...args) => backend.call(...args),
+      watch: (...args) => backend.watch(...args),
     });
-    client = new RawClient(door.endpoints[0]!, certificates);
+    client = new RawClient(server.endpoints[0]!, certificates);
   });
   afterAll(() => {
     client.close();
-    door.close();
-    living.close();
+    server.close();
+    backend.close();
   });
 
-  /** A response without the ids of members and the term of Raft, or a refusal. */
-  function read(path: string, response: string | object): unknown {
+  /**
+   * Decodes a response, dropping the member IDs and the Raft term. Errors are returned unchanged.
+   */
+  function normalize(path: string, response: string | object): unknown {
     if (typeof response !== 'string') return response;
-    const message = readMessage(responses[path]!, Buffer.from(response, 'hex'));
+    const message = readMessage(responseTypes[path]!, Buffer.from(response, 'hex'));
     return {
       ...message,
       header: (message as { header?: { revision: number } }).header?.revision ?? 0,
     };
   }
 
-  it('get the same answers as from a real etcd', async () => {
+  it('get the same responses as from a real etcd', async () => {
     const calls = readCalls();
     expect(calls.length).toBeGreaterThan(25);
     for (const { path, request, response } of calls) {
       const outcome = await client.call(path, Buffer.from(request, 'hex'));
       const actual = 'bytes' in outcome ? outcome.bytes.toString('hex') : outcome;
-      expect(read(path, actual), `${path} ${request}`).toEqual(read(path, response));
+      expect(normalize(path, actual), `${path} ${request}`).toEqual(normalize(path, response));
     }
   });
 });

@@ -1,8 +1,8 @@
 import { status } from '@grpc/grpc-js';
 import { EtcdError, type EtcdErrorCode } from 'course/kit';
 
-/** A gRPC call that fails. Clients compare the text with those that they know, so it must be etcd's to the letter. */
-export class Refusal extends Error {
+/** A failed gRPC call. Clients match on the message, so it must be exactly the same as etcd's. */
+export class RpcError extends Error {
   override readonly name = 'Refusal';
 
   constructor(
@@ -23,22 +23,21 @@ const codes: Partial<Record<EtcdErrorCode, status>> = {
   LeaseTTLTooLarge: status.OUT_OF_RANGE,
 };
 
-/** What etcd itself refuses. */
-export function refuse(code: EtcdErrorCode): Refusal {
-  return new Refusal(codes[code] ?? status.INVALID_ARGUMENT, new EtcdError(code).message);
+/** Converts one of etcd's own error codes. */
+export function toRpcError(code: EtcdErrorCode): RpcError {
+  return new RpcError(codes[code] ?? status.INVALID_ARGUMENT, new EtcdError(code).message);
 }
 
-/** What a real etcd can do and this one cannot. */
-export function cannot(what: string): Refusal {
-  return new Refusal(status.UNIMPLEMENTED, `this etcd cannot ${what}`);
+/** Creates the error for a feature of the real etcd that this one lacks. */
+export function unsupportedError(feature: string): RpcError {
+  return new RpcError(status.UNIMPLEMENTED, `this etcd cannot ${feature}`);
 }
 
-/** A request that no etcd takes. */
-export function refuseSize(): Refusal {
-  return new Refusal(status.INVALID_ARGUMENT, 'etcdserver: request is too large');
+export function requestTooLargeError(): RpcError {
+  return new RpcError(status.INVALID_ARGUMENT, 'etcdserver: request is too large');
 }
 
-/** No majority of the members runs. The real etcd says this after seven seconds. */
-export function timeOut(): Refusal {
-  return new Refusal(status.UNAVAILABLE, 'etcdserver: request timed out');
+/** Creates the error for a lost quorum, which the real etcd returns after seven seconds. */
+export function requestTimeoutError(): RpcError {
+  return new RpcError(status.UNAVAILABLE, 'etcdserver: request timed out');
 }

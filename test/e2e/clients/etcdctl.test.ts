@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
-  etcdFiles,
-  keepEtcdCertificates,
+  ensureEtcdCertificates,
+  getEtcdCertificatePaths,
 } from '../../../cluster/servers/certificates/etcd-files.ts';
 import { type EtcdServer, openEtcdServer } from '../../../cluster/servers/etcd/etcd-server.ts';
 import { LivingEtcd } from '../../../cluster/servers/etcd/testing/living-etcd.ts';
@@ -30,8 +30,8 @@ describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of thr
   let folder: string;
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'etcdctl-'));
-    const certificates = keepEtcdCertificates(folder, Date.now());
-    real = await RealEtcd.start(etcdFiles(folder));
+    const certificates = ensureEtcdCertificates(folder, Date.now());
+    real = await RealEtcd.start(getEtcdCertificatePaths(folder));
     living = new LivingEtcd();
     const [a, b, c] = (await freePorts(3)) as [number, number, number];
     door = await openEtcdServer({

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { writeKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
+import { formatKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
 import { type HttpsServer, openHttpsServer } from '../../../cluster/servers/http/https-server.ts';
 import { certificates } from '../../../cluster/servers/http/testing/ask.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
@@ -40,7 +40,7 @@ describe.each([
     const user = { name: 'ada', token: 'secret' };
     kubectl = new ClientProgram(
       program ?? '',
-      writeKubeconfig({ port: door.port, certificates, user }),
+      formatKubeconfig({ port: door.port, certificates, user }),
     );
     echo = createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));
     await once(echo.listen(0, '127.0.0.1'), 'listening');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { type OpenCluster, openCluster } from '../../../cluster/daemon/open-cluster.ts';
-import { writeKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
+import { formatKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
@@ -18,7 +18,7 @@ beforeAll(async () => {
   const folder = new ClusterFolder(root);
   const settings = folder.makeSettings(1, 'token');
   cluster = await openCluster({ folder, settings, root, own: [], runFolder: join(root, 'run') });
-  kubeconfig = writeKubeconfig({ ...settings, port: cluster.web.port });
+  kubeconfig = formatKubeconfig({ ...settings, port: cluster.web.port });
 });
 afterAll(async () => {
   await cluster.close();

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { type OpenCluster, openCluster } from '../../../cluster/daemon/open-cluster.ts';
-import { writeKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
+import { formatKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
@@ -33,7 +33,7 @@ describe('a cluster takes kubernetes.yaml', async () => {
     const settings = clusterFolder.makeSettings(1, 'token');
     const runFolder = join(root, 'run');
     cluster = await openCluster({ folder: clusterFolder, settings, root, own: [], runFolder });
-    kubectl = new ClientProgram(program, writeKubeconfig({ ...settings, port: cluster.web.port }));
+    kubectl = new ClientProgram(program, formatKubeconfig({ ...settings, port: cluster.web.port }));
   });
   afterAll(async () => {
     await cluster.close();

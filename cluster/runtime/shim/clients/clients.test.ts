@@ -108,7 +108,7 @@ describeBothModes((isolated) => {
     const ports = [{ containerPort: 80 }];
     const uid = harness.run({ image: 'node', command: [node, '-e', server], ports });
     client = harness.run({ image: 'nginx' });
-    await harness.hear('started', `${uid}-0`);
+    await harness.waitForEvent('started', `${uid}-0`);
     await Promise.all([harness.get(uid, 80), harness.get(client, 80)]);
   });
   afterAll(() => harness.close());

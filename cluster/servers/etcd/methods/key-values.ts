@@ -1,31 +1,31 @@
-import { readEnd, readRange, withoutDefaults } from './read-range.ts';
-import { readTransaction, writeTransaction } from './transaction.ts';
+import { toRangeEnd, toRangeOptions, withoutDefaults } from './read-range.ts';
+import { toTxnMessage, toTxnRequest } from './transaction.ts';
 import { unary } from './unary.ts';
 
-/** The service `etcdserverpb.KV`. */
-export const keyValues = {
+/** The `etcdserverpb.KV` service. */
+export const kvService = {
   Range: unary('RangeRequest', 'RangeResponse', (request, etcd) =>
-    etcd.ask({ call: 'range', key: request.key, options: readRange(request) }),
+    etcd.execute({ call: 'range', key: request.key, options: toRangeOptions(request) }),
   ),
   Put: unary('PutRequest', 'PutResponse', ({ key, value, ...options }, etcd) =>
-    etcd.ask({ call: 'put', key, value, options: withoutDefaults(options) }),
+    etcd.execute({ call: 'put', key, value, options: withoutDefaults(options) }),
   ),
   DeleteRange: unary(
     'DeleteRangeRequest',
     'DeleteRangeResponse',
     ({ key, rangeEnd, prevKv }, etcd) =>
-      etcd.ask({
+      etcd.execute({
         call: 'deleteRange',
         key,
-        options: { ...readEnd(key, rangeEnd), ...withoutDefaults({ prevKv }) },
+        options: { ...toRangeEnd(key, rangeEnd), ...withoutDefaults({ prevKv }) },
       }),
   ),
   Txn: unary('TxnRequest', 'TxnResponse', async (message, etcd) => {
-    const request = readTransaction(message);
-    return writeTransaction(request, await etcd.ask({ call: 'txn', request }));
+    const request = toTxnRequest(message);
+    return toTxnMessage(request, await etcd.execute({ call: 'txn', request }));
   }),
   Compact: unary('CompactionRequest', 'Done', async ({ revision }, etcd) => {
-    await etcd.ask({ call: 'compact', revision });
+    await etcd.execute({ call: 'compact', revision });
     return {};
   }),
 };

@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto';
 import { status } from '@grpc/grpc-js';
 import { fromKey } from 'course/kit';
-import { Refusal, timeOut } from '../refusal.ts';
+import { RpcError, requestTimeoutError } from '../refusal.ts';
 import { unary } from './unary.ts';
 
-/** The etcd that this one behaves like. */
+/** The etcd version that this server imitates. */
 const version = '3.4.23';
 
-/** The service `etcdserverpb.Maintenance`. */
-export const maintenance = {
+/** The `etcdserverpb.Maintenance` service. */
+export const maintenanceService = {
   Status: unary('Empty', 'StatusResponse', async (_, etcd) => {
-    const all = await etcd.ask({ call: 'status' });
-    const mine = all.find(({ id }) => id === etcd.member);
-    if (!mine) throw timeOut();
-    const { leader, term, index, dbSize } = mine;
+    const statuses = await etcd.execute({ call: 'status' });
+    const self = statuses.find(({ id }) => id === etcd.member);
+    if (!self) throw requestTimeoutError();
+    const { leader, term, index, dbSize } = self;
     const errors = leader === 0 ? ['etcdserver: no leader'] : [];
     return {
       version,
@@ -28,22 +28,22 @@ export const maintenance = {
   }),
   HashKV: unary('HashKvRequest', 'HashKvResponse', async ({ revision }, etcd) => {
     const options = { rangeEnd: fromKey, ...(revision > 0 && { revision }) };
-    const { kvs } = await etcd.ask({ call: 'range', key: fromKey, options });
+    const { kvs } = await etcd.execute({ call: 'range', key: fromKey, options });
     const hash = createHash('sha256').update(JSON.stringify(kvs)).digest().readUInt32BE();
-    const [member] = await etcd.ask({ call: 'status' });
+    const [member] = await etcd.execute({ call: 'status' });
     return { hash, compactRevision: member?.compactRevision ?? 0 };
   }),
-  /** There is never an alarm, and nothing to gather on a disk. */
+  /** There are never any alarms, and there's nothing to defragment. */
   Alarm: unary('Empty', 'Done', async () => ({})),
   Defragment: unary('Empty', 'Done', async () => ({})),
   MoveLeader: unary('MoveLeaderRequest', 'Done', async ({ targetId }, etcd) => {
-    const [mine] = (await etcd.ask({ call: 'status' })).filter(({ id }) => id === etcd.member);
-    if (mine?.leader !== etcd.member)
-      throw new Refusal(status.FAILED_PRECONDITION, 'etcdserver: not leader');
+    const [self] = (await etcd.execute({ call: 'status' })).filter(({ id }) => id === etcd.member);
+    if (self?.leader !== etcd.member)
+      throw new RpcError(status.FAILED_PRECONDITION, 'etcdserver: not leader');
     if (!etcd.members.some(({ id }) => id === targetId))
-      throw new Refusal(status.FAILED_PRECONDITION, 'etcdserver: bad leader transferee');
-    const { leader } = await etcd.ask({ call: 'moveLeader', member: targetId });
-    if (leader !== targetId) throw timeOut();
+      throw new RpcError(status.FAILED_PRECONDITION, 'etcdserver: bad leader transferee');
+    const { leader } = await etcd.execute({ call: 'moveLeader', member: targetId });
+    if (leader !== targetId) throw requestTimeoutError();
     return {};
   }),
 };

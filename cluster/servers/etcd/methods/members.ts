@@ -1,12 +1,12 @@
-import { cannot } from '../refusal.ts';
+import { unsupportedError } from '../refusal.ts';
 import { unary } from './unary.ts';
 
-const change = unary('Empty', 'Done', async () => {
-  throw cannot('add or remove members: it always has three');
+const rejectChange = unary('Empty', 'Done', async () => {
+  throw unsupportedError('add or remove members: it always has three');
 });
 
-/** The service `etcdserverpb.Cluster`. */
-export const members = {
+/** The `etcdserverpb.Cluster` service. */
+export const clusterService = {
   MemberList: unary('Empty', 'MemberListResponse', async (_, etcd) => ({
     members: etcd.members.map(({ id, address }) => ({
       id,
@@ -14,8 +14,8 @@ export const members = {
       clientUrls: [address],
     })),
   })),
-  MemberAdd: change,
-  MemberRemove: change,
-  MemberUpdate: change,
-  MemberPromote: change,
+  MemberAdd: rejectChange,
+  MemberRemove: rejectChange,
+  MemberUpdate: rejectChange,
+  MemberPromote: rejectChange,
 };

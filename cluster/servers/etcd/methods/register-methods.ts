@@ -1,93 +1,103 @@
 import type { handleUnaryCall, Server, ServerDuplexStream } from '@grpc/grpc-js';
-import type { Draft, Message, MessageName } from '../protobuf/message-types.ts';
+import type { Message, MessageInit, MessageName } from '../protobuf/message-types.ts';
 import { readMessage } from '../protobuf/read-message.ts';
 import { writeMessage } from '../protobuf/write-message.ts';
-import type { Question } from '../question.ts';
-import { refuseSize } from '../refusal.ts';
-import { keyValues } from './key-values.ts';
-import { keepAlive, leases } from './leases.ts';
-import { maintenance } from './maintenance.ts';
-import { members } from './members.ts';
+import type { RequestContext } from '../question.ts';
+import { requestTooLargeError } from '../refusal.ts';
+import { kvService } from './key-values.ts';
+import { keepAlive, leaseService } from './leases.ts';
+import { maintenanceService } from './maintenance.ts';
+import { clusterService } from './members.ts';
 import { sendSnapshot } from './snapshot-stream.ts';
-import { takeEach } from './take-each.ts';
+import { forEachMessage } from './take-each.ts';
 import type { AnyUnary } from './unary.ts';
-import { users } from './users.ts';
+import { authService } from './users.ts';
 import { WatchStream } from './watch-stream.ts';
 
-/** In bytes. etcd's own default. */
-const largestRequest = 1.5 * 2 ** 20;
+/** The same as etcd's default. */
+const maxRequestBytes = 1.5 * 2 ** 20;
 
 const services: Readonly<Record<string, Readonly<Record<string, AnyUnary>>>> = {
-  KV: keyValues,
-  Lease: leases,
-  Maintenance: maintenance,
-  Cluster: members,
-  Auth: users,
+  KV: kvService,
+  Lease: leaseService,
+  Maintenance: maintenanceService,
+  Cluster: clusterService,
+  Auth: authService,
 };
 
-/** Lets a server answer all methods of etcd's API. */
-export function registerMethods(server: Server, newQuestion: () => Question): void {
+/** Registers all methods of etcd's API on a gRPC server. */
+export function registerMethods(server: Server, createContext: () => RequestContext): void {
   for (const [service, methods] of Object.entries(services))
     for (const [name, method] of Object.entries(methods)) {
-      const [write] = codecOf(method.request, method.response);
-      const answer = answerOnce(method, newQuestion);
-      server.register(pathOf(service, name), answer, write, (bytes) => bytes, 'unary');
+      const [write] = createCodec(method.request, method.response);
+      const handler = createUnaryHandler(method, createContext);
+      server.register(getMethodPath(service, name), handler, write, (bytes) => bytes, 'unary');
     }
-  const alive = codecOf('LeaseRequest', 'LeaseResponse');
-  const keepAll = answerStream<'LeaseRequest', 'LeaseResponse'>((stream) =>
-    takeEach<Message<'LeaseRequest'>>(stream, async ({ id }) => {
-      stream.write(await keepAlive(id, newQuestion()));
+  const keepAliveCodec = createCodec('LeaseRequest', 'LeaseResponse');
+  const keepAliveHandler = createStreamHandler<'LeaseRequest', 'LeaseResponse'>((stream) =>
+    forEachMessage<Message<'LeaseRequest'>>(stream, async ({ id }) => {
+      stream.write(await keepAlive(id, createContext()));
     }),
   );
-  server.register(pathOf('Lease', 'LeaseKeepAlive'), keepAll, ...alive, 'bidi');
-  const watching = codecOf('WatchRequest', 'WatchResponse');
-  const watch = answerStream<'WatchRequest', 'WatchResponse'>((stream) =>
-    new WatchStream(stream, newQuestion).serve(),
+  server.register(
+    getMethodPath('Lease', 'LeaseKeepAlive'),
+    keepAliveHandler,
+    ...keepAliveCodec,
+    'bidi',
   );
-  server.register(pathOf('Watch', 'Watch'), watch, ...watching, 'bidi');
-  const saving = codecOf('Empty', 'SnapshotResponse');
-  const save = answerStream<'Empty', 'SnapshotResponse'>((stream) =>
-    sendSnapshot(stream, newQuestion()),
+  const watchCodec = createCodec('WatchRequest', 'WatchResponse');
+  const watchHandler = createStreamHandler<'WatchRequest', 'WatchResponse'>((stream) =>
+    new WatchStream(stream, createContext).serve(),
   );
-  server.register(pathOf('Maintenance', 'Snapshot'), save, ...saving, 'serverStream');
+  server.register(getMethodPath('Watch', 'Watch'), watchHandler, ...watchCodec, 'bidi');
+  const snapshotCodec = createCodec('Empty', 'SnapshotResponse');
+  const snapshotHandler = createStreamHandler<'Empty', 'SnapshotResponse'>((stream) =>
+    sendSnapshot(stream, createContext()),
+  );
+  server.register(
+    getMethodPath('Maintenance', 'Snapshot'),
+    snapshotHandler,
+    ...snapshotCodec,
+    'serverStream',
+  );
 }
 
-function pathOf(service: string, method: string): string {
+function getMethodPath(service: string, method: string): string {
   return `/etcdserverpb.${service}/${method}`;
 }
 
-/** How a response becomes bytes, and bytes a request. */
-function codecOf<Request extends MessageName, Response extends MessageName>(
+/** Returns a method's response serializer and request deserializer. */
+function createCodec<Request extends MessageName, Response extends MessageName>(
   request: Request,
   response: Response,
 ) {
-  const write = (message: Draft<Response>) => writeMessage(response, message);
+  const write = (message: MessageInit<Response>) => writeMessage(response, message);
   const read = (bytes: Buffer) => readMessage(request, bytes);
   return [write, read] as const;
 }
 
-function answerOnce(
+function createUnaryHandler(
   method: AnyUnary,
-  newQuestion: () => Question,
+  createContext: () => RequestContext,
 ): handleUnaryCall<Buffer, object> {
   return async ({ request: bytes }, respond) => {
-    const question = newQuestion();
+    const context = createContext();
     try {
-      if (bytes.length > largestRequest) throw refuseSize();
+      if (bytes.length > maxRequestBytes) throw requestTooLargeError();
       const request = readMessage(method.request, bytes) as never;
-      const response = await method.answer(request, question);
-      respond(null, { header: question.header, ...response });
+      const response = await method.handle(request, context);
+      respond(null, { header: context.header, ...response });
     } catch (error) {
       respond(error as Error);
     }
   };
 }
 
-/** Serves a stream until its client has said all, or something fails. */
-function answerStream<Request extends MessageName, Response extends MessageName>(
-  serve: (stream: ServerDuplexStream<Message<Request>, Draft<Response>>) => Promise<void>,
+/** Creates a handler that serves a stream until the client ends it or an error occurs. */
+function createStreamHandler<Request extends MessageName, Response extends MessageName>(
+  serve: (stream: ServerDuplexStream<Message<Request>, MessageInit<Response>>) => Promise<void>,
 ) {
-  return async (stream: ServerDuplexStream<Message<Request>, Draft<Response>>) => {
+  return async (stream: ServerDuplexStream<Message<Request>, MessageInit<Response>>) => {
     try {
       await serve(stream);
       stream.end();

@@ -1,17 +1,17 @@
 import type { Readable } from 'node:stream';
 
 /**
- * Takes the messages of a client one after the other, until it has said all or has gone. `for await` would destroy a stream that
- * fails before the client is told why.
+ * Handles a client's messages one at a time, until the stream ends or closes. On an error,
+ * `for await` would destroy the stream before the client learns the reason.
  */
-export function takeEach<Message>(
+export function forEachMessage<Message>(
   stream: Readable,
-  take: (message: Message) => Promise<void>,
+  handle: (message: Message) => Promise<void>,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     stream.on('data', (message: Message) => {
       stream.pause();
-      take(message).then(() => stream.resume(), reject);
+      handle(message).then(() => stream.resume(), reject);
     });
     stream.once('end', resolve);
     stream.once('close', resolve);

@@ -1,54 +1,54 @@
 import type { Compare, RequestOp, ResponseOp, TxnRequest, TxnResponse } from 'course/kit';
-import type { Draft, Message } from '../protobuf/message-types.ts';
-import { cannot, refuse } from '../refusal.ts';
-import { readEnd, readRange, withoutDefaults } from './read-range.ts';
+import type { Message, MessageInit } from '../protobuf/message-types.ts';
+import { toRpcError, unsupportedError } from '../refusal.ts';
+import { toRangeEnd, toRangeOptions, withoutDefaults } from './read-range.ts';
 
 const results = ['=', '>', '<', '!='] as const;
 const targets = ['version', 'create', 'mod', 'value', 'lease'] as const;
 
-/** A transaction as learners' files know it. Throws Refusal. */
-export function readTransaction(request: Message<'TxnRequest'>): TxnRequest {
+/** Converts a gRPC transaction to the form that learners' code uses. Throws RpcError. */
+export function toTxnRequest(request: Message<'TxnRequest'>): TxnRequest {
   return {
-    compare: request.compare.map(readCompare),
-    success: request.success.map(readOperation),
-    failure: request.failure.map(readOperation),
+    compare: request.compare.map(toCompare),
+    success: request.success.map(toRequestOp),
+    failure: request.failure.map(toRequestOp),
   };
 }
 
-function readCompare(compare: Message<'Compare'>): Compare {
-  if (compare.rangeEnd) throw cannot('compare a range of keys');
+function toCompare(compare: Message<'Compare'>): Compare {
+  if (compare.rangeEnd) throw unsupportedError('compare a range of keys');
   const result = results[compare.result];
   const target = targets[compare.target];
-  if (!result || !target) throw cannot('make this kind of comparison');
+  if (!result || !target) throw unsupportedError('make this kind of comparison');
   return { key: compare.key, result, target, than: compare[target] } as Compare;
 }
 
-function readOperation({ range, put, deleteRange, txn }: Message<'RequestOp'>): RequestOp {
-  if (range) return { op: 'range', key: range.key, ...readRange(range) };
+function toRequestOp({ range, put, deleteRange, txn }: Message<'RequestOp'>): RequestOp {
+  if (range) return { op: 'range', key: range.key, ...toRangeOptions(range) };
   if (deleteRange) {
     const { key, rangeEnd, prevKv } = deleteRange;
-    return { op: 'deleteRange', key, ...readEnd(key, rangeEnd), ...withoutDefaults({ prevKv }) };
+    return { op: 'deleteRange', key, ...toRangeEnd(key, rangeEnd), ...withoutDefaults({ prevKv }) };
   }
-  if (txn) throw cannot('run nested transactions');
-  if (!put) throw refuse('KeyNotFound');
+  if (txn) throw unsupportedError('run nested transactions');
+  if (!put) throw toRpcError('KeyNotFound');
   const { key, value, ignoreValue, ...options } = put;
-  if (ignoreValue) throw cannot('keep the existing value in a transaction');
+  if (ignoreValue) throw unsupportedError('keep the existing value in a transaction');
   return { op: 'put', key, value, ...withoutDefaults(options) };
 }
 
-/** The response to a transaction. */
-export function writeTransaction(
+/** Converts a transaction's result to its gRPC response. */
+export function toTxnMessage(
   request: TxnRequest,
   { succeeded, responses }: TxnResponse,
-): Draft<'TxnResponse'> {
+): MessageInit<'TxnResponse'> {
   const operations = succeeded ? request.success : request.failure;
   return {
     succeeded,
-    responses: responses.map((response, i) => writeResponse(operations[i]!.op, response)),
+    responses: responses.map((response, i) => toResponseOpMessage(operations[i]!.op, response)),
   };
 }
 
-function writeResponse(op: RequestOp['op'], response: ResponseOp): Draft<'ResponseOp'> {
+function toResponseOpMessage(op: RequestOp['op'], response: ResponseOp): MessageInit<'ResponseOp'> {
   const { revision, ...others } = response;
   return { [op]: { header: { revision }, ...others } };
 }

@@ -1,25 +1,25 @@
-import type { Draft, Message, MessageName } from '../protobuf/message-types.ts';
-import type { Question } from '../question.ts';
+import type { Message, MessageInit, MessageName } from '../protobuf/message-types.ts';
+import type { RequestContext } from '../question.ts';
 
-/** A method with one request and one response. The response gets its head elsewhere. */
+/** A gRPC method with one request and one response. The caller adds the response header. */
 export interface Unary<Request extends MessageName, Response extends MessageName> {
   readonly request: Request;
   readonly response: Response;
-  answer(request: Message<Request>, question: Question): Promise<Draft<Response>>;
+  handle(request: Message<Request>, context: RequestContext): Promise<MessageInit<Response>>;
 }
 
-/** Any of them, for lists. */
+/** A unary method with its message types erased, for use in tables. */
 export interface AnyUnary {
   readonly request: MessageName;
   readonly response: MessageName;
-  answer(request: never, question: Question): Promise<object>;
+  handle(request: never, context: RequestContext): Promise<object>;
 }
 
-/** Says what a method takes, gives and does. */
+/** Defines a unary method from its message types and handler. */
 export function unary<Request extends MessageName, Response extends MessageName>(
   request: Request,
   response: Response,
-  answer: Unary<Request, Response>['answer'],
+  handle: Unary<Request, Response>['handle'],
 ): Unary<Request, Response> {
-  return { request, response, answer };
+  return { request, response, handle };
 }

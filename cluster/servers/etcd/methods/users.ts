@@ -1,27 +1,27 @@
 import { status } from '@grpc/grpc-js';
-import { cannot, Refusal } from '../refusal.ts';
+import { RpcError, unsupportedError } from '../refusal.ts';
 import { unary } from './unary.ts';
 
-const done = unary('Empty', 'Done', async () => ({}));
-const refusing = (details: string) =>
+const succeed = unary('Empty', 'Done', async () => ({}));
+const failWith = (details: string) =>
   unary('Empty', 'Done', async () => {
-    throw new Refusal(status.FAILED_PRECONDITION, details);
+    throw new RpcError(status.FAILED_PRECONDITION, details);
   });
-const noUser = refusing('etcdserver: user name not found');
-const noRole = refusing('etcdserver: role name not found');
-const newName = unary('Empty', 'Done', async () => {
-  throw cannot('manage users and roles');
+const noUser = failWith('etcdserver: user name not found');
+const noRole = failWith('etcdserver: role name not found');
+const rejectCreation = unary('Empty', 'Done', async () => {
+  throw unsupportedError('manage users and roles');
 });
 
-/** The service `etcdserverpb.Auth`, as an etcd answers that has no users. */
-export const users = {
-  AuthEnable: refusing('etcdserver: root user does not exist'),
-  AuthDisable: done,
-  Authenticate: refusing('etcdserver: authentication is not enabled'),
-  UserList: done,
-  RoleList: done,
-  UserAdd: newName,
-  RoleAdd: newName,
+/** The `etcdserverpb.Auth` service. It responds like an etcd that has no users. */
+export const authService = {
+  AuthEnable: failWith('etcdserver: root user does not exist'),
+  AuthDisable: succeed,
+  Authenticate: failWith('etcdserver: authentication is not enabled'),
+  UserList: succeed,
+  RoleList: succeed,
+  UserAdd: rejectCreation,
+  RoleAdd: rejectCreation,
   UserGet: noUser,
   UserDelete: noUser,
   UserChangePassword: noUser,

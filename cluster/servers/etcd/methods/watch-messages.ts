@@ -1,25 +1,25 @@
 import type { KeyValueEvent, WatchOptions } from 'course/kit';
 import type { EtcdWatchCall } from '../../../kubernetes/live/etcd-call.ts';
 import type { FinalWatchResponse } from '../../../kubernetes/live/etcd-stream.ts';
-import type { Draft, Message } from '../protobuf/message-types.ts';
-import { readEnd, withoutDefaults } from './read-range.ts';
+import type { Message, MessageInit } from '../protobuf/message-types.ts';
+import { toRangeEnd, withoutDefaults } from './read-range.ts';
 
 const filterNames = ['noput', 'nodelete'] as const;
 
-/** What a client wants to watch. */
-export function readWatch(request: Message<'WatchCreateRequest'>): EtcdWatchCall {
+/** Converts a gRPC watch request to a backend call. */
+export function toWatchCall(request: Message<'WatchCreateRequest'>): EtcdWatchCall {
   const { key, rangeEnd, startRevision, prevKv } = request;
   const filters = request.filters.flatMap((filter) => filterNames[filter] ?? []);
   const options: WatchOptions = {
-    ...readEnd(key, rangeEnd),
+    ...toRangeEnd(key, rangeEnd),
     ...withoutDefaults({ startRevision: Math.max(0, startRevision), prevKv }),
     ...(filters.length > 0 && { filters }),
   };
   return { call: 'watch', key, options, reportsProgress: true };
 }
 
-/** What a watcher is told. */
-export function writeWatch(
+/** Converts a backend watch response to its gRPC message. */
+export function toWatchMessage(
   {
     revision,
     events,
@@ -28,18 +28,18 @@ export function writeWatch(
     cancelReason = '',
   }: FinalWatchResponse,
   watchId: number,
-  header: Draft<'ResponseHeader'>,
-): Draft<'WatchResponse'> {
+  header: MessageInit<'ResponseHeader'>,
+): MessageInit<'WatchResponse'> {
   return {
     header: { ...header, revision },
     watchId,
     canceled,
     compactRevision,
     cancelReason,
-    events: events.map(writeEvent),
+    events: events.map(toEventMessage),
   };
 }
 
-function writeEvent({ type, kv, prevKv }: KeyValueEvent): Draft<'Event'> {
+function toEventMessage({ type, kv, prevKv }: KeyValueEvent): MessageInit<'Event'> {
   return { type: type === 'PUT' ? 0 : 1, kv, ...(prevKv && { prevKv }) };
 }

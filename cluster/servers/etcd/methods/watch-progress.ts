@@ -1,50 +1,59 @@
-/** How far the watchers of one stream have come, and what their client can be told about it. */
+/**
+ * Tracks how far each watcher on a stream has progressed, to decide which progress notifications
+ * are safe to send.
+ */
 export class WatchProgress {
-  /** For each watcher: all its events up to this revision are written. */
+  /** By watcher: the revision up to which all its events have been written. */
   readonly #reached = new Map<number, number>();
-  /** For each watcher that wants notifications: the last revision that it was told. */
-  readonly #told = new Map<number, number>();
-  /** The newest revision that any watcher was told. */
+  /** By watcher, for those that want notifications: the last revision sent to it. */
+  readonly #lastSent = new Map<number, number>();
+  /** The newest revision sent to any watcher. */
   #newest = 0;
-  /** The revision of the store at each request that has no answer yet. */
+  /** The store's revision at the time of each pending progress request. */
   readonly #requests: number[] = [];
 
-  /** The watcher begins after `revision`. */
+  /** Adds a watcher that starts after `revision`. */
   add(watchId: number, revision: number, wantsNotifications: boolean): void {
     this.#reached.set(watchId, revision);
-    if (wantsNotifications) this.#told.set(watchId, revision);
+    if (wantsNotifications) this.#lastSent.set(watchId, revision);
   }
 
   remove(watchId: number): void {
     this.#reached.delete(watchId);
-    this.#told.delete(watchId);
+    this.#lastSent.delete(watchId);
   }
 
-  noteReached(watchId: number, revision: number): void {
+  recordReached(watchId: number, revision: number): void {
     this.#reached.set(watchId, revision);
   }
 
-  noteTold(watchId: number, revision: number): void {
+  recordSent(watchId: number, revision: number): void {
     this.#newest = Math.max(this.#newest, revision);
-    if (this.#told.has(watchId)) this.#told.set(watchId, revision);
+    if (this.#lastSent.has(watchId)) this.#lastSent.set(watchId, revision);
   }
 
-  noteRequest(revision: number): void {
+  recordRequest(revision: number): void {
     this.#requests.push(revision);
   }
 
-  /** The watchers that have come further than they know, each with its revision. */
+  /**
+   * Returns the watchers that are ahead of the last revision sent to them, each with its current
+   * revision.
+   */
   takeNotifications(): [watchId: number, revision: number][] {
-    const due = [...this.#reached].filter(([id, at]) => at > (this.#told.get(id) ?? at));
-    for (const [watchId, revision] of due) this.noteTold(watchId, revision);
+    const due = [...this.#reached].filter(
+      ([id, revision]) => revision > (this.#lastSent.get(id) ?? revision),
+    );
+    for (const [watchId, revision] of due) this.recordSent(watchId, revision);
     return due;
   }
 
   /**
-   * The revisions with which requests can be answered now. A client resumes all its watchers after such a revision, so each must
-   * have reached it, and none must have been told a later one.
+   * Returns a revision for each progress request that can be answered now. The client resumes all
+   * its watchers after that revision, so every watcher must have reached it, and none may have been
+   * sent a later one.
    */
-  takeAnswers(): number[] {
+  takeProgressResponses(): number[] {
     if (this.#requests.length === 0) return [];
     const revision = Math.max(this.#newest, ...this.#requests);
     if ([...this.#reached.values()].some((reached) => reached < revision)) return [];

@@ -1,44 +1,49 @@
 import { once } from 'node:events';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { compareBytes, fromKey, type WatchResponse } from 'course/kit';
-import type { Draft, Message } from '../protobuf/message-types.ts';
-import type { Question } from '../question.ts';
-import { timeOut } from '../refusal.ts';
-import { takeEach } from './take-each.ts';
-import { readWatch, writeWatch } from './watch-messages.ts';
+import type { Message, MessageInit } from '../protobuf/message-types.ts';
+import type { RequestContext } from '../question.ts';
+import { requestTimeoutError } from '../refusal.ts';
+import { forEachMessage } from './take-each.ts';
+import { toWatchCall, toWatchMessage } from './watch-messages.ts';
 import { WatchProgress } from './watch-progress.ts';
 
-type Stream = ServerDuplexStream<Message<'WatchRequest'>, Draft<'WatchResponse'>>;
+type Stream = ServerDuplexStream<Message<'WatchRequest'>, MessageInit<'WatchResponse'>>;
 
-/** In responses that concern no watcher, or all of them. */
+/** The watch ID in responses that apply to no watcher, or to all of them. */
 const noId = -1;
-/** A real kube-apiserver waits three seconds for its cache to reach a revision, and then gives up. */
-const notifyMs = 1000;
+/** A real kube-apiserver waits only three seconds for its cache to reach a revision. */
+const notifyIntervalMs = 1000;
 
-/** A client's stream, with any number of watchers. Upstream: etcd 3.4, etcdserver/api/v3rpc/watch.go. */
+/**
+ * One client's watch stream, with any number of watchers. Upstream: etcd 3.4,
+ * etcdserver/api/v3rpc/watch.go.
+ */
 export class WatchStream {
   readonly #stream: Stream;
-  readonly #newQuestion: () => Question;
-  /** What ends each watcher, by the id that the client knows. */
+  readonly #createContext: () => RequestContext;
+  /** By watch ID. */
   readonly #watchers = new Map<number, AbortController>();
   readonly #progress = new WatchProgress();
-  /** Of the last answer of etcd. */
-  #header: Draft<'ResponseHeader'> = {};
+  /** The header of the backend's latest response. */
+  #header: MessageInit<'ResponseHeader'> = {};
   #nextId = 0;
   #fail: (error: unknown) => void = () => {};
 
-  constructor(stream: Stream, newQuestion: () => Question) {
+  constructor(stream: Stream, createContext: () => RequestContext) {
     this.#stream = stream;
-    this.#newQuestion = newQuestion;
+    this.#createContext = createContext;
   }
 
-  /** Serves the client until it goes. Throws Refusal. */
+  /** Serves the client until it disconnects. Throws RpcError. */
   async serve(): Promise<void> {
     const failure = new Promise<never>((_, reject) => {
       this.#fail = reject;
     });
-    const requests = takeEach<Message<'WatchRequest'>>(this.#stream, (each) => this.#take(each));
-    const timer = setInterval(() => this.#notify(), notifyMs);
+    const requests = forEachMessage<Message<'WatchRequest'>>(this.#stream, (each) =>
+      this.#handleRequest(each),
+    );
+    const timer = setInterval(() => this.#notify(), notifyIntervalMs);
     try {
       await Promise.race([requests, failure]);
     } finally {
@@ -47,16 +52,16 @@ export class WatchStream {
     }
   }
 
-  async #take({ create, cancel, progress }: Message<'WatchRequest'>): Promise<void> {
-    const question = this.#newQuestion();
-    if (create) return this.#create({ ...create, key: create.key || fromKey }, question);
-    // For the revision, which each answer brings.
-    await question.ask({ call: 'leases' });
-    const { header } = question;
+  async #handleRequest({ create, cancel, progress }: Message<'WatchRequest'>): Promise<void> {
+    const context = this.#createContext();
+    if (create) return this.#create({ ...create, key: create.key || fromKey }, context);
+    // Any call will do: this only fetches the current revision.
+    await context.execute({ call: 'leases' });
+    const { header } = context;
     if (cancel) this.#cancel(cancel.watchId, header);
-    if (progress) this.#progress.noteRequest(header.revision ?? 0);
+    if (progress) this.#progress.recordRequest(header.revision ?? 0);
     this.#header = header;
-    this.#answerRequests();
+    this.#respondToProgressRequests();
   }
 
   #notify(): void {
@@ -65,35 +70,37 @@ export class WatchStream {
       this.#writeProgress(watchId, revision);
   }
 
-  #answerRequests(): void {
-    for (const revision of this.#progress.takeAnswers()) this.#writeProgress(noId, revision);
+  #respondToProgressRequests(): void {
+    for (const revision of this.#progress.takeProgressResponses())
+      this.#writeProgress(noId, revision);
   }
 
   #writeProgress(watchId: number, revision: number): void {
     this.#stream.write({ header: { ...this.#header, revision }, watchId });
   }
 
-  async #create(request: Message<'WatchCreateRequest'>, question: Question): Promise<void> {
-    const cancelReason = this.#mistakeIn(request);
+  async #create(request: Message<'WatchCreateRequest'>, context: RequestContext): Promise<void> {
+    const cancelReason = this.#validate(request);
     if (cancelReason) {
-      await question.ask({ call: 'leases' });
-      const { header } = question;
+      await context.execute({ call: 'leases' });
+      const { header } = context;
       this.#stream.write({ header, watchId: noId, created: true, canceled: true, cancelReason });
       return;
     }
-    const watchId = request.watchId || this.#freeId();
+    const watchId = request.watchId || this.#allocateId();
     const watcher = new AbortController();
     this.#watchers.set(watchId, watcher);
-    const responses = await question.watch(readWatch(request), watcher.signal);
-    const { header } = question;
-    const before = request.startRevision > 0 ? request.startRevision - 1 : (header.revision ?? 0);
-    this.#progress.add(watchId, before, request.progressNotify);
+    const responses = await context.watch(toWatchCall(request), watcher.signal);
+    const { header } = context;
+    const startAfter =
+      request.startRevision > 0 ? request.startRevision - 1 : (header.revision ?? 0);
+    this.#progress.add(watchId, startAfter, request.progressNotify);
     this.#header = header;
     this.#stream.write({ header, watchId, created: true });
-    void this.#pass(responses, watchId, header);
+    void this.#forwardResponses(responses, watchId, header);
   }
 
-  #mistakeIn({ key, rangeEnd, watchId }: Message<'WatchCreateRequest'>): string | undefined {
+  #validate({ key, rangeEnd, watchId }: Message<'WatchCreateRequest'>): string | undefined {
     if (rangeEnd && rangeEnd !== fromKey && compareBytes(key, rangeEnd) >= 0)
       return 'mvcc: watcher range is empty';
     if (watchId !== 0 && this.#watchers.has(watchId))
@@ -101,53 +108,57 @@ export class WatchStream {
     return undefined;
   }
 
-  #freeId(): number {
+  #allocateId(): number {
     while (this.#watchers.has(this.#nextId)) this.#nextId++;
     return this.#nextId++;
   }
 
-  #cancel(watchId: number, header: Draft<'ResponseHeader'>): void {
+  #cancel(watchId: number, header: MessageInit<'ResponseHeader'>): void {
     const watcher = this.#watchers.get(watchId);
     if (!watcher) return;
     watcher.abort();
     this.#stream.write({ header, watchId, canceled: true });
-    this.#forget(watchId);
+    this.#remove(watchId);
   }
 
-  #forget(watchId: number): void {
+  #remove(watchId: number): void {
     this.#watchers.delete(watchId);
     this.#progress.remove(watchId);
-    this.#answerRequests();
+    this.#respondToProgressRequests();
   }
 
-  /** Gives false if the client must read before more is written. */
-  #passOne(response: WatchResponse, watchId: number, header: Draft<'ResponseHeader'>): boolean {
+  /** Returns false if the stream's buffer is full. */
+  #forwardResponse(
+    response: WatchResponse,
+    watchId: number,
+    header: MessageInit<'ResponseHeader'>,
+  ): boolean {
     if (response.events.length > 0 || response.canceled) {
-      this.#progress.noteTold(watchId, response.revision);
-      return this.#stream.write(writeWatch(response, watchId, header));
+      this.#progress.recordSent(watchId, response.revision);
+      return this.#stream.write(toWatchMessage(response, watchId, header));
     }
-    this.#progress.noteReached(watchId, response.revision);
-    this.#answerRequests();
+    this.#progress.recordReached(watchId, response.revision);
+    this.#respondToProgressRequests();
     return true;
   }
 
-  /** Passes on what a watcher is told, no faster than the client reads. */
-  async #pass(
+  /** Forwards a watcher's responses, no faster than the client reads them. */
+  async #forwardResponses(
     responses: AsyncIterable<WatchResponse>,
     watchId: number,
-    header: Draft<'ResponseHeader'>,
+    header: MessageInit<'ResponseHeader'>,
   ): Promise<void> {
     const { signal } = this.#watchers.get(watchId)!;
     try {
       for await (const response of responses) {
         if (signal.aborted) return;
-        const isRoom = this.#passOne(response, watchId, header);
-        if (response.canceled) return this.#forget(watchId);
-        if (!isRoom) await once(this.#stream, 'drain', { signal });
+        const canWrite = this.#forwardResponse(response, watchId, header);
+        if (response.canceled) return this.#remove(watchId);
+        if (!canWrite) await once(this.#stream, 'drain', { signal });
       }
-      if (!signal.aborted) throw timeOut();
+      if (!signal.aborted) throw requestTimeoutError();
     } catch (error) {
-      // The client then watches again from where it was.
+      // The client then resumes the watch where it left off.
       if (!signal.aborted) this.#fail(error);
     }
   }

@@ -1,4 +1,7 @@
-/** A field: its number, its type, and whether it is a list. Keys, values and strings are `text`, all kinds of numbers are `int`. */
+/**
+ * A protobuf field: its number, its type, and whether it's repeated. Keys, values and strings are
+ * `text`, and all numeric types are `int`.
+ */
 type Field = readonly [number: number, type: keyof Scalars | (string & {}), repeated?: 'repeated'];
 
 export interface Scalars {
@@ -10,7 +13,7 @@ export interface Scalars {
 
 const header = [1, 'ResponseHeader'] as const;
 
-/** The messages of etcd's API. The numbers are those of etcd 3.4's rpc.proto and kv.proto. */
+/** The messages of etcd's API. Field numbers come from rpc.proto and kv.proto of etcd 3.4. */
 export const messageTypes = {
   ResponseHeader: {
     clusterId: [1, 'int'],
@@ -146,39 +149,43 @@ export const messageTypes = {
     dbSizeInUse: [9, 'int'],
   },
   SnapshotResponse: { header, remainingBytes: [2, 'int'], blob: [3, 'bytes'] },
-  /** As etcd stores it. */
+  /** A lease as stored in etcd's database. */
   Lease: { id: [1, 'int'], ttl: [2, 'int'] },
-  /** A request without fields, or of which none matters. */
+  /** A request that has no fields, or none that we use. */
   Empty: {},
-  /** A response that says nothing more. */
+  /** A response with only a header. */
   Done: { header },
 } as const satisfies Record<string, Record<string, Field>>;
 
 type Types = typeof messageTypes;
 export type MessageName = keyof Types;
 
-type ValueOf<F extends Field> = F[2] extends 'repeated' ? readonly One<F[1]>[] : One<F[1]>;
-type One<T> = T extends keyof Scalars ? Scalars[T] : T extends MessageName ? Message<T> : never;
-/** Messages within a message can be absent; all else then has its default. */
+type ValueOf<F extends Field> = F[2] extends 'repeated' ? readonly Element<F[1]>[] : Element<F[1]>;
+type Element<T> = T extends keyof Scalars ? Scalars[T] : T extends MessageName ? Message<T> : never;
+/** Only nested messages can be absent. All other fields have a default value. */
 type IsOptional<F extends Field> = F[2] extends 'repeated'
   ? false
   : F[1] extends keyof Scalars
     ? false
     : true;
 
-/** A message as it was read: what was absent is 0, empty or false, or `undefined` for a message. */
+/** A decoded message. Absent fields are 0, empty or false, or `undefined` for a nested message. */
 export type Message<Name extends MessageName> = {
   readonly [K in keyof Types[Name]]: Types[Name][K] extends Field
     ? ValueOf<Types[Name][K]> | (IsOptional<Types[Name][K]> extends true ? undefined : never)
     : never;
 };
 
-/** A message to be written. */
-export type Draft<Name extends MessageName> = {
+/** A message to encode. All fields are optional. */
+export type MessageInit<Name extends MessageName> = {
   readonly [K in keyof Types[Name]]?: Types[Name][K] extends Field
     ? Types[Name][K][2] extends 'repeated'
-      ? readonly OneDraft<Types[Name][K][1]>[] | undefined
-      : OneDraft<Types[Name][K][1]> | undefined
+      ? readonly ElementInit<Types[Name][K][1]>[] | undefined
+      : ElementInit<Types[Name][K][1]> | undefined
     : never;
 };
-type OneDraft<T> = T extends keyof Scalars ? Scalars[T] : T extends MessageName ? Draft<T> : never;
+type ElementInit<T> = T extends keyof Scalars
+  ? Scalars[T]
+  : T extends MessageName
+    ? MessageInit<T>
+    : never;

@@ -1,6 +1,6 @@
 import type { EtcdCall } from '../../../kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
-import { Question } from '../question.ts';
+import { RequestContext } from '../question.ts';
 import { checksumOf, takeSnapshot } from './take-snapshot.ts';
 
 /** The file that `etcdctl snapshot save` would write for the cluster that answers `ask`. */
@@ -12,6 +12,6 @@ export async function saveSnapshot(
     return 'etcd' in answer ? answer.etcd : { unavailable: 'no response' };
   };
   const watch = () => Promise.reject(new Error("snapshots don't use watches"));
-  const database = await takeSnapshot(new Question({ call, watch }, 1, []));
+  const database = await takeSnapshot(new RequestContext({ call, watch }, 1, []));
   return Buffer.concat([database, checksumOf(database)]);
 }

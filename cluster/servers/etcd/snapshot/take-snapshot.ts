@@ -1,18 +1,22 @@
 import { createHash } from 'node:crypto';
 import { fromKey, type KeyValue } from 'course/kit';
 import { writeMessage } from '../protobuf/write-message.ts';
-import type { Question } from '../question.ts';
+import type { RequestContext } from '../question.ts';
 import { type Entry, writeBoltFile } from './bolt-file.ts';
 
 /**
  * etcd as a database file, with which a real etcd can go on. It has what there is now and no history, as after a compaction.
  * Upstream: etcd 3.4, mvcc/kvstore.go, and lease/lessor.go.
  */
-export async function takeSnapshot(etcd: Question): Promise<Buffer> {
-  const { kvs } = await etcd.ask({ call: 'range', key: fromKey, options: { rangeEnd: fromKey } });
+export async function takeSnapshot(etcd: RequestContext): Promise<Buffer> {
+  const { kvs } = await etcd.execute({
+    call: 'range',
+    key: fromKey,
+    options: { rangeEnd: fromKey },
+  });
   const { revision = 0 } = etcd.header;
-  const ids = await etcd.ask({ call: 'leases' });
-  const leases = await Promise.all(ids.map((lease) => etcd.ask({ call: 'timeToLive', lease })));
+  const ids = await etcd.execute({ call: 'leases' });
+  const leases = await Promise.all(ids.map((lease) => etcd.execute({ call: 'timeToLive', lease })));
   const compacted = revisionKey(revision, 0);
   return writeBoltFile([
     { name: 'key', entries: writeKeys(kvs) },

@@ -3,10 +3,10 @@ import type { EtcdCluster } from '../../../kubernetes/etcd/etcd-cluster.ts';
 import { createReferenceEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
 import { EtcdStream } from '../../../kubernetes/live/etcd-stream.ts';
 import { handleEtcdCall } from '../../../kubernetes/live/handle-etcd-call.ts';
-import type { EtcdCalls } from '../etcd-calls.ts';
+import type { EtcdBackend } from '../etcd-calls.ts';
 
 /** An etcd of references on the wall clock. End it with `close`. */
-export class LivingEtcd implements EtcdCalls {
+export class LivingEtcd implements EtcdBackend {
   readonly cluster: EtcdCluster;
   readonly #timer: NodeJS.Timeout;
   readonly #watchers = new Map<number, () => void>();
@@ -25,13 +25,13 @@ export class LivingEtcd implements EtcdCalls {
     clearInterval(this.#timer);
   }
 
-  async call(request: Parameters<EtcdCalls['call']>[0]) {
+  async call(request: Parameters<EtcdBackend['call']>[0]) {
     const answer = handleEtcdCall(this.cluster, request, () => {});
     this.#tellWatchers();
     return answer;
   }
 
-  async watch(request: Parameters<EtcdCalls['watch']>[0], signal: AbortSignal) {
+  async watch(request: Parameters<EtcdBackend['watch']>[0], signal: AbortSignal) {
     const ids: number[] = [];
     const answer = handleEtcdCall(this.cluster, request, (id) => ids.push(id));
     const stream = new EtcdStream(this.cluster, ids[0]!, request.reportsProgress);

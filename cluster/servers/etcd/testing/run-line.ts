@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { etcdFiles } from '../../certificates/etcd-files.ts';
+import { getEtcdCertificatePaths } from '../../certificates/etcd-files.ts';
 
 /** What a line can use instead of a time limit. Each wait gives up after a minute. */
 const prelude = `
@@ -24,7 +24,7 @@ export async function runLine(
   endpoints: readonly string[],
   folder: string,
 ): Promise<string> {
-  const { authority, client } = etcdFiles(folder);
+  const { authority, client } = getEtcdCertificatePaths(folder);
   const env = {
     ...process.env,
     ETCDCTL_API: '3',
