@@ -1,7 +1,7 @@
 import type { WatchResponse } from 'course/kit';
 import type { EtcdResponse } from '../kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
-import type { EtcdBackend } from '../servers/etcd/etcd-calls.ts';
+import type { EtcdBackend } from '../servers/etcd/etcd-backend.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** The etcd of a live cluster, for its door. */

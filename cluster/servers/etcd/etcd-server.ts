@@ -1,7 +1,7 @@
 import type { EtcdCertificates } from '../certificates/etcd-certificates.ts';
-import type { EtcdBackend } from './etcd-calls.ts';
+import type { EtcdBackend } from './etcd-backend.ts';
 import { MemberServer } from './member-server.ts';
-import { type MemberAddress, RequestContext } from './question.ts';
+import { type MemberAddress, RequestContext } from './request-context.ts';
 
 const memberIds = [1, 2, 3] as const;
 

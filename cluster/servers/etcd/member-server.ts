@@ -2,7 +2,7 @@ import { Server, ServerCredentials } from '@grpc/grpc-js';
 import type { EtcdCertificates } from '../certificates/etcd-certificates.ts';
 import { PortTakenError } from '../port-taken-error.ts';
 import { registerMethods } from './methods/register-methods.ts';
-import type { RequestContext } from './question.ts';
+import type { RequestContext } from './request-context.ts';
 
 /** Serves one member's gRPC API on 127.0.0.1, only to clients with a certificate from etcd's CA. */
 export class MemberServer {

@@ -1,4 +1,4 @@
-import { toRangeEnd, toRangeOptions, withoutDefaults } from './read-range.ts';
+import { toRangeEnd, toRangeOptions, withoutDefaults } from './range-options.ts';
 import { toTxnMessage, toTxnRequest } from './transaction.ts';
 import { unary } from './unary.ts';
 

@@ -1,6 +1,6 @@
 import type { MessageInit } from '../protobuf/message-types.ts';
-import type { RequestContext } from '../question.ts';
-import { RpcError, toRpcError } from '../refusal.ts';
+import type { RequestContext } from '../request-context.ts';
+import { RpcError, toRpcError } from '../rpc-error.ts';
 import { unary } from './unary.ts';
 
 /** The `etcdserverpb.Lease` service, except for the keep-alive stream. */

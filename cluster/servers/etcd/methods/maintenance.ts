@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { status } from '@grpc/grpc-js';
 import { fromKey } from 'course/kit';
-import { RpcError, requestTimeoutError } from '../refusal.ts';
+import { RpcError, requestTimeoutError } from '../rpc-error.ts';
 import { unary } from './unary.ts';
 
 /** The etcd version that this server imitates. */

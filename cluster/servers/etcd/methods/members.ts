@@ -1,4 +1,4 @@
-import { unsupportedError } from '../refusal.ts';
+import { unsupportedError } from '../rpc-error.ts';
 import { unary } from './unary.ts';
 
 const rejectChange = unary('Empty', 'Done', async () => {

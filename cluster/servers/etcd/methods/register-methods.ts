@@ -2,14 +2,14 @@ import type { handleUnaryCall, Server, ServerDuplexStream } from '@grpc/grpc-js'
 import type { Message, MessageInit, MessageName } from '../protobuf/message-types.ts';
 import { readMessage } from '../protobuf/read-message.ts';
 import { writeMessage } from '../protobuf/write-message.ts';
-import type { RequestContext } from '../question.ts';
-import { requestTooLargeError } from '../refusal.ts';
+import type { RequestContext } from '../request-context.ts';
+import { requestTooLargeError } from '../rpc-error.ts';
+import { forEachMessage } from './for-each-message.ts';
 import { kvService } from './key-values.ts';
 import { keepAlive, leaseService } from './leases.ts';
 import { maintenanceService } from './maintenance.ts';
 import { clusterService } from './members.ts';
 import { sendSnapshot } from './snapshot-stream.ts';
-import { forEachMessage } from './take-each.ts';
 import type { AnyUnary } from './unary.ts';
 import { authService } from './users.ts';
 import { WatchStream } from './watch-stream.ts';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
-import type { RequestContext } from '../question.ts';
+import type { RequestContext } from '../request-context.ts';
 import { checksumOf, takeSnapshot } from '../snapshot/take-snapshot.ts';
 
 const chunkBytes = 32_768;

@@ -1,7 +1,7 @@
 import type { Compare, RequestOp, ResponseOp, TxnRequest, TxnResponse } from 'course/kit';
 import type { Message, MessageInit } from '../protobuf/message-types.ts';
-import { toRpcError, unsupportedError } from '../refusal.ts';
-import { toRangeEnd, toRangeOptions, withoutDefaults } from './read-range.ts';
+import { toRpcError, unsupportedError } from '../rpc-error.ts';
+import { toRangeEnd, toRangeOptions, withoutDefaults } from './range-options.ts';
 
 const results = ['=', '>', '<', '!='] as const;
 const targets = ['version', 'create', 'mod', 'value', 'lease'] as const;

@@ -1,5 +1,5 @@
 import type { Message, MessageInit, MessageName } from '../protobuf/message-types.ts';
-import type { RequestContext } from '../question.ts';
+import type { RequestContext } from '../request-context.ts';
 
 /** A gRPC method with one request and one response. The caller adds the response header. */
 export interface Unary<Request extends MessageName, Response extends MessageName> {

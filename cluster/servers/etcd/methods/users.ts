@@ -1,5 +1,5 @@
 import { status } from '@grpc/grpc-js';
-import { RpcError, unsupportedError } from '../refusal.ts';
+import { RpcError, unsupportedError } from '../rpc-error.ts';
 import { unary } from './unary.ts';
 
 const succeed = unary('Empty', 'Done', async () => ({}));

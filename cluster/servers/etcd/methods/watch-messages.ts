@@ -2,7 +2,7 @@ import type { KeyValueEvent, WatchOptions } from 'course/kit';
 import type { EtcdWatchCall } from '../../../kubernetes/live/etcd-call.ts';
 import type { FinalWatchResponse } from '../../../kubernetes/live/etcd-stream.ts';
 import type { Message, MessageInit } from '../protobuf/message-types.ts';
-import { toRangeEnd, withoutDefaults } from './read-range.ts';
+import { toRangeEnd, withoutDefaults } from './range-options.ts';
 
 const filterNames = ['noput', 'nodelete'] as const;
 

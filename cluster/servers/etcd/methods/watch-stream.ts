@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { compareBytes, fromKey, type WatchResponse } from 'course/kit';
 import type { Message, MessageInit } from '../protobuf/message-types.ts';
-import type { RequestContext } from '../question.ts';
-import { requestTimeoutError } from '../refusal.ts';
-import { forEachMessage } from './take-each.ts';
+import type { RequestContext } from '../request-context.ts';
+import { requestTimeoutError } from '../rpc-error.ts';
+import { forEachMessage } from './for-each-message.ts';
 import { toWatchCall, toWatchMessage } from './watch-messages.ts';
 import { WatchProgress } from './watch-progress.ts';
 

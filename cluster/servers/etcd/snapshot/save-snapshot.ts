@@ -1,6 +1,6 @@
 import type { EtcdCall } from '../../../kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
-import { RequestContext } from '../question.ts';
+import { RequestContext } from '../request-context.ts';
 import { checksumOf, takeSnapshot } from './take-snapshot.ts';
 
 /** The file that `etcdctl snapshot save` would write for the cluster that answers `ask`. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { fromKey, type KeyValue } from 'course/kit';
 import { writeMessage } from '../protobuf/write-message.ts';
-import type { RequestContext } from '../question.ts';
+import type { RequestContext } from '../request-context.ts';
 import { type Entry, writeBoltFile } from './bolt-file.ts';
 
 /**

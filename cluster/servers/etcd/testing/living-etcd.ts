@@ -3,7 +3,7 @@ import type { EtcdCluster } from '../../../kubernetes/etcd/etcd-cluster.ts';
 import { createReferenceEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
 import { EtcdStream } from '../../../kubernetes/live/etcd-stream.ts';
 import { handleEtcdCall } from '../../../kubernetes/live/handle-etcd-call.ts';
-import type { EtcdBackend } from '../etcd-calls.ts';
+import type { EtcdBackend } from '../etcd-backend.ts';
 
 /** An etcd of references on the wall clock. End it with `close`. */
 export class LivingEtcd implements EtcdBackend {

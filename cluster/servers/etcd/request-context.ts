@@ -4,9 +4,9 @@ import type {
   EtcdResults,
   EtcdWatchCall,
 } from '../../kubernetes/live/etcd-call.ts';
-import type { EtcdBackend } from './etcd-calls.ts';
+import type { EtcdBackend } from './etcd-backend.ts';
 import type { MessageInit } from './protobuf/message-types.ts';
-import { requestTimeoutError, toRpcError } from './refusal.ts';
+import { requestTimeoutError, toRpcError } from './rpc-error.ts';
 
 /** An etcd member and its client URL. */
 export interface MemberAddress {
