@@ -6,7 +6,7 @@ import { initialFirstRunState } from './screens/first-run/first-run-state.ts';
 import { helpPage } from './screens/help/help-page.ts';
 import type { HelpState } from './screens/help/help-state.ts';
 import type { ScreenState } from './screens/screen-state.ts';
-import { tooSmall } from './screens/too-small/too-small-screen.ts';
+import { tooSmallState } from './screens/too-small/too-small-screen.ts';
 import { getScreen } from './screens.ts';
 import { type Destination, findDestination } from './session/addresses.ts';
 import type { Effect } from './session/effect.ts';
@@ -70,7 +70,7 @@ export function frontScreen(state: AppState): ScreenState {
 
 /** The screen that has the keys: a message in a terminal that is too small, else the help, else the one in front. */
 export function activeScreen(state: AppState): ScreenState {
-  if (isTooSmall(state.world.size)) return tooSmall;
+  if (isTooSmall(state.world.size)) return tooSmallState;
   return openHelp(state) ?? frontScreen(state);
 }
 
@@ -96,7 +96,7 @@ export function pressKey(state: AppState, key: string): Step {
   const { world } = state;
   const quiet = { ...state, says: null, refused: null };
   if (isTooSmall(world.size))
-    return { state: quiet, effects: handleKeyPress(tooSmall, world, key).effects ?? [] };
+    return { state: quiet, effects: handleKeyPress(tooSmallState, world, key).effects ?? [] };
   if (getKeyDisabledReason(activeScreen(state), world, key))
     return { state: { ...quiet, refused: key }, effects: [] };
   const help = openHelp(state);

@@ -38,7 +38,12 @@ beforeEach(async () => {
   const ports = { ...fixturePorts({}), content, language: languagePort(workspace, content) };
   const terminal = { lend: async () => {}, suspend: async () => {}, quit: () => {} };
   const size = { columns: 80, rows: 24 };
-  session = new Session(ports, terminal, { size, ticks: false, spoken: false, still: true });
+  session = new Session(ports, terminal, {
+    size,
+    ticks: false,
+    spoken: false,
+    reducedMotion: true,
+  });
 });
 
 afterEach(() => {

@@ -39,7 +39,7 @@ const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;
   const spoken = isScreenReader(env);
-  const still = spoken || (env.REDUCED_MOTION ?? '0') !== '0';
+  const reducedMotion = spoken || (env.REDUCED_MOTION ?? '0') !== '0';
   const mouse = !spoken && env.COURSE_MOUSE !== '0';
   const theme = detectTheme(env);
   const exit = new ExitLatch();
@@ -56,7 +56,7 @@ export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise
       suspend: () => stage.suspend(session),
       quit: () => exit.resolve('quit'),
     },
-    { size: stage.size(), ticks: theme.name === 'plain' || spoken, spoken, still, mouse },
+    { size: stage.size(), ticks: theme.name === 'plain' || spoken, spoken, reducedMotion, mouse },
     host?.start,
   );
   const restoreConsole = sendConsoleToLog((text) => ports.log.write(text));

@@ -184,9 +184,9 @@ export interface TestTrace {
 export interface SimulationPlayer {
   readonly title: string;
   readonly about: string;
-  /** Starts a run and applies the inputs. Returns every frame, starting with the initial one. */
+  /** Starts a run and applies the inputs. Returns every moment, starting with the initial one. */
   begin(seed: number, inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
-  /** Applies more inputs to the current run and returns the new frames. */
+  /** Applies more inputs to the current run and returns the new moments. */
   give(inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
   close(): Promise<void>;
 }

@@ -31,8 +31,8 @@ export function ifLastStep({ hasNext }: StepKeyContext): DisabledReason {
   return !hasNext && 'This is the last step of the course.';
 }
 
-export function ifFirstStep({ before }: StepKeyContext): DisabledReason {
-  return !before && 'This is the first step of the course.';
+export function ifFirstStep({ hasPrevious }: StepKeyContext): DisabledReason {
+  return !hasPrevious && 'This is the first step of the course.';
 }
 
 export function ifNoSimulation({ hasSimulation }: PlayKeyContext): DisabledReason {

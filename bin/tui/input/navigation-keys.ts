@@ -129,9 +129,9 @@ function navigateToAdjacent(
 export function getAdjacentSteps(
   current: ItemRef,
   context: ScreenContext,
-): Pick<StepKeyContext, 'before' | 'hasNext'> {
+): Pick<StepKeyContext, 'hasPrevious' | 'hasNext'> {
   return {
-    before: neighborOf(context, current, -1) !== undefined,
+    hasPrevious: neighborOf(context, current, -1) !== undefined,
     hasNext: context.completed !== null || neighborOf(context, current, 1) !== undefined,
   };
 }

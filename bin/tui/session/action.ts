@@ -14,10 +14,10 @@ import type {
   TestTrace,
 } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
-import type { SimulationAbout } from '../screens/simulation/simulation-state.ts';
+import type { SimulationInfo } from '../screens/simulation/simulation-state.ts';
 import type { Size } from './world.ts';
 
-/** Something that came from outside: the terminal, the disk, the grader. */
+/** An event from outside the screens, such as the terminal, the disk or the grader. */
 export type Action =
   | { readonly type: 'resized'; readonly size: Size }
   | { readonly type: 'focus-moved'; readonly isTyping: boolean }
@@ -31,7 +31,7 @@ export type Action =
       readonly canUndo: boolean;
     }
   | { readonly type: 'outline-read'; readonly outline: Outline }
-  /** The same exercise in another language. */
+  /** The exercise's text was reloaded in another language. */
   | { readonly type: 'text-read'; readonly exercise: string; readonly text: ExerciseText }
   | { readonly type: 'undo-changed'; readonly exercise: string; readonly canUndo: boolean }
   | { readonly type: 'grading-started'; readonly exercise: string }
@@ -40,11 +40,14 @@ export type Action =
       readonly type: 'graded';
       readonly exercise: string;
       readonly record: ResultRecord;
-      /** Does the verdict come to the front? */
+      /** Whether to switch to the verdict pane. */
       readonly focusVerdict: boolean;
     }
   | { readonly type: 'not-begun'; readonly exercise: string }
-  /** What the learner's file does in the exercise's simulation; null if it cannot run there. */
+  /**
+   * A preview of the learner's file running in the exercise's simulation, or null if it can't run
+   * there.
+   */
   | {
       readonly type: 'pictured';
       readonly exercise: string;
@@ -61,34 +64,34 @@ export type Action =
   | { readonly type: 'trace-made'; readonly exercise: string; readonly trace: TestTrace }
   | { readonly type: 'progress-changed'; readonly progress: Progress }
   | { readonly type: 'highlighter-loaded'; readonly highlight: Setting['highlight'] }
-  | { readonly type: 'simulation-ready'; readonly run: number; readonly about: SimulationAbout }
-  /** The whole of a fresh run. */
+  | { readonly type: 'simulation-ready'; readonly runId: number; readonly info: SimulationInfo }
+  /** All moments of a newly started run. */
   | {
       readonly type: 'simulation-begun';
-      readonly run: number;
+      readonly runId: number;
       readonly moments: readonly SimulationMoment[];
     }
-  /** What came next in it. */
+  /** Further moments of the current run. */
   | {
       readonly type: 'simulation-gone-on';
-      readonly run: number;
+      readonly runId: number;
       readonly moments: readonly SimulationMoment[];
     }
-  | { readonly type: 'simulation-failed'; readonly run: number; readonly error: string }
+  | { readonly type: 'simulation-failed'; readonly runId: number; readonly error: string }
   | { readonly type: 'scene-told'; readonly event: SceneEvent }
   | { readonly type: 'scene-beat' }
-  /** A save has begun it anew. */
+  /** The scene restarted after a save. */
   | { readonly type: 'scene-begun' }
   | { readonly type: 'built-measured'; readonly stats: StatsByExercise }
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
-  /** None runs; `trouble` says why none could be started. */
+  /** No cluster is running. `error` is set if one failed to start. */
   | { readonly type: 'cluster-absent'; readonly error: string | null }
   | { readonly type: 'interfered'; readonly note: string }
   | {
       readonly type: 'goal-seen';
       readonly goal: string;
       readonly status: GoalStatus;
-      readonly news: string | null;
+      readonly detail: string | null;
     }
   | { readonly type: 'news'; readonly news: readonly string[] }
   | { readonly type: 'not-created'; readonly error: string }

@@ -3,14 +3,14 @@ import { firstStateAt } from '../app-state.ts';
 import { renderApp } from '../testing/play.tsx';
 import { findDestination, listDestinations } from './addresses.ts';
 
-it('each address leads to a screen that has this address, at the start and from any other', () => {
+it('every address opens its screen, both at startup and from any other screen', () => {
   const { session, unmount } = renderApp();
   const { world: context } = session.current();
-  const all = listDestinations(context);
-  expect(new Set(all.map(({ kind }) => kind))).toEqual(
+  const destinations = listDestinations(context);
+  expect(new Set(destinations.map(({ kind }) => kind))).toEqual(
     new Set(['home', 'lesson', 'exercise', 'simulation', 'scene']),
   );
-  for (const destination of [...all, ...all.toReversed()]) {
+  for (const destination of [...destinations, ...destinations.toReversed()]) {
     session.open(destination);
     for (const { screens } of [session.current(), firstStateAt(context, destination).state])
       expect(findDestination(screens, context).address).toBe(destination.address);

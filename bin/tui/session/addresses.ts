@@ -7,7 +7,9 @@ import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Navigation } from './outcome.ts';
 import type { ScreenContext } from './world.ts';
 
-/** A screen that has an address. People keep addresses, so they do not change. */
+/**
+ * A screen that has a URL on the website. Users bookmark these addresses, so they must not change.
+ */
 export interface Destination extends ScreenState {
   readonly address: string;
   readonly title: string;
@@ -24,7 +26,7 @@ const map: Destination = {
   open: () => ({ navigation: { to: 'map' } }),
 };
 
-/** All screens that have an address. */
+/** Returns all screens that have an address. */
 export function listDestinations({ outline }: Pick<ScreenContext, 'outline'>): Destination[] {
   const fromItems = itemsOf(outline).flatMap((item): Destination[] => {
     const { kind, id } = item;
@@ -41,14 +43,19 @@ export function listDestinations({ outline }: Pick<ScreenContext, 'outline'>): D
   return [map, ...fromItems, toSimulation(storyId, 'The whole cluster'), finale];
 }
 
-/** The one in front. A screen without an address, such as the search, has that of the screen below. */
+/**
+ * Returns the destination of the top screen. A screen without an address, such as the search, uses
+ * that of the screen below it.
+ */
 export function findDestination(
   screens: readonly ScreenState[],
   context: ScreenContext,
 ): Destination {
-  const all = listDestinations(context);
-  const found = screens.map(({ kind, id }) => all.find((it) => it.kind === kind && it.id === id));
-  return found.findLast(Boolean) ?? map;
+  const destinations = listDestinations(context);
+  const matches = screens.map(({ kind, id }) =>
+    destinations.find((destination) => destination.kind === kind && destination.id === id),
+  );
+  return matches.findLast(Boolean) ?? map;
 }
 
 function toSimulation(id: string, title: string): Destination {

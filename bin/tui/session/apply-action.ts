@@ -5,20 +5,20 @@ import type { Action } from './action.ts';
 import { findCompleted } from './find-completed.ts';
 import type { ScreenContext } from './world.ts';
 
-/** The state after something came from outside. */
+/** The root reducer. Applies an action to the shared context and to every open screen. */
 export function applyAction(state: AppState, action: Action): AppState {
-  const context = changeWorld(state.world, action);
+  const context = contextReducer(state.world, action);
   return {
     ...state,
     world: context,
-    screens: state.screens.map((screen) => tellScreen(screen, action, context)),
-    says: isPass(action) ? null : (sayingOf(action) ?? state.says),
+    screens: state.screens.map((screen) => applyActionToScreen(screen, action, context)),
+    says: isPass(action) ? null : (getMessage(action) ?? state.says),
     refused: action.type === 'graded' ? null : state.refused,
     lastVerdict: action.type === 'graded' ? action.record : state.lastVerdict,
   };
 }
 
-function changeWorld(context: ScreenContext, action: Action): ScreenContext {
+function contextReducer(context: ScreenContext, action: Action): ScreenContext {
   switch (action.type) {
     case 'goals-read':
       return { ...context, goals: action.goals };
@@ -43,19 +43,25 @@ function changeWorld(context: ScreenContext, action: Action): ScreenContext {
   }
 }
 
-/** After a pass or a reached goal, the last line says what is next, so what was said before gives way. */
+/**
+ * After a pass or a reached goal, the status line shows what's next, so any earlier message is
+ * cleared.
+ */
 function isPass(action: Action): boolean {
   if (action.type === 'goal-seen') return action.status === 'reached';
   return action.type === 'graded' && action.record.status === 'passed';
 }
 
-function sayingOf(action: Action): string | null {
+function getMessage(action: Action): string | null {
   if (action.type === 'said') return action.message;
   return action.type === 'news' ? action.news.join(' ') : null;
 }
 
-/** A screen after something came from outside; news about another one leaves it as it is. */
-export function tellScreen<State extends ScreenState>(
+/**
+ * Runs a screen's reducer for an action. Actions that are meant for another screen leave it
+ * unchanged.
+ */
+export function applyActionToScreen<State extends ScreenState>(
   state: State,
   action: Action,
   context: ScreenContext,

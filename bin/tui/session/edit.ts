@@ -3,26 +3,32 @@ import type { Effect } from './effect.ts';
 import type { Helpers } from './helpers.ts';
 import { troubleText } from './trouble.ts';
 
-/** Opens the learner's file in the editor; one that lives in the terminal borrows the terminal. */
-export async function edit(
+/**
+ * Opens the learner's file in their editor. A terminal editor takes over the terminal while it
+ * runs.
+ */
+export async function openInEditor(
   { exercise, place }: Extract<Effect, { effect: 'edit' }>,
-  { ports, terminal, tell }: Helpers,
+  { ports, terminal, dispatch }: Helpers,
 ): Promise<void> {
   const { editor, workspace, log } = ports;
   try {
-    const { path, at } = findPlace(exercise, place, workspace);
+    const { path, at } = resolveTarget(exercise, place, workspace);
     const open = () => editor.open(path, at);
     await (editor.inTerminal ? terminal.lend(open) : open());
     if (!editor.inTerminal && !editor.isEmbedded)
-      tell({ type: 'said', message: `Opened ${path} in ${editor.name}.` });
+      dispatch({ type: 'said', message: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
-    const why = troubleText(error as Error, log);
-    tell({ type: 'said', message: `Couldn't open ${editor.name}: ${why}` });
+    const reason = troubleText(error as Error, log);
+    dispatch({ type: 'said', message: `Couldn't open ${editor.name}: ${reason}` });
   }
 }
 
-/** A place may be in another file of the learner's, which the exercise's imports. */
-function findPlace(
+/**
+ * Resolves the target to a path and position. It may be in another learner file that the exercise
+ * imports.
+ */
+function resolveTarget(
   exercise: string,
   { at, name, step }: Extract<Effect, { effect: 'edit' }>['place'],
   workspace: WorkspacePort,

@@ -1,7 +1,10 @@
 import type { Goal, MachineAction, Place, Position, SimulationInput } from '../ports.ts';
 import type { EditTarget } from '../screens/exercise/edit-target.ts';
 
-/** What the pure state wants done outside: on disk, in a process, by the terminal. */
+/**
+ * A side effect that the pure state requests, such as writing to disk or starting a process. The
+ * `keep-…` effects save progress.
+ */
 export type Effect =
   | { readonly effect: 'read-goals' }
   | { readonly effect: 'read-lesson'; readonly id: string }
@@ -34,35 +37,35 @@ export type Effect =
   | { readonly effect: 'keep-shows-all'; readonly showsAll: boolean }
   | { readonly effect: 'keep-seen-end'; readonly end: string }
   | { readonly effect: 'keep-place'; readonly place: Place }
-  /** Begins a run and gives it the inputs; ends any other. */
+  /** Starts a run with these inputs, and ends any other run. */
   | {
       readonly effect: 'play';
       readonly simulation: string;
-      readonly own: readonly string[];
+      readonly learnerParts: readonly string[];
       readonly seed: number;
-      readonly run: number;
+      readonly runId: number;
       readonly inputs: readonly SimulationInput[];
     }
   | {
       readonly effect: 'play-on';
-      readonly run: number;
+      readonly runId: number;
       readonly inputs: readonly SimulationInput[];
     }
   | { readonly effect: 'run-simulation'; readonly everyMs: number | null }
   | { readonly effect: 'end-simulation' }
-  /** Stops any other scene. `paced`: each event leaves time to read it. */
+  /** Stops any other scene. If `paced` is set, there is a pause for reading after each event. */
   | { readonly effect: 'play-scene'; readonly scene: string; readonly paced: boolean }
   | { readonly effect: 'resume-scene' }
   | { readonly effect: 'stop-scene' }
   | { readonly effect: 'measure-built' }
   | { readonly effect: 'save-built' }
-  /** Looks for the running cluster until there is one, and shows it until it is left. */
+  /** Polls until a cluster is running, and then streams it until `leave-cluster`. */
   | { readonly effect: 'follow-cluster'; readonly goal?: Goal | undefined }
   | { readonly effect: 'leave-cluster' }
   | { readonly effect: 'start-cluster' }
-  /** Once it is done, `note` says what to watch for. */
+  /** Acts on a machine, and then shows `note`, which says what to watch for. */
   | { readonly effect: 'interfere'; readonly action: MachineAction; readonly note: string }
-  /** Checks the goal until it is reached, and no other. */
+  /** Checks this goal until it's reached, and stops checking any other. */
   | { readonly effect: 'follow-goal'; readonly goal: Goal | null }
   | { readonly effect: 'set-up-goal'; readonly goal: Goal }
   | { readonly effect: 'leave-goal'; readonly goal: Goal }

@@ -2,22 +2,28 @@ import { warmUp } from '../../../content/index.ts';
 import { areAllExercisesPassed, findEnding } from '../../built/built.ts';
 import type { Outline, OutlineItem, Progress } from '../ports.ts';
 
-/** What is built to its end: a component, or with null a way (the short one, or the whole course). */
+/**
+ * Something that the learner just finished: a component, or the core path or whole course if
+ * `component` is null.
+ */
 export interface Completed {
   readonly component: string | null;
 }
 
-/** What became complete between two states of progress: a way, or else a component. The warm-up is none. */
+/**
+ * Returns what was completed between two versions of the progress: the core path or course, or else
+ * a component. The warm-up doesn't count.
+ */
 export function findCompleted(
   outline: Outline,
   before: Progress,
   after: Progress,
 ): Completed | null {
-  const hasBecomeBuilt = (items: readonly OutlineItem[]) =>
+  const wasJustCompleted = (items: readonly OutlineItem[]) =>
     areAllExercisesPassed(items, after) && !areAllExercisesPassed(items, before);
   if (findEnding(outline, after) !== findEnding(outline, before)) return { component: null };
   const component = outline.components.find(
-    ({ id, items }) => id !== warmUp && hasBecomeBuilt(items),
+    ({ id, items }) => id !== warmUp && wasJustCompleted(items),
   );
   return component ? { component: component.id } : null;
 }

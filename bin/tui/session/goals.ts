@@ -5,103 +5,106 @@ import type { Action } from './action.ts';
 import type { Keeping } from './keeping.ts';
 import { tellRefusal, troubleText } from './trouble.ts';
 
-const lookEveryMs = 500;
+const pollIntervalMs = 500;
 
-/** Sets goals up and removes them, one change after the other, and checks the goal whose screen is in front. */
-export class Goals {
+/** Sets up and removes goals one at a time, and polls the goal whose screen is open. */
+export class GoalRunner {
   private followed: Goal | null = null;
-  /** Counts the visits: what an earlier one still finds comes too late. */
-  private visit = 0;
-  /** A goal that is half set up can look reached, so no check runs before this is over. */
-  private changes: Promise<unknown> = Promise.resolve();
-  private cancel: () => void = () => {};
+  /** Incremented whenever polling stops, so that late results can be ignored. */
+  private generation = 0;
+  /**
+   * The pending setups and removals. Checks wait for them, because a half-set-up goal can look
+   * reached.
+   */
+  private pendingChanges: Promise<unknown> = Promise.resolve();
+  private cancelTimer: () => void = () => {};
 
   constructor(
     private readonly ports: Pick<Ports, 'goals' | 'clock' | 'log'>,
     private readonly keeping: Keeping,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
   ) {}
 
-  /** Checks this goal until it is reached, if it is set up; null for none. */
+  /** Polls this goal until it's reached, provided that it's set up. Null stops polling. */
   follow(goal: Goal | null): void {
     this.stop();
     this.followed = goal;
-    if (goal) void this.watch(goal, () => this.open(goal));
+    if (goal) void this.poll(goal, () => this.open(goal));
   }
 
   setUp(goal: Goal): Promise<void> {
-    return this.change(goal, async () => {
+    return this.enqueueChange(goal, async () => {
       await this.ports.goals.setUp(goal);
-      this.keep((progress) => progress.keepGoalHint(goal.name, 0));
+      this.save((progress) => progress.keepGoalHint(goal.name, 0));
     });
   }
 
   leave(goal: Goal): Promise<void> {
-    return this.change(goal, async () => {
+    return this.enqueueChange(goal, async () => {
       await this.ports.goals.leave(goal);
-      this.tell({ type: 'said', message: messages.removed });
+      this.dispatch({ type: 'said', message: messages.removed });
     });
   }
 
   private stop(): void {
-    this.visit += 1;
-    this.cancel();
+    this.generation += 1;
+    this.cancelTimer();
   }
 
-  private async change(goal: Goal, act: () => Promise<void>): Promise<void> {
+  private async enqueueChange(goal: Goal, apply: () => Promise<void>): Promise<void> {
     this.stop();
     this.followed = goal;
-    const done = this.changes.then(act);
-    this.changes = done.catch(() => {});
+    const done = this.pendingChanges.then(apply);
+    this.pendingChanges = done.catch(() => {});
     try {
       await done;
       this.follow(this.followed);
     } catch (error) {
       if (this.followed === goal) this.stop();
-      else this.tell({ type: 'said', message: messages.failed(goal) });
-      this.show(goal, 'absent', troubleText(error as Error, this.ports.log));
+      else this.dispatch({ type: 'said', message: messages.failed(goal) });
+      this.reportStatus(goal, 'absent', troubleText(error as Error, this.ports.log));
     }
   }
 
   private async open(goal: Goal): Promise<GoalChecker | undefined> {
-    await this.changes;
+    await this.pendingChanges;
     return this.ports.goals.open(goal);
   }
 
-  private async watch(
+  private async poll(
     goal: Goal,
     open: () => Promise<GoalChecker | undefined>,
-    told?: string,
+    lastReported?: string,
   ): Promise<void> {
-    const { visit } = this;
+    const { generation } = this;
     try {
-      const look = await open();
-      if (visit !== this.visit) return;
-      if (!look) return this.show(goal, 'absent');
-      if (told === undefined) this.show(goal, 'playing');
-      const missing = await look();
-      if (visit !== this.visit) return;
-      if (missing === undefined) return this.reach(goal);
-      if (missing !== told) this.show(goal, 'playing', missing);
-      const again = () => void this.watch(goal, async () => look, missing);
-      this.cancel = this.ports.clock.after(lookEveryMs, again);
+      const check = await open();
+      if (generation !== this.generation) return;
+      if (!check) return this.reportStatus(goal, 'absent');
+      if (lastReported === undefined) this.reportStatus(goal, 'playing');
+      const missing = await check();
+      if (generation !== this.generation) return;
+      if (missing === undefined) return this.markReached(goal);
+      if (missing !== lastReported) this.reportStatus(goal, 'playing', missing);
+      const pollAgain = () => void this.poll(goal, async () => check, missing);
+      this.cancelTimer = this.ports.clock.after(pollIntervalMs, pollAgain);
     } catch (error) {
-      if (visit === this.visit)
-        this.show(goal, 'absent', troubleText(error as Error, this.ports.log));
+      if (generation === this.generation)
+        this.reportStatus(goal, 'absent', troubleText(error as Error, this.ports.log));
     }
   }
 
-  private reach(goal: Goal): void {
-    this.keep((progress) => progress.keepGoalReached(goal.name));
-    this.show(goal, 'reached');
+  private markReached(goal: Goal): void {
+    this.save((progress) => progress.keepGoalReached(goal.name));
+    this.reportStatus(goal, 'reached');
   }
 
-  /** A disk that refuses does not end the game. */
-  private keep(what: (progress: ProgressPort) => void): void {
-    tellRefusal(() => this.keeping.keepNow(what), this.tell);
+  /** Saves progress. A disk error is reported, but doesn't end the goal. */
+  private save(write: (progress: ProgressPort) => void): void {
+    tellRefusal(() => this.keeping.keepNow(write), this.dispatch);
   }
 
-  private show({ name }: Goal, status: GoalStatus, news: string | null = null): void {
-    this.tell({ type: 'goal-seen', goal: name, status, news });
+  private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {
+    this.dispatch({ type: 'goal-seen', goal: name, status, detail });
   }
 }

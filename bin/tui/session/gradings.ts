@@ -18,7 +18,7 @@ export class Gradings {
 
   constructor(
     private readonly ports: Pick<Ports, 'grader' | 'progress' | 'workspace' | 'clock' | 'log'>,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
   ) {}
 
   /** Watches this exercise and no other; null watches none. Its verdict at the beginning turns no page. */
@@ -69,10 +69,10 @@ export class Gradings {
   private tellStarted(exercise: string): void {
     this.pending = true;
     this.isShown = false;
-    this.tell({ type: 'grading-started', exercise });
+    this.dispatch({ type: 'grading-started', exercise });
     this.cancelSlow();
     this.cancelSlow = this.ports.clock.after(slowMs, () =>
-      this.tell({ type: 'grading-took-long', exercise }),
+      this.dispatch({ type: 'grading-took-long', exercise }),
     );
   }
 
@@ -80,9 +80,9 @@ export class Gradings {
   private tellEarly(record: ResultRecord, focusVerdict: boolean): void {
     const { exercise } = record;
     this.isShown = true;
-    this.tell({ type: 'graded', exercise, record, focusVerdict });
-    this.tell({ type: 'grading-started', exercise });
-    this.tell({ type: 'grading-took-long', exercise });
+    this.dispatch({ type: 'graded', exercise, record, focusVerdict });
+    this.dispatch({ type: 'grading-started', exercise });
+    this.dispatch({ type: 'grading-took-long', exercise });
   }
 
   /** A verdict may come a second time, completed by type errors: that is no other grading. */
@@ -98,14 +98,14 @@ export class Gradings {
         () => this.keepVerdict(record, asked),
         (refusal) => refusals.push(refusal),
       );
-    this.tell(this.actionOf(record, focusVerdict));
-    for (const refusal of refusals) this.tell(refusal);
+    this.dispatch(this.actionOf(record, focusVerdict));
+    for (const refusal of refusals) this.dispatch(refusal);
     this.pending = false;
   }
 
   private keepVerdict(record: ResultRecord, asked: boolean): void {
     this.ports.progress.keepVerdict(record, asked);
-    this.tell({ type: 'progress-changed', progress: this.ports.progress.read() });
+    this.dispatch({ type: 'progress-changed', progress: this.ports.progress.read() });
   }
 
   /** Nobody needs to hear that the stub does not pass. */
@@ -124,6 +124,6 @@ export class Gradings {
   private tellFailure(exercise: string, error: Error): void {
     this.cancelSlow();
     const trouble = troubleText(error, this.ports.log);
-    this.tell({ type: 'grading-failed', exercise, error: trouble });
+    this.dispatch({ type: 'grading-failed', exercise, error: trouble });
   }
 }

@@ -1,7 +1,7 @@
 import type { Ports } from '../ports.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Action } from './action.ts';
-import type { Goals } from './goals.ts';
+import type { GoalRunner } from './goals.ts';
 import type { Gradings } from './gradings.ts';
 import type { Keeping } from './keeping.ts';
 import type { LiveView } from './live-view.ts';
@@ -26,8 +26,8 @@ export interface Helpers {
   readonly simulations: Simulations;
   readonly scenes: Scenes;
   readonly live: LiveView;
-  readonly goals: Goals;
-  readonly tell: (action: Action) => void;
+  readonly goals: GoalRunner;
+  readonly dispatch: (action: Action) => void;
   /** Begins the course, once there is a workspace. */
   readonly begin: () => void;
   /** Leaves the screen in front, because it cannot be shown. */

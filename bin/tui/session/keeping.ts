@@ -12,7 +12,7 @@ export class Keeping {
 
   constructor(
     private readonly ports: Pick<Ports, 'progress' | 'clock'>,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
   ) {}
 
   /** Follows what others add to the progress. */
@@ -29,7 +29,7 @@ export class Keeping {
   keepNow(keep: (progress: ProgressPort) => void): void {
     this.flush();
     keep(this.ports.progress);
-    this.tell({ type: 'progress-changed', progress: this.ports.progress.read() });
+    this.dispatch({ type: 'progress-changed', progress: this.ports.progress.read() });
   }
 
   /** Keeps something in a moment, unless the next one of its kind comes first. */

@@ -17,7 +17,7 @@ export class LiveView {
 
   constructor(
     private readonly ports: Pick<Ports, 'cluster' | 'clock' | 'log'>,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
   ) {}
 
   /** Shows the cluster that runs, or the next one that does. A goal can have a cluster of its own. */
@@ -42,7 +42,7 @@ export class LiveView {
       await this.starting;
     } catch (error) {
       const trouble = troubleText(error as Error, this.ports.log);
-      this.tell({ type: 'cluster-absent', error: trouble });
+      this.dispatch({ type: 'cluster-absent', error: trouble });
       return;
     } finally {
       this.starting = undefined;
@@ -52,7 +52,7 @@ export class LiveView {
 
   async interfere(deed: MachineAction, note: string): Promise<void> {
     await this.cluster?.interfere(deed);
-    this.tell({ type: 'interfered', note });
+    this.dispatch({ type: 'interfered', note });
   }
 
   /** Tells only the first time that there is none: as long as nothing happens, nothing is drawn. */
@@ -65,14 +65,14 @@ export class LiveView {
     });
     if (visit !== this.visit) return cluster?.close();
     if (cluster) return this.show(cluster);
-    if (isFirst) this.tell({ type: 'cluster-absent', error: null });
+    if (isFirst) this.dispatch({ type: 'cluster-absent', error: null });
     this.stop = this.ports.clock.after(lookEveryMs, () => void this.look(false));
   }
 
   private show(cluster: LiveCluster): void {
     const { visit } = this;
     this.cluster = cluster;
-    const unfollow = cluster.follow((view) => this.tell({ type: 'cluster-seen', view }));
+    const unfollow = cluster.follow((view) => this.dispatch({ type: 'cluster-seen', view }));
     this.stop = () => {
       unfollow();
       cluster.close();

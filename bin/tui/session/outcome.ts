@@ -32,5 +32,5 @@ export interface Outcome<State> {
   /** One line to the learner. */
   readonly message?: string;
   /** What changes for all screens. */
-  readonly context?: Partial<Pick<ScreenContext, 'completed' | 'runs'>>;
+  readonly context?: Partial<Pick<ScreenContext, 'completed' | 'savedRuns'>>;
 }

@@ -9,7 +9,7 @@ export class Pictures {
 
   constructor(
     private readonly ports: Pick<Ports, 'simulator' | 'log'>,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
   ) {}
 
   /** Draws the exercise's picture. One that is overtaken by a later one is not shown. */
@@ -18,7 +18,7 @@ export class Pictures {
     this.latest += 1;
     const own = this.latest;
     const moment = await this.play(exercise);
-    if (own === this.latest) this.tell({ type: 'pictured', exercise, moment });
+    if (own === this.latest) this.dispatch({ type: 'pictured', exercise, moment });
   }
 
   /** The first moment of the exercise's simulation; null if the file cannot run, which the verdict explains. */

@@ -21,7 +21,7 @@ export class Scenes {
 
   constructor(
     private readonly ports: Pick<Ports, 'cluster' | 'clock' | 'log'>,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
   ) {}
 
   /** Plays a scene, and stops any other. Without `paced`, there are no beats. */
@@ -36,7 +36,7 @@ export class Scenes {
   /** A save of its file plays the scene again. */
   hear(action: Action): void {
     if (action.type !== 'grading-started' || action.exercise !== this.wish?.scene) return;
-    this.tell({ type: 'scene-begun' });
+    this.dispatch({ type: 'scene-begun' });
     this.play(this.wish.scene, this.wish.paced);
   }
 
@@ -66,7 +66,7 @@ export class Scenes {
   }
 
   private tellEvent(event: SceneEvent): void {
-    this.tell({ type: 'scene-told', event });
+    this.dispatch({ type: 'scene-told', event });
     this.beats.all += beatsOf(event);
     this.beats.left += beatsOf(event);
     this.beat();
@@ -77,7 +77,7 @@ export class Scenes {
     this.cancelBeat = this.ports.clock.after(beatMs, () => {
       this.cancelBeat = null;
       this.beats.left -= 1;
-      this.tell({ type: 'scene-beat' });
+      this.dispatch({ type: 'scene-beat' });
       this.beat();
     });
   }

@@ -18,7 +18,12 @@ function open(facts: FixtureFacts = {}) {
     suspend: async () => void quits.push('suspended'),
     quit: () => void quits.push('quit'),
   };
-  const settings = { size: { columns: 80, rows: 24 }, ticks: false, spoken: false, still: false };
+  const settings = {
+    size: { columns: 80, rows: 24 },
+    ticks: false,
+    spoken: false,
+    reducedMotion: false,
+  };
   const session = new Session(ports, terminal, settings);
   session.start();
   const press = (...keys: string[]) => {

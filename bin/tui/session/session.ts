@@ -14,10 +14,10 @@ import type { Ports } from '../ports.ts';
 import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
 import type { Destination } from './addresses.ts';
-import { answer } from './answer.ts';
+import { runEffect } from './answer.ts';
 import { applyAction } from './apply-action.ts';
 import type { Effect } from './effect.ts';
-import { Goals } from './goals.ts';
+import { GoalRunner } from './goals.ts';
 import { Gradings } from './gradings.ts';
 import type { Helpers, SessionTerminal } from './helpers.ts';
 import { Keeping } from './keeping.ts';
@@ -44,25 +44,25 @@ export class Session {
     settings: SessionSettings,
     start?: Destination,
   ) {
-    const tell = (action: Action) => this.dispatch(action);
-    const pictures = new Pictures(ports, tell);
+    const dispatch = (action: Action) => this.dispatch(action);
+    const pictures = new Pictures(ports, dispatch);
     const tellWithPicture = (action: Action) => {
-      tell(action);
+      dispatch(action);
       if (action.type === 'graded' || action.type === 'not-begun')
         void pictures.draw(action.exercise);
       this.helpers.scenes.hear(action);
     };
-    const keeping = new Keeping(ports, tell);
+    const keeping = new Keeping(ports, dispatch);
     this.helpers = {
       ports,
       terminal,
-      tell,
+      dispatch,
       gradings: new Gradings(ports, tellWithPicture),
       keeping,
-      goals: new Goals(ports, keeping, tell),
-      simulations: new Simulations(ports, tell, () => this.take(tickClock(this.current()))),
-      scenes: new Scenes(ports, tell),
-      live: new LiveView(ports, tell),
+      goals: new GoalRunner(ports, keeping, dispatch),
+      simulations: new Simulations(ports, dispatch, () => this.take(tickClock(this.current()))),
+      scenes: new Scenes(ports, dispatch),
+      live: new LiveView(ports, dispatch),
       begin: () => this.take(firstState(this.current().world, true)),
       giveUp: () => this.leaveScreen(),
       screens: () => this.current().screens,
@@ -115,7 +115,7 @@ export class Session {
   /** Ends what is under way; what waits to be kept is kept first. */
   close(): void {
     if (this.stopped) return;
-    for (const effect of placeOf(frontScreen(this.current()))) answer(effect, this.helpers);
+    for (const effect of placeOf(frontScreen(this.current()))) runEffect(effect, this.helpers);
     this.helpers.keeping.close();
     this.helpers.gradings.stop();
     this.helpers.simulations.end();
@@ -130,7 +130,7 @@ export class Session {
     this.store.together(() => {
       this.store.set(step.state);
       for (const effect of step.effects)
-        tellRefusal(() => answer(effect, this.helpers), this.helpers.tell);
+        tellRefusal(() => runEffect(effect, this.helpers), this.helpers.dispatch);
     });
   }
 

@@ -8,46 +8,46 @@ type Play = Extract<Effect, { effect: 'play' }>;
 /** A player under way; what an earlier one still answers is not heard. */
 interface Opened {
   readonly simulation: string;
-  readonly own: readonly string[];
+  readonly learnerParts: readonly string[];
   readonly player: Promise<SimulationPlayer>;
 }
 
 /** The simulation in front: its player, and the clock by which it runs. */
 export class Simulations {
   private opened: Opened | null = null;
-  private run = 0;
+  private runId = 0;
   private stopClock: () => void = () => {};
 
   constructor(
     private readonly ports: Pick<Ports, 'simulator' | 'clock' | 'log'>,
-    private readonly tell: (action: Action) => void,
+    private readonly dispatch: (action: Action) => void,
     private readonly tick: () => void,
   ) {}
 
   /** Begins a run and gives it the inputs. */
-  async play({ simulation, own, seed, run, inputs }: Play): Promise<void> {
-    this.run = run;
-    const opened = this.openPlayer(simulation, own);
-    await this.catchTrouble(opened, run, async () => {
+  async play({ simulation, learnerParts, seed, runId, inputs }: Play): Promise<void> {
+    this.runId = runId;
+    const opened = this.openPlayer(simulation, learnerParts);
+    await this.catchTrouble(opened, runId, async () => {
       const player = await opened.player;
-      const { title, about } = player;
-      this.tellIfCurrent(opened, run, {
+      const { title, about: intro } = player;
+      this.tellIfCurrent(opened, runId, {
         type: 'simulation-ready',
-        run,
-        about: { title, about },
+        runId,
+        info: { title, intro },
       });
       const moments = await player.begin(seed, inputs);
-      this.tellIfCurrent(opened, run, { type: 'simulation-begun', run, moments });
+      this.tellIfCurrent(opened, runId, { type: 'simulation-begun', runId, moments });
     });
   }
 
   /** Gives inputs to the run. */
-  async playOn(run: number, inputs: readonly SimulationInput[]): Promise<void> {
+  async playOn(runId: number, inputs: readonly SimulationInput[]): Promise<void> {
     const { opened } = this;
     if (!opened) return;
-    await this.catchTrouble(opened, run, async () => {
+    await this.catchTrouble(opened, runId, async () => {
       const moments = await (await opened.player).give(inputs);
-      this.tellIfCurrent(opened, run, { type: 'simulation-gone-on', run, moments });
+      this.tellIfCurrent(opened, runId, { type: 'simulation-gone-on', runId, moments });
     });
   }
 
@@ -71,7 +71,7 @@ export class Simulations {
   /** References do not change; a learner's file is read anew for each run, so that an edit is seen. */
   private openPlayer(simulation: string, own: readonly string[]): Opened {
     const known = this.opened;
-    if (known?.simulation === simulation && known.own.length === 0 && own.length === 0)
+    if (known?.simulation === simulation && known.learnerParts.length === 0 && own.length === 0)
       return known;
     this.closePlayer();
     const opened = { simulation, own, player: this.ports.simulator.open(simulation, own) };
@@ -89,20 +89,20 @@ export class Simulations {
   }
 
   private tellIfCurrent(opened: Opened, run: number, action: Action): void {
-    if (opened === this.opened && run === this.run) this.tell(action);
+    if (opened === this.opened && run === this.runId) this.dispatch(action);
   }
 
   private async catchTrouble(
     opened: Opened,
-    run: number,
+    runId: number,
     work: () => Promise<void>,
   ): Promise<void> {
     try {
       await work();
     } catch (error) {
-      if (opened !== this.opened || run !== this.run) return;
+      if (opened !== this.opened || runId !== this.runId) return;
       const trouble = troubleText(error as Error, this.ports.log);
-      this.tell({ type: 'simulation-failed', run, error: trouble });
+      this.dispatch({ type: 'simulation-failed', runId, error: trouble });
       this.closePlayer();
     }
   }

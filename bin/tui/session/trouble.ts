@@ -19,12 +19,12 @@ function isReplaced(error: Error & { code?: unknown; url?: unknown }): boolean {
  * Does what the disk may refuse: that is told on the last line, and the screens go on. Any other error is ours. The line is
  * short, so folders are left out, and the remedy is left to a command.
  */
-export function tellRefusal(act: () => void, tell: (action: Action) => void): void {
+export function tellRefusal(act: () => void, dispatch: (action: Action) => void): void {
   try {
     act();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const what = error.message.replace(/^\/[^:]*\//, '');
-    tell({ type: 'said', message: `${what} Run npx course doctor.` });
+    dispatch({ type: 'said', message: `${what} Run npx course doctor.` });
   }
 }

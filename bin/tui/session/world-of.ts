@@ -10,7 +10,7 @@ export interface SessionSettings {
   /** A screen reader reads. */
   readonly spoken: boolean;
   /** Nothing moves by itself. */
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   /** Does the terminal report the mouse? */
   readonly mouse?: boolean;
 }
@@ -26,7 +26,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): ScreenContext 
     goals: [],
     progress: now,
     verdictOf: (exercise) => progress.lastVerdict(exercise),
-    runs: {},
+    savedRuns: {},
     completed: isEndingDue(outline, now) ? { component: null } : null,
     news: [],
     conformanceScore: cluster.score(),

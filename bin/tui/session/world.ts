@@ -31,7 +31,7 @@ import type {
   Progress,
   SearchDocument,
 } from '../ports.ts';
-import type { KeptRun } from '../screens/simulation/simulation-state.ts';
+import type { SavedRun } from '../screens/simulation/simulation-state.ts';
 import type { Completed } from './find-completed.ts';
 
 /** The terminal's size; a screen draws one row less. */
@@ -49,7 +49,7 @@ export interface ScreenContext {
   readonly progress: Progress;
   readonly verdictOf: VerdictOf;
   /** Simulations that were left, by id, as long as the course is open. */
-  readonly runs: Readonly<Record<string, KeptRun>>;
+  readonly savedRuns: Readonly<Record<string, SavedRun>>;
   /** What a pass of this sitting completed, until it is seen. */
   readonly completed: Completed | null;
   /** What the learner should know of the workspace, a sentence each. */
@@ -83,7 +83,7 @@ export interface ScreenContext {
   /** A screen reader reads: words instead of drawings, one column. */
   readonly spoken: boolean;
   /** Nothing moves by itself: a simulation is stepped, never run. */
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
   /** Does the terminal report the mouse? */
   readonly mouse?: boolean;
   readonly definition: (term: string) => string | undefined;

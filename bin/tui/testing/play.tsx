@@ -46,7 +46,7 @@ export function renderApp(
     size,
     ticks: spoken,
     spoken,
-    still: env.REDUCED_MOTION === '1',
+    reducedMotion: env.REDUCED_MOTION === '1',
   });
   const paper = makeKeepingPaper(size);
   const keyboard = fakeKeyboard();

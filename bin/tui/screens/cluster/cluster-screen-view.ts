@@ -48,9 +48,9 @@ export const clusterScreenView: ScreenView<ClusterState> = {
  */
 export function isManualRefresh({
   spoken,
-  still,
-}: Pick<ScreenContext, 'spoken' | 'still'>): boolean {
-  return spoken || still;
+  reducedMotion,
+}: Pick<ScreenContext, 'spoken' | 'reducedMotion'>): boolean {
+  return spoken || reducedMotion;
 }
 
 /** Summarizes how many nodes and etcd members are healthy. */

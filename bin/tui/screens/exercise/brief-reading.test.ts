@@ -12,7 +12,7 @@ const context = worldOf(fixturePorts(), {
   size: { columns: 80, rows: 24 },
   ticks: false,
   spoken: false,
-  still: false,
+  reducedMotion: false,
 });
 const rules = Array.from({ length: 30 }, (_, i) => `${i + 1}. A rule.`).join('\n');
 const brief = `# Store\n\n**Put** (step 1: \`put\`)\n\n${rules}\n\n**Get** (step 2: \`get\`)\n\n${rules}`;

@@ -15,7 +15,7 @@ import type { Movement } from '../../text/page.ts';
 import { goBackWithReminder } from '../part/completion.ts';
 import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
-import { openedTypes } from '../types/types-state.ts';
+import { createTypesState } from '../types/types-state.ts';
 import { applyBriefAction, searchBrief } from './brief-reading.ts';
 import { getEditTarget } from './edit-target.ts';
 import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercise-key-context.ts';
@@ -123,7 +123,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     description: "Look up the kit's types and functions",
     footer: ({ done, pane }) =>
       done ? null : { rank: pane === 'verdict' ? 8 : 5, label: 'types' },
-    press: (state) => ({ state, navigation: { to: 'screen', screen: openedTypes(state.id) } }),
+    press: (state) => ({ state, navigation: { to: 'screen', screen: createTypesState(state.id) } }),
   },
   {
     keys: ['t'],

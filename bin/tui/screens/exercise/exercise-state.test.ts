@@ -3,7 +3,7 @@ import { isFailure } from '../../../../grader/index.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Action } from '../../session/action.ts';
-import { tellScreen } from '../../session/apply-action.ts';
+import { applyActionToScreen } from '../../session/apply-action.ts';
 import { worldOf } from '../../session/world-of.ts';
 import { pageOf } from '../../text/page.ts';
 import { createExerciseState, type ExerciseState, exerciseReducer } from './exercise-state.ts';
@@ -15,7 +15,7 @@ const context = worldOf(fixturePorts(), {
   size: { columns: 120, rows: 40 },
   ticks: false,
   spoken: false,
-  still: false,
+  reducedMotion: false,
 });
 const opened = createExerciseState(exercise, null);
 
@@ -27,7 +27,7 @@ function stateAfter(...changes: Change[]): ExerciseState {
 const dispatch =
   (action: Action): Change =>
   (state) =>
-    tellScreen(state, action, context);
+    applyActionToScreen(state, action, context);
 const verdict = (record = failedRecord, focusVerdict = false) =>
   dispatch({ type: 'graded', exercise, record, focusVerdict });
 
@@ -94,7 +94,7 @@ it('hides failures in later steps, so that only the current step fails', () => {
       })),
     },
   };
-  const { record, steps: evaluated } = tellScreen(
+  const { record, steps: evaluated } = applyActionToScreen(
     opened,
     { type: 'graded', exercise, record: failedRecord, focusVerdict: true },
     contextWithSteps,

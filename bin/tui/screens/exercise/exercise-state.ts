@@ -63,7 +63,7 @@ export interface ExerciseState {
   readonly canUndo: boolean;
 }
 
-/** A frame of the exercise's simulation, run with the learner's file. */
+/** A moment from the exercise's simulation, run with the learner's file. */
 export interface SimulationPreview extends Pick<SimulationMoment, 'picture' | 'sentences'> {
   /** Whether the file has been graded again since, in which case a new preview is coming. */
   readonly isStale?: boolean;

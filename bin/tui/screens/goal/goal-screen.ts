@@ -23,7 +23,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-seen' || action.goal === goal.name,
   reducers: {
-    'goal-seen': (state, { status, news: detail }) => ({
+    'goal-seen': (state, { status, detail }) => ({
       ...state,
       status,
       detail,

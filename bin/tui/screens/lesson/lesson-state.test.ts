@@ -80,6 +80,6 @@ it('restores the saved quiz answers', () => {
   const progress = { position: { block: 3, line: 0 }, answers: { q: { first: 0, last: 2 } } };
   expect(createLessonState('etcd/revisions', progress).quiz).toMatchObject({
     answers: { q: 2 },
-    taken: { q: [0, 2] },
+    tried: { q: [0, 2] },
   });
 });

@@ -21,15 +21,15 @@ export interface SceneState {
 }
 
 /** The playback state at the start of a scene. */
-export const initialPlayback = { events: [], at: 0, beats: 0, paused: false } as const;
+export const initialPlayback = { events: [], index: 0, beats: 0, paused: false } as const;
 
-export function createSceneState(id: string, { spoken, still }: ScreenContext): SceneState {
+export function createSceneState(id: string, { spoken, reducedMotion }: ScreenContext): SceneState {
   return {
     kind: 'scene',
     id,
     ...initialPlayback,
     showsCommands: false,
-    reducedMotion: spoken || still,
+    reducedMotion: spoken || reducedMotion,
   };
 }
 

@@ -17,6 +17,6 @@ const maxSingleSets = 4;
 /** Returns the set that follows the current one, wrapping around. */
 export function nextLearnerPartSet(state: SimulationState): readonly string[] {
   const sets = listLearnerPartSets(state);
-  const current = sets.findIndex((set) => set.join() === state.own.join());
+  const current = sets.findIndex((set) => set.join() === state.learnerParts.join());
   return sets[(current + 1) % sets.length]!;
 }

@@ -29,7 +29,7 @@ it.each(choicesInLessons)(
     const choices = moments.at(-1)!.choices.map(({ label }) => label);
     const { rows } = simulationLayout(
       { size: { columns: 80, rows: 24 }, spoken: false },
-      { tallest: 15, choices: choices.length, choosing: true, told: false },
+      { tallestPicture: 15, choices: choices.length, choosing: true, isNarrationOnly: false },
     ).choices;
     expect(choices.slice(0, rows - 2)).toEqual(expect.arrayContaining(labels));
   },

@@ -1,7 +1,7 @@
 import type { Navigation } from '../../session/outcome.ts';
 import { hasPassed, type ScreenContext } from '../../session/world.ts';
 import { createSimulationState } from './simulation-state.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
 /**
  * Opens a simulation that uses the learner's passing files, and says which ones. Resumes the
@@ -13,11 +13,13 @@ export function openSimulation(
 ): { readonly navigation: Navigation; readonly message?: string } {
   const parts = context.partsOf(id);
   const passed = parts.filter((part) => hasPassed(context.progress, part));
-  const savedRun = Object.hasOwn(context.runs, id) ? context.runs[id] : undefined;
+  const savedRun = Object.hasOwn(context.savedRuns, id) ? context.savedRuns[id] : undefined;
   const canResume = savedRun?.passed.join() === passed.join();
-  const run = canResume ? savedRun : { own: passed, passed, seed: 1, inputs: [], at: 0 };
+  const run = canResume
+    ? savedRun
+    : { learnerParts: passed, passed, seed: 1, inputs: [], position: 0 };
   return {
     navigation: { to: 'screen', screen: createSimulationState(id, run, parts) },
-    ...(!canResume && passed.length > 0 && { message: words.ownPlay(passed) }),
+    ...(!canResume && passed.length > 0 && { message: messages.usesLearnerFiles(passed) }),
   };
 }

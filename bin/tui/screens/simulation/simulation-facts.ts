@@ -1,42 +1,51 @@
 import { isWide } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { listLearnerPartSets } from './learner-part-sets.ts';
-import { endOf, isAtEnd, momentNow, type SimulationState } from './simulation-state.ts';
+import {
+  getCurrentMoment,
+  getEndReason,
+  isAtEnd,
+  type SimulationState,
+} from './simulation-state.ts';
 
-/** What the keys of a simulation look at. */
-export interface SimulationFacts {
-  /** Has it begun, and is there a past and a future? */
+/** The values that the simulation screen's key bindings depend on. */
+export interface SimulationKeyContext {
+  /** Whether the run has started. */
   readonly ready: boolean;
-  readonly rewindable: boolean;
-  readonly steppable: boolean;
+  readonly canRewind: boolean;
+  readonly canStep: boolean;
   readonly running: boolean;
-  /** How many choices there are, and whether they are seen. */
-  readonly choices: number;
-  readonly choosing: boolean;
-  /** Can a file of the learner play along? */
-  readonly ownParts: boolean;
-  /** Does a screen reader read, does nothing move by itself? */
+  /** The number of choices. */
+  readonly choiceCount: number;
+  readonly choicesVisible: boolean;
+  /** Whether any of the learner's files can be used in this simulation. */
+  readonly hasLearnerParts: boolean;
   readonly spoken: boolean;
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
 }
 
-/** The facts about a simulation as it is now. */
-export function simulationFacts(state: SimulationState, context: ScreenContext): SimulationFacts {
-  const now = momentNow(state);
+export function getSimulationKeyContext(
+  state: SimulationState,
+  context: ScreenContext,
+): SimulationKeyContext {
+  const moment = getCurrentMoment(state);
   return {
-    ready: now !== null,
-    rewindable: state.at > 0,
-    steppable: state.trouble === null && (!isAtEnd(state) || endOf(state) === null),
+    ready: moment !== null,
+    canRewind: state.position > 0,
+    canStep: state.error === null && (!isAtEnd(state) || getEndReason(state) === null),
     running: state.running,
-    choices: now?.choices.length ?? 0,
-    choosing: areChoicesSeen(state, context),
-    ownParts: listLearnerPartSets(state).length > 1,
+    choiceCount: moment?.choices.length ?? 0,
+    choicesVisible: areChoicesVisible(state, context),
+    hasLearnerParts: listLearnerPartSets(state).length > 1,
     spoken: context.spoken,
-    still: context.still,
+    reducedMotion: context.reducedMotion,
   };
 }
 
-/** In a wide terminal the choices stand beside the picture; else they lie over it when they are wanted. */
-export function areChoicesSeen(state: SimulationState, context: ScreenContext): boolean {
+/**
+ * Returns whether the choices are on screen. A wide terminal always shows them next to the picture,
+ * and a narrow one only on request.
+ */
+export function areChoicesVisible(state: SimulationState, context: ScreenContext): boolean {
   return state.choosing || isWide(context.size);
 }

@@ -2,70 +2,76 @@ import { bodyRows, isWide } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
 import type { ScreenContext } from '../../session/world.ts';
 
-/** Pictures of simulations are drawn for this many columns and rows at most. */
+/** The maximum size that simulation pictures are drawn for. */
 export const pictureColumns = 76;
 const pictureRows = 15;
-/** So much of what happened stays in sight below the picture. */
-const leastLog = 4;
-/** Whoever looks for something to do reads that later. */
-const leastLogBesideChoices = 2;
-/** With its border. */
-const leastPanel = 8;
+/** The minimum height of the log below the picture. */
+const minLogRows = 4;
+/** The log can shrink further while the learner is picking a choice. */
+const minLogRowsWhileChoosing = 2;
+/** Includes the border. */
+const minChoicesPanelRows = 8;
 
 export interface SimulationLayout {
-  /** Are the choices beside the picture, where they are always seen? */
-  readonly beside: boolean;
-  /** Rows of the picture; 0 where it does not fit. */
+  /** Whether the choices are always visible next to the picture. */
+  readonly sideBySide: boolean;
+  /** The height of the picture, or 0 if it doesn't fit. */
   readonly picture: number;
-  /** Columns and rows of what happened, borders left out. */
+  /** The size of the log, without its border. */
   readonly log: { readonly columns: number; readonly rows: number };
-  /** The panel of choices, with its border; 0 columns in a story, which is told and not played with. */
+  /**
+   * The size of the choices panel, with its border. It has 0 columns in a story, which isn't
+   * interactive.
+   */
   readonly choices: { readonly columns: number; readonly rows: number };
 }
 
-/** Where picture, sentences and choices stand. */
+/** Computes the sizes of the picture, the log and the choices. */
 export function simulationLayout(
   { size, spoken }: Pick<ScreenContext, 'size' | 'spoken'>,
-  { tallest, choices, choosing, told }: SimulationNeeds,
+  { tallestPicture, choices, choosing, isNarrationOnly }: SimulationLayoutOptions,
 ): SimulationLayout {
   const rows = bodyRows(size);
-  if (isWide(size) && !spoken) return wide(size.columns, rows, told);
-  const wanted = spoken ? 0 : Math.min(tallest, pictureRows);
-  const least = choosing ? leastLogBesideChoices : leastLog;
-  const panel = choosing ? panelRows(rows - wanted - least - 1, choices) : 0;
-  const picture = Math.max(0, Math.min(wanted, rows - least - 1 - panel));
+  if (isWide(size) && !spoken) return sideBySideLayout(size.columns, rows, isNarrationOnly);
+  const preferredPictureRows = spoken ? 0 : Math.min(tallestPicture, pictureRows);
+  const minLog = choosing ? minLogRowsWhileChoosing : minLogRows;
+  const panel = choosing ? panelRows(rows - preferredPictureRows - minLog - 1, choices) : 0;
+  const picture = Math.max(0, Math.min(preferredPictureRows, rows - minLog - 1 - panel));
   return {
-    beside: false,
+    sideBySide: false,
     picture,
     log: { columns: size.columns - 2, rows: rows - panel - picture - (picture > 0 ? 1 : 0) },
     choices: { columns: Math.min(size.columns, pictureColumns + 4), rows: panel },
   };
 }
 
-/** What a layout depends on beside the terminal. */
-export interface SimulationNeeds {
-  /** Rows of the tallest picture so far, so that nothing jumps. */
-  readonly tallest: number;
-  /** How many choices there are, and whether they are wanted. */
+/** What the layout depends on, apart from the terminal. */
+export interface SimulationLayoutOptions {
+  /** The height of the tallest picture so far, which keeps the layout from jumping. */
+  readonly tallestPicture: number;
+  /** The number of choices. */
   readonly choices: number;
   readonly choosing: boolean;
-  /** No moment has had a choice. */
-  readonly told: boolean;
+  /** Whether no moment so far has offered a choice. */
+  readonly isNarrationOnly: boolean;
 }
 
-/** A few choices are always seen at once; rather than that the picture is cut. */
-function panelRows(room: number, choices: number): number {
-  const all = choices + panelBorder.rows;
-  return Math.min(all, Math.max(leastPanel, room));
+/**
+ * Returns the height of the choices panel. It always shows a few choices, even if that crops the
+ * picture.
+ */
+function panelRows(available: number, choices: number): number {
+  const fullHeight = choices + panelBorder.rows;
+  return Math.min(fullHeight, Math.max(minChoicesPanelRows, available));
 }
 
-function wide(columns: number, rows: number, told: boolean): SimulationLayout {
-  const left = told ? columns : pictureColumns + panelBorder.columns;
-  const picture = Math.min(pictureRows, rows - leastLog - 2 * panelBorder.rows);
+function sideBySideLayout(columns: number, rows: number, told: boolean): SimulationLayout {
+  const leftWidth = told ? columns : pictureColumns + panelBorder.columns;
+  const picture = Math.min(pictureRows, rows - minLogRows - 2 * panelBorder.rows);
   return {
-    beside: true,
+    sideBySide: true,
     picture,
-    log: { columns: left - panelBorder.columns, rows: rows - picture - 2 * panelBorder.rows },
-    choices: { columns: told ? 0 : Math.min(columns - left - 1, 56), rows },
+    log: { columns: leftWidth - panelBorder.columns, rows: rows - picture - 2 * panelBorder.rows },
+    choices: { columns: told ? 0 : Math.min(columns - leftWidth - 1, 56), rows },
   };
 }

@@ -12,21 +12,21 @@ const moment = (...sentences: string[]): SimulationMoment => ({
   choices: [...'abcdefghij'].map((id) => ({ id, label: `do ${id}` })),
 });
 
-/** Steps with these sentences, the last one in front. */
-function after(...moments: SimulationMoment[]): SimulationState {
+/** Returns a state that has stepped through these moments and shows the last one. */
+function stateWith(...moments: SimulationMoment[]): SimulationState {
   return {
     ...createSimulationState('etcd/raft'),
     moments,
     inputs: moments.slice(1).map(() => ({ do: 'step' })),
-    at: moments.length - 1,
-    beginning: false,
+    position: moments.length - 1,
+    isStarting: false,
   };
 }
 const log = (state: SimulationState) => logLines(state, 60, 20, false).map(plainText);
 
-it('moments in which only a number changes stand as one, the last of them', () => {
+it('collapses moments that only differ in a number into the last one', () => {
   const quiet = (ticks: number) => moment(`Nobody speaks for ${ticks} ticks.`);
-  const state = after(
+  const state = stateWith(
     moment('It begins.'),
     quiet(1),
     quiet(2),
@@ -40,8 +40,12 @@ it('moments in which only a number changes stand as one, the last of them', () =
   ]);
 });
 
-it('what was done by the reader stays in sight', () => {
-  const state = after(moment('It begins.'), moment('You stop node 1.'), moment('You stop node 2.'));
+it("never collapses the learner's own choices", () => {
+  const state = stateWith(
+    moment('It begins.'),
+    moment('You stop node 1.'),
+    moment('You stop node 2.'),
+  );
   const inputs = [
     { do: 'choose', id: 'a' },
     { do: 'choose', id: 'b' },
@@ -49,9 +53,9 @@ it('what was done by the reader stays in sight', () => {
   expect(log({ ...state, inputs })).toContain('1   You stop node 1.');
 });
 
-it('where choices are out of sight, the edge says that there are more', () => {
-  const lines = (chosen: string) =>
-    choiceLines({ ...after(moment('It begins.')), chosen }, 40, 4, true).map((line) =>
+it('indicates when more choices are hidden above or below', () => {
+  const lines = (selectedId: string) =>
+    choiceLines({ ...stateWith(moment('It begins.')), selectedId }, 40, 4, true).map((line) =>
       plainText(line).trimEnd(),
     );
   expect(lines('a')).toEqual(['▸ do a', '  do b', '  do c', '  do d  ▼ more']);

@@ -8,11 +8,19 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { isAtEnd, momentNow, type SimulationState, selectedChoice } from './simulation-state.ts';
-import { words } from './wording.ts';
+import {
+  getCurrentMoment,
+  isAtEnd,
+  type SimulationState,
+  selectedChoice,
+} from './simulation-state.ts';
+import { messages } from './wording.ts';
 
-/** Rows of the tallest picture so far. That of a cluster has room for what waits and for its legend from the beginning. */
-export function tallestPicture({ moments }: SimulationState): number {
+/**
+ * Returns the height of the tallest picture so far. A cluster picture always reserves rows for
+ * pending Pods and the legend.
+ */
+export function getTallestPictureRows({ moments }: SimulationState): number {
   const rows = moments.map(({ picture, cluster }) =>
     cluster
       ? cluster.parts.length + cluster.nodes.length + (cluster.isBrief ? 1 : 3)
@@ -21,72 +29,96 @@ export function tallestPicture({ moments }: SimulationState): number {
   return Math.max(0, ...rows);
 }
 
-/** What happened, the present moment last and whole if it fits; what was before it stands above, quieter. */
+/**
+ * Renders the log. The current moment comes last, in full if it fits, with earlier moments muted
+ * above it.
+ */
 export function logLines(
   state: SimulationState,
   columns: number,
   rows: number,
-  numbered: boolean,
+  forScreenReader: boolean,
 ): Line[] {
-  const now = presentLines(state, columns, numbered);
-  // What was heard before is not read out again.
-  if (numbered) return now;
+  const current = currentMomentLines(state, columns, forScreenReader);
+  // Don't make a screen reader repeat earlier moments.
+  if (forScreenReader) return current;
   const older: Line[] = [];
-  for (let at = state.at - 1; at >= 0 && now.length + older.length < rows; at--)
-    if (!isRepeated(state, at))
-      older.unshift(...momentLines(state, at, columns, numbered).map((line) => muteLine(line)));
-  const room = Math.max(0, rows - now.length);
-  return [...(room > 0 ? older.slice(-room) : []), ...now].slice(0, rows);
+  for (let index = state.position - 1; index >= 0 && current.length + older.length < rows; index--)
+    if (!isRepeated(state, index))
+      older.unshift(
+        ...momentLines(state, index, columns, forScreenReader).map((line) => muteLine(line)),
+      );
+  const available = Math.max(0, rows - current.length);
+  return [...(available > 0 ? older.slice(-available) : []), ...current].slice(0, rows);
 }
 
-/** Moments in which nothing but a number changes stand as one, the last. */
-function isRepeated({ moments, inputs }: SimulationState, at: number): boolean {
-  const [one, next] = [moments[at], moments[at + 1]];
-  if (inputs[at]?.do !== 'step' || inputs[at - 1]?.do === 'choose') return false;
-  if (one?.sentences.length !== 1 || next?.sentences.length !== 1) return false;
-  return withoutNumbers(one.sentences[0]!) === withoutNumbers(next.sentences[0]!);
+/**
+ * Returns whether a moment only differs from the next one in its numbers. The log only shows the
+ * last of such a series.
+ */
+function isRepeated({ moments, inputs }: SimulationState, index: number): boolean {
+  const [moment, next] = [moments[index], moments[index + 1]];
+  if (inputs[index]?.do !== 'step' || inputs[index - 1]?.do === 'choose') return false;
+  if (moment?.sentences.length !== 1 || next?.sentences.length !== 1) return false;
+  return withoutNumbers(moment.sentences[0]!) === withoutNumbers(next.sentences[0]!);
 }
 
 function withoutNumbers(text: string): string {
   return text.replace(/\d+/g, '#').replace('message ', 'messages ');
 }
 
-function presentLines(state: SimulationState, columns: number, numbered: boolean): Line[] {
+function currentMomentLines(
+  state: SimulationState,
+  columns: number,
+  forScreenReader: boolean,
+): Line[] {
   const intro =
-    state.at === 0 && state.about ? [...wrapLine([span(state.about.about)], columns), []] : [];
-  const over = momentNow(state)?.over;
+    state.position === 0 && state.info ? [...wrapLine([span(state.info.intro)], columns), []] : [];
+  const over = getCurrentMoment(state)?.over;
   return [
     ...intro,
-    ...momentLines(state, state.at, columns, numbered),
-    ...(numbered ? toldNodes(state).flatMap((text) => wrapLine([span(text)], columns)) : []),
-    ...(over != null ? wrapLine([span(words.over, 'warning')], columns) : []),
-    ...(isAtEnd(state) ? [] : wrapLine([span(words.rewound, 'note')], columns)),
+    ...momentLines(state, state.position, columns, forScreenReader),
+    ...(forScreenReader
+      ? narrateNodes(state).flatMap((text) => wrapLine([span(text)], columns))
+      : []),
+    ...(over != null ? wrapLine([span(messages.over, 'warning')], columns) : []),
+    ...(isAtEnd(state) ? [] : wrapLine([span(messages.rewound, 'note')], columns)),
   ];
 }
 
-/** Where the Pods are now. The sentences have told the rest of the picture. */
-function toldNodes(state: SimulationState): string[] {
-  const cluster = momentNow(state)?.cluster;
+/**
+ * Describes where the Pods are now. The moment's sentences already cover the rest of the picture.
+ */
+function narrateNodes(state: SimulationState): string[] {
+  const cluster = getCurrentMoment(state)?.cluster;
   if (!cluster || cluster.isBrief) return [];
   return narrateCluster({ parts: [], nodes: cluster.nodes, waiting: cluster.waiting });
 }
 
-/** The sentences of one moment behind its number; a reader hears each sentence with a number of its own. */
+/**
+ * Renders a moment's sentences next to its number. For screen readers, each sentence is numbered
+ * instead.
+ */
 function momentLines(
   { moments, inputs }: SimulationState,
-  at: number,
+  index: number,
   columns: number,
-  numbered: boolean,
+  forScreenReader: boolean,
 ): Line[] {
-  const moment = moments[at];
+  const moment = moments[index];
   if (!moment) return [];
-  const input = inputs[at - 1];
-  const did =
+  const input = inputs[index - 1];
+  const choiceLabel =
     input?.do === 'choose'
-      ? (moments[at - 1]?.choices.find(({ id }) => id === input.id)?.label ?? input.id)
+      ? (moments[index - 1]?.choices.find(({ id }) => id === input.id)?.label ?? input.id)
       : null;
-  const title = did !== null ? words.did(did) : at === 0 ? words.beginning : words.step(at);
-  if (numbered)
+  const title =
+    choiceLabel !== null
+      ? messages.learnerChoice(choiceLabel)
+      : index === 0
+        ? messages.start
+        : messages.step(index);
+  if (forScreenReader)
     return [
       [span(title)],
       ...moment.sentences.flatMap((sentence, index) =>
@@ -97,9 +129,9 @@ function momentLines(
   const lines = moment.sentences.flatMap((sentence) =>
     wrapLine([span(sentence)], columns - gutter),
   );
-  const mark = at === 0 ? '' : String(at);
+  const number = index === 0 ? '' : String(index);
   return indentLines(lines, [
-    span(mark.padEnd(gutter), ...(did === null ? [] : ['accent' as const])),
+    span(number.padEnd(gutter), ...(choiceLabel === null ? [] : ['accent' as const])),
   ]);
 }
 
@@ -107,40 +139,40 @@ function muteLine(line: Line): Line {
   return line.map(({ text }) => span(text, 'muted'));
 }
 
-/** The choices, the selected one marked and always in sight; those that are impossible now are quiet. */
+/** Renders the choices, scrolled to the selected one. Unavailable choices are muted. */
 export function choiceLines(
   state: SimulationState,
   columns: number,
   rows: number,
-  marked: boolean,
+  showsSelection: boolean,
 ): Line[] {
-  const choices = momentNow(state)?.choices ?? [];
+  const choices = getCurrentMoment(state)?.choices ?? [];
   const selected = selectedChoice(state);
-  const at = choices.findIndex(({ id }) => id === selected?.id);
-  const top = Math.max(0, Math.min(at - Math.floor(rows / 2), choices.length - rows));
-  const seen = choices.slice(top, top + rows);
-  return seen.map(({ label, why }, index) => {
-    const mine = top + index === at && marked;
+  const selectedIndex = choices.findIndex(({ id }) => id === selected?.id);
+  const top = Math.max(0, Math.min(selectedIndex - Math.floor(rows / 2), choices.length - rows));
+  const visible = choices.slice(top, top + rows);
+  return visible.map(({ label, why }, index) => {
+    const isSelected = top + index === selectedIndex && showsSelection;
     const text = [
-      span(mine ? '▸ ' : '  ', 'accent'),
+      span(isSelected ? '▸ ' : '  ', 'accent'),
       span(label, ...(why ? (['muted'] as const) : [])),
     ];
     const line = [
       ...text,
       ...(why ? [span('  unavailable', 'muted')] : []),
-      ...moreSign(index, seen.length, top > 0, top + rows < choices.length),
+      ...moreIndicator(index, visible.length, top > 0, top + rows < choices.length),
     ];
     return pickable(
-      mine ? meaning(fillLine(line, columns), 'selected') : line,
+      isSelected ? meaning(fillLine(line, columns), 'selected') : line,
       'choice',
-      top + index - at,
+      top + index - selectedIndex,
       'enter',
     );
   });
 }
 
-/** Tells at the first and the last line that there are more above or below. */
-function moreSign(index: number, length: number, above: boolean, below: boolean): Line {
+/** Returns the marker for the first or last row if more choices are hidden above or below. */
+function moreIndicator(index: number, length: number, above: boolean, below: boolean): Line {
   if (index === 0 && above) return [span('  ▲ more', 'muted')];
   return index === length - 1 && below ? [span('  ▼ more', 'muted')] : [];
 }

@@ -2,36 +2,45 @@ import type { SimulationMoment } from '../../ports.ts';
 import type { Reducers } from '../screen.ts';
 import type { SimulationState } from './simulation-state.ts';
 
-/** What an open simulation does with news from its player. */
-export const simulationNews: Reducers<SimulationState> = {
-  'simulation-ready': (state, { about }) => ({ ...state, about }),
-  'simulation-begun': (state, { moments }) => showRun(state, moments),
-  'simulation-gone-on': (state, { moments }) => showMoments(state, moments),
+/** Updates the simulation screen in response to actions from its player. */
+export const simulationReducers: Reducers<SimulationState> = {
+  'simulation-ready': (state, { info }) => ({ ...state, info }),
+  'simulation-begun': (state, { moments }) => replaceMoments(state, moments),
+  'simulation-gone-on': (state, { moments }) => appendMoments(state, moments),
   'simulation-failed': (state, { error }) => ({
     ...state,
-    trouble: error,
-    beginning: false,
+    error,
+    isStarting: false,
     running: false,
   }),
 };
 
-/** A run that was left or forked comes back whole; the reader stands where they stood, or at its end. */
-function showRun(state: SimulationState, moments: readonly SimulationMoment[]): SimulationState {
-  const at = Math.max(0, Math.min(state.at, moments.length - 1));
-  return { ...showMoments({ ...state, moments: [] }, moments), at, beginning: false };
+/**
+ * Replaces all moments with those of a resumed or forked run. Keeps the position, clamped to the
+ * run's end.
+ */
+function replaceMoments(
+  state: SimulationState,
+  moments: readonly SimulationMoment[],
+): SimulationState {
+  const position = Math.max(0, Math.min(state.position, moments.length - 1));
+  return { ...appendMoments({ ...state, moments: [] }, moments), position, isStarting: false };
 }
 
-/** What came next in the run is added to it, and seen. */
-function showMoments(state: SimulationState, added: readonly SimulationMoment[]): SimulationState {
+/** Appends new moments and shows the latest. */
+function appendMoments(
+  state: SimulationState,
+  added: readonly SimulationMoment[],
+): SimulationState {
   const moments = [...state.moments, ...added];
   const over = moments.at(-1)?.over != null;
   return {
     ...state,
     moments,
-    // What was given after the end was never answered.
+    // Drop any inputs that were sent after the run ended.
     inputs: over ? state.inputs.slice(0, moments.length - 1) : state.inputs,
-    at: moments.length - 1,
-    trouble: null,
+    position: moments.length - 1,
+    error: null,
     running: state.running && !over,
   };
 }

@@ -15,90 +15,99 @@ import type { SimulationMoment } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
 import type { ScreenView } from '../screen.ts';
 import { pictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
-import { choiceLines, logLines, tallestPicture } from './simulation-lines.ts';
+import { choiceLines, getTallestPictureRows, logLines } from './simulation-lines.ts';
 import {
   countPending,
-  momentNow,
+  getCurrentMoment,
   type SimulationState,
   selectedChoice,
 } from './simulation-state.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-/** How a simulation looks: its picture, what happened, what can be done. */
-export const simulationPicture: ScreenView<SimulationState> = {
+/** Renders the simulation screen: the picture, the log and the choices. */
+export const simulationView: ScreenView<SimulationState> = {
   header: drawHeader,
   status: drawStatus,
   body: drawBody,
 };
 
-/** Which simulation, with which parts, and which moment of it. */
+/** Renders the title, whose code is running, and the current moment. */
 function drawHeader(state: SimulationState, context: ScreenContext): readonly [Line, Line] {
-  const title = state.about?.title ?? lookUpExercise(context.outline, state.id)?.title ?? state.id;
-  const played = state.parts.length;
-  const parts =
-    state.own.length === 0 ? words.reference : words.own(state.own, played > state.own.length);
+  const title = state.info?.title ?? lookUpExercise(context.outline, state.id)?.title ?? state.id;
+  const partCount = state.parts.length;
+  const whoseCode =
+    state.learnerParts.length === 0
+      ? messages.reference
+      : messages.learnerCode(state.learnerParts, partCount > state.learnerParts.length);
   return [
-    [span(title, 'title'), span(`  with ${parts}`, 'muted')],
+    [span(title, 'title'), span(`  with ${whoseCode}`, 'muted')],
     [
-      span(words.moment(state.at, Math.max(state.at, state.moments.length - 1)), 'muted'),
-      // Only who has asked for another run needs to tell runs apart.
-      span(state.seed === 1 ? '' : `  ${words.seed(state.seed)}`, 'muted'),
+      span(
+        messages.moment(state.position, Math.max(state.position, state.moments.length - 1)),
+        'muted',
+      ),
+      // The seed only matters once the learner has asked for a different run.
+      span(state.seed === 1 ? '' : `  ${messages.seed(state.seed)}`, 'muted'),
     ],
   ];
 }
 
-/** Whether it runs by itself. */
+/** Shows whether the simulation is running, or waiting for the learner's code. */
 function drawStatus(state: SimulationState): Line {
-  if (state.running) return [span(words.running, 'accent')];
-  return countPending(state) > 0 && state.own.length > 0 && state.moments.length > 0
-    ? [span(words.waiting, 'muted')]
+  if (state.running) return [span(messages.running, 'accent')];
+  return countPending(state) > 0 && state.learnerParts.length > 0 && state.moments.length > 0
+    ? [span(messages.waiting, 'muted')]
     : [];
 }
 
 function drawBody(state: SimulationState, context: ScreenContext): Line[] {
-  const now = momentNow(state);
-  if (state.trouble !== null || !now) return notReady(state, context);
+  const moment = getCurrentMoment(state);
+  if (state.error !== null || !moment) return drawPlaceholder(state, context);
   const layout = simulationLayout(context, {
-    tallest: tallestPicture(state),
-    choices: now.choices.length,
+    tallestPicture: getTallestPictureRows(state),
+    choices: moment.choices.length,
     choosing: state.choosing,
-    told: state.moments.every(({ choices }) => choices.length === 0),
+    isNarrationOnly: state.moments.every(({ choices }) => choices.length === 0),
   });
   const picture = drawMoment(
-    now,
+    moment,
     state,
     Math.min(pictureColumns, context.size.columns - 2),
     layout,
   );
-  if (layout.beside) return drawSideBySide(state, picture, layout, context);
-  const below = drawStacked(state, picture, layout, context);
-  return state.choosing ? [...below, ...choicesPanel(state, layout, context)] : below;
+  if (layout.sideBySide) return drawSideBySide(state, picture, layout, context);
+  const stacked = drawStacked(state, picture, layout, context);
+  return state.choosing ? [...stacked, ...choicesPanel(state, layout, context)] : stacked;
 }
 
-/** The cluster of a moment, with a mark on what the learner's file did. */
+/** Returns a moment's cluster, with its call highlighted if the learner's file handled it. */
 export function markedCluster(moment: SimulationMoment | null, own: readonly string[]) {
   const { cluster, part = '' } = moment ?? {};
   return cluster && own.includes(part) ? markCall(cluster) : cluster;
 }
 
-/** The cluster is drawn for the room that there is. */
+/** Draws a moment's picture. A cluster is drawn to fit the available space. */
 function drawMoment(
   moment: SimulationMoment,
-  { own, travel }: SimulationState,
+  { learnerParts, callProgress }: SimulationState,
   columns: number,
   { picture: rows }: SimulationLayout,
 ): Line[] {
-  const shown = markedCluster(moment, own);
-  if (!shown) return pictureLines(moment);
-  const dot = travel === undefined ? {} : { callProgress: travel };
-  return pictureLines({ picture: drawCluster(shown, { columns, rows, ...dot }) });
+  const cluster = markedCluster(moment, learnerParts);
+  if (!cluster) return pictureLines(moment);
+  const animation = callProgress === undefined ? {} : { callProgress };
+  return pictureLines({ picture: drawCluster(cluster, { columns, rows, ...animation }) });
 }
 
-function notReady({ trouble, own }: SimulationState, context: ScreenContext): Line[] {
+function drawPlaceholder({ error, learnerParts }: SimulationState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const text =
-    trouble === null ? words.loading : own.length > 0 ? `${trouble} ${words.wayOut}` : trouble;
-  const lines = wrapLine([span(text, trouble === null ? 'muted' : 'warning')], columns - 4);
+    error === null
+      ? messages.loading
+      : learnerParts.length > 0
+        ? `${error} ${messages.retryWithoutFiles}`
+        : error;
+  const lines = wrapLine([span(text, error === null ? 'muted' : 'warning')], columns - 4);
   return fillBlock([[], ...indentLines(lines, '  ')], columns, bodyRows(context.size));
 }
 
@@ -110,30 +119,33 @@ function drawSideBySide(
 ): Line[] {
   const width = layout.log.columns + panelBorder.columns;
   const { spoken } = context;
-  const drawn = panel({
+  const picturePanel = panel({
     spoken,
-    title: [span(momentNow(state)?.chapter ?? state.about?.title ?? '', 'strong')],
+    title: [span(getCurrentMoment(state)?.chapter ?? state.info?.title ?? '', 'strong')],
     lines: picture,
     width,
     height: layout.picture + panelBorder.rows,
   });
   const log = panel({
     spoken,
-    title: [span(words.whatHappened, 'strong')],
+    title: [span(messages.whatHappened, 'strong')],
     lines: logLines(state, layout.log.columns, layout.log.rows, false),
     width,
     height: layout.log.rows + panelBorder.rows,
   });
   const rows = bodyRows(context.size);
-  if (layout.choices.columns === 0) return fillBlock([...drawn, ...log], width, rows);
+  if (layout.choices.columns === 0) return fillBlock([...picturePanel, ...log], width, rows);
   return joinHorizontally(
-    fillBlock([...drawn, ...log], width, rows),
+    fillBlock([...picturePanel, ...log], width, rows),
     fillBlock([], 1, rows),
     choicesPanel(state, layout, context),
   );
 }
 
-/** Without borders: a small terminal has no column to lose. */
+/**
+ * Stacks the picture above the log, without borders, because a small terminal has no columns to
+ * spare.
+ */
 function drawStacked(
   state: SimulationState,
   picture: readonly Line[],
@@ -143,50 +155,50 @@ function drawStacked(
   const { columns } = context.size;
   if (context.spoken) return logLines(state, layout.log.columns, layout.log.rows, true);
   const log = logLines(state, layout.log.columns, layout.log.rows, false);
-  const room = columns - 2;
-  const chapter = momentNow(state)?.chapter ?? '';
-  const narrow = picture.some((line) => lineWidth(line) > room);
+  const available = columns - 2;
+  const chapter = getCurrentMoment(state)?.chapter ?? '';
+  const isCropped = picture.some((line) => lineWidth(line) > available);
   return [
     ...fillBlock(
       indentLines(
-        picture.map((line) => cutLine(line, room)),
+        picture.map((line) => cutLine(line, available)),
         ' ',
       ),
       columns,
       layout.picture,
     ),
-    ...(layout.picture > 0 ? [ruleLine(columns, narrow ? words.tooNarrow : chapter)] : []),
+    ...(layout.picture > 0 ? [ruleLine(columns, isCropped ? messages.tooNarrow : chapter)] : []),
     ...fillBlock(indentLines(log, ' '), columns, layout.log.rows),
   ];
 }
 
-/** Between the picture and what happened; says what is to be said of the picture. */
+/** Renders the rule between the picture and the log, with an optional caption. */
 function ruleLine(columns: number, text: string): Line {
-  const said = text ? [span('─ ', 'border'), span(`${text} `, 'muted')] : [];
-  return [...said, span('─'.repeat(columns - lineWidth(said)), 'border')];
+  const caption = text ? [span('─ ', 'border'), span(`${text} `, 'muted')] : [];
+  return [...caption, span('─'.repeat(columns - lineWidth(caption)), 'border')];
 }
 
-/** What Enter does, and which of how many is chosen where some are out of sight. */
+/** Says what Enter does, and the selection's position if some choices are hidden. */
 function choicesNote(state: SimulationState, rows: number): string {
-  const all = momentNow(state)?.choices ?? [];
-  if (all.length <= rows) return words.choicesHint;
-  const at = all.findIndex(({ id }) => id === selectedChoice(state)?.id);
-  return `${at + 1} of ${all.length}, ${words.choicesHint}`;
+  const choices = getCurrentMoment(state)?.choices ?? [];
+  if (choices.length <= rows) return messages.choicesHint;
+  const index = choices.findIndex(({ id }) => id === selectedChoice(state)?.id);
+  return `${index + 1} of ${choices.length}, ${messages.choicesHint}`;
 }
 
 function choicesPanel(
   state: SimulationState,
-  { choices, beside }: SimulationLayout,
+  { choices, sideBySide }: SimulationLayout,
   context: ScreenContext,
 ): Line[] {
-  const inner = choices.columns - panelBorder.columns;
+  const innerWidth = choices.columns - panelBorder.columns;
   return panel({
     spoken: context.spoken,
-    title: [span(words.choices, 'strong')],
+    title: [span(messages.choices, 'strong')],
     note: [span(choicesNote(state, choices.rows - panelBorder.rows), 'muted')],
-    lines: choiceLines(state, inner, choices.rows - panelBorder.rows, true),
+    lines: choiceLines(state, innerWidth, choices.rows - panelBorder.rows, true),
     width: choices.columns,
     height: choices.rows,
-    focused: beside || state.choosing,
+    focused: sideBySide || state.choosing,
   });
 }

@@ -1,27 +1,27 @@
 import type { Screen } from '../screen.ts';
 import { tickSimulation } from './playback.ts';
-import { type SimulationFacts, simulationFacts } from './simulation-facts.ts';
+import { getSimulationKeyContext, type SimulationKeyContext } from './simulation-facts.ts';
 import { simulationKeys } from './simulation-keys.ts';
 import { simulationMouse } from './simulation-mouse.ts';
-import { simulationNews } from './simulation-news.ts';
-import { markedCluster, simulationPicture } from './simulation-picture.ts';
-import { momentNow, type SimulationState } from './simulation-state.ts';
+import { simulationReducers } from './simulation-news.ts';
+import { markedCluster, simulationView } from './simulation-picture.ts';
+import { getCurrentMoment, type SimulationState } from './simulation-state.ts';
 
-/** A simulation that is played step by step, or runs by itself. */
-export const simulationScreen: Screen<SimulationState, SimulationFacts> = {
+/** Plays a simulation, either step by step or automatically. */
+export const simulationScreen: Screen<SimulationState, SimulationKeyContext> = {
   kind: 'simulation',
   modes: { simulation: { title: 'Simulation', keys: simulationKeys } },
   mode: () => 'simulation',
-  keyContext: simulationFacts,
-  initialEffects: ({ id, own, seed, run, inputs }) => [
-    { effect: 'play', simulation: id, own, seed, run, inputs },
+  keyContext: getSimulationKeyContext,
+  initialEffects: ({ id, learnerParts, seed, runId, inputs }) => [
+    { effect: 'play', simulation: id, learnerParts, seed, runId, inputs },
   ],
   tick: tickSimulation,
-  // An answer to an earlier run comes too late.
-  acceptsAction: ({ run }, event) => 'run' in event && event.run === run,
-  reducers: simulationNews,
-  cluster: (state) => markedCluster(momentNow(state), state.own),
+  // Ignore late responses from an earlier run.
+  acceptsAction: ({ runId }, action) => 'run' in action && action.runId === runId,
+  reducers: simulationReducers,
+  cluster: (state) => markedCluster(getCurrentMoment(state), state.learnerParts),
   foreground: () => ({ runsSimulation: true }),
-  view: simulationPicture,
+  view: simulationView,
   mouse: simulationMouse,
 };

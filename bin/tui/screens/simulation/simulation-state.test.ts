@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationMoment } from '../../ports.ts';
-import { tellScreen } from '../../session/apply-action.ts';
+import { applyActionToScreen } from '../../session/apply-action.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { applyChoice, stepManually, tickSimulation } from './playback.ts';
 import {
   countPending,
   createSimulationState,
-  endOf,
+  getCurrentMoment,
+  getEndReason,
   isAtEnd,
-  momentNow,
   type SimulationAction,
   type SimulationState,
   selectedChoice,
-  updateSimulation,
+  simulationReducer,
 } from './simulation-state.ts';
 
-const moment = (says: string, over: string | null = null): SimulationMoment => ({
-  sentences: [says],
+const moment = (sentence: string, over: string | null = null): SimulationMoment => ({
+  sentences: [sentence],
   picture: [],
   over,
   failed: false,
@@ -31,115 +31,133 @@ const kill = { do: 'choose', id: 'kill' } as const;
 
 type Change = (state: SimulationState) => SimulationState;
 
-/** The simulation after actions and news, one after the other. */
-function then(state: SimulationState, ...changes: (SimulationAction | Change)[]): SimulationState {
+/** Applies the screen's own actions and dispatched ones, in order. */
+function apply(state: SimulationState, ...changes: (SimulationAction | Change)[]): SimulationState {
   return changes.reduce<SimulationState>(
-    (now, change) => (typeof change === 'function' ? change(now) : updateSimulation(now, change)),
+    (current, change) =>
+      typeof change === 'function' ? change(current) : simulationReducer(current, change),
     state,
   );
 }
-const hear =
+const dispatch =
   (type: 'simulation-begun' | 'simulation-gone-on', moments: readonly SimulationMoment[]): Change =>
   (state) =>
-    tellScreen(state, { type, run: state.run, moments }, {} as ScreenContext);
-const begin = (...moments: readonly SimulationMoment[]) => hear('simulation-begun', moments);
-const goOn = (...moments: readonly SimulationMoment[]) => hear('simulation-gone-on', moments);
+    applyActionToScreen(state, { type, runId: state.runId, moments }, {} as ScreenContext);
+const receiveRun = (...moments: readonly SimulationMoment[]) =>
+  dispatch('simulation-begun', moments);
+const receiveMoments = (...moments: readonly SimulationMoment[]) =>
+  dispatch('simulation-gone-on', moments);
 
-const begun = then(createSimulationState('etcd/raft'), begin(moment('It begins.')));
-/** Three steps on. */
+const started = apply(createSimulationState('etcd/raft'), receiveRun(moment('It begins.')));
+/** The state after three steps. */
 const stepped = [1, 2, 3].reduce(
-  (state, number) => then(state, { type: 'give', input: step }, goOn(moment(`Step ${number}.`))),
-  begun,
+  (state, number) =>
+    apply(state, { type: 'give', input: step }, receiveMoments(moment(`Step ${number}.`))),
+  started,
 );
 
-describe('a simulation', () => {
-  it('waits until its run has begun', () => {
+describe('simulation state', () => {
+  it('has no moment until the run has started', () => {
     expect(createSimulationState('etcd/raft')).toMatchObject({ beginning: true, seed: 1, at: 0 });
-    expect(momentNow(createSimulationState('etcd/raft'))).toBeNull();
+    expect(getCurrentMoment(createSimulationState('etcd/raft'))).toBeNull();
     expect(countPending(createSimulationState('etcd/raft'))).toBe(1);
-    expect(countPending(begun)).toBe(0);
+    expect(countPending(started)).toBe(0);
   });
 
-  it('shows the newest moment after each step', () => {
-    expect(momentNow(stepped)?.sentences).toEqual(['Step 3.']);
+  it('shows the latest moment after each step', () => {
+    expect(getCurrentMoment(stepped)?.sentences).toEqual(['Step 3.']);
     expect(stepped.inputs).toEqual([step, step, step]);
     expect(isAtEnd(stepped)).toBe(true);
   });
 
-  it('keeps what was seen, so that it can be looked back at', () => {
-    const back = then(stepped, { type: 'go-to', at: 1 });
-    expect(momentNow(back)?.sentences).toEqual(['Step 1.']);
+  it('keeps earlier moments for rewinding', () => {
+    const back = apply(stepped, { type: 'go-to', position: 1 });
+    expect(getCurrentMoment(back)?.sentences).toEqual(['Step 1.']);
     expect(back.moments).toHaveLength(4);
-    expect(then(back, { type: 'go-to', at: -5 }).at).toBe(0);
-    expect(then(back, { type: 'go-to', at: 99 }).at).toBe(3);
+    expect(apply(back, { type: 'go-to', position: -5 }).position).toBe(0);
+    expect(apply(back, { type: 'go-to', position: 99 }).position).toBe(3);
   });
 
-  it('begins another future where something is done in the past', () => {
-    const forked = then(stepped, { type: 'go-to', at: 1 }, { type: 'give', input: kill });
+  it('forks a new run when an input is sent after rewinding', () => {
+    const forked = apply(stepped, { type: 'go-to', position: 1 }, { type: 'give', input: kill });
     expect(forked).toMatchObject({ inputs: [step, kill], at: 2, beginning: true });
-    expect(momentNow(forked)?.sentences).toEqual(['Step 1.']);
-    expect(forked.run).toBe(stepped.run + 1);
-    const played = then(
+    expect(getCurrentMoment(forked)?.sentences).toEqual(['Step 1.']);
+    expect(forked.runId).toBe(stepped.runId + 1);
+    const outcome = apply(
       forked,
-      begin(moment('It begins.'), moment('Step 1.'), moment('Node 1 is dead.')),
+      receiveRun(moment('It begins.'), moment('Step 1.'), moment('Node 1 is dead.')),
     );
-    expect(momentNow(played)?.sentences).toEqual(['Node 1 is dead.']);
-    expect(played.moments).toHaveLength(3);
+    expect(getCurrentMoment(outcome)?.sentences).toEqual(['Node 1 is dead.']);
+    expect(outcome.moments).toHaveLength(3);
   });
 
-  it('keeps what is given before the last answer has come', () => {
-    const hurried = then(begun, { type: 'give', input: step }, { type: 'give', input: kill });
-    expect(countPending(hurried)).toBe(2);
-    const first = then(hurried, goOn(moment('Step 1.')));
+  it('queues inputs that are sent before the previous response arrives', () => {
+    const queued = apply(started, { type: 'give', input: step }, { type: 'give', input: kill });
+    expect(countPending(queued)).toBe(2);
+    const first = apply(queued, receiveMoments(moment('Step 1.')));
     expect(first).toMatchObject({ inputs: [step, kill], at: 1 });
     expect(countPending(first)).toBe(1);
   });
 
-  it('begins at the beginning with another seed, and at the same place with other parts', () => {
-    const reseeded = then(stepped, { type: 'play-anew', seed: 2, own: [] });
-    expect(reseeded).toMatchObject({ seed: 2, inputs: [], at: 0, run: stepped.run + 1 });
-    const mine = then(stepped, { type: 'play-anew', seed: 1, own: ['etcd/raft'] });
-    expect(mine).toMatchObject({ own: ['etcd/raft'], inputs: [step, step, step], at: 3 });
+  it('starts over with a new seed, but keeps the position when only the parts change', () => {
+    const reseeded = apply(stepped, { type: 'play-anew', seed: 2, learnerParts: [] });
+    expect(reseeded).toMatchObject({ seed: 2, inputs: [], at: 0, run: stepped.runId + 1 });
+    const withLearnerParts = apply(stepped, {
+      type: 'play-anew',
+      seed: 1,
+      learnerParts: ['etcd/raft'],
+    });
+    expect(withLearnerParts).toMatchObject({
+      own: ['etcd/raft'],
+      inputs: [step, step, step],
+      at: 3,
+    });
   });
 
-  it('stops running when it is over, and forgets what it was not given any more', () => {
-    const running = then(stepped, { type: 'run' }, { type: 'give', input: step });
-    const ended = then(running, goOn(moment('The end.', 'All dead.')));
+  it('stops when the run ends, and drops the inputs after its end', () => {
+    const running = apply(stepped, { type: 'run' }, { type: 'give', input: step });
+    const ended = apply(running, receiveMoments(moment('The end.', 'All dead.')));
     expect(ended.running).toBe(false);
-    const cut = then(
-      { ...stepped, at: 3 },
-      begin(moment('It begins.'), moment('The end.', 'Your code threw.')),
+    const cut = apply(
+      { ...stepped, position: 3 },
+      receiveRun(moment('It begins.'), moment('The end.', 'Your code threw.')),
     );
     expect(cut).toMatchObject({ inputs: [step], at: 1 });
   });
 
-  it('does not go on without end', () => {
-    expect(endOf(stepped)).toBeNull();
+  it('ends when the run is over or reaches the length limit', () => {
+    expect(getEndReason(stepped)).toBeNull();
     const inputs = Array.from({ length: 2000 }, () => step);
-    expect(endOf({ ...stepped, inputs })).toBe('This run has reached its length limit.');
-    const over = then(begun, goOn(moment('x.', 'All are dead.')));
-    expect(endOf(over)).toBe('All are dead.');
+    expect(getEndReason({ ...stepped, inputs })).toBe('This run has reached its length limit.');
+    const over = apply(started, receiveMoments(moment('x.', 'All are dead.')));
+    expect(getEndReason(over)).toBe('All are dead.');
   });
 
-  it('comes back to the place where it was left', () => {
-    const { own, passed, seed, inputs } = stepped;
-    const opened = createSimulationState('etcd/raft', { own, passed, seed, inputs, at: 2 });
-    const back = then(opened, begin(...stepped.moments));
-    expect(momentNow(back)?.sentences).toEqual(['Step 2.']);
+  it('resumes at the saved position', () => {
+    const { learnerParts, passed, seed, inputs } = stepped;
+    const opened = createSimulationState('etcd/raft', {
+      learnerParts,
+      passed,
+      seed,
+      inputs,
+      position: 2,
+    });
+    const back = apply(opened, receiveRun(...stepped.moments));
+    expect(getCurrentMoment(back)?.sentences).toEqual(['Step 2.']);
     expect(isAtEnd(back)).toBe(false);
   });
 
-  it('keeps the selected choice from moment to moment', () => {
-    const selected = then(begun, { type: 'select', by: 1 });
+  it('keeps the selected choice across moments', () => {
+    const selected = apply(started, { type: 'select', by: 1 });
     expect(selectedChoice(selected)?.id).toBe('cut');
-    const later = then(selected, { type: 'give', input: step }, goOn(moment('x.')));
+    const later = apply(selected, { type: 'give', input: step }, receiveMoments(moment('x.')));
     expect(selectedChoice(later)?.id).toBe('cut');
     expect(
-      selectedChoice(then(later, { type: 'select', by: 1 }, { type: 'select', by: 1 }))?.id,
+      selectedChoice(apply(later, { type: 'select', by: 1 }, { type: 'select', by: 1 }))?.id,
     ).toBe('heal');
   });
 
-  it('keeps its place in the list when a choice becomes another', () => {
+  it("keeps the selection's index when its choice is replaced", () => {
     const cut = [
       { id: 'put', label: 'put' },
       { id: 'cut-1', label: 'cut 1 off' },
@@ -148,33 +166,36 @@ describe('a simulation', () => {
     const joined = cut.map((each) =>
       each.id === 'cut-1' ? { id: 'connect-1', label: 'connect 1 again' } : each,
     );
-    const open = then(begun, goOn({ ...moment('x.'), choices: cut }), { type: 'select', by: 1 });
+    const open = apply(started, receiveMoments({ ...moment('x.'), choices: cut }), {
+      type: 'select',
+      by: 1,
+    });
     const { state } = applyChoice(open);
-    const after = then(state, goOn({ ...moment('x.'), choices: joined }));
+    const after = apply(state, receiveMoments({ ...moment('x.'), choices: joined }));
     expect(selectedChoice(after)?.id).toBe('connect-1');
-    expect(selectedChoice(then(after, { type: 'select', by: 1 }))?.id).toBe('cut-2');
-    expect(selectedChoice(then(after, goOn(moment('x.'))))?.id).toBe('cut');
+    expect(selectedChoice(apply(after, { type: 'select', by: 1 }))?.id).toBe('cut-2');
+    expect(selectedChoice(apply(after, receiveMoments(moment('x.'))))?.id).toBe('cut');
   });
 
-  it('goes faster and slower within its paces', () => {
+  it('clamps the speed to the available paces', () => {
     const faster: SimulationAction = { type: 'change-pace', by: 1 };
-    expect(then(begun, faster, faster, faster, faster, faster).pace).toBe(3);
-    expect(then(begun, { type: 'change-pace', by: -1 }, { type: 'change-pace', by: -1 }).pace).toBe(
-      0,
-    );
+    expect(apply(started, faster, faster, faster, faster, faster).pace).toBe(3);
+    expect(
+      apply(started, { type: 'change-pace', by: -1 }, { type: 'change-pace', by: -1 }).pace,
+    ).toBe(0);
   });
 });
 
-it('after a step by hand, the dot of a call travels once, unless nothing may move', () => {
+it('animates the call once after a manual step, unless motion is reduced', () => {
   const drawn = { ...moment('A Pod comes.'), cluster: { parts: [], nodes: [], waiting: [] } };
-  const begun = then(createSimulationState('a/b'), begin(drawn));
-  expect(stepManually(begun, true).state.travel).toBeUndefined();
-  const asked = stepManually(begun, false).state;
-  expect(tickSimulation(asked).state.travel, 'It waits for the answer').toBe(0);
-  let played = tickSimulation(then(asked, hear('simulation-gone-on', [drawn])));
-  const way: number[] = [];
-  for (; played.state.travel !== undefined; played = tickSimulation(played.state))
-    way.push(played.state.travel * 8);
-  expect(way).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
-  expect(played.effects).toEqual([{ effect: 'run-simulation', everyMs: null }]);
+  const started = apply(createSimulationState('a/b'), receiveRun(drawn));
+  expect(stepManually(started, true).state.callProgress).toBeUndefined();
+  const requested = stepManually(started, false).state;
+  expect(tickSimulation(requested).state.callProgress, 'waits for the response').toBe(0);
+  let outcome = tickSimulation(apply(requested, dispatch('simulation-gone-on', [drawn])));
+  const positions: number[] = [];
+  for (; outcome.state.callProgress !== undefined; outcome = tickSimulation(outcome.state))
+    positions.push(outcome.state.callProgress * 8);
+  expect(positions).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+  expect(outcome.effects).toEqual([{ effect: 'run-simulation', everyMs: null }]);
 });

@@ -1,141 +1,150 @@
 import type { SimulationInput, SimulationMoment } from '../../ports.ts';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
-/** What makes a run what it is, and where in it the reader stands: enough to come back to it. */
-export interface KeptRun {
-  /** Exercises that are played with the learner's own file. */
-  readonly own: readonly string[];
-  /** Exercises of its parts that had passed when it was opened. */
+/** Everything needed to replay a run and return to the same position. */
+export interface SavedRun {
+  /** The exercises that run the learner's file instead of the reference solution. */
+  readonly learnerParts: readonly string[];
+  /** The simulation's exercises that had passed when it was opened. */
   readonly passed: readonly string[];
   readonly seed: number;
   readonly inputs: readonly SimulationInput[];
-  readonly at: number;
+  /** The index of the moment on screen. */
+  readonly position: number;
 }
 
-/** A simulation that is open. */
-export interface SimulationState extends KeptRun {
+/**
+ * The state of the simulation screen. A run is a sequence of moments, each a snapshot with a
+ * picture, narration and choices.
+ */
+export interface SimulationState extends SavedRun {
   readonly kind: 'simulation';
-  /** Id of the exercise whose simulation it is. */
+  /** The id of the exercise that the simulation belongs to. */
   readonly id: string;
-  /** Ids of the exercises whose parts it is played with, its own first. */
+  /** The ids of all exercises whose code it runs, starting with its own. */
   readonly parts: readonly string[];
-  /** What the player says of it; null until it is ready. */
-  readonly about: SimulationAbout | null;
-  /** How far the call of a picture of the cluster has come, while it is on its way. */
-  readonly travel?: number | undefined;
-  /** The beginning, then the moment after each input. */
+  /** The title and introduction. Null until the simulation has loaded. */
+  readonly info: SimulationInfo | null;
+  /** The progress of the call animation in a cluster picture, from 0 to 1, while it's playing. */
+  readonly callProgress?: number | undefined;
+  /** The initial moment, followed by one for each input. */
   readonly moments: readonly SimulationMoment[];
-  /** Counts the runs: an answer to an earlier one comes too late. */
-  readonly run: number;
-  /** Is a run being begun? Its moments take the place of those that are known. */
-  readonly beginning: boolean;
-  /** Why it cannot be played. */
-  readonly trouble: string | null;
-  /** Does it go on by itself? */
+  /** Incremented for every run, so that late responses from an earlier one can be ignored. */
+  readonly runId: number;
+  /** Whether a run is starting. Its moments will replace the current ones. */
+  readonly isStarting: boolean;
+  /** Why the simulation can't run. */
+  readonly error: string | null;
+  /** Whether the simulation steps automatically. */
   readonly running: boolean;
-  /** Index in `paces`. */
+  /** An index into `stepDelaysMs`. */
   readonly pace: number;
-  /** The choice that Enter takes; null for the first. */
-  readonly chosen: string | null;
-  /** Where it stands in the list: what takes its place is chosen next. */
-  readonly chosenAt: number;
-  /** Are the choices shown, where they lie over the rest? */
+  /** The id of the selected choice, or null for the first one. */
+  readonly selectedId: string | null;
+  /**
+   * The index of the selected choice. If that choice disappears, the one that takes its place is
+   * selected.
+   */
+  readonly selectedIndex: number;
+  /** Whether the choices are open, in a layout where they cover the log. */
   readonly choosing: boolean;
 }
 
-export interface SimulationAbout {
+export interface SimulationInfo {
   readonly title: string;
-  readonly about: string;
+  readonly intro: string;
 }
 
 export type SimulationAction =
   | { readonly type: 'give'; readonly input: SimulationInput }
-  | { readonly type: 'play-anew'; readonly seed: number; readonly own: readonly string[] }
-  | { readonly type: 'go-to'; readonly at: number }
+  | { readonly type: 'play-anew'; readonly seed: number; readonly learnerParts: readonly string[] }
+  | { readonly type: 'go-to'; readonly position: number }
   | { readonly type: 'run' | 'pause' }
   | { readonly type: 'change-pace'; readonly by: 1 | -1 }
   | { readonly type: 'select'; readonly by: number };
 
-/** Milliseconds from step to step, from slow to fast. */
-export const paces = [2000, 1000, 400, 150] as const;
+/** The delay between automatic steps, from slowest to fastest. */
+export const stepDelaysMs = [2000, 1000, 400, 150] as const;
 
-const firstRun: KeptRun = { own: [], passed: [], seed: 1, inputs: [], at: 0 };
+const firstRun: SavedRun = { learnerParts: [], passed: [], seed: 1, inputs: [], position: 0 };
 
-/** A simulation as it is when it opens: where it was left, or at the beginning of its first run. */
+/** Creates the initial state, resuming `savedRun` if there is one. */
 export function createSimulationState(
   id: string,
-  kept: KeptRun = firstRun,
+  savedRun: SavedRun = firstRun,
   parts: readonly string[] = [id],
 ): SimulationState {
   return {
-    ...kept,
+    ...savedRun,
     kind: 'simulation',
     id,
     parts,
-    about: null,
+    info: null,
     moments: [],
-    run: 1,
-    beginning: true,
-    trouble: null,
+    runId: 1,
+    isStarting: true,
+    error: null,
     running: false,
     pace: 1,
-    chosen: null,
-    chosenAt: 0,
+    selectedId: null,
+    selectedIndex: 0,
     choosing: false,
   };
 }
 
-/** The moment that is seen; null until the run has begun. */
-export function momentNow(state: SimulationState): SimulationMoment | null {
-  return state.moments[Math.min(state.at, state.moments.length - 1)] ?? null;
+/** Returns the moment on screen, or null until the run has started. */
+export function getCurrentMoment(state: SimulationState): SimulationMoment | null {
+  return state.moments[Math.min(state.position, state.moments.length - 1)] ?? null;
 }
 
-/** Why the run does not go on from its newest moment; null while it can. A run that nobody stops must not fill the memory. */
-export function endOf(state: SimulationState): string | null {
+/**
+ * Returns why the run can't continue past its latest moment, or null if it can. The length is
+ * capped so that an unattended run can't exhaust memory.
+ */
+export function getEndReason(state: SimulationState): string | null {
   const last = state.moments.at(-1);
   if (last && last.over !== null) return last.over;
-  return state.inputs.length >= longestRun ? words.longEnough : null;
+  return state.inputs.length >= maxInputsPerRun ? messages.lengthLimit : null;
 }
 
-/** Inputs of one run. */
-const longestRun = 2000;
+const maxInputsPerRun = 2000;
 
-/** How many inputs are given and not answered yet. */
-export function countPending({ inputs, moments, beginning }: SimulationState): number {
-  return inputs.length - Math.max(0, moments.length - 1) + (beginning ? 1 : 0);
+/** Returns the number of requests that are still waiting for a response. */
+export function countPending({ inputs, moments, isStarting }: SimulationState): number {
+  return inputs.length - Math.max(0, moments.length - 1) + (isStarting ? 1 : 0);
 }
 
-/** Is the newest moment of the run seen? */
+/** Returns whether the latest moment is on screen. */
 export function isAtEnd(state: SimulationState): boolean {
-  return state.at >= state.moments.length - 1;
+  return state.position >= state.moments.length - 1;
 }
 
-/** The choice that Enter takes. */
 export function selectedChoice(state: SimulationState) {
-  const choices = momentNow(state)?.choices ?? [];
-  const same = choices.find(({ id }) => id === state.chosen);
-  return same ?? choices[Math.min(state.chosenAt, choices.length - 1)];
+  const choices = getCurrentMoment(state)?.choices ?? [];
+  const byId = choices.find(({ id }) => id === state.selectedId);
+  return byId ?? choices[Math.min(state.selectedIndex, choices.length - 1)];
 }
 
-/** The simulation with this choice selected. */
-export function holdChoice(state: SimulationState, id: string | null): SimulationState {
-  const choices = momentNow(state)?.choices ?? [];
-  const at = choices.findIndex((choice) => choice.id === id);
-  return { ...state, chosen: id, chosenAt: Math.max(0, at) };
+export function selectChoiceById(state: SimulationState, id: string | null): SimulationState {
+  const choices = getCurrentMoment(state)?.choices ?? [];
+  const index = choices.findIndex((choice) => choice.id === id);
+  return { ...state, selectedId: id, selectedIndex: Math.max(0, index) };
 }
 
-/** The simulation after an action. */
-export function updateSimulation(
+export function simulationReducer(
   state: SimulationState,
   action: SimulationAction,
 ): SimulationState {
   switch (action.type) {
     case 'give':
-      return giveInput(state, action.input);
+      return appendInput(state, action.input);
     case 'play-anew':
-      return playAnew(state, action.seed, action.own);
+      return restart(state, action.seed, action.learnerParts);
     case 'go-to':
-      return { ...state, at: Math.max(0, Math.min(action.at, state.moments.length - 1)) };
+      return {
+        ...state,
+        position: Math.max(0, Math.min(action.position, state.moments.length - 1)),
+      };
     case 'run':
       return { ...state, running: true };
     case 'pause':
@@ -143,48 +152,58 @@ export function updateSimulation(
     case 'change-pace':
       return {
         ...state,
-        pace: Math.max(0, Math.min(state.pace + action.by, paces.length - 1)),
+        pace: Math.max(0, Math.min(state.pace + action.by, stepDelaysMs.length - 1)),
       };
     case 'select':
-      return selectChoice(state, action.by);
+      return moveChoiceSelection(state, action.by);
   }
 }
 
-/** What is given at the end goes on; what is given in the past begins another future there. */
-function giveInput(state: SimulationState, input: SimulationInput): SimulationState {
+/**
+ * Appends an input. If the learner has rewound, discards the later moments and forks a new run from
+ * there.
+ */
+function appendInput(state: SimulationState, input: SimulationInput): SimulationState {
   if (isAtEnd(state)) return { ...state, inputs: [...state.inputs, input] };
   return {
     ...state,
-    inputs: [...state.inputs.slice(0, state.at), input],
-    moments: state.moments.slice(0, state.at + 1),
-    at: state.at + 1,
-    run: state.run + 1,
-    beginning: true,
+    inputs: [...state.inputs.slice(0, state.position), input],
+    moments: state.moments.slice(0, state.position + 1),
+    position: state.position + 1,
+    runId: state.runId + 1,
+    isStarting: true,
   };
 }
 
-/** Another seed is another course of events; other parts see the same events again. What is seen stays until they come. */
-function playAnew(state: SimulationState, seed: number, own: readonly string[]): SimulationState {
-  const same = seed === state.seed;
-  const now = momentNow(state);
+/**
+ * Restarts the run. A new seed starts over, while different parts replay the same inputs. The
+ * current moment stays on screen until the new ones arrive.
+ */
+function restart(
+  state: SimulationState,
+  seed: number,
+  learnerParts: readonly string[],
+): SimulationState {
+  const isSameSeed = seed === state.seed;
+  const current = getCurrentMoment(state);
   return {
     ...state,
     seed,
-    own,
-    run: state.run + 1,
-    inputs: same ? state.inputs : [],
-    moments: now ? [now] : [],
-    at: same ? state.at : 0,
-    beginning: true,
-    trouble: null,
-    running: state.running && same,
+    learnerParts,
+    runId: state.runId + 1,
+    inputs: isSameSeed ? state.inputs : [],
+    moments: current ? [current] : [],
+    position: isSameSeed ? state.position : 0,
+    isStarting: true,
+    error: null,
+    running: state.running && isSameSeed,
   };
 }
 
-function selectChoice(state: SimulationState, by: number): SimulationState {
-  const choices = momentNow(state)?.choices ?? [];
+function moveChoiceSelection(state: SimulationState, by: number): SimulationState {
+  const choices = getCurrentMoment(state)?.choices ?? [];
   const selectedId = selectedChoice(state)?.id;
-  const now = choices.findIndex(({ id }) => id === selectedId);
-  const next = choices[Math.max(0, Math.min(now + by, choices.length - 1))];
-  return holdChoice(state, next?.id ?? null);
+  const current = choices.findIndex(({ id }) => id === selectedId);
+  const next = choices[Math.max(0, Math.min(current + by, choices.length - 1))];
+  return selectChoiceById(state, next?.id ?? null);
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
-import { words } from './wording.ts';
+import { messages } from './wording.ts';
 
 let app: TestApp;
 afterEach(() => app.unmount());
@@ -23,7 +23,7 @@ const inExercise: FixtureFacts = {
   },
 };
 
-/** Presses keys one by one; what each leads to outside is answered before the next. */
+/** Presses keys one at a time, letting each key's effects finish before the next. */
 async function press(...keys: string[]) {
   for (const key of keys) {
     app.press(key);
@@ -31,7 +31,7 @@ async function press(...keys: string[]) {
   }
 }
 
-it('a simulation opens from its lesson and says what is to be seen', async () => {
+it('opens a simulation from its lesson and shows its introduction', async () => {
   app = renderApp(inLesson, small);
   await press('p');
   expectGolden(folder, 'beginning-80x24', await app.lastFrame());
@@ -41,19 +41,19 @@ it.each([
   ['60x20', narrow],
   ['80x24', small],
   ['120x40', large],
-])('picture, sentences and choices have their places, at %s', async (name, size) => {
+])('lays out the picture, the log and the choices at %s', async (name, size) => {
   app = renderApp(inLesson, size);
   await press('p', 'space', 'space', 'j', 'j');
   expectGolden(folder, `choosing-${name}`, await app.lastFrame());
 });
 
-it('a step goes on, and what happened before stays in sight', async () => {
+it('steps forward and keeps earlier moments in the log', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'space');
   expectGolden(folder, 'stepped-80x24', await app.lastFrame());
 });
 
-it('the choices lie over the rest, and Esc takes them away', async () => {
+it('opens the choices over the log, and Esc closes them', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'j', 'j', 'j');
   expectGolden(folder, 'choices-80x24', await app.lastFrame());
@@ -69,24 +69,24 @@ it('the choices lie over the rest, and Esc takes them away', async () => {
   expect(await app.lastFrame()).not.toContain('Choices');
 });
 
-it('where there is room, picture, sentences and choices stand beside each other', async () => {
+it('shows the choices next to the picture and the log in a wide terminal', async () => {
   app = renderApp(inLesson, large);
   await press('p', 'space', 'j', 'enter', 'space');
   expectGolden(folder, 'stepped-120x40', await app.lastFrame());
 });
 
-it('in a narrow terminal as much of the picture is drawn as has room, and said', async () => {
+it('crops the picture in a narrow terminal and says so', async () => {
   app = renderApp(inLesson, narrow);
   await press('p', 'space', 'space');
   expectGolden(folder, 'narrow-60x20', await app.lastFrame());
   expect(await app.lastFrame()).not.toContain('diagram is cut off');
   for (let step = 0; step < 8; step++) await press('space');
-  const picture = await app.lastFrame();
-  expect(picture).toContain('The diagram is cut off. It needs 80 columns.');
-  expect(picture).toContain('revision  1');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('The diagram is cut off. It needs 80 columns.');
+  expect(frame).toContain('revision  1');
 });
 
-it('the reader goes back, and what they do there begins another future', async () => {
+it('forks the run when the learner acts after rewinding', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'space', 'left', 'left');
   expectGolden(folder, 'looking-back-80x24', await app.lastFrame());
@@ -100,7 +100,7 @@ it('the reader goes back, and what they do there begins another future', async (
   expect(await app.lastFrame()).toContain('Revision 3: You delete a.');
 });
 
-it('it runs by itself, faster and slower, until it is paused or over', async () => {
+it("runs automatically at an adjustable speed until it's paused or over", async () => {
   app = renderApp(inLesson, small);
   await press('p', 'r');
   expect(await app.lastFrame()).toContain('Running. Press r to pause.');
@@ -124,24 +124,24 @@ it('it runs by itself, faster and slower, until it is paused or over', async () 
   expect(await app.lastFrame()).toContain('This run is over');
 });
 
-it('looking back pauses it', async () => {
+it('pauses when the learner rewinds', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'r', 'left');
   app.ports.pass();
   expect(await app.lastFrame()).toContain('moment 1 of 2, rewound');
 });
 
-it('another seed is another course of events', async () => {
+it('produces different events with a new seed', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space');
   expect(await app.lastFrame()).toContain('Client A puts a');
   await press('n', 'space');
-  const picture = await app.lastFrame();
-  expect(picture).toContain('seed 2');
-  expect(picture).toContain('Client B puts a');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('seed 2');
+  expect(frame).toContain('Client B puts a');
 });
 
-it('it goes on where it was left', async () => {
+it('resumes where the learner left off', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'left', 'esc');
   expect(app.ports.done).toContain('end etcd/mvcc-store');
@@ -150,26 +150,26 @@ it('it goes on where it was left', async () => {
   expect(await app.lastFrame()).toContain('moment 1 of 2, rewound');
 });
 
-it('after a pass it is played with the learner’s own file', async () => {
+it("uses the learner's file once it has passed", async () => {
   app = renderApp(inExercise, small);
   await press('p', 'space');
   expect(app.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store');
-  const mine = await app.lastFrame();
-  expect(mine).toContain('with your mvcc-store');
-  expect(mine).toContain('made with your own');
+  const learnerFrame = await app.lastFrame();
+  expect(learnerFrame).toContain('with your mvcc-store');
+  expect(learnerFrame).toContain('made with your own');
   await press('w');
-  const reference = await app.lastFrame();
-  expect(reference).toContain('made with the reference');
-  expect(reference).toContain('moment 1');
+  const referenceFrame = await app.lastFrame();
+  expect(referenceFrame).toContain('made with the reference');
+  expect(referenceFrame).toContain('moment 1');
 });
 
-it('the story is played with what has passed, too, and says so', async () => {
+it("uses the learner's passing files in the story too, and says so", async () => {
   app = renderApp({ progress: { ...begunProgress, place: { screen: 'home', id: '' } } }, small);
   await press('p');
   const passed = ['etcd/mvcc-store', 'scheduler/node-affinity', 'proxy/service-proxy'];
   expect(app.ports.done).toContain(`play course/story with ${passed.join(' with ')}`);
-  const picture = await app.lastFrame();
-  expect(picture).toContain('The simulation uses 3 of your files. Press w to switch.');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('The simulation uses 3 of your files. Press w to switch.');
   await press('w');
   expect(app.ports.done).toContain('play course/story');
   expect(await app.lastFrame()).toContain('made with the reference');
@@ -177,21 +177,21 @@ it('the story is played with what has passed, too, and says so', async () => {
   expect(await app.lastFrame()).toContain('made with the reference');
 });
 
-it('more parts than the headline has room for are counted', () => {
-  expect(words.own(['a/rbac', 'a/registry'], true)).toBe('your rbac and your registry');
-  expect(words.own(['a/rbac', 'a/registry', 'e/watch'], true)).toBe('3 of your files');
+it("counts the learner's files when there are too many to name in the header", () => {
+  expect(messages.learnerCode(['a/rbac', 'a/registry'], true)).toBe('your rbac and your registry');
+  expect(messages.learnerCode(['a/rbac', 'a/registry', 'e/watch'], true)).toBe('3 of your files');
 });
 
-it('before a pass it is played with the reference, and w says why', async () => {
+it('uses the reference solution before a pass, and w explains why', async () => {
   const { progress } = inExercise;
   app = renderApp({ progress: { ...progress!, exercises: {} } }, small);
   await press('p', 'w');
-  const picture = await app.lastFrame();
-  expect(picture).toContain('with the reference');
-  expect(picture).toContain('You can use your own code here once it passes its exercise.');
+  const frame = await app.lastFrame();
+  expect(frame).toContain('with the reference');
+  expect(frame).toContain('You can use your own code here once it passes its exercise.');
 });
 
-it('an exercise without one says so', async () => {
+it('p says so when the exercise has no simulation', async () => {
   app = renderApp({
     progress: { ...begunProgress, place: { screen: 'exercise', id: 'etcd/watch' } },
   });
@@ -199,7 +199,7 @@ it('an exercise without one says so', async () => {
   expect(await app.lastFrame()).toContain("There's no simulation here.");
 });
 
-it('trouble is told, and Esc leads out', async () => {
+it("shows the error when the simulation can't load, and Esc goes back", async () => {
   const simulationTrouble = 'etcd/mvcc-store.ts cannot be played: etcd/mvcc-store.ts:3:1.';
   app = renderApp({ ...inExercise, simulationTrouble }, small);
   await press('p');
@@ -209,7 +209,7 @@ it('trouble is told, and Esc leads out', async () => {
   expect(await app.lastFrame()).toContain('Brief');
 });
 
-it('a reader hears numbered sentences, and nothing runs by itself', async () => {
+it('numbers the sentences and disables autoplay for screen readers', async () => {
   app = renderApp(inLesson, small, true);
   await press('p', 'space', 'space', 'r');
   expectGolden(folder, 'spoken-80x24', await app.lastFrame());
@@ -217,7 +217,7 @@ it('a reader hears numbered sentences, and nothing runs by itself', async () => 
   expectGolden(folder, 'spoken-choices-80x24', await app.lastFrame());
 });
 
-it('with reduced motion it is stepped, and never runs by itself', async () => {
+it('disables autoplay when motion is reduced', async () => {
   app = renderApp(inLesson, small, false, { REDUCED_MOTION: '1' });
   await press('p', 'r');
   expect(await app.lastFrame()).toContain('Autoplay is off because REDUCED_MOTION is set');

@@ -5,10 +5,9 @@ import type { ScreenContext } from '../../session/world.ts';
 import type { Screen } from '../screen.ts';
 import type { ScreenState } from '../screen-state.ts';
 
-/** What is seen while the terminal is too small. */
-export const tooSmall: ScreenState = { kind: 'too-small' };
+export const tooSmallState: ScreenState = { kind: 'too-small' };
 
-/** One message where nothing else has room. */
+/** Replaces every other screen with a request to resize while the terminal is too small. */
 export const tooSmallScreen: Screen = {
   kind: 'too-small',
   modes: {
@@ -29,6 +28,6 @@ function drawMessage(_: ScreenState, { size }: ScreenContext): Line[] {
   const lines = wrapLine([span(text)], Math.max(10, size.columns - 4)).map((row) =>
     centerLine(row, size.columns),
   );
-  const above = Math.max(0, Math.floor((rows - lines.length) / 2));
-  return fillBlock([...Array.from({ length: above }, () => []), ...lines], size.columns, rows);
+  const topPadding = Math.max(0, Math.floor((rows - lines.length) / 2));
+  return fillBlock([...Array.from({ length: topPadding }, () => []), ...lines], size.columns, rows);
 }

@@ -9,32 +9,35 @@ import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
 import type { ScreenView } from '../screen.ts';
 import type { ListView, TypesState, TypeView } from './types-state.ts';
 
-/** How the kit's types look: a list to choose from, or one declaration. */
-export const typesPicture: ScreenView<TypesState> = {
+/** Renders the kit types screen, which shows either a list of types or one declaration. */
+export const typesView: ScreenView<TypesState> = {
   header: ({ exercise }) => [
     [span('Types', 'title'), span('  in course/kit', 'muted')],
     [span(exercise, 'muted')],
   ],
   body: (state, context) =>
-    state.view.shows === 'list'
+    state.view.kind === 'list'
       ? drawList(state, state.view, context)
       : drawType(state.view, context),
 };
 
-/** What a list holds. A search puts the names that were listed before it first. */
+/**
+ * Returns the types in a list. A search ranks an exact match first, followed by the names that were
+ * already listed.
+ */
 export function listedTypes(
   { exercise }: TypesState,
   view: ListView,
   context: ScreenContext,
 ): KitType[] {
   const kit = context.kitTypes();
-  const near = view.of === null ? context.kitImports(exercise) : kit.get(view.of)!.uses;
-  const found = view.query.trim() === '' ? near : searchKit(kit, view.query);
-  const rank = (name: string) => (name === view.query ? 0 : near.includes(name) ? 1 : 2);
-  return found.toSorted((a, b) => rank(a) - rank(b)).flatMap((name) => kit.get(name) ?? []);
+  const related = view.usedBy === null ? context.kitImports(exercise) : kit.get(view.usedBy)!.uses;
+  const names = view.query.trim() === '' ? related : searchKit(kit, view.query);
+  const rank = (name: string) => (name === view.query ? 0 : related.includes(name) ? 1 : 2);
+  return names.toSorted((a, b) => rank(a) - rank(b)).flatMap((name) => kit.get(name) ?? []);
 }
 
-/** Rows for names, below the row for typing. */
+/** Returns the height of the list below the query line. */
 export function listRows({ size }: ScreenContext): number {
   return bodyRows(size) - panelBorder.rows - 1;
 }
@@ -77,13 +80,18 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
 }
 
 function queryLine({ query }: ListView): Line {
-  const advice = query === '' ? 'Type a name or a field to search the whole kit.' : '';
-  return [span(' › ', 'accent'), span(query, 'strong'), span('▏', 'accent'), span(advice, 'muted')];
+  const placeholder = query === '' ? 'Type a name or a field to search the whole kit.' : '';
+  return [
+    span(' › ', 'accent'),
+    span(query, 'strong'),
+    span('▏', 'accent'),
+    span(placeholder, 'muted'),
+  ];
 }
 
-function titleOf({ of, query }: ListView): string {
+function titleOf({ usedBy, query }: ListView): string {
   if (query.trim() !== '') return 'Matches in the kit';
-  return of === null ? 'Imported by the stub' : `Types used by ${of}`;
+  return usedBy === null ? 'Imported by the stub' : `Types used by ${usedBy}`;
 }
 
 function drawType(view: TypeView, context: ScreenContext): Line[] {

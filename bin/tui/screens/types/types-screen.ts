@@ -6,22 +6,22 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { edges, type Movement, moveTop, type Stride, stepsBy } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
-import { listedTypes, listRows, typePage, typesPicture } from './types-picture.ts';
-import { goOn, type ListView, listView, type TypesState } from './types-state.ts';
+import { listedTypes, listRows, typePage, typesView } from './types-picture.ts';
+import { type ListView, listView, pushView, type TypesState } from './types-state.ts';
 
-interface TypesFacts extends MoveKeyContext {
-  /** Is there a type that Enter leads to? */
-  readonly leadsOn: boolean;
+interface TypesKeyContext extends MoveKeyContext {
+  /** Whether Enter has a type to open. */
+  readonly canOpen: boolean;
 }
 
-type TypesKey = KeyBinding<TypesState, TypesFacts>;
+type TypesKey = KeyBinding<TypesState, TypesKeyContext>;
 
 const stepBackKey: TypesKey = {
   ...backKey,
   press: (state, context) => {
-    const view = state.trail.at(-1);
+    const view = state.history.at(-1);
     if (!view) return backKey.press(state, context);
-    return { state: { ...state, view, trail: state.trail.slice(0, -1) } };
+    return { state: { ...state, view, history: state.history.slice(0, -1) } };
   },
 };
 
@@ -40,8 +40,8 @@ const listKeys: readonly TypesKey[] = [
     keys: ['enter'],
     description: 'Show the declaration',
     footer: { rank: 1, label: 'open' },
-    disabledReason: ({ leadsOn }) => !leadsOn && 'The list is empty.',
-    press: follow,
+    disabledReason: ({ canOpen }) => !canOpen && 'The list is empty.',
+    press: drillDown,
   },
   stepBackKey,
   { ...textInputQuitKey, footer: { rank: 4, label: 'quit' } },
@@ -54,70 +54,70 @@ const typeKeys: readonly TypesKey[] = [
     keys: ['enter'],
     description: 'List the types this one uses',
     footer: { rank: 1, label: 'related types' },
-    disabledReason: ({ leadsOn }) => !leadsOn && "This type doesn't use any other kit types.",
-    press: follow,
+    disabledReason: ({ canOpen }) => !canOpen && "This type doesn't use any other kit types.",
+    press: drillDown,
   },
   {
     keys: ['/'],
     description: 'Search the whole kit',
     footer: { rank: 3, label: 'search' },
-    press: (state) => ({ state: goOn(state, listView(null)) }),
+    press: (state) => ({ state: pushView(state, listView(null)) }),
   },
   stepBackKey,
   ...appKeys,
 ];
 
-/** The kit's types, for people whose editor does not show them. */
-export const typesScreen: Screen<TypesState, TypesFacts> = {
+/** Browses the kit's types, for learners whose editor doesn't show them. */
+export const typesScreen: Screen<TypesState, TypesKeyContext> = {
   kind: 'types',
   modes: {
     'types-list': {
       title: 'Kit types',
       keys: listKeys,
-      onTextInput: (state, _, change) => {
+      onTextInput: (state, _, edit) => {
         const view = state.view as ListView;
-        return { state: { ...state, view: { ...view, query: change(view.query), selected: 0 } } };
+        return { state: { ...state, view: { ...view, query: edit(view.query), selected: 0 } } };
       },
     },
     'types-type': { title: 'Type details', keys: typeKeys },
   },
-  mode: ({ view }) => `types-${view.shows}`,
-  keyContext: typesFacts,
-  view: typesPicture,
+  mode: ({ view }) => `types-${view.kind}`,
+  keyContext: getTypesKeyContext,
+  view: typesView,
   mouse: {
     onClick: {
-      row: (state, _, at) => ({
-        state: { ...state, view: { ...(state.view as ListView), selected: Number(at) } },
+      row: (state, _, index) => ({
+        state: { ...state, view: { ...(state.view as ListView), selected: Number(index) } },
       }),
     },
   },
 };
 
-function typesFacts(state: TypesState, context: ScreenContext): TypesFacts {
+function getTypesKeyContext(state: TypesState, context: ScreenContext): TypesKeyContext {
   const { view } = state;
-  if (view.shows === 'type') {
+  if (view.kind === 'type') {
     const { uses } = context.kitTypes().get(view.name)!;
-    return { ...edges(typePage(view, context), view.top), leadsOn: uses.length > 0 };
+    return { ...edges(typePage(view, context), view.top), canOpen: uses.length > 0 };
   }
   const { length } = listedTypes(state, view, context);
-  return { atTop: view.selected === 0, atEnd: view.selected >= length - 1, leadsOn: length > 0 };
+  return { atTop: view.selected === 0, atEnd: view.selected >= length - 1, canOpen: length > 0 };
 }
 
 function move(state: TypesState, context: ScreenContext, to: Movement): Outcome<TypesState> {
   const { view } = state;
-  if (view.shows === 'type') {
+  if (view.kind === 'type') {
     const top = moveTop(to, view.top, typePage(view, context));
     return { state: { ...state, view: { ...view, top } } };
   }
   const last = listedTypes(state, view, context).length - 1;
-  const wanted = view.selected + stepsBy(to as Stride, listRows(context));
-  return { state: { ...state, view: { ...view, selected: Math.max(0, Math.min(wanted, last)) } } };
+  const target = view.selected + stepsBy(to as Stride, listRows(context));
+  return { state: { ...state, view: { ...view, selected: Math.max(0, Math.min(target, last)) } } };
 }
 
-/** From a list to the selected type, and from a type to the list of those that it names. */
-function follow(state: TypesState, context: ScreenContext): Outcome<TypesState> {
+/** From a list, opens the selected type. From a type, lists the types that it uses. */
+function drillDown(state: TypesState, context: ScreenContext): Outcome<TypesState> {
   const { view } = state;
-  if (view.shows === 'type') return { state: goOn(state, listView(view.name)) };
+  if (view.kind === 'type') return { state: pushView(state, listView(view.name)) };
   const { name } = listedTypes(state, view, context)[view.selected]!;
-  return { state: goOn(state, { shows: 'type', name, top: 0 }) };
+  return { state: pushView(state, { kind: 'type', name, top: 0 }) };
 }

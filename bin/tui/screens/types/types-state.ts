@@ -1,39 +1,41 @@
-/** A list of names: what the stub imports, what a type names, or what a search of the whole kit finds. */
+/**
+ * A list of type names: the stub's imports, the types that another type uses, or search results.
+ */
 export interface ListView {
-  readonly shows: 'list';
-  /** The type whose names these are; null for the stub. */
-  readonly of: string | null;
+  readonly kind: 'list';
+  /** The type whose dependencies are listed, or null for the stub's imports. */
+  readonly usedBy: string | null;
   readonly query: string;
   readonly selected: number;
 }
 
-/** One declaration. */
+/** A single type's declaration. */
 export interface TypeView {
-  readonly shows: 'type';
+  readonly kind: 'type';
   readonly name: string;
-  /** First line that is visible. */
+  /** The first visible line. */
   readonly top: number;
 }
 
-/** The kit's types, looked up from an exercise. */
+/** The state of the kit types screen, which is opened from an exercise. */
 export interface TypesState {
   readonly kind: 'types';
   readonly exercise: string;
   readonly view: ListView | TypeView;
-  /** The views that led here, the first one first. */
-  readonly trail: readonly (ListView | TypeView)[];
+  /** The previous views, oldest first. */
+  readonly history: readonly (ListView | TypeView)[];
 }
 
-export function listView(of: string | null): ListView {
-  return { shows: 'list', of, query: '', selected: 0 };
+export function listView(usedBy: string | null): ListView {
+  return { kind: 'list', usedBy, query: '', selected: 0 };
 }
 
-/** The screen as it opens: with what the stub imports. */
-export function openedTypes(exercise: string): TypesState {
-  return { kind: 'types', exercise, view: listView(null), trail: [] };
+/** Creates the initial state, which lists the stub's imports. */
+export function createTypesState(exercise: string): TypesState {
+  return { kind: 'types', exercise, view: listView(null), history: [] };
 }
 
-/** Shows another view; Esc comes back. */
-export function goOn(state: TypesState, view: TypesState['view']): TypesState {
-  return { ...state, view, trail: [...state.trail, state.view] };
+/** Opens a view on top of the current one, which Esc returns to. */
+export function pushView(state: TypesState, view: TypesState['view']): TypesState {
+  return { ...state, view, history: [...state.history, state.view] };
 }
