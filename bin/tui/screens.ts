@@ -7,11 +7,11 @@ import { goalScreen } from './screens/goal/goal-screen.ts';
 import { helpScreen } from './screens/help/help-screen.ts';
 import { homeScreen } from './screens/home/home-screen.ts';
 import { lessonScreen } from './screens/lesson/lesson-screen.ts';
-import { summaryScreen } from './screens/part/summary-screen.ts';
 import { sceneScreen } from './screens/scene/scene-screen.ts';
 import type { Screen } from './screens/screen.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { simulationScreen } from './screens/simulation/simulation-screen.ts';
+import { summaryScreen } from './screens/summary/summary-screen.ts';
 import { tooSmallScreen } from './screens/too-small/too-small-screen.ts';
 import { typesScreen } from './screens/types/types-screen.ts';
 

@@ -1,7 +1,7 @@
 import type { Ports } from '../ports.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Action } from './action.ts';
-import type { GoalRunner } from './goals.ts';
+import type { GoalRunner } from './goal-runner.ts';
 import type { Gradings } from './gradings.ts';
 import type { Keeping } from './keeping.ts';
 import type { LiveView } from './live-view.ts';

@@ -33,8 +33,8 @@ import {
 } from '../../session/world.ts';
 import { clampTop, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
-import { completionNotice } from '../part/completion.ts';
 import type { ScreenView } from '../screen.ts';
+import { completionNotice } from '../summary/completion.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';

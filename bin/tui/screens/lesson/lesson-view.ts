@@ -23,8 +23,8 @@ import {
 import { percent, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import { getAssignmentScores } from '../home/assignment-lines.ts';
-import { completionNotice } from '../part/completion.ts';
 import type { ScreenView } from '../screen.ts';
+import { completionNotice } from '../summary/completion.ts';
 import { type LessonLayout, lessonLayout, outlineGap } from './lesson-layout.ts';
 import { type LessonPage, lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState } from './lesson-state.ts';

@@ -12,7 +12,7 @@ import {
   stepManually,
   toggleRunning,
 } from './playback.ts';
-import { areChoicesVisible, type SimulationKeyContext } from './simulation-facts.ts';
+import { areChoicesVisible, type SimulationKeyContext } from './simulation-key-context.ts';
 import { type SimulationState, selectedChoice, simulationReducer } from './simulation-state.ts';
 
 type SimulationKey = KeyBinding<SimulationState, SimulationKeyContext>;

@@ -1,5 +1,5 @@
 import type { MouseHandlers } from '../screen.ts';
-import { areChoicesVisible } from './simulation-facts.ts';
+import { areChoicesVisible } from './simulation-key-context.ts';
 import { type SimulationState, simulationReducer } from './simulation-state.ts';
 
 /**

@@ -1,11 +1,11 @@
 import type { Screen } from '../screen.ts';
 import { tickSimulation } from './playback.ts';
-import { getSimulationKeyContext, type SimulationKeyContext } from './simulation-facts.ts';
+import { getSimulationKeyContext, type SimulationKeyContext } from './simulation-key-context.ts';
 import { simulationKeys } from './simulation-keys.ts';
 import { simulationMouse } from './simulation-mouse.ts';
-import { simulationReducers } from './simulation-news.ts';
-import { markedCluster, simulationView } from './simulation-picture.ts';
+import { simulationReducers } from './simulation-reducers.ts';
 import { getCurrentMoment, type SimulationState } from './simulation-state.ts';
+import { markedCluster, simulationView } from './simulation-view.ts';
 
 /** Plays a simulation, either step by step or automatically. */
 export const simulationScreen: Screen<SimulationState, SimulationKeyContext> = {

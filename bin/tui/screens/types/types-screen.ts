@@ -6,8 +6,8 @@ import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { edges, type Movement, moveTop, type Stride, stepsBy } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
-import { listedTypes, listRows, typePage, typesView } from './types-picture.ts';
 import { type ListView, listView, pushView, type TypesState } from './types-state.ts';
+import { listedTypes, listRows, typePage, typesView } from './types-view.ts';
 
 interface TypesKeyContext extends MoveKeyContext {
   /** Whether Enter has a type to open. */

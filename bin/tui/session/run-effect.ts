@@ -3,9 +3,9 @@ import { builtWords } from '../../built/wording.ts';
 import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
 import { messages as goalMessages } from '../screens/goal/wording.ts';
-import { openInEditor } from './edit.ts';
 import type { Effect } from './effect.ts';
 import type { Helpers } from './helpers.ts';
+import { openInEditor } from './open-in-editor.ts';
 import { troubleText } from './trouble.ts';
 
 /** Runs an effect. Errors are shown to the learner and written to the log. */
