@@ -6,26 +6,26 @@ import type { Mutant } from '../../../author/mutant.ts';
 export const mutants: Mutant[] = [
   {
     name: 'capital-letters-make-another-name',
-    find: 'const asked = name.toLowerCase();',
-    replace: 'const asked = name;',
+    find: 'const lowerName = name.toLowerCase();',
+    replace: 'const lowerName = name;',
     fails: ['Cluster IPs > ignores case'],
   },
   {
     name: 'any-domain-that-ends-alike-is-ours',
-    find: "`.${asked}`.endsWith('.cluster.local')",
-    replace: "asked.endsWith('cluster.local')",
+    find: "`.${lowerName}`.endsWith('.cluster.local')",
+    replace: "lowerName.endsWith('cluster.local')",
     fails: ['Cluster IPs > refuses names in other domains'],
   },
   {
     name: 'the-domain-itself-is-refused',
-    find: "`.${asked}`.endsWith('.cluster.local')",
-    replace: "asked.endsWith('.cluster.local')",
+    find: "`.${lowerName}`.endsWith('.cluster.local')",
+    replace: "lowerName.endsWith('.cluster.local')",
     fails: ['Cluster IPs > refuses names in other domains'],
   },
   {
     name: 'only-names-of-services-and-pods-are-ours',
-    find: "!`.${asked}`.endsWith('.cluster.local')",
-    replace: '!/(^|(^|\\.)(svc|pod)\\.)cluster\\.local$/.test(asked)',
+    find: "!`.${lowerName}`.endsWith('.cluster.local')",
+    replace: '!/(^|(^|\\.)(svc|pod)\\.)cluster\\.local$/.test(lowerName)',
     fails: ["Cluster IPs > returns NXDOMAIN for a name that doesn't exist"],
   },
   {
@@ -60,11 +60,11 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'remembers-its-answers',
-    find: 'const records = this.#recordsOf(asked);',
+    find: 'const records = this.#recordsOf(lowerName);',
     replace: [
       'const all = ((this as any).known ??= new Map());',
-      'if (!all.has(asked)) all.set(asked, this.#recordsOf(asked));',
-      'const records: readonly DnsRecord[] | undefined = all.get(asked);',
+      'if (!all.has(lowerName)) all.set(lowerName, this.#recordsOf(lowerName));',
+      'const records: readonly DnsRecord[] | undefined = all.get(lowerName);',
     ].join('\n    '),
     fails: ['Cluster IPs > answers each query from the current objects'],
   },
@@ -228,8 +228,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-short-name-is-tried-as-it-is-first',
-    find: '[...longer, name]',
-    replace: '[name, ...longer]',
+    find: '[...expanded, name]',
+    replace: '[name, ...expanded]',
     fails: ['Short names > tries a short name in each search domain, then unchanged'],
   },
   {
@@ -274,8 +274,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-any-character-for-the-dot',
-    find: "!`.${asked}`.endsWith('.cluster.local')",
-    replace: '!/(^|\\.)cluster.local$/.test(asked)',
+    find: "!`.${lowerName}`.endsWith('.cluster.local')",
+    replace: '!/(^|\\.)cluster.local$/.test(lowerName)',
     fails: ['Cluster IPs > refuses names in other domains'],
   },
   {

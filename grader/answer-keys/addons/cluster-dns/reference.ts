@@ -81,9 +81,9 @@ export class ClusterDns {
    * Upstream: kubernetes/dns, docs/specification.md.
    */
   answer(name: string, type: string): DnsAnswer {
-    const asked = name.toLowerCase();
-    if (!`.${asked}`.endsWith('.cluster.local')) return { status: 'REFUSED', records: [] };
-    const records = this.#recordsOf(asked);
+    const lowerName = name.toLowerCase();
+    if (!`.${lowerName}`.endsWith('.cluster.local')) return { status: 'REFUSED', records: [] };
+    const records = this.#recordsOf(lowerName);
     if (!records) return { status: 'NXDOMAIN', records: [] };
     return {
       status: 'NOERROR',
@@ -181,7 +181,7 @@ export function searchList(namespace: string): string[] {
  */
 export function namesToTry(name: string, namespace: string): string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
-  const longer = searchList(namespace).map((domain) => `${name}.${domain}`);
+  const expanded = searchList(namespace).map((domain) => `${name}.${domain}`);
   const dots = name.split('.').length - 1;
-  return dots < 5 ? [...longer, name] : [name, ...longer];
+  return dots < 5 ? [...expanded, name] : [name, ...expanded];
 }

@@ -93,14 +93,14 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'turns-around',
-    find: 'return careful > 1 === isUp ? replicasForRatio(current, all.length, careful) : current;',
-    replace: 'return replicasForRatio(current, all.length, careful);',
+    find: 'return adjusted > 1 === isUp ? replicasForRatio(current, all.length, adjusted) : current;',
+    replace: 'return replicasForRatio(current, all.length, adjusted);',
     fails: ['Missing metrics > changes nothing if the worst case would need more Pods'],
   },
   {
     name: 'multiplies-only-the-known-pods',
-    find: 'replicasForRatio(current, all.length, careful)',
-    replace: 'replicasForRatio(current, known.length, careful)',
+    find: 'replicasForRatio(current, all.length, adjusted)',
+    replace: 'replicasForRatio(current, known.length, adjusted)',
     fails: ['Missing metrics > multiplies the second ratio by all the Pods that count'],
   },
   {
@@ -135,9 +135,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'waits-before-it-adds-pods',
-    find: 'this.#notes.push({ replicas: wanted, at: now });\n    this.#notes = this.#notes.filter(({ at }) => now - at <= windowMs);\n    return Math.max(...this.#notes.map(({ replicas }) => replicas));',
+    find: 'this.#recommendations.push({ replicas: wanted, at: now });\n    this.#recommendations = this.#recommendations.filter(({ at }) => now - at <= windowMs);\n    return Math.max(...this.#recommendations.map(({ replicas }) => replicas));',
     replace:
-      'const most = Math.max(0, ...this.#notes.filter(({ at }) => now - at <= windowMs).map(({ replicas }) => replicas));\n    this.#notes.push({ replicas: wanted, at: now });\n    return most;',
+      'const most = Math.max(0, ...this.#recommendations.filter(({ at }) => now - at <= windowMs).map(({ replicas }) => replicas));\n    this.#recommendations.push({ replicas: wanted, at: now });\n    return most;',
     fails: ['Stabilization window > scales up immediately, and holds that count for the window'],
   },
   {
@@ -148,7 +148,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'never-forgets',
-    find: 'this.#notes = this.#notes.filter(({ at }) => now - at <= windowMs);\n',
+    find: 'this.#recommendations = this.#recommendations.filter(({ at }) => now - at <= windowMs);\n',
     replace: '',
     fails: [
       'Stabilization window > falls back to the next highest recommendation when one expires',
@@ -156,14 +156,14 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-new-controller-remembers-nothing',
-    find: 'this.#notes = [{ replicas: current, at: now }];',
-    replace: 'this.#notes = [];',
+    find: 'this.#recommendations = [{ replicas: current, at: now }];',
+    replace: 'this.#recommendations = [];',
     fails: ['Stabilization window > remembers the initial replica count'],
   },
   {
     name: 'a-new-controller-forgets-when-it-began',
-    find: 'this.#notes = [{ replicas: current, at: now }];',
-    replace: 'this.#notes = [{ replicas: current, at: 0 }];',
+    find: 'this.#recommendations = [{ replicas: current, at: now }];',
+    replace: 'this.#recommendations = [{ replicas: current, at: 0 }];',
     fails: ['Stabilization window > remembers when the window was created'],
   },
   {
@@ -224,9 +224,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'divides-the-first-ratio-by-all-pods',
-    find: 'const careful = averageLoad(all, target) / target.value;',
+    find: 'const adjusted = averageLoad(all, target) / target.value;',
     replace:
-      'const careful = isUp ? (ratio * known.length) / all.length : averageLoad(all, target) / target.value;',
+      'const adjusted = isUp ? (ratio * known.length) / all.length : averageLoad(all, target) / target.value;',
     fails: ['Missing metrics > weights a large Pod more than a small one, even without metrics'],
   },
   {
@@ -237,21 +237,22 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'sorts-wishes-as-text',
-    find: 'return Math.max(...this.#notes.map(({ replicas }) => replicas));',
-    replace: 'return this.#notes.map(({ replicas }) => replicas).sort().at(-1)!;',
+    find: 'return Math.max(...this.#recommendations.map(({ replicas }) => replicas));',
+    replace: 'return this.#recommendations.map(({ replicas }) => replicas).sort().at(-1)!;',
     fails: ['Stabilization window > scales up immediately, and holds that count for the window'],
   },
   {
     name: 'keeps-times-in-32-bits',
-    find: 'this.#notes = this.#notes.filter(({ at }) => now - at <= windowMs);',
-    replace: 'this.#notes = this.#notes.filter(({ at }) => (now | 0) - (at | 0) <= windowMs);',
+    find: 'this.#recommendations = this.#recommendations.filter(({ at }) => now - at <= windowMs);',
+    replace:
+      'this.#recommendations = this.#recommendations.filter(({ at }) => (now | 0) - (at | 0) <= windowMs);',
     fails: ['Stabilization window > handles random recommendations at random times'],
   },
   {
     name: 'keeps-all-wishes-for-ever',
-    find: 'this.#notes = this.#notes.filter(({ at }) => now - at <= windowMs);\n    return Math.max(...this.#notes.map(({ replicas }) => replicas));',
+    find: 'this.#recommendations = this.#recommendations.filter(({ at }) => now - at <= windowMs);\n    return Math.max(...this.#recommendations.map(({ replicas }) => replicas));',
     replace:
-      'return Math.max(...this.#notes.filter(({ at }) => now - at <= windowMs).map(({ replicas }) => replicas));',
+      'return Math.max(...this.#recommendations.filter(({ at }) => now - at <= windowMs).map(({ replicas }) => replicas));',
     fails: ['Stabilization window > discards expired recommendations'],
   },
   {
@@ -286,8 +287,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'keeps-one-wish-for-each-time',
-    find: 'this.#notes.push(',
-    replace: 'this.#notes = this.#notes.filter((n) => n.at !== now); this.#notes.push(',
+    find: 'this.#recommendations.push(',
+    replace:
+      'this.#recommendations = this.#recommendations.filter((n) => n.at !== now); this.#recommendations.push(',
     fails: ['Stabilization window > counts both of two recommendations made at the same time'],
   },
 ];

@@ -50,8 +50,8 @@ export function replicasForMetric(
     ...unmeasured.map((pod) => ({ ...pod, used: isUp ? 0 : pod.worstCase })),
     ...(isUp ? starting.map((pod) => ({ ...pod, used: 0 })) : []),
   ];
-  const careful = averageLoad(all, target) / target.value;
-  return careful > 1 === isUp ? replicasForRatio(current, all.length, careful) : current;
+  const adjusted = averageLoad(all, target) / target.value;
+  return adjusted > 1 === isUp ? replicasForRatio(current, all.length, adjusted) : current;
 }
 
 /**
@@ -75,17 +75,17 @@ export function replicasForAll(
  * Upstream: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
  */
 export class ScaleDownWindow {
-  #notes: { readonly replicas: number; readonly at: number }[];
+  #recommendations: { readonly replicas: number; readonly at: number }[];
 
   constructor(current: number, now: number) {
-    this.#notes = [{ replicas: current, at: now }];
+    this.#recommendations = [{ replicas: current, at: now }];
   }
 
   /** Records a recommendation, and returns the highest one from the last `windowMs`. */
   highest(wanted: number, now: number, windowMs: number): number {
-    this.#notes.push({ replicas: wanted, at: now });
-    this.#notes = this.#notes.filter(({ at }) => now - at <= windowMs);
-    return Math.max(...this.#notes.map(({ replicas }) => replicas));
+    this.#recommendations.push({ replicas: wanted, at: now });
+    this.#recommendations = this.#recommendations.filter(({ at }) => now - at <= windowMs);
+    return Math.max(...this.#recommendations.map(({ replicas }) => replicas));
   }
 }
 

@@ -15,8 +15,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the-first-plugin-decides',
-    find: '  for (const plugin of plugins) ask(plugin);',
-    replace: '  for (const plugin of plugins.slice(0, 1)) ask(plugin);',
+    find: '  for (const plugin of plugins) runPlugin(plugin);',
+    replace: '  for (const plugin of plugins.slice(0, 1)) runPlugin(plugin);',
     fails: [`${mutating} > passes each plugin the previous plugin's object (rules 1 and 3)`],
   },
   {
@@ -45,7 +45,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'one-round-is-enough',
-    find: "    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(object, before)) ask(plugin);",
+    find: "    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(object, before)) runPlugin(plugin);",
     replace: '    void [plugin, before];',
     fails: [`${reinvocation} > reinvokes a plugin if another has changed the object (rule 4)`],
   },
@@ -63,23 +63,23 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'compares-with-the-end-of-the-first-round',
-    find: "  for (const [plugin, before] of [...left])\n    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(object, before)) ask(plugin);",
+    find: "  for (const [plugin, before] of [...lastOutput])\n    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(object, before)) runPlugin(plugin);",
     replace:
-      "  const first = object;\n  for (const [plugin, before] of [...left])\n    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(first, before)) ask(plugin);",
+      "  const first = object;\n  for (const [plugin, before] of [...lastOutput])\n    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(first, before)) runPlugin(plugin);",
     fails: [`${reinvocation} > calls two plugins that disagree exactly twice (rules 4 and 5)`],
   },
   {
     name: 'goes-on-until-all-agree',
-    find: '  for (const [plugin, before] of [...left])\n    if (',
+    find: '  for (const [plugin, before] of [...lastOutput])\n    if (',
     replace:
-      '  for (let round = 0; round < 5; round++)\n  for (const [plugin, before] of [...left])\n    if (',
+      '  for (let round = 0; round < 5; round++)\n  for (const [plugin, before] of [...lastOutput])\n    if (',
     fails: [`${reinvocation} > calls two plugins that disagree exactly twice (rules 4 and 5)`],
   },
   {
     name: 'invites-others-to-the-second-round',
-    find: '  for (const [plugin, before] of [...left])\n    if (',
+    find: '  for (const [plugin, before] of [...lastOutput])\n    if (',
     replace:
-      '  for (const [plugin, before] of plugins.map((each) => [each, left.get(each)] as const))\n    if (',
+      '  for (const [plugin, before] of plugins.map((each) => [each, lastOutput.get(each)] as const))\n    if (',
     fails: [
       `${reinvocation} > skips a plugin in the second round if it was skipped in the first (rule 4)`,
     ],
@@ -141,16 +141,16 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'is-content-if-nothing-has-changed-in-the-end',
-    find: '  for (const plugin of plugins) ask(plugin);\n',
+    find: '  for (const plugin of plugins) runPlugin(plugin);\n',
     replace:
-      '  for (const plugin of plugins) ask(plugin);\n  if (deepEqual(object, request.object)) return object;\n',
+      '  for (const plugin of plugins) runPlugin(plugin);\n  if (deepEqual(object, request.object)) return object;\n',
     fails: [`${reinvocation} > reinvokes a plugin if another has undone its change (rule 4)`],
   },
   {
     name: 'knows-plugins-by-their-names',
-    find: '    left.set(plugin, object);',
+    find: '    lastOutput.set(plugin, object);',
     replace:
-      '    left.set([...left.keys()].find(({ name }) => name === plugin.name) ?? plugin, object);',
+      '    lastOutput.set([...lastOutput.keys()].find(({ name }) => name === plugin.name) ?? plugin, object);',
     fails: [`${reinvocation} > treats plugins with the same name as different plugins (rule 4)`],
   },
   {
@@ -176,7 +176,7 @@ export const mutants: Mutant[] = [
   {
     name: 'silence-brings-back-the-first-answer',
     find: '() => plugin.change!(now)) ?? object;',
-    replace: '() => plugin.change!(now)) ?? left.get(plugin) ?? object;',
+    replace: '() => plugin.change!(now)) ?? lastOutput.get(plugin) ?? object;',
     fails: [
       `${failurePolicy} > leaves the object alone if a plugin doesn't respond in the second round (rule 9)`,
     ],
@@ -199,8 +199,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-dry-run-has-one-round',
-    find: '  for (const [plugin, before] of [...left])\n',
-    replace: '  if (request.dryRun) return object;\n  for (const [plugin, before] of [...left])\n',
+    find: '  for (const [plugin, before] of [...lastOutput])\n',
+    replace:
+      '  if (request.dryRun) return object;\n  for (const [plugin, before] of [...lastOutput])\n',
     fails: [
       `${reinvocation} > reinvokes a plugin if only the spec has changed, even in a dry run (rule 4)`,
     ],

@@ -22,16 +22,16 @@ export function changeObject(
 ): Unstructured {
   let { object } = request;
   /** The object as each plugin that was called left it. */
-  const left = new Map<AdmissionPlugin, Unstructured>();
-  const ask = (plugin: AdmissionPlugin) => {
+  const lastOutput = new Map<AdmissionPlugin, Unstructured>();
+  const runPlugin = (plugin: AdmissionPlugin) => {
     const now = { ...request, object };
     if (!plugin.change || !plugin.handles(now)) return;
     object = askPlugin(plugin, now, () => plugin.change!(now)) ?? object;
-    left.set(plugin, object);
+    lastOutput.set(plugin, object);
   };
-  for (const plugin of plugins) ask(plugin);
-  for (const [plugin, before] of [...left])
-    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(object, before)) ask(plugin);
+  for (const plugin of plugins) runPlugin(plugin);
+  for (const [plugin, before] of [...lastOutput])
+    if (plugin.reinvocationPolicy === 'IfNeeded' && !deepEqual(object, before)) runPlugin(plugin);
   return object;
 }
 
@@ -50,13 +50,13 @@ export function checkObject(plugins: readonly AdmissionPlugin[], request: Admiss
 function askPlugin<T>(
   plugin: AdmissionPlugin,
   { dryRun }: AdmissionRequest,
-  ask: () => T,
+  runPlugin: () => T,
 ): T | undefined {
   const { sideEffects, failurePolicy } = plugin;
-  const doesMore = sideEffects === 'Some' || sideEffects === 'Unknown';
-  if (dryRun && doesMore) throw refuseDryRun(plugin);
+  const hasSideEffects = sideEffects === 'Some' || sideEffects === 'Unknown';
+  if (dryRun && hasSideEffects) throw refuseDryRun(plugin);
   try {
-    return ask();
+    return runPlugin();
   } catch (error) {
     if (!(error instanceof NoAnswerError)) throw error;
     if (failurePolicy === 'Ignore') return undefined;

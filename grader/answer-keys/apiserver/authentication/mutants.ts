@@ -6,7 +6,7 @@ import type { Mutant } from '../../../author/mutant.ts';
 export const mutants: Mutant[] = [
   {
     name: 'stops-at-the-first-wrong-credential',
-    find: '      wrong.push(error.message);',
+    find: '      errors.push(error.message);',
     replace: '      throw error;',
     fails: [
       'Authenticator chain > moves on when an authenticator throws a CredentialError (rule 2)',
@@ -21,7 +21,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-wrong-for-nothing',
-    find: "  if (wrong.length > 0) throw new CredentialError(wrong.join('; '));\n",
+    find: "  if (errors.length > 0) throw new CredentialError(errors.join('; '));\n",
     replace: '',
     fails: [
       'Authenticator chain > throws a CredentialError if one authenticator does and none recognizes the user (rule 3)',
@@ -30,16 +30,16 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an-error-without-a-message-is-none',
-    find: 'if (wrong.length > 0) throw',
-    replace: "if (wrong.join('') !== '') throw",
+    find: 'if (errors.length > 0) throw',
+    replace: "if (errors.join('') !== '') throw",
     fails: [
       'Authenticator chain > throws a CredentialError if one authenticator does and none recognizes the user (rule 3)',
     ],
   },
   {
     name: 'tells-only-the-last-reason',
-    find: "new CredentialError(wrong.join('; '))",
-    replace: 'new CredentialError(wrong.at(-1))',
+    find: "new CredentialError(errors.join('; '))",
+    replace: 'new CredentialError(errors.at(-1))',
     fails: [
       "Authenticator chain > includes every authenticator's message in the CredentialError (rule 3)",
     ],
@@ -123,7 +123,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an-unknown-token-is-anonymous',
-    find: "  must(user, 'nobody knows this bearer token');\n",
+    find: "  ensure(user, 'nobody knows this bearer token');\n",
     replace: '',
     fails: [
       'Bearer tokens > ignores the case of the word Bearer, but not of the token (rule 8)',
@@ -134,7 +134,7 @@ export const mutants: Mutant[] = [
     name: 'judges-tokens-of-others',
     find: '  if (!read || !issuers.some((issuer) => issuer === read.claims.iss)) return undefined;',
     replace:
-      "  if (!read) return undefined;\n  must(issuers.some((issuer) => issuer === read.claims.iss), 'foreign issuer');",
+      "  if (!read) return undefined;\n  ensure(issuers.some((issuer) => issuer === read.claims.iss), 'foreign issuer');",
     fails: [
       "Service account tokens > returns undefined for another issuer's token, however invalid it is (rule 11)",
     ],
@@ -147,7 +147,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'never-looks-at-the-signature',
-    find: "  must(isSignedBy(keys, read), 'invalid signature');\n",
+    find: "  ensure(isSignedBy(keys, read), 'invalid signature');\n",
     replace: '',
     fails: [
       'Service account tokens > rejects a token that was modified or signed with an unknown key (rule 12)',
@@ -156,7 +156,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'an-unsigned-token-is-not-ours',
-    find: "  must(isSignedBy(keys, read), 'invalid signature');\n",
+    find: "  ensure(isSignedBy(keys, read), 'invalid signature');\n",
     replace: '  if (!isSignedBy(keys, read)) return undefined;\n',
     fails: [
       'Service account tokens > rejects a token that was modified or signed with an unknown key (rule 12)',
@@ -164,9 +164,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'looks-things-up-before-the-signature',
-    find: "  must(isSignedBy(keys, read), 'invalid signature');\n",
+    find: "  ensure(isSignedBy(keys, read), 'invalid signature');\n",
     replace:
-      "  findServiceAccount(claims, lookup, now);\n  must(isSignedBy(keys, read), 'invalid signature');\n",
+      "  findServiceAccount(claims, lookup, now);\n  ensure(isSignedBy(keys, read), 'invalid signature');\n",
     fails: [
       'Service account tokens > looks nothing up for a token that none of our keys signed (rule 12)',
     ],
@@ -189,7 +189,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'is-meant-for-anybody',
-    find: "  must(isMeantFor(audiences, claims), 'not meant for us');\n",
+    find: "  ensure(hasAudience(audiences, claims), 'not meant for us');\n",
     replace: '',
     fails: ['Time and audience > rejects a token meant for a different audience (rule 15)'],
   },
@@ -284,9 +284,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'remembers-right-signatures',
-    find: "must(isSignedBy(keys, read), 'invalid signature');",
+    find: "ensure(isSignedBy(keys, read), 'invalid signature');",
     replace: `const known = ((globalThis as { signed?: Set<string> }).signed ??= new Set());
-  must(known.has(token) || isSignedBy(keys, read), 'invalid signature');
+  ensure(known.has(token) || isSignedBy(keys, read), 'invalid signature');
   known.add(token);`,
     fails: [
       'Service account tokens > rejects a token once its key is removed, even if no keys are left (rule 12)',
@@ -303,7 +303,7 @@ export const mutants: Mutant[] = [
   {
     name: 'a-wrong-credential-hides-an-error',
     find: 'if (!(error instanceof CredentialError)) throw error;',
-    replace: 'if (!(error instanceof CredentialError) && wrong.length === 0) throw error;',
+    replace: 'if (!(error instanceof CredentialError) && errors.length === 0) throw error;',
     fails: [
       "Authenticator chain > immediately propagates an error that isn't a CredentialError (rule 4)",
     ],
@@ -322,13 +322,13 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-token-that-was-early-stays-wrong',
-    find: `  must(isTimely(claims, now), 'expired, or not valid yet');
-  must(isMeantFor(audiences, claims), 'not meant for us');
+    find: `  ensure(isValidAt(claims, now), 'expired, or not valid yet');
+  ensure(hasAudience(audiences, claims), 'not meant for us');
   return findServiceAccount(claims, lookup, now);
 }`,
-    replace: `  if (!isTimely(claims, now)) untimely.add(token);
-  must(!untimely.has(token), 'expired, or not valid yet');
-  must(isMeantFor(audiences, claims), 'not meant for us');
+    replace: `  if (!isValidAt(claims, now)) untimely.add(token);
+  ensure(!untimely.has(token), 'expired, or not valid yet');
+  ensure(hasAudience(audiences, claims), 'not meant for us');
   return findServiceAccount(claims, lookup, now);
 }
 
@@ -337,8 +337,8 @@ const untimely = new Set<string>();`,
   },
   {
     name: 'takes-the-issuers-for-audiences',
-    find: 'isMeantFor(audiences, claims)',
-    replace: 'isMeantFor([...audiences, ...issuers], claims)',
+    find: 'hasAudience(audiences, claims)',
+    replace: 'hasAudience([...audiences, ...issuers], claims)',
     fails: ["Time and audience > doesn't accept an issuer as an audience (rule 15)"],
   },
   {

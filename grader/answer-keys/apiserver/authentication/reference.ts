@@ -29,7 +29,7 @@ export function union<Credential>(
   credential: Credential,
   now: number,
 ): User | undefined {
-  const wrong: string[] = [];
+  const errors: string[] = [];
   for (const ask of authenticators)
     try {
       const user = ask(credential, now);
@@ -37,9 +37,9 @@ export function union<Credential>(
     } catch (error) {
       if (!(error instanceof CredentialError)) throw error;
       // Another credential in the same request might still be valid.
-      wrong.push(error.message);
+      errors.push(error.message);
     }
-  if (wrong.length > 0) throw new CredentialError(wrong.join('; '));
+  if (errors.length > 0) throw new CredentialError(errors.join('; '));
   return undefined;
 }
 
@@ -80,13 +80,13 @@ export function authenticateBearer(
   if (scheme?.toLowerCase() !== 'bearer' || !token) return undefined;
   const user = union(authenticators, token, now);
   // Only now that every authenticator has been tried do we know that none recognizes the token.
-  must(user, 'nobody knows this bearer token');
+  ensure(user, 'nobody knows this bearer token');
   return user;
 }
 
 /** Rejects the credential unless the condition holds. */
-function must(holds: unknown, otherwise: string): asserts holds {
-  if (!holds) throw new CredentialError(otherwise);
+function ensure(condition: unknown, message: string): asserts condition {
+  if (!condition) throw new CredentialError(message);
 }
 
 /** Which service account tokens an apiserver accepts. */
@@ -114,20 +114,20 @@ export function authenticateServiceAccount(
   const read = readToken(token);
   if (!read || !issuers.some((issuer) => issuer === read.claims.iss)) return undefined;
   const { claims } = read;
-  must(isSignedBy(keys, read), 'invalid signature');
-  must(isTimely(claims, now), 'expired, or not valid yet');
-  must(isMeantFor(audiences, claims), 'not meant for us');
+  ensure(isSignedBy(keys, read), 'invalid signature');
+  ensure(isValidAt(claims, now), 'expired, or not valid yet');
+  ensure(hasAudience(audiences, claims), 'not meant for us');
   return findServiceAccount(claims, lookup, now);
 }
 
 /** The allowance for clock skew. */
 const leewayMs = 60_000;
 
-function isTimely({ exp = Infinity, nbf = 0, iat = 0 }: Claims, now: number): boolean {
+function isValidAt({ exp = Infinity, nbf = 0, iat = 0 }: Claims, now: number): boolean {
   return exp * 1000 >= now - leewayMs && Math.max(nbf, iat) * 1000 <= now + leewayMs;
 }
 
-function isMeantFor(audiences: readonly string[], { aud = [] }: Claims): boolean {
+function hasAudience(audiences: readonly string[], { aud = [] }: Claims): boolean {
   const named = typeof aud === 'string' ? [aud] : aud;
   return named.length === 0 || named.some((name) => audiences.includes(name));
 }

@@ -29,8 +29,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'returns-nothing-for-a-waiting-request',
-    find: '[refuse(takeFromLongest(level))] : []',
-    replace: '[refuse(takeFromLongest(level))] : undefined',
+    find: '[reject(takeFromLongest(level))] : []',
+    replace: '[reject(takeFromLongest(level))] : undefined',
     fails: ['Seats > queues a request until a seat is free'],
   },
   {
@@ -55,7 +55,7 @@ export const mutants: Mutant[] = [
     name: 'looks-at-the-room-before-the-seats',
     find: 'if (this.#running.size <',
     replace:
-      'if (level.waiting >= level.maxWaiting) return [refuse(id)];\n    if (this.#running.size <',
+      'if (level.waiting >= level.maxWaiting) return [reject(id)];\n    if (this.#running.size <',
     fails: ['Queue limits > gives a free seat to a level that has no room to wait'],
   },
   {
@@ -107,9 +107,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'sends-a-flow-to-the-back-when-it-is-full',
-    find: 'if (queue.length >= level.maxWaitingPerFlow) return [refuse(id)];',
+    find: 'if (queue.length >= level.maxWaitingPerFlow) return [reject(id)];',
     replace:
-      'if (queue.length >= level.maxWaitingPerFlow) {\n      if (level.queues.delete(flow)) level.queues.set(flow, queue);\n      return [refuse(id)];\n    }',
+      'if (queue.length >= level.maxWaitingPerFlow) {\n      if (level.queues.delete(flow)) level.queues.set(flow, queue);\n      return [reject(id)];\n    }',
     fails: ["Fairness between flows > keeps serving a flow that sends faster than it's served"],
   },
   {
@@ -166,7 +166,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'lets-an-idle-level-save-up',
-    find: 'Math.max(0, level.used - least)',
+    find: 'Math.max(0, level.used - minUsed)',
     replace: 'level.used',
     fails: [
       "Fairness between levels > doesn't let an idle level save up turns",
@@ -184,18 +184,18 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'lets-an-idle-account-go-negative-while-others-compete',
-    find: 'Math.max(0, level.used - least)',
+    find: 'Math.max(0, level.used - minUsed)',
     replace:
-      'Math.max(this.#levels.filter((it) => it.waiting > 0).length > 1 ? -Infinity : 0, level.used - least)',
+      'Math.max(this.#levels.filter((it) => it.waiting > 0).length > 1 ? -Infinity : 0, level.used - minUsed)',
     fails: [
       "Fairness between levels > doesn't let a level save up turns while other levels compete",
     ],
   },
   {
     name: 'charges-a-level-for-its-refusals',
-    find: 'if (queue.length >= level.maxWaitingPerFlow) return [refuse(id)];',
+    find: 'if (queue.length >= level.maxWaitingPerFlow) return [reject(id)];',
     replace:
-      'if (queue.length >= level.maxWaitingPerFlow) {\n      charge(level, 10);\n      return [refuse(id)];\n    }',
+      'if (queue.length >= level.maxWaitingPerFlow) {\n      charge(level, 10);\n      return [reject(id)];\n    }',
     fails: ["Fairness between levels > keeps serving a level that sends faster than it's served"],
   },
   {

@@ -33,11 +33,11 @@ export class FlowControl {
     const level = this.#levels.find((each) => each.name === name)!;
     if (this.#running.size < this.#seats) return [this.#start(id, level)];
     const queue = level.queues.get(flow) ?? [];
-    if (queue.length >= level.maxWaitingPerFlow) return [refuse(id)];
+    if (queue.length >= level.maxWaitingPerFlow) return [reject(id)];
     queue.push(id);
     level.queues.set(flow, queue);
     level.waiting++;
-    return level.waiting > level.maxWaiting ? [refuse(takeFromLongest(level))] : [];
+    return level.waiting > level.maxWaiting ? [reject(takeFromLongest(level))] : [];
   }
 
   /** Called when a request you started finishes, freeing its seat. Returns decisions about waiting requests. */
@@ -57,8 +57,8 @@ export class FlowControl {
     for (const level of this.#levels) charge(level, level.running * (now - this.#lastNow));
     this.#lastNow = now;
     // Only the lead over the next level matters, so an idle level saves up nothing and history resets when nothing is waiting.
-    const least = this.#nextLevel()?.used ?? Number.POSITIVE_INFINITY;
-    for (const level of this.#levels) level.used = Math.max(0, level.used - least);
+    const minUsed = this.#nextLevel()?.used ?? Number.POSITIVE_INFINITY;
+    for (const level of this.#levels) level.used = Math.max(0, level.used - minUsed);
   }
 
   #start(id: number, level: Level): FlowDecision {
@@ -91,6 +91,6 @@ function takeFromLongest(level: Level): number {
   return queue.pop()!;
 }
 
-function refuse(id: number): FlowDecision {
+function reject(id: number): FlowDecision {
   return { id, do: 'refuse', code: 429, headers: { 'Retry-After': '1' } };
 }

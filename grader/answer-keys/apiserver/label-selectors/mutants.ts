@@ -147,8 +147,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'finds-signs-on-the-prototype',
-    find: "  for (const [sign, operator] of signs)\n    if (reader.take(sign)) return { key, operator, values: [reader.takeWord() ?? ''] };",
-    replace: `  const table: Record<string, SelectorOperator> = Object.fromEntries(signs);
+    find: "  for (const [sign, operator] of operatorsBySymbol)\n    if (reader.take(sign)) return { key, operator, values: [reader.takeWord() ?? ''] };",
+    replace: `  const table: Record<string, SelectorOperator> = Object.fromEntries(operatorsBySymbol);
   const sign: string = reader.next;
   if (sign in table && reader.take(sign))
     return { key, operator: table[sign]!, values: [reader.takeWord() ?? ''] };`,

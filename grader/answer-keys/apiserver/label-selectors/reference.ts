@@ -47,7 +47,7 @@ function labelOf(labels: StringMap | undefined, key: string): string | undefined
   return labels && Object.hasOwn(labels, key) ? labels[key] : undefined;
 }
 
-const signs = new Map<string, SelectorOperator>([
+const operatorsBySymbol = new Map<string, SelectorOperator>([
   ['=', '='],
   ['==', '=='],
   ['!=', '!='],
@@ -66,7 +66,7 @@ function readRequirement(reader: SelectorReader): SelectorRequirement {
   if (isAbsent) return { key, operator: '!', values: [] };
   if (reader.next === undefined || reader.next === ',')
     return { key, operator: 'exists', values: [] };
-  for (const [sign, operator] of signs)
+  for (const [sign, operator] of operatorsBySymbol)
     if (reader.take(sign)) return { key, operator, values: [reader.takeWord() ?? ''] };
   for (const operator of ['in', 'notin'] as const)
     if (reader.take(operator)) return { key, operator, values: readSet(reader) };

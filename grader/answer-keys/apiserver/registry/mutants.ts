@@ -25,7 +25,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-a-refused-write-for-done',
-    find: '    if (!answer.succeeded) return undefined;\n',
+    find: '    if (!response.succeeded) return undefined;\n',
     replace: '',
     fails: [
       'Create and get > throws 409 for a second create with the same name, and keeps the first object (rules 2 and 3)',
@@ -33,9 +33,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'answers-with-what-is-stored-a-moment-later',
-    find: 'return decode({ value: encode(object), modRevision: answer.revision });',
+    find: 'return decode({ value: encode(object), modRevision: response.revision });',
     replace: `const [kv] = this.#options.store.range(key).kvs;
-    return decode(kv ?? { value: encode(object), modRevision: answer.revision });`,
+    return decode(kv ?? { value: encode(object), modRevision: response.revision });`,
     fails: ["Create and get > returns the create's own revision, not the next write's (rule 3)"],
   },
   {
@@ -48,8 +48,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'answers-with-the-version-before',
-    find: 'decode({ value: encode(object), modRevision: answer.revision })',
-    replace: 'decode({ value: encode(object), modRevision: revision || answer.revision })',
+    find: 'decode({ value: encode(object), modRevision: response.revision })',
+    replace: 'decode({ value: encode(object), modRevision: revision || response.revision })',
     fails: ['Update > writes an update once, and returns it from get (rules 5 and 6)'],
   },
   {
@@ -303,9 +303,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'keeps-all-that-it-ever-wrote',
-    find: '    if (!answer.succeeded) return undefined;\n',
+    find: '    if (!response.succeeded) return undefined;\n',
     replace:
-      '    if (!answer.succeeded) return undefined;\n    ((this as any).written ??= []).push(object);\n',
+      '    if (!response.succeeded) return undefined;\n    ((this as any).written ??= []).push(object);\n',
     fails: ['Update > keeps no objects in the registry itself (rule 3)'],
   },
   {

@@ -81,13 +81,13 @@ export class Registry implements ResourceRegistry {
   #write(object: Unstructured, revision: number): StoredObject | undefined {
     const { namespace, name } = object.metadata ?? {};
     const key = keyPrefix(this.#strategy.resource, namespace) + name;
-    const answer = this.#options.store.txn({
+    const response = this.#options.store.txn({
       compare: [{ key, target: 'mod', result: '=', than: revision }],
       success: [operationFor(key, object)],
       failure: [],
     });
-    if (!answer.succeeded) return undefined;
-    return decode({ value: encode(object), modRevision: answer.revision });
+    if (!response.succeeded) return undefined;
+    return decode({ value: encode(object), modRevision: response.revision });
   }
 
   /** Replaces the stored object with the result of `next`. Throws 404, 409 Conflict. */

@@ -155,7 +155,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'does-not-look-at-the-field-selector',
-    find: "isSearch ? selectedName(query.get('fieldSelector')) : found.name",
+    find: "isListOrWatch ? selectedName(query.get('fieldSelector')) : found.name",
     replace: 'found.name',
     fails: ['Requests > takes the name from a field selector without changing the verb'],
   },
@@ -168,7 +168,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-selector-counts-for-every-verb',
-    find: "isSearch ? selectedName(query.get('fieldSelector')) : found.name",
+    find: "isListOrWatch ? selectedName(query.get('fieldSelector')) : found.name",
     replace: "found.name || selectedName(query.get('fieldSelector'))",
     fails: ['Requests > ignores the field selector for other verbs'],
   },
@@ -221,9 +221,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'short-names-are-as-good-as-full-ones',
-    find: '[row.name, row.singularName, row.kind.toLowerCase()].includes(inFull)',
+    find: '[row.name, row.singularName, row.kind.toLowerCase()].includes(lower)',
     replace:
-      '[row.name, row.singularName, row.kind.toLowerCase(), ...(row.shortNames ?? [])].includes(inFull)',
+      '[row.name, row.singularName, row.kind.toLowerCase(), ...(row.shortNames ?? [])].includes(lower)',
     fails: ['From a word to a path > prefers a full name to a short name, even in a later row'],
   },
   {
@@ -347,7 +347,7 @@ export const mutants: Mutant[] = [
   {
     name: 'looks-at-all-names-before-all-kinds',
     find: 'rows.find(({ row }) => [',
-    replace: 'rows.find(({ row }) => row.name === inFull) ?? rows.find(({ row }) => [',
+    replace: 'rows.find(({ row }) => row.name === lower) ?? rows.find(({ row }) => [',
     fails: ['From a word to a path > uses the first matching row, whichever field matches'],
   },
   {

@@ -51,8 +51,8 @@ export function parseRequestInfo(method: string, url: string): RequestInfo {
   if (names[0] === 'watch') return { ...place, ...readNames(names.slice(1)), verb: 'watch' };
   const found = readNames(names);
   const verb = findVerb(method, found.name, query.get('watch'));
-  const isSearch = verb === 'list' || verb === 'watch';
-  const name = isSearch ? selectedName(query.get('fieldSelector')) : found.name;
+  const isListOrWatch = verb === 'list' || verb === 'watch';
+  const name = isListOrWatch ? selectedName(query.get('fieldSelector')) : found.name;
   return { ...place, ...found, verb, name };
 }
 
@@ -77,9 +77,9 @@ export function findPath(
   const rows = lists.flatMap(({ groupVersion, resources }) =>
     resources.filter((row) => !row.name.includes('/')).map((row) => ({ groupVersion, row })),
   );
-  const inFull = word.toLowerCase();
+  const lower = word.toLowerCase();
   const found =
-    rows.find(({ row }) => [row.name, row.singularName, row.kind.toLowerCase()].includes(inFull)) ??
+    rows.find(({ row }) => [row.name, row.singularName, row.kind.toLowerCase()].includes(lower)) ??
     rows.find(({ row }) => row.shortNames?.includes(word));
   if (!found) return undefined;
   const { groupVersion, row } = found;

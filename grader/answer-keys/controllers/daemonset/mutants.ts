@@ -6,23 +6,24 @@ const present = 'const present = pods.filter(({ metadata }) => !metadata.deletio
 export const mutants: Mutant[] = [
   {
     name: 'no-schedule-ends-running-pods',
-    find: "const shouldContinue = isChosen && !refuses('NoExecute');",
-    replace: "const shouldContinue = isChosen && !refuses('NoExecute') && !refuses('NoSchedule');",
+    find: "const shouldContinue = isChosen && !hasEffect('NoExecute');",
+    replace:
+      "const shouldContinue = isChosen && !hasEffect('NoExecute') && !hasEffect('NoSchedule');",
     fails: [
       'Node eligibility > keeps new Pods off a NoSchedule node, but lets an existing one stay (rule 2)',
     ],
   },
   {
     name: 'no-execute-lets-new-pods-come',
-    find: "shouldRun: shouldContinue && !refuses('NoSchedule')",
-    replace: "shouldRun: isChosen && !refuses('NoSchedule')",
+    find: "shouldRun: shouldContinue && !hasEffect('NoSchedule')",
+    replace: "shouldRun: isChosen && !hasEffect('NoSchedule')",
     fails: [
       'Node eligibility > keeps new Pods off a NoExecute node, and removes an existing one (rule 3)',
     ],
   },
   {
     name: 'every-taint-refuses',
-    find: "shouldRun: shouldContinue && !refuses('NoSchedule')",
+    find: "shouldRun: shouldContinue && !hasEffect('NoSchedule')",
     replace: 'shouldRun: shouldContinue && taints.length === 0',
     fails: ['Node eligibility > ignores taints with other effects (rule 3)'],
   },
@@ -36,9 +37,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'pods-stay-where-they-are-not-chosen',
-    find: "const shouldContinue = isChosen && !refuses('NoExecute');\n  return { shouldRun: shouldContinue &&",
+    find: "const shouldContinue = isChosen && !hasEffect('NoExecute');\n  return { shouldRun: shouldContinue &&",
     replace:
-      "const shouldContinue = !refuses('NoExecute');\n  return { shouldRun: isChosen && shouldContinue &&",
+      "const shouldContinue = !hasEffect('NoExecute');\n  return { shouldRun: isChosen && shouldContinue &&",
     fails: [
       'Node eligibility > runs a Pod on a chosen node with no taints, but not on an unchosen one (rule 1)',
     ],
@@ -100,40 +101,40 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-failed-pod-is-replaced-at-once',
-    find: 'if (shouldRun && there.length === 0) missing.push(node.name);',
-    replace: 'if (shouldRun && there.every(hasEnded)) missing.push(node.name);',
+    find: 'if (shouldRun && onNode.length === 0) missing.push(node.name);',
+    replace: 'if (shouldRun && onNode.every(hasEnded)) missing.push(node.name);',
     fails: ['All nodes > waits until the old Pod is gone before replacing it (rule 8)'],
   },
   {
     name: 'does-not-wait-for-the-old-pod',
-    find: 'if (shouldRun && there.length === 0) missing.push(node.name);',
+    find: 'if (shouldRun && onNode.length === 0) missing.push(node.name);',
     replace:
-      'if (shouldRun && there.every(({ metadata }) => metadata.deletionTimestamp)) missing.push(node.name);',
+      'if (shouldRun && onNode.every(({ metadata }) => metadata.deletionTimestamp)) missing.push(node.name);',
     fails: ['All nodes > waits until the old Pod is gone before replacing it (rule 8)'],
   },
   {
     name: 'forgets-pods-without-a-node',
-    find: 'const there = pods.filter((pod) => targetNode(pod) === node.name);',
-    replace: 'const there = pods.filter((pod) => pod.spec?.nodeName === node.name);',
+    find: 'const onNode = pods.filter((pod) => targetNode(pod) === node.name);',
+    replace: 'const onNode = pods.filter((pod) => pod.spec?.nodeName === node.name);',
     fails: ['All nodes > counts an unscheduled Pod toward its target node (rule 8)'],
   },
   {
     name: 'a-plain-object-is-the-table',
-    find: 'const there = pods.filter((pod) => targetNode(pod) === node.name);',
+    find: 'const onNode = pods.filter((pod) => targetNode(pod) === node.name);',
     replace:
-      'const table: Record<string, Stored<Pod>[]> = {};\n    for (const pod of pods) if (targetNode(pod) === node.name) table[node.name] = [...(table[node.name] ?? []), pod];\n    const there = table[node.name] ?? [];',
+      'const table: Record<string, Stored<Pod>[]> = {};\n    for (const pod of pods) if (targetNode(pod) === node.name) table[node.name] = [...(table[node.name] ?? []), pod];\n    const onNode = table[node.name] ?? [];',
     fails: ['All nodes > accepts any node name (rules 8 to 10)'],
   },
   {
     name: 'creates-where-a-pod-can-only-stay',
-    find: 'if (shouldRun && there.length === 0)',
-    replace: 'if (shouldContinue && there.length === 0)',
+    find: 'if (shouldRun && onNode.length === 0)',
+    replace: 'if (shouldContinue && onNode.length === 0)',
     fails: ["All nodes > skips nodes that shouldn't run a Pod (rule 8)"],
   },
   {
     name: 'ends-pods-where-no-new-one-would-come',
-    find: 'findSurplus(there, shouldContinue)',
-    replace: 'findSurplus(there, shouldRun)',
+    find: 'findSurplus(onNode, shouldContinue)',
+    replace: 'findSurplus(onNode, shouldRun)',
     fails: ["All nodes > keeps a Pod on a node where a new one wouldn't start (rule 9)"],
   },
   {

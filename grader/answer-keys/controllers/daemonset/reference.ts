@@ -40,9 +40,9 @@ export interface DaemonPod {
  * Upstream: kubernetes v1.32, pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
  */
 export function judgeNode({ isChosen, taints }: DaemonNode): NodeVerdict {
-  const refuses = (wanted: string) => taints.some(({ effect }) => effect === wanted);
-  const shouldContinue = isChosen && !refuses('NoExecute');
-  return { shouldRun: shouldContinue && !refuses('NoSchedule'), shouldContinue };
+  const hasEffect = (wanted: string) => taints.some(({ effect }) => effect === wanted);
+  const shouldContinue = isChosen && !hasEffect('NoExecute');
+  return { shouldRun: shouldContinue && !hasEffect('NoSchedule'), shouldContinue };
 }
 
 /**
@@ -81,9 +81,9 @@ export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod
   );
   for (const node of nodes) {
     const { shouldRun, shouldContinue } = judgeNode(node);
-    const there = pods.filter((pod) => targetNode(pod) === node.name);
-    if (shouldRun && there.length === 0) missing.push(node.name);
-    surplus.push(...findSurplus(there, shouldContinue));
+    const onNode = pods.filter((pod) => targetNode(pod) === node.name);
+    if (shouldRun && onNode.length === 0) missing.push(node.name);
+    surplus.push(...findSurplus(onNode, shouldContinue));
   }
   return { missing, surplus };
 }

@@ -4,16 +4,16 @@ import type { Mutant } from '../../../author/mutant.ts';
 export const mutants: Mutant[] = [
   {
     name: 'surge-rounds-down',
-    find: 'Math.ceil(inPods(rollingUpdate?.maxSurge, wanted))',
-    replace: 'Math.floor(inPods(rollingUpdate?.maxSurge, wanted))',
+    find: 'Math.ceil(toCount(rollingUpdate?.maxSurge, wanted))',
+    replace: 'Math.floor(toCount(rollingUpdate?.maxSurge, wanted))',
     fails: [
       'Surge and unavailability > rounds a maxSurge percentage up and a maxUnavailable percentage down',
     ],
   },
   {
     name: 'unavailable-rounds-up',
-    find: 'Math.floor(inPods(rollingUpdate?.maxUnavailable, wanted))',
-    replace: 'Math.ceil(inPods(rollingUpdate?.maxUnavailable, wanted))',
+    find: 'Math.floor(toCount(rollingUpdate?.maxUnavailable, wanted))',
+    replace: 'Math.ceil(toCount(rollingUpdate?.maxUnavailable, wanted))',
     fails: [
       'Surge and unavailability > rounds a maxSurge percentage up and a maxUnavailable percentage down',
     ],
@@ -85,16 +85,16 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'broken-pods-stay',
-    find: 'takeAway(byTurn, budget, sizeOf, useless)',
-    replace: 'takeAway(byTurn, 0, sizeOf, useless)',
+    find: 'removePods(byCreation, budget, sizeOf, unavailable)',
+    replace: 'removePods(byCreation, 0, sizeOf, unavailable)',
     fails: [
       'Scaling down > removes unavailable Pods first, even though that frees no room for others',
     ],
   },
   {
     name: 'all-broken-pods-go-at-once',
-    find: 'takeAway(byTurn, budget, sizeOf, useless)',
-    replace: 'takeAway(byTurn, 9999, sizeOf, useless)',
+    find: 'removePods(byCreation, budget, sizeOf, unavailable)',
+    replace: 'removePods(byCreation, 9999, sizeOf, unavailable)',
     fails: [
       'Scaling down > removes unavailable Pods first, even though that frees no room for others',
     ],
@@ -109,20 +109,20 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the-newest-old-one-shrinks-first',
-    find: 'const byTurn = oldSets.toSorted(byAge);',
-    replace: 'const byTurn = oldSets.toSorted(byAge).reverse();',
+    find: 'const byCreation = oldSets.toSorted(byAge);',
+    replace: 'const byCreation = oldSets.toSorted(byAge).reverse();',
     fails: ['Scaling down > empties the oldest ReplicaSet before the next, breaking ties by name'],
   },
   {
     name: 'old-ones-shrink-in-the-order-given',
-    find: 'const byTurn = oldSets.toSorted(byAge);',
-    replace: 'const byTurn = oldSets;',
+    find: 'const byCreation = oldSets.toSorted(byAge);',
+    replace: 'const byCreation = oldSets;',
     fails: ['Scaling down > empties the oldest ReplicaSet before the next, breaking ties by name'],
   },
   {
     name: 'sorts-the-old-ones-in-place',
-    find: 'const byTurn = oldSets.toSorted(byAge);',
-    replace: 'const byTurn = (oldSets as ReplicaSet[]).sort(byAge);',
+    find: 'const byCreation = oldSets.toSorted(byAge);',
+    replace: 'const byCreation = (oldSets as ReplicaSet[]).sort(byAge);',
     fails: ["Scaling down > doesn't modify its arguments"],
   },
   {

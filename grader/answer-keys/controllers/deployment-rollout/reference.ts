@@ -62,14 +62,14 @@ export function fencePosts(deployment: Deployment): FencePosts {
   const { type, rollingUpdate } = deployment.spec?.strategy ?? {};
   if (type === 'Recreate') return { maxSurge: 0, maxUnavailable: 0 };
   const wanted = wantedPods(deployment);
-  const maxSurge = Math.ceil(inPods(rollingUpdate?.maxSurge, wanted));
-  const maxUnavailable = Math.floor(inPods(rollingUpdate?.maxUnavailable, wanted));
+  const maxSurge = Math.ceil(toCount(rollingUpdate?.maxSurge, wanted));
+  const maxUnavailable = Math.floor(toCount(rollingUpdate?.maxUnavailable, wanted));
   // With no room above or below, the rollout could never advance.
   const least = maxSurge === 0 ? 1 : 0;
   return { maxSurge, maxUnavailable: Math.min(Math.max(maxUnavailable, least), wanted) };
 }
 
-function inPods(value: number | string = '25%', wanted: number): number {
+function toCount(value: number | string = '25%', wanted: number): number {
   return typeof value === 'number' ? value : (Number.parseInt(value, 10) * wanted) / 100;
 }
 
@@ -103,25 +103,25 @@ export function oldReplicaSetSizes(
   // Only new Pods that are already serving can make up for old ones.
   const budget = sumOf(oldSets, sizeOf) + availablePods(newSet) - minAvailable;
   if (budget <= 0) return {};
-  const byTurn = oldSets.toSorted(byAge);
-  const useless = (set: ReplicaSet) => Math.max(0, sizeOf(set) - availablePods(set));
-  const cleaned = takeAway(byTurn, budget, sizeOf, useless);
+  const byCreation = oldSets.toSorted(byAge);
+  const unavailable = (set: ReplicaSet) => Math.max(0, sizeOf(set) - availablePods(set));
+  const cleaned = removePods(byCreation, budget, sizeOf, unavailable);
   const rest = (set: ReplicaSet) => cleaned[replicaSetName(set)]!;
   const spare = sumOf([newSet, ...oldSets], availablePods) - minAvailable;
-  return takeAway(byTurn, spare, rest, rest);
+  return removePods(byCreation, spare, rest, rest);
 }
 
-/** Removes up to `count` Pods, one ReplicaSet at a time, taking no more from each than `most` allows. */
-function takeAway(
+/** Removes up to `count` Pods, one ReplicaSet at a time, taking no more from each than `limit` allows. */
+function removePods(
   sets: readonly ReplicaSet[],
   count: number,
   size: (set: ReplicaSet) => number,
-  most: (set: ReplicaSet) => number,
+  limit: (set: ReplicaSet) => number,
 ): Sizes {
   const sizes: Sizes = {};
   let left = Math.max(0, count);
   for (const set of sets) {
-    const taken = Math.min(left, most(set));
+    const taken = Math.min(left, limit(set));
     sizes[replicaSetName(set)] = size(set) - taken;
     left -= taken;
   }

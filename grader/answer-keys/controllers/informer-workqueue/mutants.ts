@@ -84,9 +84,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'tells-before-the-cache-has-lost-it',
-    find: '    if (!this.#cache.delete(key)) return;\n    for (const handler of this.#handlers) handler.onDelete?.(told);',
+    find: '    if (!this.#cache.delete(key)) return;\n    for (const handler of this.#handlers) handler.onDelete?.(payload);',
     replace:
-      '    if (!this.#cache.has(key)) return;\n    for (const handler of this.#handlers) handler.onDelete?.(told);\n    this.#cache.delete(key);',
+      '    if (!this.#cache.has(key)) return;\n    for (const handler of this.#handlers) handler.onDelete?.(payload);\n    this.#cache.delete(key);',
     fails: [
       'Watch > updates the cache before calling a handler',
       'Relisting > updates the cache before calling a handler',
@@ -507,8 +507,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-on-delete-out-of-its-handler',
-    find: 'handler.onDelete?.(told)',
-    replace: '{\n      const { onDelete } = handler;\n      onDelete?.(told);\n    }',
+    find: 'handler.onDelete?.(payload)',
+    replace: '{\n      const { onDelete } = handler;\n      onDelete?.(payload);\n    }',
     fails: ['Watch > lets a handler use `this` in onUpdate and onDelete, and keep the objects'],
   },
   {

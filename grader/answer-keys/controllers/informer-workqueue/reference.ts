@@ -104,9 +104,9 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
       else handler.onAdd?.(object, isInInitialList);
   }
 
-  #remove(key: string, told: Stored<T> | Tombstone<T>): void {
+  #remove(key: string, payload: Stored<T> | Tombstone<T>): void {
     if (!this.#cache.delete(key)) return;
-    for (const handler of this.#handlers) handler.onDelete?.(told);
+    for (const handler of this.#handlers) handler.onDelete?.(payload);
   }
 }
 

@@ -216,7 +216,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'notes-a-pod-at-each-look',
-    find: 'podOutcome(pod) === outcome && !isNoted(pod.metadata.uid)',
+    find: 'podOutcome(pod) === outcome && !isCounted(pod.metadata.uid)',
     replace: 'podOutcome(pod) === outcome',
     fails: ['Counting once > lists a Pod with a finalizer only once, even across repeated calls'],
   },

@@ -115,10 +115,10 @@ export function countPods(counts: PodCounts, pods: readonly Stored<Pod>[]): PodC
   const { succeeded, failed } = counts.uncountedTerminatedPods;
   const held = pods.filter(hasJobFinalizer);
   const isHeld = (uid: string) => held.some(({ metadata }) => metadata.uid === uid);
-  const isNoted = (uid: string) => succeeded.includes(uid) || failed.includes(uid);
+  const isCounted = (uid: string) => succeeded.includes(uid) || failed.includes(uid);
   const findNew = (outcome: PodOutcome) =>
     held
-      .filter((pod) => podOutcome(pod) === outcome && !isNoted(pod.metadata.uid))
+      .filter((pod) => podOutcome(pod) === outcome && !isCounted(pod.metadata.uid))
       .map(({ metadata }) => metadata.uid);
   return {
     succeeded: counts.succeeded + succeeded.filter((uid) => !isHeld(uid)).length,

@@ -187,7 +187,7 @@ export class NodeLifecycleController implements Controller {
     for (const [zone, rate] of Object.entries(evictionRates(nodes)))
       this.#queueOf(zone).setRate(rate, now);
     const cutOff = isCutOff(nodes);
-    for (const node of nodes) this.#judge(node, cutOff);
+    for (const node of nodes) this.#check(node, cutOff);
     for (const queue of this.#queues.values()) {
       const name = queue.next(now);
       const node = nodes.find((each) => keyOf(each) === name);
@@ -196,7 +196,7 @@ export class NodeLifecycleController implements Controller {
   }
 
   /** A node that should have an eviction taint either has one already or waits for its turn. */
-  #judge(node: Stored<Node>, cutOff: boolean): void {
+  #check(node: Stored<Node>, cutOff: boolean): void {
     const ready = readyOf(node)?.status;
     const healthy = cutOff || ready === 'True';
     const tainted = hasEvictionTaint(node);

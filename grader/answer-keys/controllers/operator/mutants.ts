@@ -201,7 +201,7 @@ export const mutants: Mutant[] = [
   {
     name: 'reads-the-directory-from-the-cache',
     find: "const [directory] = client.list('configmaps', websiteDirectory.namespace, selection).items;",
-    replace: "const directory = this.#given.informers.configmaps.get('kube-public', 'websites');",
+    replace: "const directory = this.#deps.informers.configmaps.get('kube-public', 'websites');",
     fails: ['Fault tolerance > tolerates lag in any cache'],
   },
   {
@@ -246,7 +246,7 @@ export const mutants: Mutant[] = [
     name: 'deletes-a-child-without-its-uid',
     find: '    this.#setEntry(site, undefined);\n',
     replace:
-      "    for (const child of this.#given.client.list('services', site.metadata.namespace).items)\n      if (controllerOf(child)?.uid === site.metadata.uid)\n        this.#given.client.delete('services', child.metadata.namespace ?? '', child.metadata.name);\n    this.#setEntry(site, undefined);\n",
+      "    for (const child of this.#deps.client.list('services', site.metadata.namespace).items)\n      if (controllerOf(child)?.uid === site.metadata.uid)\n        this.#deps.client.delete('services', child.metadata.namespace ?? '', child.metadata.name);\n    this.#setEntry(site, undefined);\n",
     fails: ["Fault tolerance > handles someone else's object replacing a child before any write"],
   },
   {
@@ -258,8 +258,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'knows-no-tombstones',
-    find: "hear('lastKnown' in gone ? gone.lastKnown : gone)",
-    replace: 'hear(gone as KubernetesObject)',
+    find: "handle('lastKnown' in gone ? gone.lastKnown : gone)",
+    replace: 'handle(gone as KubernetesObject)',
     fails: ['Fault tolerance > tolerates a cache that misses a deletion'],
   },
 ];

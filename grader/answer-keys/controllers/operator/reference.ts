@@ -47,15 +47,15 @@ const finalizer = 'course.example/directory';
  * name, so the apiserver rejects duplicates. Owner references clean up the children, and a finalizer cleans up the entry.
  */
 export class WebsiteOperator implements Controller {
-  readonly #given: OperatorDependencies;
+  readonly #deps: OperatorDependencies;
 
   constructor(given: OperatorDependencies) {
-    this.#given = given;
+    this.#deps = given;
     const { informers, queue } = given;
     // An object with a Website's name is the Website itself, its child, or someone else's object that's in the way.
     for (const informer of Object.values(informers))
-      follow(informer, (object) => queue.add(keyOf(object)));
-    follow(informers.configmaps, (object) => {
+      onChange(informer, (object) => queue.add(keyOf(object)));
+    onChange(informers.configmaps, (object) => {
       if (keyOf(object) !== keyOf({ metadata: websiteDirectory })) return;
       for (const site of informers.websites.list()) queue.add(keyOf(site));
     });
@@ -64,7 +64,7 @@ export class WebsiteOperator implements Controller {
   /** If this throws an ApiError, it's retried later with the same key. */
   sync(key: string): SyncResult {
     const { namespace, name } = splitKey(key);
-    const site = this.#given.informers.websites.get(namespace, name);
+    const site = this.#deps.informers.websites.get(namespace, name);
     if (!site) return;
     if (site.metadata.deletionTimestamp) this.#release(site);
     else this.#run(this.#hold(site));
@@ -85,7 +85,7 @@ export class WebsiteOperator implements Controller {
 
   #setFinalizers(site: Stored<Website>, finalizers: string[] | undefined): Stored<Website> {
     const metadata = { ...site.metadata, finalizers };
-    return this.#given.client.update(websites, { ...site, metadata });
+    return this.#deps.client.update(websites, { ...site, metadata });
   }
 
   #run(site: Stored<Website>): void {
@@ -102,13 +102,13 @@ export class WebsiteOperator implements Controller {
   /** Asks the apiserver, because a stale cache may show an old Deployment that happens to match the new spec. */
   #isServing(site: Stored<Website>): boolean {
     const { namespace = '', name } = site.metadata;
-    const deployment = this.#given.client.get('deployments', namespace, name);
+    const deployment = this.#deps.client.get('deployments', namespace, name);
     return contains(deployment, deploymentFor(site)) && isRolledOut(deployment);
   }
 
   /** Creates or repairs a child. Returns undefined if another object has its name. */
   #ensure<R extends Child>(resource: R, site: Stored<Website>, wanted: OperatorTypes[R]) {
-    const { client, informers } = this.#given;
+    const { client, informers } = this.#deps;
     const { namespace = '', name, uid } = site.metadata;
     const found = informers[resource].get(namespace, name) as Stored<OperatorTypes[R]> | undefined;
     if (!found) return client.create(resource, { ...wanted, metadata: childMetadata(site) });
@@ -119,7 +119,7 @@ export class WebsiteOperator implements Controller {
 
   /** Asks the apiserver, because a stale cache may hide an entry that needs removing. */
   #setEntry({ metadata }: Stored<Website>, url: string | undefined): void {
-    const { client } = this.#given;
+    const { client } = this.#deps;
     const key = `${metadata.namespace}.${metadata.name}`;
     const selection = { fieldSelector: `metadata.name=${websiteDirectory.name}` };
     const [directory] = client.list('configmaps', websiteDirectory.namespace, selection).items;
@@ -131,7 +131,7 @@ export class WebsiteOperator implements Controller {
   }
 
   #report(site: Stored<Website>, url: string | undefined, reason: string): void {
-    const { client, clock } = this.#given;
+    const { client, clock } = this.#deps;
     const before = site.status?.conditions?.find(({ type }) => type === 'Ready');
     const status = reason === 'Available' ? 'True' : 'False';
     const lastTransitionTime =
@@ -143,11 +143,11 @@ export class WebsiteOperator implements Controller {
   }
 }
 
-function follow(informer: Informer, hear: (object: KubernetesObject) => void): void {
+function onChange(informer: Informer, handle: (object: KubernetesObject) => void): void {
   informer.addEventHandler({
-    onAdd: hear,
-    onUpdate: (_, after) => hear(after),
-    onDelete: (gone) => hear('lastKnown' in gone ? gone.lastKnown : gone),
+    onAdd: handle,
+    onUpdate: (_, after) => handle(after),
+    onDelete: (gone) => handle('lastKnown' in gone ? gone.lastKnown : gone),
   });
 }
 

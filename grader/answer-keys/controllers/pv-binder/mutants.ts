@@ -82,7 +82,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-a-reserved-volume-that-is-too-small',
-    find: 'able.find((volume) => isReservedFor',
+    find: 'candidates.find((volume) => isReservedFor',
     replace: 'volumes.find((volume) => isReservedFor',
     fails: ['Reserved volumes > skips a reserved volume that is too small (rule 8)'],
   },
@@ -165,9 +165,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the-list-is-sorted-in-place',
-    find: 'const able = volumes.filter(',
+    find: 'const candidates = volumes.filter(',
     replace:
-      '(volumes as Stored<PersistentVolume>[]).sort(compareFit);\n  const able = volumes.filter(',
+      '(volumes as Stored<PersistentVolume>[]).sort(compareFit);\n  const candidates = volumes.filter(',
     fails: ["The best fit > doesn't modify the input array (rule 6)"],
   },
   {
@@ -439,9 +439,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'looks-only-at-the-first-reserved-volume',
-    find: 'able.find((volume) => isReservedFor(volume, claim));',
+    find: 'candidates.find((volume) => isReservedFor(volume, claim));',
     replace:
-      '[volumes.find((volume) => isReservedFor(volume, claim))].find((x) => able.includes(x!));',
+      '[volumes.find((volume) => isReservedFor(volume, claim))].find((x) => candidates.includes(x!));',
     fails: ['Reserved volumes > skips a reserved volume that is too small (rule 8)'],
   },
   {

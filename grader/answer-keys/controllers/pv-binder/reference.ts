@@ -63,13 +63,13 @@ export function findVolume(
   waits: boolean,
 ): Stored<PersistentVolume> | undefined {
   const { volumeName } = claim.spec ?? {};
-  const able = volumes.filter(
+  const candidates = volumes.filter(
     (volume) => canServe(volume, claim) && (!volumeName || volume.metadata.name === volumeName),
   );
   // This also finds the volume when a crash has interrupted a binding.
-  const reserved = able.find((volume) => isReservedFor(volume, claim));
+  const reserved = candidates.find((volume) => isReservedFor(volume, claim));
   if (reserved || waits) return reserved;
-  return able.filter((volume) => isFreeFor(volume, claim)).sort(compareFit)[0];
+  return candidates.filter((volume) => isFreeFor(volume, claim)).sort(compareFit)[0];
 }
 
 function isFreeFor(

@@ -169,21 +169,22 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'deletes-the-next-while-one-is-going',
-    find: 'if (!isParallel(set)) return { create: [], delete: going };',
-    replace: 'if (!isParallel(set) && going.length > 0) return { create: [], delete: going };',
+    find: 'if (!isParallel(set)) return { create: [], delete: deleting };',
+    replace:
+      'if (!isParallel(set) && deleting.length > 0) return { create: [], delete: deleting };',
     fails: ['Scaling down > waits until a Pod is gone before deleting the next (rule 9)'],
   },
   {
     name: 'waits-for-surplus-pods-further-down',
-    find: 'if (!isParallel(set)) return { create: [], delete: going };',
+    find: 'if (!isParallel(set)) return { create: [], delete: deleting };',
     replace:
-      'const isAnyGoing = surplus.some((each) => pods.get(each)!.metadata.deletionTimestamp);\n    if (!isParallel(set)) return { create: [], delete: isAnyGoing ? [] : going };',
+      'const isAnyGoing = surplus.some((each) => pods.get(each)!.metadata.deletionTimestamp);\n    if (!isParallel(set)) return { create: [], delete: isAnyGoing ? [] : deleting };',
     fails: ['Scaling down > looks only at the highest surplus Pod, not at those below it (rule 9)'],
   },
   {
     name: 'deletes-again-what-is-going',
-    find: 'if (!pods.get(ordinal)!.metadata.deletionTimestamp) going.push(ordinal);',
-    replace: 'going.push(ordinal);',
+    find: 'if (!pods.get(ordinal)!.metadata.deletionTimestamp) deleting.push(ordinal);',
+    replace: 'deleting.push(ordinal);',
     fails: [
       'Scaling down > waits until a Pod is gone before deleting the next (rule 9)',
       'Scaling down > deletes all surplus Pods at once with Parallel, but each only once (rule 10)',
@@ -191,8 +192,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'parallel-waits-for-surplus-pods',
-    find: 'return going.length > 0 ? { create: [], delete: going } : undefined;',
-    replace: 'return surplus.length > 0 ? { create: [], delete: going } : undefined;',
+    find: 'return deleting.length > 0 ? { create: [], delete: deleting } : undefined;',
+    replace: 'return surplus.length > 0 ? { create: [], delete: deleting } : undefined;',
     fails: ["Rolling updates > doesn't wait for surplus Pods with Parallel (rules 10 and 12)"],
   },
   {
@@ -310,9 +311,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'replaces-an-old-pod-while-a-surplus-one-is-going',
-    find: 'if (!isParallel(set)) return { create: [], delete: going };',
+    find: 'if (!isParallel(set)) return { create: [], delete: deleting };',
     replace:
-      'if (!isParallel(set)) return going.length > 0 ? { create: [], delete: going } : undefined;',
+      'if (!isParallel(set)) return deleting.length > 0 ? { create: [], delete: deleting } : undefined;',
     fails: ['Scaling down > waits until a Pod is gone before deleting the next (rule 9)'],
   },
   {

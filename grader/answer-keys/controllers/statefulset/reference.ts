@@ -84,12 +84,12 @@ function fillOrdinals({ set, pods, now }: Situation): Plan | undefined {
 function removeSurplus({ set, pods }: Situation): Plan | undefined {
   const wanted = wantedOrdinals(set);
   const surplus = [...pods.keys()].filter((ordinal) => !wanted.includes(ordinal));
-  const going: number[] = [];
+  const deleting: number[] = [];
   for (const ordinal of surplus.sort((a, b) => b - a)) {
-    if (!pods.get(ordinal)!.metadata.deletionTimestamp) going.push(ordinal);
-    if (!isParallel(set)) return { create: [], delete: going };
+    if (!pods.get(ordinal)!.metadata.deletionTimestamp) deleting.push(ordinal);
+    if (!isParallel(set)) return { create: [], delete: deleting };
   }
-  return going.length > 0 ? { create: [], delete: going } : undefined;
+  return deleting.length > 0 ? { create: [], delete: deleting } : undefined;
 }
 
 /** Deletes a Pod from an old revision so that `fillOrdinals` can replace it. */

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const canVote = 'const free = this.vote === 0 || this.vote === from;';
+const canVote = 'const canVote = this.vote === 0 || this.vote === from;';
 const upToDate = 'return logTerm > lastTerm || (logTerm === lastTerm && index >= lastIndex);';
 const enterNewerTerm = 'if (message.term > this.term) this.#enterTerm(message.term);';
 const randomTimeout = 'electionTick + this.#random.intn(electionTick)';
@@ -14,13 +14,13 @@ export const mutants: Mutant[] = [
   {
     name: 'votes-for-everyone-who-asks',
     find: canVote,
-    replace: 'const free = true;',
+    replace: 'const canVote = true;',
     fails: ['Votes > rejects every other candidate in that term (rule 4)', oneLeader],
   },
   {
     name: 'refuses-the-same-candidate-the-second-time',
     find: canVote,
-    replace: 'const free = this.vote === 0;',
+    replace: 'const canVote = this.vote === 0;',
     fails: [
       'Votes > grants its vote to the same candidate again, in case the first response was lost (rule 4)',
       "Votes > doesn't vote for another candidate after restarting right after a vote (rules 1 and 4)",
@@ -34,8 +34,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'notes-the-vote-that-it-refuses',
-    find: '    if (granted) {\n      this.vote = from;\n      this.#waited = 0;\n    }\n',
-    replace: '    this.vote = from;\n    if (granted) this.#waited = 0;\n',
+    find: '    if (granted) {\n      this.vote = from;\n      this.#elapsed = 0;\n    }\n',
+    replace: '    this.vote = from;\n    if (granted) this.#elapsed = 0;\n',
     fails: ['Votes > rejects every other candidate in that term (rule 4)'],
   },
   {
@@ -106,8 +106,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'does-not-look-at-the-log',
-    find: 'free && isUpToDate(request, this.config.log)',
-    replace: 'free',
+    find: 'canVote && isUpToDate(request, this.config.log)',
+    replace: 'canVote',
     fails: [
       'Votes > rejects a candidate whose log is behind, by last term and then length (rule 5)',
       'Terms > never elects a leader whose log is behind a majority',
@@ -116,21 +116,21 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'waits-afresh-although-it-refuses',
-    find: '    if (granted) {\n      this.vote = from;\n      this.#waited = 0;\n    }\n',
-    replace: '    if (granted) this.vote = from;\n    this.#waited = 0;\n',
+    find: '    if (granted) {\n      this.vote = from;\n      this.#elapsed = 0;\n    }\n',
+    replace: '    if (granted) this.vote = from;\n    this.#elapsed = 0;\n',
     fails: ["Votes > doesn't reset the election timer when it rejects a candidate (rules 4 and 6)"],
   },
   {
     name: 'goes-on-waiting-after-a-vote',
-    find: '      this.vote = from;\n      this.#waited = 0;\n',
+    find: '      this.vote = from;\n      this.#elapsed = 0;\n',
     replace: '      this.vote = from;\n',
     fails: ['Votes > resets the election timer when it grants its vote (rule 6)'],
   },
   {
     name: 'goes-on-waiting-when-it-gives-its-vote-again',
-    find: '    if (granted) {\n      this.vote = from;\n      this.#waited = 0;\n    }\n',
+    find: '    if (granted) {\n      this.vote = from;\n      this.#elapsed = 0;\n    }\n',
     replace:
-      '    if (granted && this.vote === 0) this.#waited = 0;\n    if (granted) this.vote = from;\n',
+      '    if (granted && this.vote === 0) this.#elapsed = 0;\n    if (granted) this.vote = from;\n',
     fails: [
       'Votes > resets the election timer when it votes for the same candidate again (rule 6)',
     ],
@@ -141,8 +141,8 @@ export const mutants: Mutant[] = [
     this.term = term;
     this.vote = 0;
     this.leader = 0;
-    this.#drawTimeout();`,
-    replace: `    if (this.role !== 'leader') this.#drawTimeout();
+    this.#resetTimeout();`,
+    replace: `    if (this.role !== 'leader') this.#resetTimeout();
     this.role = 'follower';
     this.term = term;
     this.vote = 0;
@@ -153,7 +153,7 @@ export const mutants: Mutant[] = [
     name: 'waits-afresh-after-any-message',
     find: '    if (message.term < this.term) return this.#refuseOld(message);',
     replace:
-      '    this.#waited = 0;\n    if (message.term < this.term) return this.#refuseOld(message);',
+      '    this.#elapsed = 0;\n    if (message.term < this.term) return this.#refuseOld(message);',
     fails: [
       "Winning > doesn't reset the election timer on a vote response, as a follower or a candidate (rules 2 and 9)",
       "Votes > doesn't reset the election timer when it rejects a candidate (rules 4 and 6)",
@@ -291,14 +291,14 @@ export const mutants: Mutant[] = [
   {
     name: 'keeps-quiet-after-its-victory',
     find: '    return this.#sendHeartbeats();\n  }\n\n  #sendHeartbeats',
-    replace: '    this.#waited = 0;\n    return [];\n  }\n\n  #sendHeartbeats',
+    replace: '    this.#elapsed = 0;\n    return [];\n  }\n\n  #sendHeartbeats',
     fails: [
       'Winning > becomes the leader on the deciding vote, and tells all other nodes immediately (rule 7)',
     ],
   },
   {
     name: 'sends-heartbeats-at-every-tick',
-    find: 'return this.#waited < this.config.heartbeatTick ? [] : this.#sendHeartbeats();',
+    find: 'return this.#elapsed < this.config.heartbeatTick ? [] : this.#sendHeartbeats();',
     replace: 'return this.#sendHeartbeats();',
     fails: [
       'Leading and following > sends all other nodes a heartbeat every heartbeatTick ticks (rule 11)',
@@ -306,9 +306,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'loses-patience-with-itself',
-    find: "if (this.role !== 'leader') return this.#waited < this.#timeout ? [] : this.#campaign();",
+    find: "if (this.role !== 'leader') return this.#elapsed < this.#timeout ? [] : this.#campaign();",
     replace: `if (this.role !== 'leader' || this.#random.next() < 0.2)
-      return this.#waited < this.#timeout && this.role !== 'leader' ? [] : this.#campaign();`,
+      return this.#elapsed < this.#timeout && this.role !== 'leader' ? [] : this.#campaign();`,
     fails: ['Leading and following > remains the leader however long nobody responds (rule 11)'],
   },
   {
@@ -444,8 +444,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'sends-heartbeats-as-often-in-every-cluster',
-    find: 'this.#waited < this.config.heartbeatTick',
-    replace: 'this.#waited < 2',
+    find: 'this.#elapsed < this.config.heartbeatTick',
+    replace: 'this.#elapsed < 2',
     fails: ['Leading and following > uses the configured heartbeatTick (rule 11)'],
   },
   {
@@ -491,8 +491,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'limits-the-ticks-between-heartbeats',
-    find: 'this.#waited < this.config.heartbeatTick',
-    replace: 'this.#waited < Math.min(this.config.heartbeatTick, 5)',
+    find: 'this.#elapsed < this.config.heartbeatTick',
+    replace: 'this.#elapsed < Math.min(this.config.heartbeatTick, 5)',
     fails: [
       'Leading and following > supports a large heartbeatTick, over half of electionTick (rule 11)',
     ],
@@ -513,9 +513,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'looks-at-its-log-only-for-the-first-request',
-    find: '  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const free = this.vote === 0 || this.vote === from;\n    const granted = free && isUpToDate(request, this.config.log);',
+    find: '  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const canVote = this.vote === 0 || this.vote === from;\n    const granted = canVote && isUpToDate(request, this.config.log);',
     replace:
-      '  #end?: LogEnd;\n  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const free = this.vote === 0 || this.vote === from;\n    this.#end ??= { lastIndex: this.config.log.lastIndex, lastTerm: this.config.log.lastTerm };\n    const granted = free && isUpToDate(request, this.#end);',
+      '  #end?: LogEnd;\n  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const canVote = this.vote === 0 || this.vote === from;\n    this.#end ??= { lastIndex: this.config.log.lastIndex, lastTerm: this.config.log.lastTerm };\n    const granted = canVote && isUpToDate(request, this.#end);',
     fails: ['Votes > compares against its log as it is when the request arrives (rules 4 and 5)'],
   },
   {

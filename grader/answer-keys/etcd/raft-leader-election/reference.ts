@@ -30,7 +30,7 @@ export class Election implements ElectionHalf {
   /** Provided: `this.#random.intn(n)` returns a random number from 0 to n-1. */
   readonly #random: Random;
   /** Ticks since the timer was reset, or for a leader, since its last heartbeats. */
-  #waited = 0;
+  #elapsed = 0;
   /** The election timeout, in ticks. */
   #timeout = 0;
   /** The nodes that have voted for this candidate. Using a set means that a duplicate response counts once. */
@@ -41,20 +41,20 @@ export class Election implements ElectionHalf {
     this.#random = seededRandom(config.seed);
     this.term = config.hardState?.term ?? 0;
     this.vote = config.hardState?.vote ?? 0;
-    this.#drawTimeout();
+    this.#resetTimeout();
   }
 
   /** Advances time by one tick. Returns the messages to send, or [] for none. */
   tick(): Message[] {
-    this.#waited += 1;
-    if (this.role !== 'leader') return this.#waited < this.#timeout ? [] : this.#campaign();
-    return this.#waited < this.config.heartbeatTick ? [] : this.#sendHeartbeats();
+    this.#elapsed += 1;
+    if (this.role !== 'leader') return this.#elapsed < this.#timeout ? [] : this.#campaign();
+    return this.#elapsed < this.config.heartbeatTick ? [] : this.#sendHeartbeats();
   }
 
   /** Randomizing makes it unlikely that two nodes campaign at once and split the vote. */
-  #drawTimeout(): void {
+  #resetTimeout(): void {
     const { electionTick } = this.config;
-    this.#waited = 0;
+    this.#elapsed = 0;
     this.#timeout = electionTick + this.#random.intn(electionTick);
   }
 
@@ -64,7 +64,7 @@ export class Election implements ElectionHalf {
     this.term = term;
     this.vote = 0;
     this.leader = 0;
-    this.#drawTimeout();
+    this.#resetTimeout();
   }
 
   #campaign(): Message[] {
@@ -89,7 +89,7 @@ export class Election implements ElectionHalf {
   }
 
   #sendHeartbeats(): Message[] {
-    this.#waited = 0;
+    this.#elapsed = 0;
     return this.#toOthers({ type: 'MsgHeartbeat', commit: 0 });
   }
 
@@ -113,11 +113,11 @@ export class Election implements ElectionHalf {
   /** Handles a candidate's vote request. Returns the response. */
   #answerVote(request: MsgVote): Message {
     const { from } = request;
-    const free = this.vote === 0 || this.vote === from;
-    const granted = free && isUpToDate(request, this.config.log);
+    const canVote = this.vote === 0 || this.vote === from;
+    const granted = canVote && isUpToDate(request, this.config.log);
     if (granted) {
       this.vote = from;
-      this.#waited = 0;
+      this.#elapsed = 0;
     }
     return { ...this.#to(from), type: 'MsgVoteResp', reject: !granted };
   }
@@ -133,7 +133,7 @@ export class Election implements ElectionHalf {
   #follow(leader: number): Message[] {
     this.role = 'follower';
     this.leader = leader;
-    this.#waited = 0;
+    this.#elapsed = 0;
     return [];
   }
 

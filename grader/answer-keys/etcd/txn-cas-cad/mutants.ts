@@ -122,7 +122,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'tells-nothing-to-who-is-turned-down',
-    find: '{ succeeded, revision, current: foundIn(answer)[0] }',
+    find: '{ succeeded, revision, current: foundIn(response)[0] }',
     replace: '{ succeeded, revision }',
     fails: [
       'Conditional writes > writes nothing and returns the current key-value when a swap is stale (rules 5 and 7)',
@@ -138,7 +138,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'asks-again-for-what-is-there',
-    find: 'current: foundIn(answer)[0]',
+    find: 'current: foundIn(response)[0]',
     replace: "current: read(etcd, { op: 'range', key: condition.key })",
     fails: [
       'Conditional writes > sends a single request per call, so nobody can act in between (rule 8)',
@@ -240,7 +240,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'watches-from-the-revision-of-its-own-claim',
-    find: 'startRevision: answer.revision + 1',
+    find: 'startRevision: response.revision + 1',
     replace: 'startRevision: createRevision + 1',
     fails: [
       "Acquiring a lock > changes nothing and keeps the owner's place on a repeated acquire (rule 12)",
@@ -248,8 +248,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'watches-from-one-revision-too-late',
-    find: 'startRevision: answer.revision + 1',
-    replace: 'startRevision: answer.revision + 2',
+    find: 'startRevision: response.revision + 1',
+    replace: 'startRevision: response.revision + 2',
     fails: [
       'Acquiring a lock > makes the next owner wait, with a key to watch and a start revision (rule 14)',
     ],
@@ -289,7 +289,7 @@ export const mutants: Mutant[] = [
     name: 'releases-whatever-claim-is-there',
     find: "return whileHeld(etcd, claim, [{ op: 'deleteRange', key: claim.key }]).succeeded;",
     replace:
-      "const answer = etcd.txn({ compare: [], success: [{ op: 'deleteRange', key: claim.key }], failure: [] });\n  return (answer.responses[0] as { deleted: number }).deleted > 0;",
+      "const response = etcd.txn({ compare: [], success: [{ op: 'deleteRange', key: claim.key }], failure: [] });\n  return (response.responses[0] as { deleted: number }).deleted > 0;",
     fails: [
       "Using and releasing a lock > doesn't release a later claim by the same owner (rules 15 and 17)",
     ],
@@ -398,9 +398,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'passes-claims-without-a-lease',
-    find: 'const claims = foundIn(answer);',
+    find: 'const claims = foundIn(response);',
     replace:
-      'const claims = foundIn(answer).filter((claim) => claim.key === key || !lease || claim.lease);',
+      'const claims = foundIn(response).filter((claim) => claim.key === key || !lease || claim.lease);',
     fails: ['Acquiring a lock > ignores leases when deciding who waits for whom (rule 14)'],
   },
   {
@@ -439,9 +439,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'sorts-the-queue-by-revisions-as-texts',
-    find: 'const claims = foundIn(answer);',
+    find: 'const claims = foundIn(response);',
     replace:
-      'const claims = foundIn(answer).toSorted((a, b) => String(a.createRevision).localeCompare(String(b.createRevision)));',
+      'const claims = foundIn(response).toSorted((a, b) => String(a.createRevision).localeCompare(String(b.createRevision)));',
     fails: [
       'Acquiring a lock > compares revisions as numbers, so 9 comes before 10 (rules 13 and 14)',
     ],

@@ -76,13 +76,15 @@ export function compareAndDelete(etcd: Etcd, key: string, value: string): Attemp
 
 /** Makes a change if the condition holds. A client that loses the race gets the current key-value in the same request. */
 function attempt(etcd: Etcd, condition: Compare, change: RequestOp): Attempt {
-  const answer = etcd.txn({
+  const response = etcd.txn({
     compare: [condition],
     success: [change],
     failure: [{ op: 'range', key: condition.key }],
   });
-  const { succeeded, revision } = answer;
-  return succeeded ? { succeeded, revision } : { succeeded, revision, current: foundIn(answer)[0] };
+  const { succeeded, revision } = response;
+  return succeeded
+    ? { succeeded, revision }
+    : { succeeded, revision, current: foundIn(response)[0] };
 }
 
 /**
@@ -123,17 +125,17 @@ export interface Claim {
  */
 export function acquire(etcd: Etcd, lock: string, owner: string, lease = 0): Claim {
   const key = `${lock}/${owner}`;
-  const answer = etcd.txn({
+  const response = etcd.txn({
     compare: [{ key, target: 'create', result: '=', than: 0 }],
     success: [{ op: 'put', key, value: '', lease }, queue(lock)],
     failure: [queue(lock)],
   });
-  const claims = foundIn(answer);
+  const claims = foundIn(response);
   const place = claims.findIndex((claim) => claim.key === key);
   const { createRevision } = claims[place] as KeyValue;
   const ahead = claims[place - 1];
   if (!ahead) return { key, createRevision, held: true };
-  const waitFor = { key: ahead.key, startRevision: answer.revision + 1 };
+  const waitFor = { key: ahead.key, startRevision: response.revision + 1 };
   return { key, createRevision, held: false, waitFor };
 }
 

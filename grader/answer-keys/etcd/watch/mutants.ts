@@ -302,7 +302,7 @@ export const mutants: Mutant[] = [
     name: 'tells-what-is-left-with-the-cancellation',
     find: 'revision, events: [], canceled: true',
     replace:
-      'revision, events: this.#readNews({ ...watcher, next: compactRevision + 1 }), canceled: true',
+      'revision, events: this.#readEvents({ ...watcher, next: compactRevision + 1 }), canceled: true',
     fails: [
       "Canceling and compaction > cancels a watcher that didn't drain before a compaction (rule 12)",
     ],
@@ -453,9 +453,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'remembers-the-cancel-of-an-unknown-id',
-    find: '    this.#watchers.delete(watchId);\n  }\n\n  #readNews({ key, options, next }: Watcher): KeyValueEvent[] {\n',
+    find: '    this.#watchers.delete(watchId);\n  }\n\n  #readEvents({ key, options, next }: Watcher): KeyValueEvent[] {\n',
     replace:
-      '    this.#watchers.delete(watchId);\n    this.#ended.add(watchId);\n  }\n  #ended = new Set<number>();\n\n  #readNews(watcher: Watcher): KeyValueEvent[] {\n    if ([...this.#ended].some((id) => this.#watchers.get(id) === watcher)) return [];\n    const { key, options, next } = watcher;\n',
+      '    this.#watchers.delete(watchId);\n    this.#ended.add(watchId);\n  }\n  #ended = new Set<number>();\n\n  #readEvents(watcher: Watcher): KeyValueEvent[] {\n    if ([...this.#ended].some((id) => this.#watchers.get(id) === watcher)) return [];\n    const { key, options, next } = watcher;\n',
     fails: [
       "Canceling and compaction > doesn't end a later watcher when an unused id is canceled (rule 11)",
     ],

@@ -48,7 +48,7 @@ export class WatchHub implements Watchable {
       this.cancel(watchId);
       return [{ watchId, revision, events: [], canceled: true, compactRevision }];
     }
-    const events = this.#readNews(watcher);
+    const events = this.#readEvents(watcher);
     // The watcher is now up to date, even if none of the events were for it.
     watcher.next = Math.max(watcher.next, revision + 1);
     return events.length === 0 ? [] : [{ watchId, revision, events }];
@@ -59,7 +59,7 @@ export class WatchHub implements Watchable {
     this.#watchers.delete(watchId);
   }
 
-  #readNews({ key, options, next }: Watcher): KeyValueEvent[] {
+  #readEvents({ key, options, next }: Watcher): KeyValueEvent[] {
     const events = this.#history
       .changes(next)
       .filter(({ kv }) => isInRange(kv.key, key, options.rangeEnd))

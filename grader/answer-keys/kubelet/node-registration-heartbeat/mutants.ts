@@ -102,9 +102,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'registers-every-time',
-    find: `this.#isRegistered ||= tryTimes(1, () => this.#createOrCorrect());
+    find: `this.#isRegistered ||= tryTimes(1, () => this.#createOrUpdate());
     return this.#isRegistered;`,
-    replace: 'return this.#isRegistered || tryTimes(1, () => this.#createOrCorrect());',
+    replace: 'return this.#isRegistered || tryTimes(1, () => this.#createOrUpdate());',
     fails: ['Registering > does nothing more once the node is registered (rule 8)'],
   },
   {

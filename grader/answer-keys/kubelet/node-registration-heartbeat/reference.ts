@@ -100,11 +100,11 @@ export class NodeHeartbeat {
 
   /** Ensures that the Node exists. Does nothing after the first success. */
   register(): boolean {
-    this.#isRegistered ||= tryTimes(1, () => this.#createOrCorrect());
+    this.#isRegistered ||= tryTimes(1, () => this.#createOrUpdate());
     return this.#isRegistered;
   }
 
-  #createOrCorrect(): void {
+  #createOrUpdate(): void {
     const { client, node } = this.#parts;
     try {
       client.create('nodes', node);

@@ -30,20 +30,20 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'counts-failures-that-are-not-in-a-row',
-    find: 'this.#inRow = answer === this.#last ? this.#inRow + 1 : 1;',
-    replace: "this.#inRow = answer === 'failure' || answer === this.#last ? this.#inRow + 1 : 1;",
+    find: 'this.#streak = answer === this.#last ? this.#streak + 1 : 1;',
+    replace: "this.#streak = answer === 'failure' || answer === this.#last ? this.#streak + 1 : 1;",
     fails: ['Thresholds > ends a streak of failures on a success (rule 2)'],
   },
   {
     name: 'needs-one-answer-too-many',
-    find: "if (this.#inRow < (answer === 'success' ? successThreshold : failureThreshold)) return;",
+    find: "if (this.#streak < (answer === 'success' ? successThreshold : failureThreshold)) return;",
     replace:
-      "if (this.#inRow <= (answer === 'success' ? successThreshold : failureThreshold)) return;",
+      "if (this.#streak <= (answer === 'success' ? successThreshold : failureThreshold)) return;",
     fails: ['Thresholds > needs one success or three consecutive failures by default (rule 2)'],
   },
   {
     name: 'believes-every-answer',
-    find: `    if (this.#inRow < (answer === 'success' ? successThreshold : failureThreshold)) return;
+    find: `    if (this.#streak < (answer === 'success' ? successThreshold : failureThreshold)) return;
 `,
     replace: '',
     fails: ['Thresholds > needs one success or three consecutive failures by default (rule 2)'],
@@ -77,7 +77,7 @@ export const mutants: Mutant[] = [
     find: `    if (answer === undefined) return;
 `,
     replace: `    if (answer === undefined) {
-      this.#inRow = 0;
+      this.#streak = 0;
       return;
     }
 `,
@@ -133,10 +133,10 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-a-success-for-the-end-with-on-failure',
-    find: 'return !terminated || this.#startsAgain(pod);',
+    find: 'return !terminated || this.#willRestart(pod);',
     replace: `return (
         !terminated ||
-        (this.#startsAgain(pod) &&
+        (this.#willRestart(pod) &&
           !(pod.spec?.restartPolicy === 'OnFailure' && terminated.exitCode === 0))
       );`,
     fails: [
@@ -180,7 +180,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'gives-up-with-every-end',
-    find: 'return !terminated || this.#startsAgain(pod);',
+    find: 'return !terminated || this.#willRestart(pod);',
     replace: 'return !terminated;',
     fails: [
       'Container lifecycle > sets failure for every probe type and every state other than running (rules 7 and 8)',
@@ -188,7 +188,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'waits-for-what-never-comes-back',
-    find: 'return !terminated || this.#startsAgain(pod);',
+    find: 'return !terminated || this.#willRestart(pod);',
     replace: 'return true;',
     fails: [
       "Container lifecycle > stops when the container has terminated and won't restart (rule 8)",
@@ -196,8 +196,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'gives-up-while-it-waits',
-    find: 'return !terminated || this.#startsAgain(pod);',
-    replace: 'return this.#startsAgain(pod);',
+    find: 'return !terminated || this.#willRestart(pod);',
+    replace: 'return this.#willRestart(pod);',
     fails: [
       "Container lifecycle > stops when the container has terminated and won't restart (rule 8)",
     ],
@@ -250,14 +250,14 @@ export const mutants: Mutant[] = [
     find: `    const { running, terminated } = status.state ?? {};
     if (!running) {
       this.#result = 'failure';
-      return !terminated || this.#startsAgain(pod);
+      return !terminated || this.#willRestart(pod);
     }
 `,
     replace: `    if ((status.started === true) === (this.#type === 'startup')) return true;
     const { running, terminated } = status.state ?? {};
     if (!running) {
       this.#result = 'failure';
-      return !terminated || this.#startsAgain(pod);
+      return !terminated || this.#willRestart(pod);
     }
 `,
     fails: [
@@ -343,7 +343,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'carries-the-row-over-a-hold',
-    find: `    this.#inRow = 0;
+    find: `    this.#streak = 0;
 `,
     replace: '',
     fails: ['On hold > ends the hold and starts a new streak for a new container (rule 11)'],
@@ -354,13 +354,13 @@ export const mutants: Mutant[] = [
     const { running, terminated } = status.state ?? {};
     if (!running) {
       this.#result = 'failure';
-      return !terminated || this.#startsAgain(pod);
+      return !terminated || this.#willRestart(pod);
     }
 `,
     replace: `    const { running, terminated } = status.state ?? {};
     if (!running) {
       this.#result = 'failure';
-      return !terminated || this.#startsAgain(pod);
+      return !terminated || this.#willRestart(pod);
     }
     if (this.#isOnHold) return true;
 `,
@@ -420,9 +420,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'changes-only-when-the-row-is-exactly-as-long',
-    find: "if (this.#inRow < (answer === 'success' ? successThreshold : failureThreshold)) return;",
+    find: "if (this.#streak < (answer === 'success' ? successThreshold : failureThreshold)) return;",
     replace:
-      "if (this.#inRow !== (answer === 'success' ? successThreshold : failureThreshold)) return;",
+      "if (this.#streak !== (answer === 'success' ? successThreshold : failureThreshold)) return;",
     fails: ['Thresholds > supports a threshold of 30, and recovers after a long streak (rule 2)'],
   },
   {
@@ -449,17 +449,17 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'does-not-ask-while-the-pod-is-pending',
-    find: 'this.#count(answerOf(ask));',
-    replace: "if (pod.status?.phase === 'Pending') return true;this.#count(answerOf(ask));",
+    find: 'this.#count(runProbe(ask));',
+    replace: "if (pod.status?.phase === 'Pending') return true;this.#count(runProbe(ask));",
     fails: [
       'When to probe > probes on every tick, even while the Pod is Pending and not ready (rules 2 and 5)',
     ],
   },
   {
     name: 'liveness-waits-until-the-container-is-ready',
-    find: 'this.#count(answerOf(ask));',
+    find: 'this.#count(runProbe(ask));',
     replace:
-      "if (this.#type === 'liveness' && status.ready === false && this.#container.readinessProbe) return true;this.#count(answerOf(ask));",
+      "if (this.#type === 'liveness' && status.ready === false && this.#container.readinessProbe) return true;this.#count(runProbe(ask));",
     fails: [
       'When to probe > probes on every tick, even while the Pod is Pending and not ready (rules 2 and 5)',
     ],
@@ -503,9 +503,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'skips-a-tick-that-comes-early',
-    find: 'this.#count(answerOf(ask));',
+    find: 'this.#count(runProbe(ask));',
     replace:
-      'if (now > this.askedAt && now - this.askedAt < this.#probe.periodSeconds * 1000) return true;\n    this.askedAt = now;\n    this.#count(answerOf(ask));',
+      'if (now > this.askedAt && now - this.askedAt < this.#probe.periodSeconds * 1000) return true;\n    this.askedAt = now;\n    this.#count(runProbe(ask));',
     fails: [
       'When to probe > probes on every tick, even while the Pod is Pending and not ready (rules 2 and 5)',
     ],
@@ -521,9 +521,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'believes-the-ready-of-the-status',
-    find: 'if (status.containerID !== this.#containerID) this.#meet(status.containerID);',
+    find: 'if (status.containerID !== this.#containerID) this.#track(status.containerID);',
     replace:
-      "if (status.containerID !== this.#containerID) { this.#meet(status.containerID); if (this.#type === 'readiness' && status.ready) this.#result = 'success'; }",
+      "if (status.containerID !== this.#containerID) { this.#track(status.containerID); if (this.#type === 'readiness' && status.ready) this.#result = 'success'; }",
     fails: ['Thresholds > sets the initial result regardless of the container status (rule 1)'],
   },
   {

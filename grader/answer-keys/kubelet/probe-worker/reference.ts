@@ -22,7 +22,7 @@ export class ProbeWorker {
   #containerID = '';
   #result: ProbeResult | undefined;
   #last: Answer | undefined;
-  #inRow = 0;
+  #streak = 0;
   #isOnHold = false;
 
   /** `container` comes from the Pod's spec, and has a probe of this type. */
@@ -50,12 +50,12 @@ export class ProbeWorker {
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return false;
     const status = findStatus(pod, this.#container.name);
     if (!status?.containerID) return true;
-    if (status.containerID !== this.#containerID) this.#meet(status.containerID);
+    if (status.containerID !== this.#containerID) this.#track(status.containerID);
     if (this.#isOnHold) return true;
     const { running, terminated } = status.state ?? {};
     if (!running) {
       this.#result = 'failure';
-      return !terminated || this.#startsAgain(pod);
+      return !terminated || this.#willRestart(pod);
     }
     if (pod.metadata?.deletionTimestamp !== undefined && this.#type !== 'readiness') {
       this.#result = 'success';
@@ -64,18 +64,18 @@ export class ProbeWorker {
     if (this.#isDelayed(running.startedAt, now)) return true;
     // Until the container has started, only the startup probe runs. After that, only the others do.
     if ((status.started === true) === (this.#type === 'startup')) return true;
-    this.#count(answerOf(ask));
+    this.#count(runProbe(ask));
     return true;
   }
 
   /** Starts over, because the old container's result says nothing about the new one. */
-  #meet(containerID: string): void {
+  #track(containerID: string): void {
     this.#containerID = containerID;
     this.#result = firstResult[this.#type];
     this.#isOnHold = false;
   }
 
-  #startsAgain(pod: Pod): boolean {
+  #willRestart(pod: Pod): boolean {
     return pod.spec?.restartPolicy !== 'Never' || this.#container.restartPolicy === 'Always';
   }
 
@@ -86,10 +86,10 @@ export class ProbeWorker {
 
   #count(answer: Answer | undefined): void {
     if (answer === undefined) return;
-    this.#inRow = answer === this.#last ? this.#inRow + 1 : 1;
+    this.#streak = answer === this.#last ? this.#streak + 1 : 1;
     this.#last = answer;
     const { successThreshold, failureThreshold } = this.#probe;
-    if (this.#inRow < (answer === 'success' ? successThreshold : failureThreshold)) return;
+    if (this.#streak < (answer === 'success' ? successThreshold : failureThreshold)) return;
     this.#result = answer;
     if (this.#type === 'startup' || (this.#type === 'liveness' && answer === 'failure'))
       this.#hold();
@@ -98,7 +98,7 @@ export class ProbeWorker {
   /** The container has started or is about to be killed, so leave it alone. The next one starts a new streak. */
   #hold(): void {
     this.#isOnHold = true;
-    this.#inRow = 0;
+    this.#streak = 0;
   }
 }
 
@@ -106,7 +106,7 @@ export class ProbeWorker {
 const firstResult = { liveness: 'success', readiness: 'failure', startup: 'unknown' } as const;
 
 /** Returns undefined if the probe couldn't run, which says nothing about the container. */
-function answerOf(ask: () => Answer): Answer | undefined {
+function runProbe(ask: () => Answer): Answer | undefined {
   try {
     return ask();
   } catch {

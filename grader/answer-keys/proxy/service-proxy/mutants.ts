@@ -101,8 +101,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'throws-dice-before-it-looks-who-was-here',
-    find: '[...again, ...dice]',
-    replace: '[...dice, ...again]',
+    find: '[...again, ...jumps]',
+    replace: '[...jumps, ...again]',
     fails: [`${balancingGroup}sends a returning client to the same endpoint when affinity is on`],
   },
   {
@@ -148,8 +148,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'refuses-the-other-ports-too',
-    find: '[`-A KUBE-SERVICES ${to} -j ${refusal(usable)}`]',
-    replace: '[`-A KUBE-SERVICES -d ${port.clusterIP} -j ${refusal(usable)}`]',
+    find: '[`-A KUBE-SERVICES ${to} -j ${rejectTarget(usable)}`]',
+    replace: '[`-A KUBE-SERVICES -d ${port.clusterIP} -j ${rejectTarget(usable)}`]',
     fails: [`${clusterIPGroup}matches only the Service's own address, port and protocol`],
   },
   {
@@ -179,8 +179,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'refuses-in-the-table-that-only-rewrites',
-    find: 'return { nat: [], filter: [`-A KUBE-SERVICES ${to} -j ${refusal(usable)}`] };',
-    replace: 'return { nat: [`-A KUBE-SERVICES ${to} -j ${refusal(usable)}`], filter: [] };',
+    find: 'return { nat: [], filter: [`-A KUBE-SERVICES ${to} -j ${rejectTarget(usable)}`] };',
+    replace: 'return { nat: [`-A KUBE-SERVICES ${to} -j ${rejectTarget(usable)}`], filter: [] };',
     fails: [`${clusterIPGroup}rejects packets when there are no endpoints`],
   },
   {
@@ -227,8 +227,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'lets-outsiders-wait-for-a-node-without-endpoints',
-    find: 'filter: used.length > 0 ? [] : refused,',
-    replace: 'filter: usable.cluster.length > 0 ? [] : refused,',
+    find: 'filter: used.length > 0 ? [] : rejects,',
+    replace: 'filter: usable.cluster.length > 0 ? [] : rejects,',
     fails: [`${clientIPGroup}drops only external packets when all endpoints are on other nodes`],
   },
   {

@@ -47,12 +47,12 @@ export function balancingRules(
   const again = targets.map(
     (target) => `-A ${chain} -m recent --name ${target} ${seen} -j ${target}`,
   );
-  const dice = targets.map((target, i) => {
+  const jumps = targets.map((target, i) => {
     const left = targets.length - i;
     const share = `-m statistic --mode random --probability ${(1 / left).toFixed(10)} `;
     return `-A ${chain} ${left > 1 ? share : ''}-j ${target}`;
   });
-  return port.affinitySeconds ? [...again, ...dice] : dice;
+  return port.affinitySeconds ? [...again, ...jumps] : jumps;
 }
 
 export function clusterIPRules(
@@ -63,7 +63,7 @@ export function clusterIPRules(
   const isLocal = port.internalPolicy === 'Local';
   const to = `-d ${port.clusterIP} -p ${port.protocol} --dport ${port.port}`;
   if ((isLocal ? usable.local : usable.cluster).length === 0)
-    return { nat: [], filter: [`-A KUBE-SERVICES ${to} -j ${refusal(usable)}`] };
+    return { nat: [], filter: [`-A KUBE-SERVICES ${to} -j ${rejectTarget(usable)}`] };
   const chain = chainName(isLocal ? 'SVL' : 'SVC', port);
   const nat = [
     `-A KUBE-SERVICES ${to} -j ${chain}`,
@@ -74,7 +74,7 @@ export function clusterIPRules(
 }
 
 /** With no endpoints at all, tell the client immediately. If they're all elsewhere, stay silent, like an absent node. */
-function refusal({ cluster }: Usable): 'REJECT' | 'DROP' {
+function rejectTarget({ cluster }: Usable): 'REJECT' | 'DROP' {
   return cluster.length === 0 ? 'REJECT' : 'DROP';
 }
 
@@ -82,15 +82,15 @@ export function externalRules(port: ServicePortInfo, usable: Usable, node: Proxy
   const destinations = externalDestinations(port);
   if (destinations.length === 0) return { nat: [], filter: [] };
   const used = port.externalPolicy === 'Local' ? usable.local : usable.cluster;
-  const refused = destinations.map(
-    ({ match }) => `-A KUBE-EXTERNAL-SERVICES ${match} -j ${refusal(usable)}`,
+  const rejects = destinations.map(
+    ({ match }) => `-A KUBE-EXTERNAL-SERVICES ${match} -j ${rejectTarget(usable)}`,
   );
   const sent = destinations.map(
     ({ chain, match }) => `-A ${chain} ${match} -j ${chainName('EXT', port)}`,
   );
   return {
     nat: usable.cluster.length > 0 ? [...sent, ...externalChain(port, usable, node)] : [],
-    filter: used.length > 0 ? [] : refused,
+    filter: used.length > 0 ? [] : rejects,
   };
 }
 

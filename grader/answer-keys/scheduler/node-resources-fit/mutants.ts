@@ -47,23 +47,23 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-the-overhead-out-of-the-pod',
-    find: '  return toAmounts(add(larger(most, running), overhead));',
-    replace: `  const total = toAmounts(add(larger(most, running), overhead));
+    find: '  return toAmounts(add(larger(peak, running), overhead));',
+    replace: `  const total = toAmounts(add(larger(peak, running), overhead));
   delete (pod.spec as { overhead?: unknown })?.overhead;
   return total;`,
     fails: [`${requestsGroup} > doesn't modify the Pod or ifMissing`],
   },
   {
     name: 'adds-init-containers',
-    find: 'add(larger(most, running), overhead)',
-    replace: 'add(add(most, running), overhead)',
+    find: 'add(larger(peak, running), overhead)',
+    replace: 'add(add(peak, running), overhead)',
     fails: [
       `${initGroup} > counts an init container only if it requests more than the containers combined (rule 9)`,
     ],
   },
   {
     name: 'forgets-init-containers',
-    find: 'add(larger(most, running), overhead)',
+    find: 'add(larger(peak, running), overhead)',
     replace: 'add(running, overhead)',
     fails: [
       `${initGroup} > counts an init container only if it requests more than the containers combined (rule 9)`,
@@ -71,31 +71,31 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-the-last-init-container',
-    find: 'most = larger(most, atOnce);',
-    replace: 'most = atOnce;',
+    find: 'peak = larger(peak, inUse);',
+    replace: 'peak = inUse;',
     fails: [`${initGroup} > doesn't add init containers together (rule 9)`],
   },
   {
     name: 'adds-up-init-containers',
-    find: 'most = larger(most, atOnce);',
-    replace: 'most = add(most, requestsOf(container, ifMissing));',
+    find: 'peak = larger(peak, inUse);',
+    replace: 'peak = add(peak, requestsOf(container, ifMissing));',
     fails: [`${initGroup} > doesn't add init containers together (rule 9)`],
   },
   {
     name: 'compares-quantities-as-texts',
-    find: '  return toAmounts(add(larger(most, running), overhead));',
+    find: '  return toAmounts(add(larger(peak, running), overhead));',
     replace: `  const mains = Object.entries(running).filter(([name, own]) => {
-    const other = (most as Record<string, typeof own>)[name];
+    const other = (peak as Record<string, typeof own>)[name];
     return other === undefined || String(toAmounts({ [name]: own })[name]) > String(toAmounts({ [name]: other })[name]);
   });
-  return toAmounts(add({ ...most, ...Object.fromEntries(mains) }, overhead));`,
+  return toAmounts(add({ ...peak, ...Object.fromEntries(mains) }, overhead));`,
     fails: [`${initGroup} > compares quantities as numbers, not as strings (rule 9)`],
   },
   {
     name: 'takes-the-moment-with-the-most-cpu',
-    find: 'add(larger(most, running), overhead)',
+    find: 'add(larger(peak, running), overhead)',
     replace:
-      'add((toAmounts(most).cpu ?? 0) > (toAmounts(running).cpu ?? 0) ? most : running, overhead)',
+      'add((toAmounts(peak).cpu ?? 0) > (toAmounts(running).cpu ?? 0) ? peak : running, overhead)',
     fails: [`${initGroup} > finds the peak separately for each resource (rule 9)`],
   },
   {
@@ -106,14 +106,14 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'knows-no-sidecars',
-    find: "if (container.restartPolicy === 'Always') running = atOnce;",
+    find: "if (container.restartPolicy === 'Always') running = inUse;",
     replace: '',
     fails: [`${initGroup} > adds a sidecar to the containers (rule 10)`],
   },
   {
     name: 'init-containers-run-without-sidecars',
-    find: 'most = larger(most, atOnce);',
-    replace: 'most = larger(most, requestsOf(container, ifMissing));',
+    find: 'peak = larger(peak, inUse);',
+    replace: 'peak = larger(peak, requestsOf(container, ifMissing));',
     fails: [
       `${initGroup} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
@@ -123,7 +123,7 @@ export const mutants: Mutant[] = [
     find: '  for (const container of containers)',
     replace: `  for (const container of initContainers)
     if (container.restartPolicy !== 'Always')
-      most = larger(most, add(running, requestsOf(container, ifMissing)));
+      peak = larger(peak, add(running, requestsOf(container, ifMissing)));
   for (const container of containers)`,
     fails: [
       `${initGroup} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
@@ -131,7 +131,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'only-the-last-sidecar-stays',
-    find: 'running = atOnce;',
+    find: 'running = inUse;',
     replace: 'running = requestsOf(container, ifMissing);',
     fails: [
       `${initGroup} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
@@ -147,20 +147,20 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'forgets-overhead',
-    find: 'add(larger(most, running), overhead)',
-    replace: 'larger(most, running)',
+    find: 'add(larger(peak, running), overhead)',
+    replace: 'larger(peak, running)',
     fails: [`${initGroup} > adds the overhead to the peak (rule 11)`],
   },
   {
     name: 'overhead-only-for-containers',
-    find: 'add(larger(most, running), overhead)',
-    replace: 'larger(most, add(running, overhead))',
+    find: 'add(larger(peak, running), overhead)',
+    replace: 'larger(peak, add(running, overhead))',
     fails: [`${initGroup} > adds the overhead to the peak (rule 11)`],
   },
   {
     name: 'fills-in-the-overhead',
-    find: 'add(larger(most, running), overhead)',
-    replace: 'add(larger(most, running), { ...ifMissing, ...overhead })',
+    find: 'add(larger(peak, running), overhead)',
+    replace: 'add(larger(peak, running), { ...ifMissing, ...overhead })',
     fails: [
       `${initGroup} > applies ifMissing to init containers, but not to the overhead (rule 11)`,
     ],
@@ -247,8 +247,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'places-come-last',
-    find: 'return [places, ...rows].filter(',
-    replace: 'return [...rows, places].filter(',
+    find: 'return [podSlots, ...rows].filter(',
+    replace: 'return [...rows, podSlots].filter(',
     fails: [`${fitGroup} > lists every insufficient resource, in order (rules 2 and 3)`],
   },
   {
@@ -261,9 +261,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'puts-the-new-pod-on-the-node',
-    find: `  return [places, ...rows].filter(`,
+    find: `  return [podSlots, ...rows].filter(`,
     replace: `  (nodeInfo.pods as Pod[]).push(pod);
-  return [places, ...rows].filter(`,
+  return [podSlots, ...rows].filter(`,
     fails: [`${fitGroup} > doesn't modify the Pod or the node`],
   },
   {
@@ -369,9 +369,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-the-policy-of-the-pod-for-that-of-a-container',
-    find: "if (container.restartPolicy === 'Always') running = atOnce;",
+    find: "if (container.restartPolicy === 'Always') running = inUse;",
     replace:
-      "if ((container.restartPolicy ?? pod.spec?.restartPolicy) === 'Always') running = atOnce;",
+      "if ((container.restartPolicy ?? pod.spec?.restartPolicy) === 'Always') running = inUse;",
     fails: [
       'Init containers and overhead > treats an init container as a sidecar only if its restartPolicy is Always (rule 10)',
     ],
@@ -434,9 +434,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-the-limits-of-init-containers',
-    find: 'const atOnce = add(running, requestsOf(container, ifMissing));',
+    find: 'const inUse = add(running, requestsOf(container, ifMissing));',
     replace:
-      'const atOnce = add(running, { ...container.resources?.limits, ...requestsOf(container, ifMissing) });',
+      'const inUse = add(running, { ...container.resources?.limits, ...requestsOf(container, ifMissing) });',
     fails: [
       'Init containers and overhead > ignores the names and limits of init containers (rules 6 and 10)',
     ],
@@ -541,9 +541,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'remembers-a-request-whatever-if-missing-is',
-    find: '  return toAmounts(add(larger(most, running), overhead));\n}\n',
+    find: '  return toAmounts(add(larger(peak, running), overhead));\n}\n',
     replace:
-      '  if (!known.has(pod)) known.set(pod, toAmounts(add(larger(most, running), overhead)));\n  return known.get(pod)!;\n}\n\nconst known = new WeakMap<Pod, Amounts>();\n',
+      '  if (!known.has(pod)) known.set(pod, toAmounts(add(larger(peak, running), overhead)));\n  return known.get(pod)!;\n}\n\nconst known = new WeakMap<Pod, Amounts>();\n',
     fails: ['What a Pod requests > handles the same Pod both with and without ifMissing (rule 8)'],
   },
 ];

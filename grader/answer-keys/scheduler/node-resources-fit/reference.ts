@@ -19,14 +19,14 @@ import {
  */
 export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
   const rows = rowsOf(pod, nodeInfo);
-  const places = {
+  const podSlots = {
     resource: 'pods',
     reason: 'Too many pods',
     requested: 1,
     used: nodeInfo.pods.length,
     capacity: capacityOf(nodeInfo).pods ?? 0,
   };
-  return [places, ...rows].filter(
+  return [podSlots, ...rows].filter(
     (row) => row.requested > 0 && row.requested > row.capacity - row.used,
   );
 }
@@ -59,15 +59,15 @@ export type Amounts = Readonly<Record<string, number>>;
 export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
   const { containers = [], initContainers = [], overhead = {} } = pod.spec ?? {};
   let running: Quantities = {};
-  let most: Quantities = {};
+  let peak: Quantities = {};
   for (const container of initContainers) {
-    const atOnce = add(running, requestsOf(container, ifMissing));
-    most = larger(most, atOnce);
+    const inUse = add(running, requestsOf(container, ifMissing));
+    peak = larger(peak, inUse);
     // Only a sidecar is still running when the next container starts.
-    if (container.restartPolicy === 'Always') running = atOnce;
+    if (container.restartPolicy === 'Always') running = inUse;
   }
   for (const container of containers) running = add(running, requestsOf(container, ifMissing));
-  return toAmounts(add(larger(most, running), overhead));
+  return toAmounts(add(larger(peak, running), overhead));
 }
 
 /**

@@ -16,9 +16,9 @@ const minDomains =
 export const mutants: Mutant[] = [
   {
     name: 'affinity-is-to-the-node',
-    find: 'const domains = friends.flatMap((friend) =>',
+    find: 'const domains = matching.flatMap((match) =>',
     replace:
-      'const domains = friends.filter((friend) => friend.node.metadata?.name === node.metadata?.name).flatMap((friend) =>',
+      'const domains = matching.filter((match) => match.node.metadata?.name === node.metadata?.name).flatMap((match) =>',
     fails: [zoneClosed],
   },
   {
@@ -50,14 +50,14 @@ export const mutants: Mutant[] = [
     name: 'one-friend-must-be-near-by-all-terms',
     find: 'here.every((domain) => domains.includes(domain))',
     replace:
-      'friends.some((friend) => terms.every(({ topologyKey }, i) => domainOf(friend.node, topologyKey) === here[i]))',
+      'matching.some((match) => terms.every(({ topologyKey }, i) => domainOf(match.node, topologyKey) === here[i]))',
     fails: ['Affinity > lets a different Pod satisfy each term (rule 2)'],
   },
   {
     name: 'affinity-skips-pods-that-are-being-deleted',
-    find: 'others.filter((other) => isFriend(other.pod))',
+    find: 'others.filter((other) => isMatch(other.pod))',
     replace:
-      'others.filter((other) => isFriend(other.pod) && !other.pod.metadata?.deletionTimestamp)',
+      'others.filter((other) => isMatch(other.pod) && !other.pod.metadata?.deletionTimestamp)',
     fails: ['Affinity > counts a Pod that is being deleted (rule 1)'],
   },
   {
@@ -75,7 +75,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'anybody-may-be-the-first',
-    find: 'const isFirst = isFriend(pod) && ',
+    find: 'const isFirst = isMatch(pod) && ',
     replace: 'const isFirst = ',
     fails: [
       "The first Pod > makes no exception for a Pod that doesn't match its own term (rule 4)",
@@ -90,7 +90,7 @@ export const mutants: Mutant[] = [
   {
     name: 'friends-outside-every-domain-end-the-exception',
     find: 'domains.every((domain) => domain === undefined)',
-    replace: 'friends.length === 0',
+    replace: 'matching.length === 0',
     fails: [
       "The first Pod > keeps the exception when a Pod that counts isn't in any domain (rule 4)",
     ],
@@ -111,7 +111,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the-first-matches-only-by-its-labels',
-    find: 'const isFirst = isFriend(pod) && ',
+    find: 'const isFirst = isMatch(pod) && ',
     replace:
       'const isFirst = terms.every((term) => matchesLabelSelector(term.labelSelector, pod.metadata?.labels)) && ',
     fails: [
@@ -155,23 +155,23 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'anti-affinity-is-one-sided',
-    find: '  if (others.some((other) => shuns(other, newcomer, snapshot))) return breaksAntiAffinityOfOthers;\n',
+    find: '  if (others.some((other) => repels(other, incoming, snapshot))) return breaksAntiAffinityOfOthers;\n',
     replace: '',
     fails: [others],
   },
   {
     name: 'asks-the-others-first',
-    find: '  if (others.some((other) => shuns(newcomer, other, snapshot))) return breaksAntiAffinity;\n',
+    find: '  if (others.some((other) => repels(incoming, other, snapshot))) return breaksAntiAffinity;\n',
     replace:
-      '  if (others.some((other) => shuns(other, newcomer, snapshot))) return breaksAntiAffinityOfOthers;\n  if (others.some((other) => shuns(newcomer, other, snapshot))) return breaksAntiAffinity;\n',
+      '  if (others.some((other) => repels(other, incoming, snapshot))) return breaksAntiAffinityOfOthers;\n  if (others.some((other) => repels(incoming, other, snapshot))) return breaksAntiAffinity;\n',
     fails: [
       "Anti-affinity of others > reports the new Pod's own terms first if they also reject the node (rule 9)",
     ],
   },
   {
     name: 'one-reason-for-both-kinds-of-anti-affinity',
-    find: 'shuns(other, newcomer, snapshot))) return breaksAntiAffinityOfOthers;',
-    replace: 'shuns(other, newcomer, snapshot))) return breaksAntiAffinity;',
+    find: 'repels(other, incoming, snapshot))) return breaksAntiAffinityOfOthers;',
+    replace: 'repels(other, incoming, snapshot))) return breaksAntiAffinity;',
     fails: [others],
   },
   {
@@ -183,16 +183,16 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'others-on-the-way-out-do-not-count',
-    find: 'others.some((other) => shuns(other, newcomer, snapshot))',
+    find: 'others.some((other) => repels(other, incoming, snapshot))',
     replace:
-      'others.some((other) => !other.pod.metadata?.deletionTimestamp && shuns(other, newcomer, snapshot))',
+      'others.some((other) => !other.pod.metadata?.deletionTimestamp && repels(other, incoming, snapshot))',
     fails: ['Anti-affinity of others > applies the terms of a Pod that is being deleted (rule 8)'],
   },
   {
     name: 'affinity-is-symmetric-too',
-    find: '  if (others.some((other) => shuns(other, newcomer, snapshot)))',
+    find: '  if (others.some((other) => repels(other, incoming, snapshot)))',
     replace:
-      "  if (others.some((other) => shuns(other, newcomer, snapshot) || requiredTerms(other.pod, 'podAffinity').some((term) => !matchesTerm(term, other.pod, pod, snapshot.namespaceLabels))))",
+      "  if (others.some((other) => repels(other, incoming, snapshot) || requiredTerms(other.pod, 'podAffinity').some((term) => !matchesTerm(term, other.pod, pod, snapshot.namespaceLabels))))",
     fails: ['Anti-affinity of others > ignores the affinity terms of placed Pods (rule 8)'],
   },
   {
@@ -309,9 +309,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'others-matter-only-to-a-pod-without-terms',
-    find: 'if (others.some((other) => shuns(other, newcomer, snapshot)))',
+    find: 'if (others.some((other) => repels(other, incoming, snapshot)))',
     replace:
-      "if (requiredTerms(pod, 'podAntiAffinity').length === 0 && others.some((other) => shuns(other, newcomer, snapshot)))",
+      "if (requiredTerms(pod, 'podAntiAffinity').length === 0 && others.some((other) => repels(other, incoming, snapshot)))",
     fails: ['Anti-affinity of others > keeps out a new Pod that has terms of its own (rule 8)'],
   },
   {
@@ -349,7 +349,7 @@ export const mutants: Mutant[] = [
     name: 'lets-a-pod-go-first-for-each-term',
     find: 'here.every((domain) => domains.includes(domain))',
     replace:
-      "here.every((domain, i) => domains.includes(domain) || (isFriend(pod) && !domains.some((other) => other?.split('=')[0] === terms[i]!.topologyKey)))",
+      "here.every((domain, i) => domains.includes(domain) || (isMatch(pod) && !domains.some((other) => other?.split('=')[0] === terms[i]!.topologyKey)))",
     fails: [
       "The first Pod > ends the exception everywhere once a Pod that counts is in any term's domain (rule 4)",
     ],

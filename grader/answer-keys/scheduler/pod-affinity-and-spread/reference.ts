@@ -19,32 +19,32 @@ export interface Snapshot {
 
 /** Affinity is checked first, because evicting Pods wouldn't help where it fails. */
 export function filterPodAffinity(pod: Pod, node: Node, snapshot: Snapshot): Status {
-  const newcomer = { pod, node };
+  const incoming = { pod, node };
   const others = placedPods(snapshot);
-  if (!isNearFriends(newcomer, others, snapshot)) return breaksAffinity;
-  if (others.some((other) => shuns(newcomer, other, snapshot))) return breaksAntiAffinity;
+  if (!meetsAffinity(incoming, others, snapshot)) return breaksAffinity;
+  if (others.some((other) => repels(incoming, other, snapshot))) return breaksAntiAffinity;
   // Symmetry is just the same check with the roles swapped.
-  if (others.some((other) => shuns(other, newcomer, snapshot))) return breaksAntiAffinityOfOthers;
+  if (others.some((other) => repels(other, incoming, snapshot))) return breaksAntiAffinityOfOthers;
   return fits;
 }
 
-function isNearFriends({ pod, node }: Placed, others: Placed[], snapshot: Snapshot): boolean {
+function meetsAffinity({ pod, node }: Placed, others: Placed[], snapshot: Snapshot): boolean {
   const terms = requiredTerms(pod, 'podAffinity');
-  const isFriend = (other: Pod) =>
+  const isMatch = (other: Pod) =>
     terms.every((term) => matchesTerm(term, pod, other, snapshot.namespaceLabels));
-  const friends = others.filter((other) => isFriend(other.pod));
-  const domains = friends.flatMap((friend) =>
-    terms.map(({ topologyKey }) => domainOf(friend.node, topologyKey)),
+  const matching = others.filter((other) => isMatch(other.pod));
+  const domains = matching.flatMap((match) =>
+    terms.map(({ topologyKey }) => domainOf(match.node, topologyKey)),
   );
   const here = terms.map(({ topologyKey }) => domainOf(node, topologyKey));
   if (here.includes(undefined)) return false;
   // If no domain has a matching Pod, one that matches its own terms can start the group. Otherwise, none ever could.
-  const isFirst = isFriend(pod) && domains.every((domain) => domain === undefined);
+  const isFirst = isMatch(pod) && domains.every((domain) => domain === undefined);
   return isFirst || here.every((domain) => domains.includes(domain));
 }
 
 /** Does the owner have anti-affinity to the other Pod, and would they share a domain? */
-function shuns(owner: Placed, other: Placed, { namespaceLabels }: Snapshot): boolean {
+function repels(owner: Placed, other: Placed, { namespaceLabels }: Snapshot): boolean {
   return requiredTerms(owner.pod, 'podAntiAffinity').some((term) => {
     const domain = domainOf(owner.node, term.topologyKey);
     const isNear = domain !== undefined && domain === domainOf(other.node, term.topologyKey);

@@ -201,8 +201,8 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'the-last-of-equals-wins',
-    find: 'comparePain(candidate, best) < 0',
-    replace: 'comparePain(candidate, best) <= 0',
+    find: 'compareCost(candidate, best) < 0',
+    replace: 'compareCost(candidate, best) <= 0',
     fails: [`${nodeChoiceGroup} > picks the first candidate if they all tie (rule 15)`],
   },
   {

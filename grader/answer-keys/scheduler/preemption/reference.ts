@@ -86,12 +86,12 @@ export function selectVictims(
 export function pickNode(candidates: readonly Candidate[]): Candidate | undefined {
   let best: Candidate | undefined;
   for (const candidate of candidates)
-    if (!best || comparePain(candidate, best) < 0) best = candidate;
+    if (!best || compareCost(candidate, best) < 0) best = candidate;
   return best;
 }
 
 /** Negative if `a` is less disruptive than `b`. The first difference decides. */
-function comparePain(a: Candidate, b: Candidate): number {
+function compareCost(a: Candidate, b: Candidate): number {
   const [first, second] = [a.victims[0]!, b.victims[0]!];
   return (
     a.violations - b.violations ||

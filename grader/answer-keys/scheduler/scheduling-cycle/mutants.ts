@@ -12,9 +12,9 @@ const freesNodeTest =
 export const mutants: Mutant[] = [
   {
     name: 'asks-on-after-a-no',
-    find: 'const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
+    find: 'const rejection = findRejection(plugins, pod, nodeInfo, nodeInfos);',
     replace:
-      'const refusal = plugins.map((each) => findRefusal([each], pod, nodeInfo, nodeInfos)).find((each) => each);',
+      'const rejection = plugins.map((each) => findRejection([each], pod, nodeInfo, nodeInfos)).find((each) => each);',
     fails: ['Filter > skips the remaining plugins after the first rejection (rule 1)'],
   },
   {
@@ -103,7 +103,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'drops-a-pod-that-no-node-can-take',
-    find: "      return this.#sendBack(pod, 'Unschedulable', message, refusedBy, now);",
+    find: "      return this.#requeue(pod, 'Unschedulable', message, refusedBy, now);",
     replace:
       "      this.#queue.delete(keyOf(pod));\n      return { pod: keyOf(pod), reason: 'Unschedulable', message };",
     fails: [waitsForRoomTest],
@@ -131,14 +131,14 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-failed-plugin-is-waited-for',
-    find: "      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);\n    }\n  }",
+    find: "      return this.#requeue(pod, 'SchedulerError', error.message, [], now);\n    }\n  }",
     replace:
-      "      return this.#sendBack(pod, 'SchedulerError', error.message, this.#options.plugins.map(({ name }) => name), now);\n    }\n  }",
+      "      return this.#requeue(pod, 'SchedulerError', error.message, this.#options.plugins.map(({ name }) => name), now);\n    }\n  }",
     fails: [retryTest],
   },
   {
     name: 'a-failed-plugin-leaves-the-pod-in-flight',
-    find: "      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);\n    }\n  }",
+    find: "      return this.#requeue(pod, 'SchedulerError', error.message, [], now);\n    }\n  }",
     replace:
       "      return { pod: keyOf(pod), reason: 'SchedulerError', message: error.message };\n    }\n  }",
     fails: [retryTest],
@@ -185,9 +185,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'a-conflict-waits-for-an-event',
-    find: "      this.#forget(pod);\n      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);",
+    find: "      this.#forget(pod);\n      return this.#requeue(pod, 'SchedulerError', error.message, [], now);",
     replace:
-      "      this.#forget(pod);\n      return this.#sendBack(pod, 'SchedulerError', error.message, this.#options.plugins.map(({ name }) => name), now);",
+      "      this.#forget(pod);\n      return this.#requeue(pod, 'SchedulerError', error.message, this.#options.plugins.map(({ name }) => name), now);",
     fails: [
       'Rejected bindings > counts each rejection as a failed attempt, so the back-off grows (rule 13)',
     ],
@@ -262,9 +262,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'leaves-out-a-node-whose-plugin-fails',
-    find: '    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);\n',
+    find: '    const rejection = findRejection(plugins, pod, nodeInfo, nodeInfos);\n',
     replace:
-      '    let refusal: Refusal | undefined;\n    try {\n      refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);\n    } catch (error) {\n      if (feasible.length === 0) throw error;\n      continue;\n    }\n',
+      '    let rejection: Refusal | undefined;\n    try {\n      rejection = findRejection(plugins, pod, nodeInfo, nodeInfos);\n    } catch (error) {\n      if (feasible.length === 0) throw error;\n      continue;\n    }\n',
     fails: [
       'Failed attempts > fails the attempt if a plugin fails on one node, even if others are feasible (rule 9)',
     ],
@@ -293,9 +293,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'stops-at-100-feasible-nodes',
-    find: '    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
+    find: '    const rejection = findRejection(plugins, pod, nodeInfo, nodeInfos);',
     replace:
-      'if (feasible.length >= 100) break;\n    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
+      'if (feasible.length >= 100) break;\n    const rejection = findRejection(plugins, pod, nodeInfo, nodeInfos);',
     fails: ['Filter > lists every feasible node, even in a large cluster (rule 2)'],
   },
   {

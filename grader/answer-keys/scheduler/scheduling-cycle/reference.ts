@@ -57,15 +57,15 @@ export function filterNodes(
   const feasible: NodeInfo[] = [];
   const refusals: Refusal[] = [];
   for (const nodeInfo of nodeInfos) {
-    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);
-    if (refusal) refusals.push(refusal);
+    const rejection = findRejection(plugins, pod, nodeInfo, nodeInfos);
+    if (rejection) refusals.push(rejection);
     else feasible.push(nodeInfo);
   }
   return { feasible, refusals };
 }
 
 /** The first rejection is enough, because one plugin can't overrule another. */
-function findRefusal(
+function findRejection(
   plugins: readonly SchedulerPlugin[],
   pod: Pod,
   nodeInfo: NodeInfo,
@@ -132,7 +132,7 @@ export class Scheduler {
     } catch (error) {
       if (!(error instanceof PluginError)) throw error;
       // No plugin rejected the Pod, so there's no event to wait for.
-      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);
+      return this.#requeue(pod, 'SchedulerError', error.message, [], now);
     }
   }
 
@@ -146,7 +146,7 @@ export class Scheduler {
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       this.#forget(pod);
-      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);
+      return this.#requeue(pod, 'SchedulerError', error.message, [], now);
     }
     this.#queue.delete(keyOf(pod));
     return { pod: keyOf(pod), nodeName };
@@ -159,7 +159,7 @@ export class Scheduler {
     if (feasible.length === 0) {
       const message = fitErrorMessage(refusals.map(({ status }) => status));
       const refusedBy = refusals.map(({ plugin }) => plugin);
-      return this.#sendBack(pod, 'Unschedulable', message, refusedBy, now);
+      return this.#requeue(pod, 'Unschedulable', message, refusedBy, now);
     }
     const nodeName =
       feasible.length === 1
@@ -170,7 +170,7 @@ export class Scheduler {
   }
 
   /** Every failure ends up here. The Pod waits in the queue for its next attempt. */
-  #sendBack(
+  #requeue(
     pod: Pod,
     reason: 'Unschedulable' | 'SchedulerError',
     message: string,

@@ -32,14 +32,14 @@ export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
 export function filterTaints(pod: Pod, node: Node): Status {
   const taint = taintsOf(node).find((each) => forbids(each) && !tolerated(pod, each));
   return taint
-    ? refused(`node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`)
+    ? rejected(`node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`)
     : fits;
 }
 
 /** This field predates taints. It acts as if the node had the equivalent taint. */
 export function filterUnschedulable(pod: Pod, node: Node): Status {
   return node.spec?.unschedulable && !tolerated(pod, unschedulableTaint)
-    ? refused('node(s) were unschedulable')
+    ? rejected('node(s) were unschedulable')
     : fits;
 }
 
@@ -58,7 +58,7 @@ export function scoreTaints(pod: Pod, nodes: readonly Node[]): number[] {
 const fits: Status = { code: 'Success', reasons: [] };
 
 /** Unresolvable, because evicting Pods doesn't remove a taint. Preemption will skip this node. */
-function refused(reason: string): Status {
+function rejected(reason: string): Status {
   return { code: 'UnschedulableAndUnresolvable', reasons: [reason] };
 }
 
