@@ -5,7 +5,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { freePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';
+import { findFreePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';
 import { openRealServer } from './real-server.ts';
 import type { Server } from './server.ts';
 
@@ -38,7 +38,7 @@ export class KubeApiserver {
   async start(): Promise<Server> {
     const missing = findMissingProgram();
     if (missing) throw new Error(missing);
-    const [port = 0, ...others] = await freePorts(3);
+    const [port = 0, ...others] = await findFreePorts(3);
     const [client = '', peer = ''] = others.map((each) => `http://127.0.0.1:${each}`);
     this.#run('etcd', this.#describeEtcd(client, peer));
     this.#port = port;

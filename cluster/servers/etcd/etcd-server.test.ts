@@ -5,15 +5,15 @@ import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
 import type { Message, MessageInit, MessageName } from './protobuf/message-types.ts';
 import { readMessage } from './protobuf/read-message.ts';
 import { writeMessage } from './protobuf/write-message.ts';
-import { LivingEtcd } from './testing/living-etcd.ts';
+import { ReferenceEtcd } from './testing/living-etcd.ts';
 import { type RawCertificates, RawClient } from './testing/raw-client.ts';
 
 const certificates = createEtcdCertificates(Date.now());
-let backend: LivingEtcd;
+let backend: ReferenceEtcd;
 let server: EtcdServer;
 let client: RawClient;
 beforeEach(async () => {
-  backend = new LivingEtcd();
+  backend = new ReferenceEtcd();
   server = await openEtcdServer({
     certificates,
     call: (...args) => backend.call(...args),

@@ -4,7 +4,7 @@ import { createEtcdCertificates } from '../certificates/etcd-certificates.ts';
 import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
 import type { MessageName } from './protobuf/message-types.ts';
 import { readMessage } from './protobuf/read-message.ts';
-import { LivingEtcd } from './testing/living-etcd.ts';
+import { ReferenceEtcd } from './testing/living-etcd.ts';
 import { RawClient } from './testing/raw-client.ts';
 import { RealEtcd } from './testing/real-etcd.ts';
 import { openRecorder, readCalls, writeCalls } from './testing/recorded-calls.ts';
@@ -71,11 +71,11 @@ if (process.env.RECORD)
   });
 
 describe('recorded etcdctl requests', () => {
-  let backend: LivingEtcd;
+  let backend: ReferenceEtcd;
   let server: EtcdServer;
   let client: RawClient;
   beforeAll(async () => {
-    backend = new LivingEtcd();
+    backend = new ReferenceEtcd();
     const certificates = createEtcdCertificates(Date.now());
     server = await openEtcdServer({
       certificates,

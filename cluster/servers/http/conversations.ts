@@ -1,17 +1,19 @@
 import type { EventEmitter } from 'node:events';
 
-/** What goes on over connections without an end of its own: watches, logs, terminals, ports. */
-export class Conversations {
-  readonly #ends = new Set<() => void>();
+/**
+ * Tracks long-lived streams, such as watches, logs, terminals and port forwards, so that they can
+ * be ended on shutdown.
+ */
+export class OpenStreams {
+  readonly #closers = new Set<() => void>();
 
-  /** Remembers how to end a conversation until `carrier` closes. */
-  add(carrier: EventEmitter, end: () => void): void {
-    this.#ends.add(end);
-    carrier.once('close', () => this.#ends.delete(end));
+  /** Registers a function that ends a stream. It's unregistered when `transport` closes. */
+  add(transport: EventEmitter, end: () => void): void {
+    this.#closers.add(end);
+    transport.once('close', () => this.#closers.delete(end));
   }
 
-  /** The server closes. */
   endAll(): void {
-    for (const end of this.#ends) end();
+    for (const end of this.#closers) end();
   }
 }

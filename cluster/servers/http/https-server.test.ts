@@ -8,56 +8,56 @@ import { parseCertificate } from '../../../exercises/kit/crypto/certificate.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { createCertificates } from '../certificates/certificates.ts';
 import { type HttpsServer, openHttpsServer } from './https-server.ts';
-import type { HttpAnswer } from './send-answer.ts';
+import type { HttpReply } from './send-answer.ts';
 import { ask, askFully, certificates, keepAlive } from './testing/ask.ts';
 
-let door: HttpsServer;
+let server: HttpsServer;
 afterEach(() => {
   vi.useRealTimers();
-  return door.close();
+  return server.close();
 });
 
 const stopTimers = () => vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
 
 async function open(
-  answer: (request: WebRequest) => HttpAnswer | Promise<HttpAnswer>,
+  handler: (request: WebRequest) => HttpReply | Promise<HttpReply>,
   port?: number,
 ): Promise<number> {
-  const options = { certificates, answer: async (request: WebRequest) => answer(request) };
-  door = await openHttpsServer({
+  const options = { certificates, answer: async (request: WebRequest) => handler(request) };
+  server = await openHttpsServer({
     ...options,
     ...(port && { port }),
     dial: () => Promise.reject(new Error('there is no Pod')),
     machineOf: () => undefined,
   });
-  return door.port;
+  return server.port;
 }
 
-const plain = (body: string): HttpAnswer => ({ status: 200, headers: {}, body });
+const ok = (body: string): HttpReply => ({ status: 200, headers: {}, body });
 
 describe('a request', () => {
-  it('arrives as data, and its answer goes back', async () => {
+  it("is passed to the handler as plain data, and gets the handler's response", async () => {
     let seen: WebRequest | undefined;
     const port = await open((request) => {
       seen = request;
       return { status: 201, headers: { warning: '299 - "zoë"' }, body: '{"name":"zoë"}' };
     });
-    const answer = await askFully(port, '/api/v1/pods?limit=5', {
+    const response = await askFully(port, '/api/v1/pods?limit=5', {
       method: 'POST',
       headers: { accept: ['a', 'b'], 'X-Thing': '1' },
       body: Buffer.from([0, 255, 107]),
     });
-    expect(answer).toMatchObject({ status: 201, body: '{"name":"zoë"}' });
-    expect(answer.headers['content-length']).toBe('15');
-    expect(Buffer.from(String(answer.headers.warning), 'latin1').toString()).toBe('299 - "zoë"');
+    expect(response).toMatchObject({ status: 201, body: '{"name":"zoë"}' });
+    expect(response.headers['content-length']).toBe('15');
+    expect(Buffer.from(String(response.headers.warning), 'latin1').toString()).toBe('299 - "zoë"');
     expect(seen).toMatchObject({ method: 'POST', url: '/api/v1/pods?limit=5', body: '\0ÿk' });
     expect(seen?.headers['x-thing']).toEqual(['1']);
     expect(seen).not.toHaveProperty('clientCertificate');
   });
 
-  it('brings the certificate that the client has shown, also on a resumed session', async () => {
+  it('includes the client certificate, even on a resumed TLS session', async () => {
     const port = await open(({ clientCertificate }) =>
-      plain(parseCertificate(clientCertificate ?? '').commonName),
+      ok(parseCertificate(clientCertificate ?? '').commonName),
     );
     const { certificate: cert, key } = certificates.admin;
     const first = await ask(port, '/', { cert, key, agent: false });
@@ -69,22 +69,22 @@ describe('a request', () => {
     expect(await text(second)).toBe('admin');
   });
 
-  it('may bring a certificate of any authority: others decide what it is worth', async () => {
-    const port = await open(({ clientCertificate }) => plain(clientCertificate ?? 'none'));
+  it('may use a certificate from any CA, because authentication happens later', async () => {
+    const port = await open(({ clientCertificate }) => ok(clientCertificate ?? 'none'));
     const { certificate: cert, key } = createCertificates(Date.now()).admin;
     expect((await askFully(port, '/', { cert, key })).body).toBe(cert);
   });
 
-  it('of more than 3 MB is refused, and the connection goes on', async () => {
-    const port = await open(({ body }) => plain(`${body.length}`));
+  it('over 3 MB is rejected, and the connection stays usable', async () => {
+    const port = await open(({ body }) => ok(`${body.length}`));
     const agent = keepAlive();
     const limit = 3 * 1024 * 1024;
     const send = (length: number) =>
       askFully(port, '/', { agent, method: 'POST', body: 'x'.repeat(length) });
     expect(await send(limit)).toMatchObject({ status: 200, body: `${limit}` });
-    const refusal = await send(limit + 1);
-    expect(refusal.status).toBe(413);
-    expect(JSON.parse(refusal.body)).toMatchObject({
+    const rejection = await send(limit + 1);
+    expect(rejection.status).toBe(413);
+    expect(JSON.parse(rejection.body)).toMatchObject({
       kind: 'Status',
       reason: 'RequestEntityTooLarge',
       message: 'Request entity too large: limit is 3145728',
@@ -93,7 +93,7 @@ describe('a request', () => {
     agent.destroy();
   });
 
-  it('that cannot be answered gets a Status with the reason', async () => {
+  it('gets a Status with the reason if the handler throws', async () => {
     const port = await open(() => {
       throw new Error('the box has ended');
     });
@@ -102,14 +102,14 @@ describe('a request', () => {
     expect(JSON.parse(body).message).toBe('Internal error occurred: the box has ended');
   });
 
-  it('does not wait for others', async () => {
+  it("isn't blocked by a slow one", async () => {
     let release = () => {};
     const held = new Promise<void>((resolve) => {
       release = resolve;
     });
     const port = await open(async ({ url }) => {
       if (url === '/slow') await held;
-      return plain(url);
+      return ok(url);
     });
     const slow = askFully(port, '/slow');
     const quick = await Promise.all(
@@ -121,8 +121,8 @@ describe('a request', () => {
   });
 });
 
-/** Pieces that a test hands out one by one. */
-class Watch implements AsyncIterable<string>, AsyncIterator<string> {
+/** A stream of chunks that a test pushes one at a time. */
+class FakeWatch implements AsyncIterable<string>, AsyncIterator<string> {
   #waiting: ((result: IteratorResult<string>) => void) | undefined;
   readonly ended = new Promise<void>((resolve) => {
     this.end = resolve;
@@ -137,7 +137,7 @@ class Watch implements AsyncIterable<string>, AsyncIterator<string> {
     });
   }
 
-  give(value: string): void {
+  push(value: string): void {
     this.#waiting?.({ value, done: false });
   }
 
@@ -148,93 +148,93 @@ class Watch implements AsyncIterable<string>, AsyncIterator<string> {
 }
 
 describe('a watch', () => {
-  const begin = async () => {
-    const watch = new Watch();
-    const port = await open(() => ({ ...plain(''), pieces: watch }));
+  const start = async () => {
+    const watch = new FakeWatch();
+    const port = await open(() => ({ ...ok(''), pieces: watch }));
     return { watch, answer: await ask(port, '/') };
   };
 
-  it('sends its head at once, and each piece when it comes', async () => {
-    const { watch, answer } = await begin();
-    expect(answer.statusCode).toBe(200);
-    for (const piece of ['{"type":"ADDED"}\n', '{"type":"DELETED"}\n']) {
-      watch.give(piece);
-      expect(String((await once(answer, 'data'))[0])).toBe(piece);
+  it('sends its headers immediately, and each chunk as it arrives', async () => {
+    const { watch, answer: response } = await start();
+    expect(response.statusCode).toBe(200);
+    for (const chunk of ['{"type":"ADDED"}\n', '{"type":"DELETED"}\n']) {
+      watch.push(chunk);
+      expect(String((await once(response, 'data'))[0])).toBe(chunk);
     }
-    answer.destroy();
+    response.destroy();
   });
 
-  it('ends when its client goes', async () => {
-    const { watch, answer } = await begin();
-    answer.destroy();
+  it('ends when the client disconnects', async () => {
+    const { watch, answer: response } = await start();
+    response.destroy();
     await watch.ended;
   });
 
-  it('ends when its client has gone before it began', async () => {
-    const watch = new Watch();
-    let begin = () => {};
-    const asked = new Promise<void>((resolve) => {
-      begin = resolve;
+  it('ends if the client disconnected before it started', async () => {
+    const watch = new FakeWatch();
+    let start = () => {};
+    const requested = new Promise<void>((resolve) => {
+      start = resolve;
     });
     const port = await open(async () => {
-      begin();
+      start();
       await new Promise((resolve) => setTimeout(resolve, 100));
-      return { ...plain(''), pieces: watch };
+      return { ...ok(''), pieces: watch };
     });
     const client = request({ port, host: '127.0.0.1', ca: certificates.authority });
     client.on('error', () => {}).end();
-    await asked;
+    await requested;
     client.destroy();
     await watch.ended;
   });
 
-  it('ends properly when the server closes', async () => {
-    const { watch, answer } = await begin();
-    answer.resume();
-    // It must not need the time after which the door sends everybody away.
+  it('ends cleanly when the server closes', async () => {
+    const { watch, answer: response } = await start();
+    response.resume();
+    // Closing must not depend on the shutdown timeout.
     stopTimers();
-    await Promise.all([door.close(), once(answer, 'end'), watch.ended]);
-    expect(answer.complete).toBe(true);
+    await Promise.all([server.close(), once(response, 'end'), watch.ended]);
+    expect(response.complete).toBe(true);
   });
 
-  it('waits while its client does not read', async () => {
-    let given = 0;
+  it("applies backpressure while the client isn't reading", async () => {
+    let produced = 0;
     async function* pieces() {
-      for (; given < 300; given++) yield 'x'.repeat(100_000);
+      for (; produced < 300; produced++) yield 'x'.repeat(100_000);
     }
-    const port = await open(() => ({ ...plain(''), pieces: pieces() }));
-    const answer = await ask(port, '/');
+    const port = await open(() => ({ ...ok(''), pieces: pieces() }));
+    const response = await ask(port, '/');
     await new Promise((resolve) => setTimeout(resolve, 200));
-    expect(given).toBeLessThan(200);
+    expect(produced).toBeLessThan(200);
     let size = 0;
-    for await (const chunk of answer) size += chunk.length;
+    for await (const chunk of response) size += chunk.length;
     expect(size).toBe(30_000_000);
   });
 });
 
-it('a door closes soon, whoever stands in it', async () => {
-  const port = await open(() => plain(''));
+it('closes promptly, even with idle and silent connections', async () => {
+  const port = await open(() => ok(''));
   const agent = keepAlive();
   await askFully(port, '/', { agent });
   const silent = connect({ port, host: '127.0.0.1' }).on('error', () => {});
   await once(silent, 'connect');
   stopTimers();
-  const closed = door.close();
+  const closed = server.close();
   vi.advanceTimersByTime(3000);
   await closed;
   agent.destroy();
 });
 
-describe('a port', () => {
-  it('is the one that was asked for, and said when it is taken', async () => {
+describe('the port', () => {
+  it("is the requested one, with a clear error if it's taken", async () => {
     const other = createServer().listen(0, '127.0.0.1');
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
-    await expect(open(() => plain(''), port)).rejects.toThrow(
+    await expect(open(() => ok(''), port)).rejects.toThrow(
       `Port ${port} on 127.0.0.1 is in use by another program.`,
     );
     other.close();
     await once(other, 'close');
-    expect(await open(() => plain(''), port)).toBe(port);
+    expect(await open(() => ok(''), port)).toBe(port);
   });
 });

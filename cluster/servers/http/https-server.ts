@@ -2,54 +2,56 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Certificates } from '../certificates/certificates.ts';
 import { PortTakenError } from '../port-taken-error.ts';
-import { Conversations } from './conversations.ts';
-import { type Attendance, serve, serveUpgrade } from './serve.ts';
+import { OpenStreams } from './conversations.ts';
+import { type ServerContext, serve, serveUpgrade } from './serve.ts';
 
-/** What the door of an apiserver needs. */
-export interface HttpsServerOptions extends Omit<Attendance, 'conversations'> {
+export interface HttpsServerOptions extends Omit<ServerContext, 'conversations'> {
   readonly certificates: Pick<Certificates, 'authority' | 'server' | 'signer'>;
-  /** A free one when absent. */
+  /** Defaults to any free port. */
   readonly port?: number;
 }
 
-/** Where clients come in, on 127.0.0.1. */
+/** The apiserver's HTTPS listener on 127.0.0.1. */
 export interface HttpsServer {
   readonly port: number;
-  /** Lets nobody in any more, and ends what goes on. */
+  /** Stops accepting connections and ends the open ones. */
   close(): Promise<void>;
 }
 
-/** As long as Go's servers allow; a command for `kubectl exec` stands in the URL. */
+/**
+ * The same limit as Go's servers. It matters because `kubectl exec` puts the command in the URL.
+ */
 const maxHeaderSize = 1024 * 1024;
-/** Longer than client-go keeps a connection: the side that closes first must not be ours. */
+/** Longer than client-go keeps an idle connection, so that the client always closes first. */
 const keepAliveTimeout = 120_000;
-/** For answers that are still to be sent when the door closes. Then even those go who have never said a word. */
-const patience = 1000;
+/**
+ * How long in-flight responses get to finish on close. After that, all connections are destroyed,
+ * even ones that never sent anything.
+ */
+const shutdownGraceMs = 1000;
 
-/** Opens the HTTPS server. Rejects with PortTakenError. */
+/** Starts the HTTPS server. Rejects with PortTakenError if the port is in use. */
 export async function openHttpsServer(options: HttpsServerOptions): Promise<HttpsServer> {
   const { authority, signer, server: identity } = options.certificates;
   const server = createServer({
     cert: identity.certificate,
     key: identity.key,
-    // Clients show only what one of these has signed.
+    // Clients only present a certificate signed by one of these CAs.
     ca: [authority, signer.certificate],
     requestCert: true,
     rejectUnauthorized: false,
     maxHeaderSize,
     keepAliveTimeout,
   });
-  const conversations = new Conversations();
-  const attendance = { ...options, conversations };
-  const connections = new Conversations();
+  const openStreams = new OpenStreams();
+  const context = { ...options, openStreams };
+  const connections = new OpenStreams();
   server.on('connection', (socket) => connections.add(socket, () => socket.destroy()));
-  server.on('request', (request, response) => serve(request, response, attendance));
-  server.on('upgrade', (request, socket, head) =>
-    serveUpgrade({ request, socket, head }, attendance),
-  );
+  server.on('request', (request, response) => serve(request, response, context));
+  server.on('upgrade', (request, socket, head) => serveUpgrade({ request, socket, head }, context));
   return {
     port: await listen(server, options.port ?? 0),
-    close: () => close(server, conversations, connections),
+    close: () => close(server, openStreams, connections),
   };
 }
 
@@ -64,13 +66,13 @@ function listen(server: Server, port: number): Promise<number> {
 
 async function close(
   server: Server,
-  conversations: Conversations,
-  connections: Conversations,
+  openStreams: OpenStreams,
+  connections: OpenStreams,
 ): Promise<void> {
   const closed = new Promise((resolve) => server.close(resolve));
-  conversations.endAll();
+  openStreams.endAll();
   server.closeIdleConnections();
-  const timer = setTimeout(() => connections.endAll(), patience);
+  const timer = setTimeout(() => connections.endAll(), shutdownGraceMs);
   await closed;
   clearTimeout(timer);
 }

@@ -4,15 +4,15 @@ import { ApiError } from 'course/kit';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 
-/** As many bytes as the real apiserver takes: MaxRequestBodyBytes in apiserver pkg/server/config.go. */
-const bodyLimit = 3 * 1024 * 1024;
+/** The same limit as the real apiserver: MaxRequestBodyBytes in apiserver pkg/server/config.go. */
+const maxBodyBytes = 3 * 1024 * 1024;
 
-/** Makes data of a request, once all of it is here. Rejects with ApiError 413 when its body is too long. */
+/** Reads a whole request into plain data. Rejects with a 413 ApiError if the body is too large. */
 export async function readRequest(request: IncomingMessage): Promise<WebRequest> {
   return { ...readHead(request), body: await readBody(request) };
 }
 
-/** Makes data of a request that has no body. */
+/** Converts a request without a body into plain data. */
 export function readHead({
   method = '',
   url = '',
@@ -30,17 +30,20 @@ export function readHead({
   };
 }
 
-/** The rest of a body that is too long is read all the same: a client that still writes does not hear the answer. */
+/**
+ * Keeps draining an oversized body, because a client that's still writing wouldn't read the
+ * response.
+ */
 function readBody(request: IncomingMessage): Promise<string> {
   return new Promise((resolve, reject) => {
     let chunks: Buffer[] = [];
     let size = 0;
     request.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size <= bodyLimit) chunks.push(chunk);
+      if (size <= maxBodyBytes) chunks.push(chunk);
       else {
         chunks = [];
-        reject(tooLarge());
+        reject(tooLargeError());
       }
     });
     request.on('end', () => resolve(Buffer.concat(chunks).toString('latin1')));
@@ -48,15 +51,19 @@ function readBody(request: IncomingMessage): Promise<string> {
   });
 }
 
-function tooLarge(): ApiError {
-  const message = `Request entity too large: limit is ${bodyLimit}`;
+function tooLargeError(): ApiError {
+  const message = `Request entity too large: limit is ${maxBodyBytes}`;
   return new ApiError({ code: 413, reason: 'RequestEntityTooLarge', message });
 }
 
-/** What the client of each connection has shown. To ask each time would take as long as TLS takes for the request. */
-const shown = new WeakMap<TLSSocket, string | undefined>();
+/**
+ * Caches each connection's client certificate. Fetching it takes about as long as the rest of TLS
+ * does per request.
+ */
+const certificateCache = new WeakMap<TLSSocket, string | undefined>();
 
 function readCertificate(socket: TLSSocket): string | undefined {
-  if (!shown.has(socket)) shown.set(socket, socket.getPeerX509Certificate()?.toString());
-  return shown.get(socket);
+  if (!certificateCache.has(socket))
+    certificateCache.set(socket, socket.getPeerX509Certificate()?.toString());
+  return certificateCache.get(socket);
 }

@@ -1,10 +1,11 @@
-/** Attributes of HTML that hold an address. */
+/** The HTML attributes that contain a URL. */
 const attributes =
   'href|src|action|cite|background|data|poster|formaction|manifest|longdesc|usemap';
 const links = new RegExp(`(<[^>]*?\\s(?:${attributes})\\s*=\\s*)("[^"]*"|'[^']*')`, 'gi');
 
 /**
- * Lets the links of a page lead through the apiserver, as the page itself came. Those to other places stay as they are.
+ * Rewrites a proxied page's links so that they also go through the apiserver. Links to other hosts
+ * are unchanged.
  * Upstream: apimachinery pkg/util/proxy/transport.go, rewriteURL.
  */
 export function rewriteLinks(page: string, prefix: string): string {
@@ -16,6 +17,6 @@ export function rewriteLinks(page: string, prefix: string): string {
 
 /** `/style.css` becomes `/api/v1/namespaces/default/pods/web/proxy/style.css`. */
 export function rewriteLink(link: string, prefix: string): string {
-  const isOwn = link.startsWith('/') && !link.startsWith('//') && !link.startsWith(prefix);
-  return isOwn ? `${prefix}${link}` : link;
+  const needsPrefix = link.startsWith('/') && !link.startsWith('//') && !link.startsWith(prefix);
+  return needsPrefix ? `${prefix}${link}` : link;
 }

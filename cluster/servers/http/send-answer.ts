@@ -2,40 +2,46 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { ApiError } from 'course/kit';
 import type { WebResponse } from '../../kubernetes/http/web-request.ts';
-import type { Conversations } from './conversations.ts';
+import type { OpenStreams } from './conversations.ts';
 
-/** An answer to a request; `pieces` follow its body, one after another as they come. */
-export interface HttpAnswer extends Omit<WebResponse, 'stream'> {
-  /** When the client has gone, its iterator's `return()` is called, even while a `next()` waits. */
+/** A response to send. If it has `pieces`, they're streamed after the body as they arrive. */
+export interface HttpReply extends Omit<WebResponse, 'stream'> {
+  /**
+   * If the client disconnects, the iterator's `return()` is called, even while a `next()` is
+   * pending.
+   */
   readonly pieces?: AsyncIterable<string>;
 }
 
-/** Sends an answer that ends, or one with pieces that come later. */
-export function sendAnswer(
+/** Sends a response, streaming it if it has `pieces`. */
+export function sendReply(
   response: ServerResponse,
-  answer: HttpAnswer,
-  conversations: Conversations,
+  reply: HttpReply,
+  openStreams: OpenStreams,
 ): void {
-  if (answer.pieces) sendStream(response, answer, readPieces(answer.pieces), conversations);
-  else prepare(response, answer).end(Buffer.from(answer.body));
+  if (reply.pieces) sendStream(response, reply, toReadable(reply.pieces), openStreams);
+  else setHead(response, reply).end(Buffer.from(reply.body));
 }
 
-/** Sends an answer and what a stream gives, until that ends, the client goes or the server closes. */
+/**
+ * Sends a response followed by a stream, until the stream ends, the client disconnects or the
+ * server closes.
+ */
 export function sendStream(
   response: ServerResponse,
-  answer: HttpAnswer,
+  reply: HttpReply,
   stream: Readable,
-  conversations: Conversations,
+  openStreams: OpenStreams,
 ): void {
   if (response.destroyed) {
     stream.destroy();
     return;
   }
-  prepare(response, answer).flushHeaders();
-  if (answer.body !== '') response.write(answer.body);
+  setHead(response, reply).flushHeaders();
+  if (reply.body !== '') response.write(reply.body);
   stream.once('error', () => response.destroy()).once('close', () => response.end());
   response.once('close', () => stream.destroy());
-  conversations.add(response, () => {
+  openStreams.add(response, () => {
     const { socket } = response;
     stream.unpipe(response);
     response.end(() => socket?.end());
@@ -43,13 +49,14 @@ export function sendStream(
   stream.pipe(response);
 }
 
-function prepare(response: ServerResponse, { status, headers }: HttpAnswer): ServerResponse {
+function setHead(response: ServerResponse, { status, headers }: HttpReply): ServerResponse {
   response.statusCode = status;
-  for (const [name, value] of Object.entries(headers)) response.setHeader(name, inBytes(value));
+  for (const [name, value] of Object.entries(headers))
+    response.setHeader(name, toUtf8Header(value));
   return response;
 }
 
-/** Sends what went wrong, as a Status. */
+/** Sends an error as a Status object. */
 export function sendError(response: ServerResponse, error: unknown): void {
   if (response.headersSent) {
     response.destroy();
@@ -64,21 +71,24 @@ export function sendError(response: ServerResponse, error: unknown): void {
   response.end(`${JSON.stringify(status)}\n`);
 }
 
-/** 500, with the words of the real apiserver. */
-export function internalError(why: string): ApiError {
-  const message = `Internal error occurred: ${why}`;
+/** Creates a 500 error with the real apiserver's wording. */
+export function internalError(reason: string): ApiError {
+  const message = `Internal error occurred: ${reason}`;
   return new ApiError({ code: 500, reason: 'InternalError', message });
 }
 
-/** As Go's servers write headers: in UTF-8. Node takes one character a byte, unless a body of text comes with them. */
-function inBytes(header: string): string {
+/**
+ * Encodes a header value as UTF-8, like Go's servers. Node writes one byte per character, unless
+ * the headers are sent together with a string body.
+ */
+function toUtf8Header(header: string): string {
   return Buffer.from(header).toString('latin1');
 }
 
-function readPieces(pieces: AsyncIterable<string>): Readable {
+function toReadable(pieces: AsyncIterable<string>): Readable {
   const iterator = pieces[Symbol.asyncIterator]();
   let ended = false;
-  const readPiece = async () => {
+  const readChunk = async () => {
     for (;;) {
       const { done, value } = await iterator.next();
       ended = done === true;
@@ -88,8 +98,8 @@ function readPieces(pieces: AsyncIterable<string>): Readable {
   };
   return new Readable({
     read() {
-      readPiece().then(
-        (piece) => this.push(piece),
+      readChunk().then(
+        (chunk) => this.push(chunk),
         (error) => this.destroy(error),
       );
     },

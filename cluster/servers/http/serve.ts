@@ -5,61 +5,61 @@ import { ApiError, badRequest } from 'course/kit';
 import type { PodConnection, ProxyConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import type { Machine } from '../../runtime/machine.ts';
-import type { Conversations } from './conversations.ts';
+import type { OpenStreams } from './conversations.ts';
 import { readHead, readRequest } from './read-request.ts';
-import { relayPage } from './relay-page.ts';
-import { type HttpAnswer, sendAnswer, sendError, sendStream } from './send-answer.ts';
+import { proxyToPod } from './relay-page.ts';
+import { type HttpReply, sendError, sendReply, sendStream } from './send-answer.ts';
 import { connectContainer, isWebSocket, sendLog, type Upgrade } from './upgrade.ts';
 
-/** Who answers requests, and what answers can lead to. */
-export interface Attendance {
-  answer(request: WebRequest): Promise<HttpAnswer>;
-  /** The machine of a node; undefined when it cannot be reached. */
+/** The request handler, plus the access to machines and Pods that its replies may need. */
+export interface ServerContext {
+  answer(request: WebRequest): Promise<HttpReply>;
+  /** Returns a node's machine, or undefined if it's unreachable. */
   machineOf(node: string): Machine | undefined;
-  /** Connects with a Pod. */
+  /** Connects to a Pod. */
   dial(address: string, port: number): Promise<Duplex>;
-  readonly conversations: Conversations;
+  readonly openStreams: OpenStreams;
 }
 
-/** Answers one request. */
+/** Serves one HTTP request. */
 export async function serve(
   request: IncomingMessage,
   response: ServerResponse,
-  attendance: Attendance,
+  context: ServerContext,
 ): Promise<void> {
   try {
-    const read = await readRequest(request);
-    const answer = await attendance.answer(read);
-    if (answer.connect?.to !== 'page') await send(response, answer, attendance);
+    const webRequest = await readRequest(request);
+    const reply = await context.answer(webRequest);
+    if (reply.connect?.to !== 'page') await send(response, reply, context);
     else {
       const { method, headers } = request;
-      const asked = { method: method!, headers, body: read.body };
-      await relayPage(asked, response, answer.connect, attendance.dial);
+      const clientRequest = { method: method!, headers, body: webRequest.body };
+      await proxyToPod(clientRequest, response, reply.connect, context.dial);
     }
   } catch (error) {
     sendError(response, error);
   }
 }
 
-/** Answers a request of a client that wants to speak another protocol from then on. */
-export async function serveUpgrade(upgrade: Upgrade, attendance: Attendance): Promise<void> {
+/** Serves a request to upgrade the connection to another protocol. */
+export async function serveUpgrade(upgrade: Upgrade, context: ServerContext): Promise<void> {
   const { request, socket } = upgrade;
   socket.on('error', () => socket.destroy());
-  attendance.conversations.add(socket, () => socket.destroy());
-  // Keeps what is said in plain HTTP until it gets the connection.
+  context.openStreams.add(socket, () => socket.destroy());
+  // Buffers a plain HTTP response until `respondOn` gives it the socket.
   const response = new ServerResponse(request);
   try {
-    const answer = await attendance.answer(readHead(request));
-    const { connect } = answer;
+    const reply = await context.answer(readHead(request));
+    const { connect } = reply;
     if (connect && connect.to !== 'log' && connect.to !== 'page') {
-      connectContainer(upgrade, connect, reachMachine(connect, attendance));
+      connectContainer(upgrade, connect, requireMachine(connect, context));
       return;
     }
     if (connect?.to === 'log' && isWebSocket(request)) {
-      await sendLog(upgrade, connect, reachMachine(connect, attendance));
+      await sendLog(upgrade, connect, requireMachine(connect, context));
       return;
     }
-    await send(response, answer, attendance);
+    await send(response, reply, context);
   } catch (error) {
     sendError(response, error);
   }
@@ -68,28 +68,28 @@ export async function serveUpgrade(upgrade: Upgrade, attendance: Attendance): Pr
 
 async function send(
   response: ServerResponse,
-  answer: HttpAnswer,
-  attendance: Attendance,
+  reply: HttpReply,
+  context: ServerContext,
 ): Promise<void> {
-  const { connect } = answer;
-  if (connect === undefined) sendAnswer(response, answer, attendance.conversations);
+  const { connect } = reply;
+  if (connect === undefined) sendReply(response, reply, context.openStreams);
   else if (connect.to === 'log') {
-    const log = await reachMachine(connect, attendance).readLog(connect);
-    sendStream(response, answer, log, attendance.conversations);
+    const log = await requireMachine(connect, context).readLog(connect);
+    sendStream(response, reply, log, context.openStreams);
   } else throw badRequest('Upgrade request required');
 }
 
-function reachMachine(
+function requireMachine(
   { at }: Exclude<PodConnection, ProxyConnection>,
-  { machineOf }: Attendance,
+  { machineOf: getMachine }: ServerContext,
 ): Machine {
-  const machine = machineOf(at.node);
+  const machine = getMachine(at.node);
   if (machine) return machine;
   const message = `error dialing backend: dial tcp ${at.node}:10250: connect: no route to host`;
   throw new ApiError({ code: 500, message });
 }
 
-/** The connection ends with the answer. */
+/** Sends the response on the socket, then closes the connection. */
 function respondOn(socket: Duplex, response: ServerResponse): void {
   response.shouldKeepAlive = false;
   response.once('finish', () => socket.end());

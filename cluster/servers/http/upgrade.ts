@@ -14,11 +14,11 @@ import { runTerminal } from './containers/run-terminal.ts';
 import { openSpdyTerminal } from './containers/spdy-terminal.ts';
 import { oldestProtocol, openWebSocketTerminal } from './containers/web-socket-terminal.ts';
 
-/** A request after which the connection no longer speaks HTTP. */
+/** A request to switch the connection from HTTP to another protocol. */
 export interface Upgrade {
   readonly request: IncomingMessage;
   readonly socket: Duplex;
-  /** What came right behind the request. */
+  /** Any bytes that arrived right after the request. */
   readonly head: Buffer;
 }
 
@@ -30,14 +30,17 @@ const webSocket = {
   ports: ['SPDY/3.1+portforward.k8s.io'],
 };
 
-/** What kubectl up to 1.29 speaks, and later ones when WebSockets fail. */
+/** Used by kubectl up to 1.29, and by later versions when WebSockets fail. */
 const spdy = {
   header: 'x-stream-protocol-version',
   terminal: ['v4.channel.k8s.io'],
   ports: ['portforward.k8s.io'],
 };
 
-/** Lets a client speak with a container. Throws ApiError 400 when client and server know no common protocol. */
+/**
+ * Connects a client to a container for exec, attach or port forwarding. Throws a 400 ApiError if
+ * there's no common protocol.
+ */
 export function connectContainer(upgrade: Upgrade, connection: Connection, machine: Machine): void {
   const viaWebSocket = isWebSocket(upgrade.request);
   const protocol = chooseProtocol(upgrade.request, connection, viaWebSocket ? webSocket : spdy);
@@ -48,22 +51,22 @@ export function connectContainer(upgrade: Upgrade, connection: Connection, machi
       else void runTerminal(connection, machine, openWebSocketTerminal(socket, protocol));
     });
   else {
-    const carrier = acceptSpdy(upgrade, protocol);
-    if (connection.to === 'ports') forwardPorts(connection, machine, carrier);
+    const transport = acceptSpdy(upgrade, protocol);
+    if (connection.to === 'ports') forwardPorts(connection, machine, transport);
     else
-      openSpdyTerminal(carrier, connection).then(
+      openSpdyTerminal(transport, connection).then(
         (client) => runTerminal(connection, machine, client),
-        () => carrier.destroy(),
+        () => transport.destroy(),
       );
   }
 }
 
-/** Whether a client wants to go on over a WebSocket. */
+/** Returns true if the client requests a WebSocket. */
 export function isWebSocket({ headers }: IncomingMessage): boolean {
   return headers.upgrade?.toLowerCase() === 'websocket';
 }
 
-/** Sends a container's log over a WebSocket. Rejects if there is none. */
+/** Streams a container's log over a WebSocket. Rejects if there's no log. */
 export async function sendLog(
   upgrade: Upgrade,
   connection: LogConnection,
@@ -75,14 +78,15 @@ export async function sendLog(
   });
 }
 
-/** The client's favourite among those that the server knows. */
+/** Picks the client's most preferred protocol that the server supports. */
 function chooseProtocol(
   { headersDistinct }: IncomingMessage,
   { to }: Connection,
-  known: typeof webSocket,
+  supported: typeof webSocket,
 ): string {
-  const offered = headersDistinct[known.header]?.flatMap((value) => value.split(/\s*,\s*/)) ?? [];
-  const accepted = known[to === 'ports' ? 'ports' : 'terminal'];
+  const offered =
+    headersDistinct[supported.header]?.flatMap((value) => value.split(/\s*,\s*/)) ?? [];
+  const accepted = supported[to === 'ports' ? 'ports' : 'terminal'];
   const protocol = offered.find((each) => accepted.includes(each));
   if (protocol !== undefined) return protocol;
   throw badRequest(
@@ -93,15 +97,16 @@ function chooseProtocol(
 function acceptWebSocket(
   { request, socket, head }: Upgrade,
   protocol: string,
-  accepted: (socket: WebSocket) => void,
+  onOpen: (socket: WebSocket) => void,
 ): void {
   const server = new WebSocketServer({ noServer: true, clientTracking: false });
-  // `ws` takes no protocol with a slash, which that for ports has: so it sees none, and ours is added.
+  // `ws` rejects protocol names with a slash, like the port forwarding one. So hide the header from
+  // it and add ours to the response.
   delete request.headers[webSocket.header];
   server.on('headers', (headers) => headers.push(`${webSocket.header}: ${protocol}`));
   server.handleUpgrade(request, socket, head, (opened) => {
     opened.on('error', () => {});
-    accepted(opened);
+    onOpen(opened);
   });
 }
 

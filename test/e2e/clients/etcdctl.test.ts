@@ -7,9 +7,9 @@ import {
   getEtcdCertificatePaths,
 } from '../../../cluster/servers/certificates/etcd-files.ts';
 import { type EtcdServer, openEtcdServer } from '../../../cluster/servers/etcd/etcd-server.ts';
-import { LivingEtcd } from '../../../cluster/servers/etcd/testing/living-etcd.ts';
+import { ReferenceEtcd } from '../../../cluster/servers/etcd/testing/living-etcd.ts';
 import {
-  freePorts,
+  findFreePorts,
   hasRealEtcd,
   RealEtcd,
 } from '../../../cluster/servers/etcd/testing/real-etcd.ts';
@@ -25,15 +25,15 @@ if (!canCompare)
 
 describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of three members', () => {
   let real: RealEtcd;
-  let living: LivingEtcd;
+  let living: ReferenceEtcd;
   let door: EtcdServer;
   let folder: string;
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'etcdctl-'));
     const certificates = ensureEtcdCertificates(folder, Date.now());
     real = await RealEtcd.start(getEtcdCertificatePaths(folder));
-    living = new LivingEtcd();
-    const [a, b, c] = (await freePorts(3)) as [number, number, number];
+    living = new ReferenceEtcd();
+    const [a, b, c] = (await findFreePorts(3)) as [number, number, number];
     door = await openEtcdServer({
       certificates,
       ports: [a, b, c],
@@ -60,7 +60,7 @@ describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of thr
   });
 
   it('a real etcd goes on with a snapshot of this one', async () => {
-    const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
+    const [client, peer] = (await findFreePorts(2)).map((port) => `http://127.0.0.1:${port}`);
     const script = `
       set -e
       # On a busy machine, etcdctl and the shell have remarks.

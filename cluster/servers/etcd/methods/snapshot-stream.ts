@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { RequestContext } from '../request-context.ts';
-import { checksumOf, takeSnapshot } from '../snapshot/take-snapshot.ts';
+import { computeChecksum, takeSnapshot } from '../snapshot/take-snapshot.ts';
 
 const chunkBytes = 32_768;
 
@@ -16,5 +16,5 @@ export async function sendSnapshot(stream: Writable, etcd: RequestContext): Prom
     const remainingBytes = file.length - offset - blob.length;
     if (!stream.write({ header: etcd.header, remainingBytes, blob })) await once(stream, 'drain');
   }
-  stream.write({ header: etcd.header, blob: checksumOf(file) });
+  stream.write({ header: etcd.header, blob: computeChecksum(file) });
 }

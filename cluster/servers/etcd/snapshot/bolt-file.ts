@@ -1,4 +1,4 @@
-/** A bucket of a bbolt file: its name, and keys with values, in the order of their bytes. */
+/** A bucket in a bbolt file. Its entries are sorted by key, bytewise. */
 export interface Bucket {
   readonly name: string;
   readonly entries: readonly Entry[];
@@ -6,47 +6,57 @@ export interface Bucket {
 
 export type Entry = readonly [key: Buffer, value: Buffer];
 
-/** How a page begins: `id` u64, `flags` u16, `count` u16, `overflow` u32. */
-const [pageSize, headSize] = [4096, 16];
-const kinds = { branch: 0x01, leaf: 0x02, meta: 0x04, freelist: 0x10 } as const;
-const isBucket = 1;
-const mostEntries = 100;
+/** Every page starts with a header: `id` u64, `flags` u16, `count` u16, `overflow` u32. */
+const [pageSize, pageHeaderBytes] = [4096, 16];
+const pageFlags = { branch: 0x01, leaf: 0x02, meta: 0x04, freelist: 0x10 } as const;
+const bucketLeafFlag = 1;
+const maxEntriesPerPage = 100;
 const [magic, version] = [0xed0cdaed, 2];
 
-/** Writes a file of bbolt, etcd's database. Upstream: bbolt's page.go, db.go (meta) and bucket.go. */
+/**
+ * Encodes a file in the format of bbolt, etcd's database. Upstream: bbolt's page.go, db.go (meta)
+ * and bucket.go.
+ */
 export function writeBoltFile(buckets: readonly Bucket[]): Buffer {
-  // First come two copies of the meta page, and the list of free pages, which is empty.
-  const pages = new Pages(3);
+  // The first three pages are two copies of the meta page and an empty freelist.
+  const pages = new PageAllocator(3);
   const roots = buckets.map(
-    ({ name, entries }): Entry => [Buffer.from(name), bucketHead(writeTree(pages, entries))],
+    ({ name, entries }): Entry => [Buffer.from(name), writeBucketHeader(writeTree(pages, entries))],
   );
-  const root = pages.add(kinds.leaf, roots.length, writeLeaf(roots, isBucket));
+  const root = pages.add(pageFlags.leaf, roots.length, writeLeaf(roots, bucketLeafFlag));
   const metas = [0, 1].map((id) =>
-    writePage(id, kinds.meta, 0, writeMeta(root, pages.next, BigInt(id))),
+    writePage(id, pageFlags.meta, 0, writeMeta(root, pages.next, BigInt(id))),
   );
-  const free = writePage(2, kinds.freelist, 0, Buffer.alloc(0));
+  const free = writePage(2, pageFlags.freelist, 0, Buffer.alloc(0));
   return Buffer.concat([...metas, free, ...pages.written]);
 }
 
-/** Reads the buckets of a file of bbolt. Throws RangeError if it is none. */
+/** Reads the buckets of a bbolt file. Throws RangeError if it isn't one. */
 export function readBoltFile(file: Buffer): Bucket[] {
-  if (file.readUInt32LE(headSize) !== magic) throw new RangeError('not a bbolt file');
-  const size = file.readUInt32LE(headSize + 8);
-  const [one, two] = [file.subarray(headSize), file.subarray(size + headSize)];
-  const meta = one.readBigUInt64LE(48) > two.readBigUInt64LE(48) ? one : two;
+  if (file.readUInt32LE(pageHeaderBytes) !== magic) throw new RangeError('not a bbolt file');
+  const size = file.readUInt32LE(pageHeaderBytes + 8);
+  const [firstMeta, secondMeta] = [
+    file.subarray(pageHeaderBytes),
+    file.subarray(size + pageHeaderBytes),
+  ];
+  const meta =
+    firstMeta.readBigUInt64LE(48) > secondMeta.readBigUInt64LE(48) ? firstMeta : secondMeta;
   const pageAt = (id: Buffer) => file.subarray(Number(id.readBigUInt64LE()) * size);
-  return readTree(pageAt(meta.subarray(16)), pageAt).map(([name, head]) => ({
+  return readTree(pageAt(meta.subarray(16)), pageAt).map(([name, header]) => ({
     name: name.toString(),
-    // A small bucket has no page of its own, and follows its head.
-    entries: readTree(head.readBigUInt64LE() === 0n ? head.subarray(16) : pageAt(head), pageAt),
+    // A small bucket is stored inline, right after its header.
+    entries: readTree(
+      header.readBigUInt64LE() === 0n ? header.subarray(16) : pageAt(header),
+      pageAt,
+    ),
   }));
 }
 
 function readTree(page: Buffer, pageAt: (id: Buffer) => Buffer): Entry[] {
   const elements = Array.from({ length: page.readUInt16LE(10) }, (_, i) =>
-    page.subarray(headSize + i * 16),
+    page.subarray(pageHeaderBytes + i * 16),
   );
-  if (page.readUInt16LE(8) === kinds.branch)
+  if (page.readUInt16LE(8) === pageFlags.branch)
     return elements.flatMap((element) => readTree(pageAt(element.subarray(8)), pageAt));
   return elements.map((element) => {
     const key = element.readUInt32LE(4);
@@ -58,8 +68,8 @@ function readTree(page: Buffer, pageAt: (id: Buffer) => Buffer): Entry[] {
   });
 }
 
-/** Pages, one after the other. A long one takes the numbers of several. */
-class Pages {
+/** Allocates consecutive pages. An oversized page takes up several IDs. */
+class PageAllocator {
   readonly written: Buffer[] = [];
   next: number;
 
@@ -67,7 +77,7 @@ class Pages {
     this.next = next;
   }
 
-  /** Gives its number. */
+  /** Appends a page and returns its ID. */
   add(flags: number, count: number, body: Buffer): number {
     const id = this.next;
     const page = writePage(id, flags, count, body);
@@ -78,52 +88,55 @@ class Pages {
 }
 
 function writePage(id: number, flags: number, count: number, body: Buffer): Buffer {
-  const size = Math.ceil((headSize + body.length) / pageSize);
+  const size = Math.ceil((pageHeaderBytes + body.length) / pageSize);
   const page = Buffer.alloc(size * pageSize);
   page.writeBigUInt64LE(BigInt(id), 0);
   page.writeUInt16LE(flags, 8);
   page.writeUInt16LE(count, 10);
   page.writeUInt32LE(size - 1, 12);
-  body.copy(page, headSize);
+  body.copy(page, pageHeaderBytes);
   return page;
 }
 
-/** Writes leaves, and above them branches until there is one. Gives the number of that page. */
-function writeTree(pages: Pages, entries: readonly Entry[]): number {
-  let level = groupsOf(entries).map((group) => ({
+/**
+ * Writes the leaves, then levels of branches until a single root remains. Returns the root's page
+ * ID.
+ */
+function writeTree(pages: PageAllocator, entries: readonly Entry[]): number {
+  let level = splitIntoPages(entries).map((group) => ({
     first: group[0]?.[0] ?? Buffer.alloc(0),
-    page: pages.add(kinds.leaf, group.length, writeLeaf(group)),
+    page: pages.add(pageFlags.leaf, group.length, writeLeaf(group)),
   }));
   while (level.length > 1)
-    level = groupsOf(level).map((group) => ({
+    level = splitIntoPages(level).map((group) => ({
       first: group[0]!.first,
-      page: pages.add(kinds.branch, group.length, writeBranch(group)),
+      page: pages.add(pageFlags.branch, group.length, writeBranch(group)),
     }));
   return level[0]!.page;
 }
 
-/** At least one, if only an empty one. */
-function groupsOf<Item>(items: readonly Item[]): (readonly Item[])[] {
-  const count = Math.max(1, Math.ceil(items.length / mostEntries));
+/** Splits items into one group per page. Always returns at least one group, even if it's empty. */
+function splitIntoPages<Item>(items: readonly Item[]): (readonly Item[])[] {
+  const count = Math.max(1, Math.ceil(items.length / maxEntriesPerPage));
   return Array.from({ length: count }, (_, i) =>
-    items.slice(i * mostEntries, (i + 1) * mostEntries),
+    items.slice(i * maxEntriesPerPage, (i + 1) * maxEntriesPerPage),
   );
 }
 
-/** Each element says how far behind itself its key begins. */
+/** Each element stores the offset from itself to its key. */
 function writeLeaf(entries: readonly Entry[], flags = 0): Buffer {
-  return writeElements(entries, ([key, value], distance) => {
+  return writeElements(entries, ([key, value], offset) => {
     const element = Buffer.alloc(16);
-    for (const [i, number] of [flags, distance, key.length, value.length].entries())
+    for (const [i, number] of [flags, offset, key.length, value.length].entries())
       element.writeUInt32LE(number, i * 4);
     return [element, key, value];
   });
 }
 
 function writeBranch(children: readonly { first: Buffer; page: number }[]): Buffer {
-  return writeElements(children, ({ first, page }, distance) => {
+  return writeElements(children, ({ first, page }, offset) => {
     const element = Buffer.alloc(16);
-    element.writeUInt32LE(distance, 0);
+    element.writeUInt32LE(offset, 0);
     element.writeUInt32LE(first.length, 4);
     element.writeBigUInt64LE(BigInt(page), 8);
     return [element, first];
@@ -132,38 +145,38 @@ function writeBranch(children: readonly { first: Buffer; page: number }[]): Buff
 
 function writeElements<Item>(
   items: readonly Item[],
-  write: (item: Item, distance: number) => readonly [element: Buffer, ...data: Buffer[]],
+  write: (item: Item, offset: number) => readonly [element: Buffer, ...data: Buffer[]],
 ): Buffer {
   const [elements, data]: [Buffer[], Buffer[]] = [[], []];
-  let behind = 0;
+  let dataBytes = 0;
   for (const [i, item] of items.entries()) {
-    const [element, ...own] = write(item, (items.length - i) * 16 + behind);
+    const [element, ...itemData] = write(item, (items.length - i) * 16 + dataBytes);
     elements.push(element);
-    data.push(...own);
-    behind += own.reduce((sum, { length }) => sum + length, 0);
+    data.push(...itemData);
+    dataBytes += itemData.reduce((sum, { length }) => sum + length, 0);
   }
   return Buffer.concat([...elements, ...data]);
 }
 
-/** The page of its root, and a counter that etcd does not use. */
-function bucketHead(root: number): Buffer {
-  const head = Buffer.alloc(16);
-  head.writeBigUInt64LE(BigInt(root));
-  return head;
+/** Encodes a bucket header: its root page, and a sequence counter that etcd doesn't use. */
+function writeBucketHeader(root: number): Buffer {
+  const header = Buffer.alloc(16);
+  header.writeBigUInt64LE(BigInt(root));
+  return header;
 }
 
 function writeMeta(root: number, pages: number, transaction: bigint): Buffer {
   const meta = Buffer.alloc(64);
   for (const [i, number] of [magic, version, pageSize, 0].entries())
     meta.writeUInt32LE(number, i * 4);
-  bucketHead(root).copy(meta, 16);
+  writeBucketHeader(root).copy(meta, 16);
   for (const [i, number] of [2n, BigInt(pages), transaction].entries())
     meta.writeBigUInt64LE(number, 32 + i * 8);
   meta.writeBigUInt64LE(hash(meta.subarray(0, 56)), 56);
   return meta;
 }
 
-/** FNV-1a of 64 bits. */
+/** Computes the 64-bit FNV-1a hash. */
 function hash(bytes: Buffer): bigint {
   return bytes.reduce(
     (sum, byte) => BigInt.asUintN(64, (sum ^ BigInt(byte)) * 0x100000001b3n),

@@ -2,19 +2,22 @@ import type { KeyValue } from 'course/kit';
 import type { Snapshot } from '../../../kubernetes/etcd/saved/snapshot.ts';
 import { readMessage } from '../protobuf/read-message.ts';
 import { type Entry, readBoltFile } from './bolt-file.ts';
-import { checksumOf } from './take-snapshot.ts';
+import { computeChecksum } from './take-snapshot.ts';
 
-/** What a file of `etcdctl snapshot save` holds. */
+/** The contents of a file written by `etcdctl snapshot save`. */
 export type SnapshotContents = Pick<Snapshot, 'revision' | 'leases' | 'kvs'>;
 
-const checksumSize = 32;
-/** A revision has 17 bytes. One more marks a deletion. */
-const deletionSize = 18;
+const checksumBytes = 32;
+/** A revision key has 17 bytes, and an extra byte marks a tombstone. */
+const tombstoneKeyBytes = 18;
 
-/** Undefined if the file is no whole snapshot. Upstream: etcd 3.4, clientv3/snapshot/v3_snapshot.go and mvcc/kvstore.go. */
+/**
+ * Parses a snapshot, or returns undefined if it's invalid or incomplete. Upstream: etcd 3.4,
+ * clientv3/snapshot/v3_snapshot.go and mvcc/kvstore.go.
+ */
 export function readSnapshotFile(file: Buffer): SnapshotContents | undefined {
-  const database = file.subarray(0, -checksumSize);
-  if (!checksumOf(database).equals(file.subarray(-checksumSize))) return undefined;
+  const database = file.subarray(0, -checksumBytes);
+  if (!computeChecksum(database).equals(file.subarray(-checksumBytes))) return undefined;
   try {
     return readDatabase(database);
   } catch (error) {
@@ -38,12 +41,12 @@ function readDatabase(database: Buffer): SnapshotContents {
   };
 }
 
-/** In the order of their keys. */
+/** Returns the latest value of each key, sorted by key. */
 function findLatest(history: readonly Entry[]): KeyValue[] {
   const latest = new Map<string, KeyValue>();
   for (const [revision, value] of history) {
     const kv = readMessage('KeyValue', value);
-    if (revision.length === deletionSize) latest.delete(kv.key);
+    if (revision.length === tombstoneKeyBytes) latest.delete(kv.key);
     else latest.set(kv.key, kv);
   }
   return [...latest.values()].sort((a, b) => (a.key < b.key ? -1 : 1));

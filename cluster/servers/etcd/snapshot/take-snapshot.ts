@@ -5,8 +5,9 @@ import type { RequestContext } from '../request-context.ts';
 import { type Entry, writeBoltFile } from './bolt-file.ts';
 
 /**
- * etcd as a database file, with which a real etcd can go on. It has what there is now and no history, as after a compaction.
- * Upstream: etcd 3.4, mvcc/kvstore.go, and lease/lessor.go.
+ * Exports etcd as a database file that a real etcd can start from. It has the current state and no
+ * history, as if just compacted.
+ * Upstream: etcd 3.4, mvcc/kvstore.go and lease/lessor.go.
  */
 export async function takeSnapshot(etcd: RequestContext): Promise<Buffer> {
   const { kvs } = await etcd.execute({
@@ -23,7 +24,7 @@ export async function takeSnapshot(etcd: RequestContext): Promise<Buffer> {
     {
       name: 'lease',
       entries: leases.map(({ id, grantedTtl: ttl }) => [
-        number(id),
+        encodeInt64(id),
         writeMessage('Lease', { id, ttl }),
       ]),
     },
@@ -37,12 +38,15 @@ export async function takeSnapshot(etcd: RequestContext): Promise<Buffer> {
   ]);
 }
 
-/** The SHA-256 that follows the database in a saved snapshot. */
-export function checksumOf(database: Buffer): Buffer {
+/** Computes the SHA-256 that follows the database in a saved snapshot. */
+export function computeChecksum(database: Buffer): Buffer {
   return createHash('sha256').update(database).digest();
 }
 
-/** By the revision of their last change. Those of one transaction are told apart by a second number. */
+/**
+ * Indexes the keys by their mod revision. A sub-revision distinguishes the writes of one
+ * transaction.
+ */
 function writeKeys(kvs: readonly KeyValue[]): Entry[] {
   const sorted = [...kvs].sort((a, b) => a.modRevision - b.modRevision);
   let sub = 0;
@@ -53,10 +57,10 @@ function writeKeys(kvs: readonly KeyValue[]): Entry[] {
 }
 
 function revisionKey(main: number, sub: number): Buffer {
-  return Buffer.concat([number(main), Buffer.from('_'), number(sub)]);
+  return Buffer.concat([encodeInt64(main), Buffer.from('_'), encodeInt64(sub)]);
 }
 
-function number(value: number): Buffer {
+function encodeInt64(value: number): Buffer {
   const bytes = Buffer.alloc(8);
   bytes.writeBigInt64BE(BigInt(value));
   return bytes;

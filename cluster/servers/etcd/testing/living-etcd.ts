@@ -5,18 +5,20 @@ import { EtcdStream } from '../../../kubernetes/live/etcd-stream.ts';
 import { handleEtcdCall } from '../../../kubernetes/live/handle-etcd-call.ts';
 import type { EtcdBackend } from '../etcd-backend.ts';
 
-/** An etcd of references on the wall clock. End it with `close`. */
-export class LivingEtcd implements EtcdBackend {
+/**
+ * An etcd backend for tests that runs the reference solutions in real time. Call `close` when done.
+ */
+export class ReferenceEtcd implements EtcdBackend {
   readonly cluster: EtcdCluster;
   readonly #timer: NodeJS.Timeout;
   readonly #watchers = new Map<number, () => void>();
 
   constructor(clock: Clock = { now: () => Date.now() }) {
     this.cluster = createReferenceEtcd(clock);
-    this.#timer = setInterval(() => this.#passTime(), 100);
+    this.#timer = setInterval(() => this.#tick(), 100);
   }
 
-  /** How many watches are open. */
+  /** The number of open watches. */
   get watchers(): number {
     return this.#watchers.size;
   }
@@ -27,7 +29,7 @@ export class LivingEtcd implements EtcdBackend {
 
   async call(request: Parameters<EtcdBackend['call']>[0]) {
     const answer = handleEtcdCall(this.cluster, request, () => {});
-    this.#tellWatchers();
+    this.#notifyWatchers();
     return answer;
   }
 
@@ -49,16 +51,16 @@ export class LivingEtcd implements EtcdBackend {
         .split('\n')
         .filter(Boolean)
         .map((line) => JSON.parse(line));
-    const waiting = read();
+    const pending = read();
     let wake = () => {};
     this.#watchers.set(id, () => {
-      waiting.push(...read());
+      pending.push(...read());
       wake();
     });
     signal.addEventListener('abort', () => wake());
     while (!signal.aborted) {
-      yield* waiting.splice(0);
-      if (!signal.aborted && waiting.length === 0)
+      yield* pending.splice(0);
+      if (!signal.aborted && pending.length === 0)
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
@@ -67,13 +69,13 @@ export class LivingEtcd implements EtcdBackend {
     this.cluster.cancel(id);
   }
 
-  #passTime(): void {
+  #tick(): void {
     this.cluster.tick();
     this.cluster.expireLeases();
-    this.#tellWatchers();
+    this.#notifyWatchers();
   }
 
-  #tellWatchers(): void {
-    for (const tell of this.#watchers.values()) tell();
+  #notifyWatchers(): void {
+    for (const notify of this.#watchers.values()) notify();
   }
 }

@@ -7,39 +7,44 @@ import {
 } from '@grpc/grpc-js';
 import type { EtcdCertificates } from '../../certificates/etcd-certificates.ts';
 
-/** What came of a gRPC call: the bytes of the response, or the refusal's code and text. */
+/** The result of a gRPC call: the response bytes, or the error's code and message. */
 export type RawOutcome =
   | { readonly bytes: Buffer }
   | { readonly code: number; readonly details: string };
 
-/** Certificates are for a name, because Node sends no address as one. */
+/**
+ * Verify the certificate against a hostname, because Node won't send an IP address as the server
+ * name.
+ */
 const options = { 'grpc.ssl_target_name_override': 'localhost' };
 
-/** What it shows of itself, and whom it trusts. */
+/** The CA to trust and, optionally, a client certificate. */
 export type RawCertificates = Pick<EtcdCertificates, 'authority'> & Partial<EtcdCertificates>;
 
-/** Sends bytes to a gRPC server as they are. */
+/** A gRPC client that sends and receives raw bytes. */
 export class RawClient {
   readonly #client: Client;
 
-  /** Without certificates, it speaks no TLS. */
+  /** Without certificates, it connects without TLS. */
   constructor(endpoint: string, certificates?: RawCertificates) {
-    const secure = certificates ? secureWith(certificates) : credentials.createInsecure();
-    this.#client = new Client(endpoint.replace('https://', ''), secure, options);
+    const channelCredentials = certificates
+      ? createTlsCredentials(certificates)
+      : credentials.createInsecure();
+    this.#client = new Client(endpoint.replace('https://', ''), channelCredentials, options);
   }
 
-  /** `path` is that of a method with one request and one response. */
+  /** Calls a unary method. */
   call(path: string, request: Buffer): Promise<RawOutcome> {
     return new Promise((resolve) => {
       const done = (error: ServiceError | null, bytes?: Buffer) =>
         resolve(error ? { code: error.code, details: error.details } : { bytes: bytes! });
-      this.#client.makeUnaryRequest(path, asItIs, asItIs, request, new Metadata(), done);
+      this.#client.makeUnaryRequest(path, identity, identity, request, new Metadata(), done);
     });
   }
 
-  /** `path` is that of a method with streams both ways. */
+  /** Opens a bidirectional stream. */
   stream(path: string) {
-    return this.#client.makeBidiStreamRequest(path, asItIs, asItIs, new Metadata());
+    return this.#client.makeBidiStreamRequest(path, identity, identity, new Metadata());
   }
 
   close(): void {
@@ -47,13 +52,13 @@ export class RawClient {
   }
 }
 
-function secureWith({ authority, client }: RawCertificates): ChannelCredentials {
+function createTlsCredentials({ authority, client }: RawCertificates): ChannelCredentials {
   const [key, certificate] = [client?.key, client?.certificate].map((text) =>
     text ? Buffer.from(text) : null,
   );
   return credentials.createSsl(Buffer.from(authority), key, certificate);
 }
 
-function asItIs(bytes: Buffer): Buffer {
+function identity(bytes: Buffer): Buffer {
   return bytes;
 }

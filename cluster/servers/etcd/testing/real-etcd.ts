@@ -6,20 +6,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { EtcdCertificates } from '../../certificates/etcd-certificates.ts';
 
-/** Whether the programs `etcd` and `etcdctl` are installed. */
+/** Returns true if `etcd` and `etcdctl` are installed. */
 export function hasRealEtcd(): boolean {
   return ['etcd', 'etcdctl'].every((program) => spawnSync(program, ['--help']).status === 0);
 }
 
-/** A real etcd of three members on free ports of 127.0.0.1. */
+/** A real three-member etcd on free ports of 127.0.0.1. */
 export class RealEtcd {
   readonly endpoints: readonly string[];
   readonly #folder = mkdtempSync(join(tmpdir(), 'real-etcd-'));
   readonly #members: readonly ChildProcess[];
 
-  /** With `files`, it speaks TLS and asks for a client's certificate. */
+  /** With `files`, it uses TLS and requires a client certificate. */
   static async start(files?: EtcdCertificates): Promise<RealEtcd> {
-    return new RealEtcd(await freePorts(6), files);
+    return new RealEtcd(await findFreePorts(6), files);
   }
 
   private constructor(ports: readonly number[], files?: EtcdCertificates) {
@@ -42,7 +42,7 @@ export class RealEtcd {
         urls[id + 2]!,
         '--initial-cluster',
         cluster,
-        // A leader that stands still for a moment must stay the leader.
+        // A leader that stalls briefly must not lose its leadership.
         '--election-timeout',
         '5000',
         '--logger',
@@ -55,9 +55,11 @@ export class RealEtcd {
   }
 
   async close(): Promise<void> {
-    const ends = this.#members.map((member) => new Promise((end) => member.once('exit', end)));
+    const exits = this.#members.map(
+      (member) => new Promise((resolve) => member.once('exit', resolve)),
+    );
     for (const member of this.#members) member.kill('SIGKILL');
-    await Promise.all(ends);
+    await Promise.all(exits);
     rmSync(this.#folder, { recursive: true });
   }
 }
@@ -75,10 +77,10 @@ function tlsOptions({ authority, server }: EtcdCertificates): string[] {
 }
 
 /**
- * In ascending order, so that what programs sort by address has the order of the members. They lie below the ports that the system
- * hands out, so no other program gets one by chance before it is used.
+ * Finds free ports in ascending order, so that output sorted by address is also in member order.
+ * They're below the ephemeral range, so no other process gets one by chance before it's used.
  */
-export async function freePorts(count: number): Promise<number[]> {
+export async function findFreePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let port = randomInt(10_000, 18_000); ports.length < count; port++)
     if (await isFree(port)) ports.push(port);

@@ -3,17 +3,17 @@ import { join } from 'node:path';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import { RawClient, type RawOutcome } from './raw-client.ts';
 
-/** A call that etcdctl made, and what a real etcd answered. */
+/** A request from etcdctl and a real etcd's response. */
 export interface RecordedCall {
   readonly path: string;
-  /** In hexadecimal. */
+  /** Hex-encoded. */
   readonly request: string;
   readonly response: string | { readonly code: number; readonly details: string };
 }
 
 const file = join(import.meta.dirname, 'recorded-calls.txt');
 
-/** Each line holds a path, the request, and the response or the refusal. */
+/** Reads the recording. Each line has a path, a request, and a response or error. */
 export function readCalls(): RecordedCall[] {
   return readFileSync(file, 'utf8')
     .trimEnd()
@@ -25,12 +25,12 @@ export function writeCalls(calls: readonly RecordedCall[]): void {
   writeFileSync(file, calls.map((call) => `${JSON.stringify(call)}\n`).join(''));
 }
 
-/** Stands between etcdctl and an etcd, and keeps what they say to each other. */
+/** Starts a proxy between etcdctl and etcd that records their traffic. */
 export async function openRecorder(etcd: string, paths: readonly string[]) {
   const calls: RecordedCall[] = [];
   const client = new RawClient(etcd);
   const server = new Server();
-  const asItIs = (bytes: Buffer) => bytes;
+  const identity = (bytes: Buffer) => bytes;
   for (const path of paths)
     server.register<Buffer, Buffer>(
       path,
@@ -39,12 +39,16 @@ export async function openRecorder(etcd: string, paths: readonly string[]) {
         respond: (error: object | null, bytes?: Buffer) => void,
       ) => {
         const outcome = await client.call(path, request);
-        calls.push({ path, request: request.toString('hex'), response: textOf(outcome) });
+        calls.push({
+          path,
+          request: request.toString('hex'),
+          response: toRecordedResponse(outcome),
+        });
         if ('bytes' in outcome) respond(null, outcome.bytes);
         else respond(outcome);
       },
-      asItIs,
-      asItIs,
+      identity,
+      identity,
       'unary',
     );
   const port = await new Promise<number>((resolve, reject) =>
@@ -59,6 +63,6 @@ export async function openRecorder(etcd: string, paths: readonly string[]) {
   return { address: `127.0.0.1:${port}`, calls, close };
 }
 
-function textOf(outcome: RawOutcome): RecordedCall['response'] {
+function toRecordedResponse(outcome: RawOutcome): RecordedCall['response'] {
   return 'bytes' in outcome ? outcome.bytes.toString('hex') : outcome;
 }

@@ -1,23 +1,26 @@
 import { spawn } from 'node:child_process';
 import { getEtcdCertificatePaths } from '../../certificates/etcd-files.ts';
 
-/** What a line can use instead of a time limit. Each wait gives up after a minute. */
+/**
+ * Shell functions that a test line can use instead of fixed delays. Each wait gives up after a
+ * minute.
+ */
 const prelude = `
-# Two pipes would not keep the order of the lines.
+# Separate pipes wouldn't preserve the order of the lines.
 exec 2>&1
-# Waits until the file $out has so many lines.
+# Waits until the file $out has at least $1 lines.
 await() { until [ $(wc -l < $out) -ge $1 ] || [ $SECONDS -gt 60 ]; do sleep 0.05; done; }
-# Starts a command that goes on, and prints into $out.
+# Starts a command in the background, with its output in $out.
 start() { out=$(mktemp -p .); "$@" > $out 2>&1 & pid=$!; }
-# Ends that command when it has printed so many lines. Shows them, and what is too much.
+# Stops that command after $1 lines, and prints them along with any extra lines.
 show() { await $1; sleep 0.2; kill $pid; wait $pid; cat $out; }
 # The revision of the next write.
 next() { etcdctl get any -w fields | awk '/"Revision"/ { print $3 + 1 }'; }
 `;
 
 /**
- * Runs a line of a shell that uses etcdctl. Gives what it prints and its exit code, without what differs from run to run.
- * `folder` has the certificates for endpoints that want one.
+ * Runs a line of shell that uses etcdctl. Returns its output and exit code, with anything
+ * nondeterministic masked. `folder` holds the certificates for HTTPS endpoints.
  */
 export async function runLine(
   line: string,
@@ -37,7 +40,7 @@ export async function runLine(
       ETCDCTL_KEY: client.key,
     }),
   };
-  // Where its input is a socket, bash takes itself for a remote shell and reads ~/.bashrc.
+  // Without --norc, bash treats a socket on stdin as a remote shell and reads ~/.bashrc.
   const child = spawn('bash', ['--norc', '-c', prelude + line], { env, cwd: folder });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
@@ -48,7 +51,10 @@ export async function runLine(
   return `${mask(output, endpoints)}exit ${code}`;
 }
 
-/** What must differ: addresses, ids, times, sizes, the state of Raft, hints for developers of etcd, and the width of tables. */
+/**
+ * Masks what's expected to differ: addresses, IDs, times, sizes, Raft state, etcd's own warnings
+ * and table widths.
+ */
 function mask(output: string, endpoints: readonly string[]): string {
   const addressed = endpoints.reduce(
     (text, endpoint, i) => text.replaceAll(endpoint, `<client ${i + 1}>`),

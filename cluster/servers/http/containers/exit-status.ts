@@ -1,13 +1,16 @@
 import type { ApiStatus } from 'course/kit';
 import { internalError } from '../send-answer.ts';
 
-const kind = { apiVersion: 'v1', kind: 'Status', metadata: {} };
+const statusMeta = { apiVersion: 'v1', kind: 'Status', metadata: {} };
 
-/** How a command ended, in the form from which kubectl takes its own exit code. Upstream: the kubelet's remotecommand/exec.go. */
+/**
+ * Builds the Status that kubectl derives its own exit code from. Upstream: the kubelet's
+ * remotecommand/exec.go.
+ */
 export function exitStatus(exitCode: number): ApiStatus {
-  if (exitCode === 0) return { ...kind, status: 'Success' };
+  if (exitCode === 0) return { ...statusMeta, status: 'Success' };
   return {
-    ...kind,
+    ...statusMeta,
     status: 'Failure',
     reason: 'NonZeroExitCode',
     message: `command terminated with non-zero exit code: exit status ${exitCode}`,
@@ -15,8 +18,8 @@ export function exitStatus(exitCode: number): ApiStatus {
   };
 }
 
-/** Why a command did not even start. */
+/** Builds the Status for a command that failed to start. */
 export function startFailure(error: unknown): ApiStatus {
-  const why = error instanceof Error ? error.message : String(error);
-  return internalError(`error executing command in container: ${why}`).status;
+  const reason = error instanceof Error ? error.message : String(error);
+  return internalError(`error executing command in container: ${reason}`).status;
 }

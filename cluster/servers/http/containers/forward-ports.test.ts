@@ -10,14 +10,19 @@ import { SpdyClient } from '../testing/spdy-client.ts';
 import { answerKubectl } from '../testing/tiny-apiserver.ts';
 import { upgradeToSpdy, upgradeToTunnel } from '../testing/upgrade.ts';
 
-let door: HttpsServer;
+let httpsServer: HttpsServer;
 let echo: Server;
 let silent: Server;
 const stuck: Socket[] = [];
 beforeAll(async () => {
   const dial = () => Promise.reject(new Error('there is no Pod'));
-  const machineOf = () => new FakeMachine();
-  door = await openHttpsServer({ certificates, answer: answerKubectl, machineOf, dial });
+  const getMachine = () => new FakeMachine();
+  httpsServer = await openHttpsServer({
+    certificates,
+    answer: answerKubectl,
+    machineOf: getMachine,
+    dial,
+  });
   echo = createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));
   silent = createServer((socket) => stuck.push(socket.pause()));
   for (const server of [echo, silent]) await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -26,21 +31,21 @@ afterAll(async () => {
   for (const socket of stuck) socket.destroy();
   echo.close();
   silent.close();
-  await door.close();
+  await httpsServer.close();
 });
 
 const path = '/api/v1/namespaces/default/pods/web/portforward';
 const portOf = (server: Server) => String((server.address() as AddressInfo).port);
 
-const carriers = {
-  'a WebSocket': () => upgradeToTunnel(door.port, path),
+const transports = {
+  'a WebSocket': () => upgradeToTunnel(httpsServer.port, path),
   'an upgraded connection': async () =>
-    (await upgradeToSpdy(door.port, path, ['portforward.k8s.io'])).socket!,
+    (await upgradeToSpdy(httpsServer.port, path, ['portforward.k8s.io'])).socket!,
 };
 
-describe.each(Object.entries(carriers))('ports over %s', (_, openCarrier) => {
+describe.each(Object.entries(transports))('port forwarding over %s', (_, openTransport) => {
   const open = async () => {
-    const client = new SpdyClient(await openCarrier());
+    const client = new SpdyClient(await openTransport());
     let requests = 0;
     const dial = (port: string) => {
       const headers = { port, requestid: String(requests++) };
@@ -50,7 +55,7 @@ describe.each(Object.entries(carriers))('ports over %s', (_, openCarrier) => {
     return { client, dial };
   };
 
-  it('carry several connections at a time, 3 MB both ways', async () => {
+  it('carries several concurrent connections with 3 MB in each direction', async () => {
     const { client, dial } = await open();
     await Promise.all(
       [1, 2, 3].map(async () => {
@@ -64,10 +69,10 @@ describe.each(Object.entries(carriers))('ports over %s', (_, openCarrier) => {
     client.carrier.destroy();
   });
 
-  it('say so when nobody listens, and others go on', async () => {
+  it('reports a closed port without affecting other connections', async () => {
     const { client, dial } = await open();
-    const nobody = dial('1');
-    expect(await text(nobody.error)).toBe(
+    const closedPort = dial('1');
+    expect(await text(closedPort.error)).toBe(
       'error forwarding port 1 to pod web, uid u1: connect ECONNREFUSED 127.0.0.1:1',
     );
     const { data } = dial(portOf(echo));
@@ -76,7 +81,7 @@ describe.each(Object.entries(carriers))('ports over %s', (_, openCarrier) => {
     client.carrier.destroy();
   });
 
-  it('make the client wait when a Pod does not read', async () => {
+  it("applies backpressure when the Pod isn't reading", async () => {
     const { client, dial } = await open();
     const { data } = dial(portOf(silent));
     let written = 0;
@@ -88,12 +93,12 @@ describe.each(Object.entries(carriers))('ports over %s', (_, openCarrier) => {
     const [socket] = await once(silent, 'connection');
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(written).toBeLessThan(40_000_000);
-    const gone = once(socket.resume(), 'close');
+    const closed = once(socket.resume(), 'close');
     client.carrier.destroy();
-    await gone;
+    await closed;
   });
 
-  it('answer pings', async () => {
+  it('responds to pings', async () => {
     const { client } = await open();
     client.ping(1);
     await expect.poll(() => client.pings).toEqual([1]);

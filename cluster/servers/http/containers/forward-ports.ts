@@ -4,20 +4,23 @@ import type { Machine } from '../../../runtime/machine.ts';
 import { SpdyConnection } from '../spdy/connection.ts';
 import type { SpdyStream } from '../spdy/stream.ts';
 
-/** The two streams that stand for one connection with a port. */
-interface Pair {
+/** The two streams that make up one forwarded connection. */
+interface StreamPair {
   data?: SpdyStream;
   error?: SpdyStream;
 }
 
-/** Connects each pair of streams that the client opens with a port of the Pod. Upstream: the kubelet's portforward/httpstream.go. */
+/**
+ * Connects each pair of streams that the client opens to a port in the Pod. Upstream: the kubelet's
+ * portforward/httpstream.go.
+ */
 export function forwardPorts(
   { at }: PortForwardConnection,
   machine: Machine,
-  carrier: Duplex,
+  transport: Duplex,
 ): void {
-  const pairs = new Map<string, Pair>();
-  new SpdyConnection(carrier, (stream) => {
+  const pairs = new Map<string, StreamPair>();
+  new SpdyConnection(transport, (stream) => {
     const { requestid = '', streamtype, port } = stream.headers;
     const pair = pairs.get(requestid) ?? {};
     pairs.set(requestid, pair);
@@ -25,7 +28,7 @@ export function forwardPorts(
     if (!pair.data || !pair.error) return;
     pairs.delete(requestid);
     machine.dialPort(at.uid, Number(port)).then(
-      (target) => join(target, pair as Required<Pair>),
+      (target) => pipeConnection(target, pair as Required<StreamPair>),
       ({ message }) => {
         pair.data?.resume().end();
         pair.error
@@ -36,8 +39,11 @@ export function forwardPorts(
   });
 }
 
-/** Until the port has said all. kubectl waits for the end of `error`; words on it would end all its connections. */
-function join(target: Duplex, { data, error }: Required<Pair>): void {
+/**
+ * Pipes data until the target ends. kubectl waits for the `error` stream to end, and any text on it
+ * would close all its connections.
+ */
+function pipeConnection(target: Duplex, { data, error }: Required<StreamPair>): void {
   if (data.destroyed) {
     target.destroy();
     return;

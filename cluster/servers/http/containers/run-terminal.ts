@@ -5,31 +5,31 @@ import type { Machine, TerminalProcess } from '../../../runtime/machine.ts';
 import { exitStatus, startFailure } from './exit-status.ts';
 import type { TerminalClient } from './terminal-client.ts';
 
-/** Joins a client with a command in a container until one of them ends. */
+/** Connects a client to a command in a container until one of them ends. */
 export async function runTerminal(
   connection: TerminalConnection,
   machine: Machine,
   client: TerminalClient,
 ): Promise<void> {
-  let isOver = false;
+  let isFinished = false;
   try {
     const command = await machine.openTerminal(connection);
-    void client.gone.then(() => isOver || leave(connection, command));
-    passInput(connection, client, command);
+    void client.disconnected.then(() => isFinished || handleDisconnect(connection, command));
+    forwardInput(connection, client, command);
     await Promise.all([
-      passOutput(connection.stdout, command.stdout, client.stdout),
-      passOutput(connection.stderr && !connection.tty, command.stderr, client.stderr),
+      forwardOutput(connection.stdout, command.stdout, client.stdout),
+      forwardOutput(connection.stderr && !connection.tty, command.stderr, client.stderr),
     ]);
-    // Who has only joined a container hears of its end from the Pod.
+    // An attached client learns the container's exit code from the Pod instead.
     const exitCode = connection.to === 'attach' ? 0 : await command.exitCode;
-    isOver = true;
+    isFinished = true;
     client.finish(exitStatus(exitCode));
   } catch (error) {
     client.finish(startFailure(error));
   }
 }
 
-function passInput(
+function forwardInput(
   { to, stdin, tty }: TerminalConnection,
   client: TerminalClient,
   command: TerminalProcess,
@@ -37,7 +37,7 @@ function passInput(
   command.stdin.on('error', () => {});
   if (stdin) {
     client.stdin.pipe(command.stdin);
-    // A command that reads no more must not hold up the client.
+    // A command that stops reading must not block the client.
     command.stdin.once('close', () => client.stdin.resume());
   } else if (to === 'exec') command.stdin.end();
   if (tty) client.sizes.on('data', (json) => resize(command, String(json)));
@@ -50,14 +50,14 @@ function resize(command: TerminalProcess, json: string): void {
   if (columns && rows) command.resize(columns, rows);
 }
 
-/** Resolves when all is printed, or the client does not read any more. */
-async function passOutput(isWanted: boolean, from: Readable, to: Writable): Promise<void> {
+/** Resolves when all output has been sent or the client stops reading. */
+async function forwardOutput(isWanted: boolean, from: Readable, to: Writable): Promise<void> {
   if (isWanted) await pipeline(from, to).catch(() => {});
   else from.resume();
 }
 
-/** A command of its own ends with its client. A container that the client had only joined runs on. */
-function leave({ to }: TerminalConnection, command: TerminalProcess): void {
+/** Handles a disconnect: an exec'd command is killed, but an attached container keeps running. */
+function handleDisconnect({ to }: TerminalConnection, command: TerminalProcess): void {
   if (to === 'exec') command.kill();
   command.stdout.destroy();
   command.stderr.destroy();

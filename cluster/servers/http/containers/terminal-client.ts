@@ -1,15 +1,15 @@
 import type { Readable, Writable } from 'node:stream';
 import type { ApiStatus } from 'course/kit';
 
-/** Somebody far away who speaks with a command. */
+/** The remote client of an exec or attach session. */
 export interface TerminalClient {
   readonly stdin: Readable;
   readonly stdout: Writable;
   readonly stderr: Writable;
-  /** Each new size of the client's window, as JSON: `{"Width":80,"Height":24}`. */
+  /** Emits each new window size as JSON: `{"Width":80,"Height":24}`. */
   readonly sizes: Readable;
-  /** Says how the command ended, after everything that it printed. */
+  /** Sends the command's exit status, after all of its output. */
   finish(status: ApiStatus): void;
-  /** Resolves when the client has gone. */
-  readonly gone: Promise<unknown>;
+  /** Resolves when the client disconnects. */
+  readonly disconnected: Promise<unknown>;
 }

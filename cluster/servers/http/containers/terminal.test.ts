@@ -9,25 +9,30 @@ import { SpdyClient } from '../testing/spdy-client.ts';
 import { answerKubectl } from '../testing/tiny-apiserver.ts';
 import { upgradeToSpdy, upgradeToWebSocket } from '../testing/upgrade.ts';
 
-let door: HttpsServer;
+let server: HttpsServer;
 let machine: FakeMachine;
 beforeEach(async () => {
   machine = new FakeMachine();
   const dial = () => Promise.reject(new Error('there is no Pod'));
-  const machineOf = () => machine;
-  door = await openHttpsServer({ certificates, answer: answerKubectl, machineOf, dial });
+  const getMachine = () => machine;
+  server = await openHttpsServer({
+    certificates,
+    answer: answerKubectl,
+    machineOf: getMachine,
+    dial,
+  });
 });
-afterEach(() => door.close());
+afterEach(() => server.close());
 
 const pod = '/api/v1/namespaces/default/pods/web';
 const execPath = (script: string, options: string) =>
   `${pod}/exec?command=sh&command=-c&command=${encodeURIComponent(script)}&stdout=true&stderr=true${options}`;
 const protocol = 'v5.channel.k8s.io';
 
-/** Opens a WebSocket and notes what comes on each channel. */
+/** Opens a WebSocket and collects the data on each channel. */
 async function openSocket(path: string, protocols = [protocol]) {
   const ca = certificates.authority;
-  const socket = new WebSocket(`wss://127.0.0.1:${door.port}${path}`, protocols, { ca });
+  const socket = new WebSocket(`wss://127.0.0.1:${server.port}${path}`, protocols, { ca });
   const received: Record<number, string> = {};
   socket.on('message', (data: Buffer) => {
     received[data[0]!] = (received[data[0]!] ?? '') + data.subarray(1);
@@ -40,7 +45,7 @@ async function openSocket(path: string, protocols = [protocol]) {
 }
 
 describe('a command over a WebSocket', () => {
-  it('gets input until its end, and says how it ended', async () => {
+  it("receives stdin until it's closed, and reports its exit status", async () => {
     const { received, closed, send } = await openSocket(
       execPath('cat; echo oh >&2; exit 7', '&stdin=true'),
     );
@@ -61,7 +66,7 @@ describe('a command over a WebSocket', () => {
     });
   });
 
-  it('without input is not kept waiting for it', async () => {
+  it("doesn't wait for stdin if none was requested", async () => {
     const { received, closed } = await openSocket(execPath('cat; echo done', ''), [
       'v9.channel.k8s.io',
       'v4.channel.k8s.io',
@@ -71,7 +76,7 @@ describe('a command over a WebSocket', () => {
     expect(JSON.parse(received[3]!).status).toBe('Success');
   });
 
-  it('tells a client of the oldest protocol only what went wrong, as plain text', async () => {
+  it('reports only failures, as plain text, with the oldest protocol', async () => {
     const oldest = ['channel.k8s.io'];
     const good = await openSocket(execPath('echo done', ''), oldest);
     await good.closed;
@@ -81,7 +86,7 @@ describe('a command over a WebSocket', () => {
     expect(bad.received[3]).toBe('command terminated with non-zero exit code: exit status 7');
   });
 
-  it('is told the size of the window', async () => {
+  it('receives the window size', async () => {
     const { closed, send } = await openSocket(execPath('exec cat', '&stdin=true&tty=true'));
     send(4, '{"Width":99,"Height":33}\n');
     await expect.poll(() => machine.sizes).toEqual(['99x33']);
@@ -89,13 +94,13 @@ describe('a command over a WebSocket', () => {
     await closed;
   });
 
-  it('ends when its client goes', async () => {
+  it('is killed when the client disconnects', async () => {
     const { socket } = await openSocket(execPath('exec sleep 60', ''));
     socket.terminate();
     await expect.poll(() => machine.killed).toHaveLength(1);
   });
 
-  it('that only joined a container leaves it alone when it goes', async () => {
+  it('keeps running when an attached client disconnects', async () => {
     const open = vi.spyOn(machine, 'openTerminal');
     const { socket } = await openSocket(`${pod}/attach?stdout=true&command=sleep&command=60`);
     await expect.poll(() => open.mock.results).toHaveLength(1);
@@ -106,7 +111,7 @@ describe('a command over a WebSocket', () => {
     command.kill();
   });
 
-  it('that does not exist is told as such', async () => {
+  it("reports an error if the program doesn't exist", async () => {
     const { received, closed } = await openSocket(`${pod}/exec?command=nonsense&stdout=true`);
     await closed;
     expect(JSON.parse(received[3]!)).toMatchObject({
@@ -118,13 +123,13 @@ describe('a command over a WebSocket', () => {
 });
 
 describe('a command over SPDY', () => {
-  it('has a stream for each purpose', async () => {
+  it('uses one stream per channel', async () => {
     const path = execPath('cat; echo oh >&2; exit 7', '&stdin=true');
-    const { answer, socket } = await upgradeToSpdy(door.port, path, [
+    const { answer: response, socket } = await upgradeToSpdy(server.port, path, [
       protocol,
       'v4.channel.k8s.io',
     ]);
-    expect(answer.headers['x-stream-protocol-version']).toBe('v4.channel.k8s.io');
+    expect(response.headers['x-stream-protocol-version']).toBe('v4.channel.k8s.io');
     const client = new SpdyClient(socket!);
     const [error, stdin, stdout, stderr] = [
       client.open({ streamtype: 'error' }),
@@ -140,59 +145,60 @@ describe('a command over SPDY', () => {
   });
 });
 
-describe('a client is told why it cannot speak with a container', () => {
-  it('when both know no common protocol', async () => {
-    const { answer } = await upgradeToSpdy(door.port, execPath('true', ''), ['channel.k8s.io']);
-    expect(answer.statusCode).toBe(400);
-    expect(JSON.parse(await text(answer)).message).toContain(
+describe('returns an explanatory error', () => {
+  it("when there's no common protocol", async () => {
+    const { answer: response } = await upgradeToSpdy(server.port, execPath('true', ''), [
+      'channel.k8s.io',
+    ]);
+    expect(response.statusCode).toBe(400);
+    expect(JSON.parse(await text(response)).message).toContain(
       'client supports [channel.k8s.io], server accepts [v4.channel.k8s.io]',
     );
   });
 
-  it('when it asks in plain HTTP', async () => {
-    const { status, body } = await askFully(door.port, execPath('true', ''));
+  it("when the request doesn't ask for an upgrade", async () => {
+    const { status, body } = await askFully(server.port, execPath('true', ''));
     expect([status, JSON.parse(body).message]).toEqual([400, 'Upgrade request required']);
   });
 
-  it('when the guards refuse it', async () => {
-    const { answer } = await upgradeToSpdy(door.port, '/nowhere', ['v4.channel.k8s.io']);
-    expect(answer.statusCode).toBe(404);
-    expect(JSON.parse(await text(answer)).reason).toBe('NotFound');
+  it('when the apiserver rejects the request', async () => {
+    const { answer: response } = await upgradeToSpdy(server.port, '/nowhere', [
+      'v4.channel.k8s.io',
+    ]);
+    expect(response.statusCode).toBe(404);
+    expect(JSON.parse(await text(response)).reason).toBe('NotFound');
   });
 
-  it('when the node cannot be reached', async () => {
-    const alone = await openHttpsServer({
+  it('when the node is unreachable', async () => {
+    const serverWithoutNodes = await openHttpsServer({
       certificates,
       answer: answerKubectl,
       dial: () => Promise.reject(new Error('there is no Pod')),
       machineOf: () => undefined,
     });
-    const { status, body } = await askFully(alone.port, `${pod}/log`);
+    const { status, body } = await askFully(serverWithoutNodes.port, `${pod}/log`);
     expect([status, JSON.parse(body).message]).toEqual([
       500,
       'error dialing backend: dial tcp node-1:10250: connect: no route to host',
     ]);
-    await alone.close();
+    await serverWithoutNodes.close();
   });
 });
 
-describe('nonsense', () => {
-  it.each(['GET', 'POST'])(
-    'after an upgrade by %s ends only its own connection',
-    async (method) => {
-      const path = execPath('exec cat', '&stdin=true');
-      const { socket } =
-        method === 'POST'
-          ? await upgradeToSpdy(door.port, path, ['v4.channel.k8s.io'])
-          : await upgradeToWebSocket(door.port, path, protocol);
-      socket!.on('error', () => {}).resume();
-      socket!.write(Buffer.alloc(1000, 0xff));
-      await once(socket!, 'close');
-      expect((await askFully(door.port, pod)).status).toBe(200);
-    },
-  );
+describe('unexpected input', () => {
+  it.each(['GET', 'POST'])('after a %s upgrade closes only that connection', async (method) => {
+    const path = execPath('exec cat', '&stdin=true');
+    const { socket } =
+      method === 'POST'
+        ? await upgradeToSpdy(server.port, path, ['v4.channel.k8s.io'])
+        : await upgradeToWebSocket(server.port, path, protocol);
+    socket!.on('error', () => {}).resume();
+    socket!.write(Buffer.alloc(1000, 0xff));
+    await once(socket!, 'close');
+    expect((await askFully(server.port, pod)).status).toBe(200);
+  });
 
-  it('on a channel that was closed is ignored', async () => {
+  it('on a closed channel is ignored', async () => {
     const { received, closed, send } = await openSocket(execPath('cat; sleep 0.2', '&stdin=true'));
     for (const [channel, text] of [
       [0, 'a'],
@@ -206,27 +212,27 @@ describe('nonsense', () => {
     expect(received[1]).toBe('a');
   });
 
-  it('of a command that does not read does not hold up its client', async () => {
+  it("for a command that isn't reading doesn't block the client", async () => {
     const { closed, send } = await openSocket(execPath('exec <&-; sleep 0.2', '&stdin=true'));
-    for (let at = 0; at < 50; at++) send(0, 'x'.repeat(100_000));
+    for (let i = 0; i < 50; i++) send(0, 'x'.repeat(100_000));
     expect(await closed).toBe(1000);
   });
 });
 
 describe('a log', () => {
-  it('is followed line by line until the client goes', async () => {
-    const answer = await ask(door.port, `${pod}/log?follow=true`);
+  it('is streamed line by line until the client disconnects', async () => {
+    const response = await ask(server.port, `${pod}/log?follow=true`);
     expect(machine.logRequests).toMatchObject([{ to: 'log', follow: true }]);
     for (const line of ['one\n', 'two\n']) {
       machine.log.write(line);
-      expect(String((await once(answer, 'data'))[0])).toBe(line);
+      expect(String((await once(response, 'data'))[0])).toBe(line);
     }
-    answer.destroy();
+    response.destroy();
     await once(machine.log, 'close');
   });
 
-  it('ends where it ends', async () => {
+  it('ends the response when it ends', async () => {
     machine.log.end('all\n');
-    expect((await askFully(door.port, `${pod}/log`)).body).toBe('all\n');
+    expect((await askFully(server.port, `${pod}/log`)).body).toBe('all\n');
   });
 });

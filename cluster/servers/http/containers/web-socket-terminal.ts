@@ -3,14 +3,17 @@ import { PassThrough, Writable } from 'node:stream';
 import { createWebSocketStream, type WebSocket } from 'ws';
 import type { TerminalClient } from './terminal-client.ts';
 
-/** The first byte of each message says what it is. Upstream: apimachinery pkg/util/remotecommand/constants.go. */
+/**
+ * The first byte of each message is its channel. Upstream: apimachinery
+ * pkg/util/remotecommand/constants.go.
+ */
 const channels = { stdin: 0, stdout: 1, stderr: 2, status: 3, size: 4, close: 255 };
 const normalClosure = 1000;
 
-/** In this protocol, only failures are told, as plain text. */
+/** This protocol reports only failures, as plain text. */
 export const oldestProtocol = 'channel.k8s.io';
 
-/** A client that speaks a protocol with channels over a WebSocket. */
+/** Accepts a client that multiplexes channels over a WebSocket. */
 export function openWebSocketTerminal(socket: WebSocket, protocol: string): TerminalClient {
   const stdin = new PassThrough();
   const sizes = new PassThrough();
@@ -20,16 +23,16 @@ export function openWebSocketTerminal(socket: WebSocket, protocol: string): Term
     stdout: writeChannel(socket, channels.stdout),
     stderr: writeChannel(socket, channels.stderr),
     finish: (status) => {
-      const { message: why = '' } = status;
-      const told = protocol === oldestProtocol ? why : JSON.stringify(status);
-      if (told) socket.send(message(channels.status, Buffer.from(told)));
+      const { message: reason = '' } = status;
+      const payload = protocol === oldestProtocol ? reason : JSON.stringify(status);
+      if (payload) socket.send(message(channels.status, Buffer.from(payload)));
       socket.close(normalClosure);
     },
-    gone: readChannels(socket, { [channels.stdin]: stdin, [channels.size]: sizes }),
+    disconnected: readChannels(socket, { [channels.stdin]: stdin, [channels.size]: sizes }),
   };
 }
 
-/** Ends with the connection. */
+/** Routes incoming messages to their channels, and resolves when the connection closes. */
 async function readChannels(
   socket: WebSocket,
   inputs: Readonly<Record<number, PassThrough>>,
@@ -44,7 +47,7 @@ async function readChannels(
       else if (input?.writable && !input.write(message.subarray(1))) await once(input, 'drain');
     }
   } catch {
-    // The client has gone without a word.
+    // The client disconnected abruptly.
   }
 }
 

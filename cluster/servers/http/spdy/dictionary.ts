@@ -4,12 +4,19 @@ const words =
 const rest =
   '100101201202205206300302303304305306307402405406407408409410411412413414415416417502504505203 Non-Authoritative Information204 No Content301 Moved Permanently400 Bad Request401 Unauthorized403 Forbidden404 Not Found500 Internal Server Error501 Not Implemented503 Service UnavailableJan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec 00:00:00 Mon, Tue, Wed, Thu, Fri, Sat, Sun, GMTchunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.';
 
-/** What both sides compress headers with: bytes that SPDY 3.1 prescribes in section 2.6.10.1. A word has its length before it, in four bytes. */
+/**
+ * The zlib dictionary for headers, from section 2.6.10.1 of SPDY 3.1. Each word is prefixed with
+ * its four-byte length.
+ */
 export const dictionary = Buffer.from(
-  words.replace('200 OK', '200_OK').split(' ').map(counted).join('').replace('200_OK', '200 OK') +
-    rest,
+  words
+    .replace('200 OK', '200_OK')
+    .split(' ')
+    .map(withLengthPrefix)
+    .join('')
+    .replace('200_OK', '200 OK') + rest,
 );
 
-function counted(word: string): string {
+function withLengthPrefix(word: string): string {
   return `\0\0\0${String.fromCharCode(word.length)}${word}`;
 }

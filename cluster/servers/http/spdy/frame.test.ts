@@ -21,18 +21,18 @@ const frames: Exclude<Frame, { type: 'other' }>[] = [
 ];
 const bytes = Buffer.concat(frames.map(encodeFrame));
 
-it('frames arrive whole, wherever the network cuts them', async () => {
+it('reassembles frames however the bytes are split', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(bytes.length)), async (cuts) => {
-      const places = [0, ...cuts.toSorted((a, b) => a - b), bytes.length];
-      const chunks = places.slice(1).map((end, at) => bytes.subarray(places[at], end));
+      const offsets = [0, ...cuts.toSorted((a, b) => a - b), bytes.length];
+      const chunks = offsets.slice(1).map((end, i) => bytes.subarray(offsets[i], end));
       expect(await read(chunks)).toEqual(frames);
     }),
     { seed: 1 },
   );
 });
 
-it('frames look as kubectl 1.28 sends them', async () => {
+it('decodes frames recorded from kubectl 1.28', async () => {
   const recorded = [
     'gAMAAwAAAAgAAAAFAAAABQ==',
     'AAAAAwAAAANoaQo=',
@@ -47,6 +47,6 @@ it('frames look as kubectl 1.28 sends them', async () => {
   ]);
 });
 
-it('another protocol is refused', async () => {
+it('rejects another protocol version', async () => {
   await expect(read([Buffer.from([0x80, 2, 0, 1, 0, 0, 0, 0])])).rejects.toThrow('not SPDY/3.1');
 });

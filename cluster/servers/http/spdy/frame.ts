@@ -1,4 +1,4 @@
-/** A SPDY/3.1 frame. Upstream: the SPDY protocol's draft 3.1, sections 2.2 and 2.6. */
+/** A SPDY/3.1 frame. Upstream: SPDY protocol draft 3.1, sections 2.2 and 2.6. */
 export type Frame =
   | {
       readonly type: 'data';
@@ -16,70 +16,72 @@ export type Frame =
   | { readonly type: 'opened'; readonly stream: number; readonly headers: Buffer }
   | { readonly type: 'reset'; readonly stream: number; readonly status: number }
   | { readonly type: 'ping'; readonly id: number }
-  /** One that says nothing to a server such as this: settings, windows, farewells. */
+  /** A frame that this server ignores, such as SETTINGS, WINDOW_UPDATE or GOAWAY. */
   | { readonly type: 'other' };
 
-const headSize = 8;
+const headerBytes = 8;
 const controlBit = 0x8000_0000;
 const version = 3;
 const lastFlag = 1;
 const types = { open: 1, opened: 2, reset: 3, ping: 6 };
 
-/** Takes frames out of a stream of bytes. */
+/** Splits a byte stream into frames. */
 export async function* readFrames(bytes: AsyncIterable<Buffer>): AsyncGenerator<Frame> {
-  let held: Buffer[] = [];
+  let buffered: Buffer[] = [];
   let size = 0;
-  let needed = headSize;
+  let needed = headerBytes;
   for await (const chunk of bytes) {
-    held.push(chunk);
+    buffered.push(chunk);
     size += chunk.length;
     if (size < needed) continue;
-    let rest = Buffer.concat(held);
+    let rest = Buffer.concat(buffered);
     for (needed = frameSize(rest); rest.length >= needed; needed = frameSize(rest)) {
       yield decodeFrame(rest.subarray(0, needed));
       rest = rest.subarray(needed);
     }
-    held = [rest];
+    buffered = [rest];
     size = rest.length;
   }
 }
 
-/** Makes the bytes of a frame. */
 export function encodeFrame(frame: Exclude<Frame, { readonly type: 'other' }>): Buffer {
   switch (frame.type) {
     case 'data':
-      return Buffer.concat([head(frame.stream, frame.last, frame.data.length), frame.data]);
+      return Buffer.concat([encodeHeader(frame.stream, frame.last, frame.data.length), frame.data]);
     case 'open':
-      // No parent, no priority, no slot.
-      return control(
+      // No associated stream, priority or slot.
+      return encodeControlFrame(
         types.open,
         frame.last,
-        numbers(frame.stream, 0),
+        encodeUint32s(frame.stream, 0),
         Buffer.alloc(2),
         frame.headers,
       );
     case 'opened':
-      return control(types.opened, false, numbers(frame.stream), frame.headers);
+      return encodeControlFrame(types.opened, false, encodeUint32s(frame.stream), frame.headers);
     case 'reset':
-      return control(types.reset, false, numbers(frame.stream, frame.status));
+      return encodeControlFrame(types.reset, false, encodeUint32s(frame.stream, frame.status));
     case 'ping':
-      return control(types.ping, false, numbers(frame.id));
+      return encodeControlFrame(types.ping, false, encodeUint32s(frame.id));
   }
 }
 
-/** How long the frame is that begins here, as far as can be seen. Throws when it is none. */
+/**
+ * Returns the size of the next frame, or of a header if that's still incomplete. Throws if it isn't
+ * SPDY/3.1.
+ */
 function frameSize(bytes: Buffer): number {
-  if (bytes.length < headSize) return headSize;
+  if (bytes.length < headerBytes) return headerBytes;
   const isControl = bytes.readUInt8(0) >= 0x80;
   if (isControl && (bytes.readUInt16BE(0) & 0x7fff) !== version)
     throw new Error('this is not SPDY/3.1');
-  return headSize + bytes.readUIntBE(5, 3);
+  return headerBytes + bytes.readUIntBE(5, 3);
 }
 
 function decodeFrame(bytes: Buffer): Frame {
   const first = bytes.readUInt32BE(0);
   const last = (bytes.readUInt8(4) & lastFlag) !== 0;
-  const body = bytes.subarray(headSize);
+  const body = bytes.subarray(headerBytes);
   if (first < controlBit) return { type: 'data', stream: first, last, data: body };
   switch (first & 0xffff) {
     case types.open:
@@ -95,22 +97,22 @@ function decodeFrame(bytes: Buffer): Frame {
   }
 }
 
-function control(type: number, last: boolean, ...contents: readonly Buffer[]): Buffer {
+function encodeControlFrame(type: number, last: boolean, ...contents: readonly Buffer[]): Buffer {
   const content = Buffer.concat(contents);
   const first = controlBit + version * 0x1_0000 + type;
-  return Buffer.concat([head(first, last, content.length), content]);
+  return Buffer.concat([encodeHeader(first, last, content.length), content]);
 }
 
-function head(first: number, last: boolean, length: number): Buffer {
-  const bytes = numbers(first, length);
+function encodeHeader(first: number, last: boolean, length: number): Buffer {
+  const bytes = encodeUint32s(first, length);
   bytes.writeUInt8(last ? lastFlag : 0, 4);
   return bytes;
 }
 
-function numbers(...values: readonly number[]): Buffer {
+function encodeUint32s(...values: readonly number[]): Buffer {
   const bytes = Buffer.alloc(4 * values.length);
-  values.forEach((value, at) => {
-    bytes.writeUInt32BE(value, 4 * at);
+  values.forEach((value, i) => {
+    bytes.writeUInt32BE(value, 4 * i);
   });
   return bytes;
 }

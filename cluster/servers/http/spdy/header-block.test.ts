@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { dictionary } from './dictionary.ts';
 import { HeaderReader, HeaderWriter, type StreamHeaders } from './header-block.ts';
 
-it('headers are read as kubectl 1.32 writes them, each block on top of those before', () => {
+it('reads header blocks from kubectl 1.32, each building on the previous ones', () => {
   // Recorded from `kubectl port-forward pod/web 18282:18181` with two connections.
   const blocks = [
     'ePnjxqfCAiU6cDorKUpNzIUWJaypoICGFMtFoCTMamhhaAFKoJxFkHjMBKVvRgMAAAAA//8=',
@@ -22,7 +22,7 @@ it('headers are read as kubectl 1.32 writes them, each block on top of those bef
   ]);
 });
 
-it('headers are written so that zlib reads them in one go', async () => {
+it('writes blocks that zlib can read as one stream', async () => {
   const writer = new HeaderWriter();
   const blocks: StreamHeaders[] = [{}, { streamtype: 'data', name: 'zoë' }, {}];
   const inflate = createInflate({ dictionary });
@@ -39,7 +39,7 @@ it('headers are written so that zlib reads them in one go', async () => {
   );
 });
 
-it('headers that would grow without end are refused', () => {
+it('rejects a decompression bomb', () => {
   const bomb = deflateSync(Buffer.alloc(10_000_000), { dictionary });
   expect(() => new HeaderReader().read(bomb)).toThrow();
 });

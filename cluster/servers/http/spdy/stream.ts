@@ -2,64 +2,65 @@ import { Duplex } from 'node:stream';
 import { encodeFrame } from './frame.ts';
 import type { StreamHeaders } from './header-block.ts';
 
-/** What one stream may hold that nobody has read, before it holds up the others. */
-const patience = 1024 * 1024;
-/** "Not needed any more." */
-const cancel = 5;
+/** How much unread data a stream may buffer before it blocks the others. */
+const maxBufferedBytes = 1024 * 1024;
+/** The RST_STREAM status CANCEL. */
+const cancelStatus = 5;
 
-/** One stream of a SPDY connection, open on both sides. */
+/** One bidirectional stream of a SPDY connection. */
 export class SpdyStream extends Duplex {
   readonly #id: number;
-  readonly #carrier: Duplex;
-  #roomAgain = () => {};
+  readonly #transport: Duplex;
+  #resumeReceiving = () => {};
   #isReset = false;
 
   constructor(
     id: number,
     readonly headers: StreamHeaders,
-    carrier: Duplex,
+    transport: Duplex,
   ) {
-    super({ readableHighWaterMark: patience });
+    super({ readableHighWaterMark: maxBufferedBytes });
     this.#id = id;
-    this.#carrier = carrier;
-    // A stream can fail only with its connection, and whoever uses it hears of that by its end.
+    this.#transport = transport;
+    // A stream can only fail along with its connection, which its user notices when the stream
+    // ends.
     this.on('error', () => {});
   }
 
-  /** Takes what the client sent; resolves when there is room for more. */
+  /** Buffers data from the client, and resolves when there's space for more. */
   async receive({ data, last }: { readonly data: Buffer; readonly last: boolean }): Promise<void> {
     if (this.destroyed) return;
     if (data.length > 0 && !this.push(data))
       await new Promise<void>((resolve) => {
-        this.#roomAgain = resolve;
+        this.#resumeReceiving = resolve;
       });
     if (last) this.push(null);
   }
 
-  /** The client wants no more of it. */
+  /** Handles a reset from the client. */
   reset(): void {
     this.#isReset = true;
     this.destroy();
   }
 
   override _read(): void {
-    this.#roomAgain();
+    this.#resumeReceiving();
   }
 
   override _write(data: Buffer, _: BufferEncoding, done: (error?: Error | null) => void): void {
-    this.#carrier.write(encodeFrame({ type: 'data', stream: this.#id, last: false, data }), done);
+    this.#transport.write(encodeFrame({ type: 'data', stream: this.#id, last: false, data }), done);
   }
 
   override _final(done: (error?: Error | null) => void): void {
     const data = Buffer.alloc(0);
-    this.#carrier.write(encodeFrame({ type: 'data', stream: this.#id, last: true, data }), done);
+    this.#transport.write(encodeFrame({ type: 'data', stream: this.#id, last: true, data }), done);
   }
 
   override _destroy(error: Error | null, done: (error?: Error | null) => void): void {
-    const isOver = this.#isReset || (this.writableFinished && this.readableEnded);
-    if (!isOver && this.#carrier.writable)
-      this.#carrier.write(encodeFrame({ type: 'reset', stream: this.#id, status: cancel }));
-    this.#roomAgain();
+    const isFinished = this.#isReset || (this.writableFinished && this.readableEnded);
+    if (!isFinished && this.#transport.writable)
+      this.#transport.write(encodeFrame({ type: 'reset', stream: this.#id, status: cancelStatus }));
+    this.#resumeReceiving();
     done(error);
   }
 }

@@ -1,7 +1,7 @@
 import { apiResources, notFound } from 'course/kit';
 import type { PodConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
-import type { HttpAnswer } from '../send-answer.ts';
+import type { HttpReply } from '../send-answer.ts';
 
 const pod = {
   apiVersion: 'v1',
@@ -40,7 +40,7 @@ const pages: Readonly<Record<string, unknown>> = {
 };
 
 /** Answers just enough for kubectl to speak with the container of one Pod, and to watch it. */
-export async function answerKubectl({ url }: WebRequest): Promise<HttpAnswer> {
+export async function answerKubectl({ url }: WebRequest): Promise<HttpReply> {
   const { pathname, searchParams } = new URL(url, 'https://localhost');
   if (searchParams.get('watch')) return { ...json(200), body: '', pieces: changes() };
   const subresource = /\/pods\/web\/(log|exec|attach|portforward)$/.exec(pathname)?.[1];
