@@ -1,5 +1,5 @@
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
-import type { HttpReply } from '../servers/http/send-answer.ts';
+import type { HttpReply } from '../servers/http/send-reply.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** Has the core answer a request that came over the network. */

@@ -5,8 +5,8 @@ import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
 import type { Message, MessageInit, MessageName } from './protobuf/message-types.ts';
 import { readMessage } from './protobuf/read-message.ts';
 import { writeMessage } from './protobuf/write-message.ts';
-import { ReferenceEtcd } from './testing/living-etcd.ts';
 import { type RawCertificates, RawClient } from './testing/raw-client.ts';
+import { ReferenceEtcd } from './testing/reference-etcd.ts';
 
 const certificates = createEtcdCertificates(Date.now());
 let backend: ReferenceEtcd;

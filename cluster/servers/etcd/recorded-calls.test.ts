@@ -4,10 +4,10 @@ import { createEtcdCertificates } from '../certificates/etcd-certificates.ts';
 import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
 import type { MessageName } from './protobuf/message-types.ts';
 import { readMessage } from './protobuf/read-message.ts';
-import { ReferenceEtcd } from './testing/living-etcd.ts';
 import { RawClient } from './testing/raw-client.ts';
 import { RealEtcd } from './testing/real-etcd.ts';
 import { openRecorder, readCalls, writeCalls } from './testing/recorded-calls.ts';
+import { ReferenceEtcd } from './testing/reference-etcd.ts';
 import { runLine } from './testing/run-line.ts';
 
 const responseTypes: Readonly<Record<string, MessageName>> = {

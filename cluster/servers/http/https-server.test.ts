@@ -8,7 +8,7 @@ import { parseCertificate } from '../../../exercises/kit/crypto/certificate.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { createCertificates } from '../certificates/certificates.ts';
 import { type HttpsServer, openHttpsServer } from './https-server.ts';
-import type { HttpReply } from './send-answer.ts';
+import type { HttpReply } from './send-reply.ts';
 import { ask, askFully, certificates, keepAlive } from './testing/ask.ts';
 
 let server: HttpsServer;

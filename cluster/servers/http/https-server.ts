@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Certificates } from '../certificates/certificates.ts';
 import { PortTakenError } from '../port-taken-error.ts';
-import { OpenStreams } from './conversations.ts';
+import { OpenStreams } from './open-streams.ts';
 import { type ServerContext, serve, serveUpgrade } from './serve.ts';
 
 export interface HttpsServerOptions extends Omit<ServerContext, 'conversations'> {

@@ -5,10 +5,10 @@ import { ApiError, badRequest } from 'course/kit';
 import type { PodConnection, ProxyConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import type { Machine } from '../../runtime/machine.ts';
-import type { OpenStreams } from './conversations.ts';
+import type { OpenStreams } from './open-streams.ts';
+import { proxyToPod } from './proxy-to-pod.ts';
 import { readHead, readRequest } from './read-request.ts';
-import { proxyToPod } from './relay-page.ts';
-import { type HttpReply, sendError, sendReply, sendStream } from './send-answer.ts';
+import { type HttpReply, sendError, sendReply, sendStream } from './send-reply.ts';
 import { connectContainer, isWebSocket, sendLog, type Upgrade } from './upgrade.ts';
 
 /** The request handler, plus the access to machines and Pods that its replies may need. */

@@ -7,12 +7,12 @@ import {
   getEtcdCertificatePaths,
 } from '../../../cluster/servers/certificates/etcd-files.ts';
 import { type EtcdServer, openEtcdServer } from '../../../cluster/servers/etcd/etcd-server.ts';
-import { ReferenceEtcd } from '../../../cluster/servers/etcd/testing/living-etcd.ts';
 import {
   findFreePorts,
   hasRealEtcd,
   RealEtcd,
 } from '../../../cluster/servers/etcd/testing/real-etcd.ts';
+import { ReferenceEtcd } from '../../../cluster/servers/etcd/testing/reference-etcd.ts';
 import { runLine } from '../../../cluster/servers/etcd/testing/run-line.ts';
 
 const path = join(import.meta.dirname, '../../../cluster/servers/etcd/testing/etcdctl-lines.txt');

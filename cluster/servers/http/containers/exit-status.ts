@@ -1,5 +1,5 @@
 import type { ApiStatus } from 'course/kit';
-import { internalError } from '../send-answer.ts';
+import { internalError } from '../send-reply.ts';
 
 const statusMeta = { apiVersion: 'v1', kind: 'Status', metadata: {} };
 

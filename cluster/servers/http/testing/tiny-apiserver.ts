@@ -1,7 +1,7 @@
 import { apiResources, notFound } from 'course/kit';
 import type { PodConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
-import type { HttpReply } from '../send-answer.ts';
+import type { HttpReply } from '../send-reply.ts';
 
 const pod = {
   apiVersion: 'v1',

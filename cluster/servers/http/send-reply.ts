@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { ApiError } from 'course/kit';
 import type { WebResponse } from '../../kubernetes/http/web-request.ts';
-import type { OpenStreams } from './conversations.ts';
+import type { OpenStreams } from './open-streams.ts';
 
 /** A response to send. If it has `pieces`, they're streamed after the body as they arrive. */
 export interface HttpReply extends Omit<WebResponse, 'stream'> {
