@@ -24,7 +24,7 @@ const httpGetCommand = (host: string, port = 80, path = 'x') =>
 describeIsolated('Pods with a network of their own', () => {
   it('reach a Service by any of its names, with the daemon choosing the endpoint', async () => {
     const calls: string[] = [];
-    const network = new PodNetwork((from, address, port) => {
+    const network: PodNetwork = new PodNetwork((from, address, port) => {
       calls.push(`${from} ${address} ${port}`);
       return network.dialPod('127.244.1.1', 80);
     });

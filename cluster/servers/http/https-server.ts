@@ -5,7 +5,7 @@ import { PortTakenError } from '../port-taken-error.ts';
 import { OpenStreams } from './open-streams.ts';
 import { type ServerContext, serve, serveUpgrade } from './serve.ts';
 
-export interface HttpsServerOptions extends Omit<ServerContext, 'conversations'> {
+export interface HttpsServerOptions extends Omit<ServerContext, 'openStreams'> {
   readonly certificates: Pick<Certificates, 'authority' | 'server' | 'signer'>;
   /** Defaults to any free port. */
   readonly port?: number;
