@@ -2,8 +2,8 @@ import type { ResourceStrategy, RuntimeClass } from 'course/kit';
 import { immutableFieldMessage, invalidValue, validateString } from '#apimachinery';
 import { validateLabels } from './fields/metadata.ts';
 import { dnsLabel } from './fields/text-formats.ts';
-import { checkResources } from './pods/validate-resources.ts';
-import { checkTolerations } from './pods/validate-tolerations.ts';
+import { validateResourceRequirements } from './pods/validate-resources.ts';
+import { validateTolerations } from './pods/validate-tolerations.ts';
 
 /**
  * The strategy for RuntimeClasses.
@@ -15,9 +15,9 @@ export const runtimeClassStrategy: Partial<ResourceStrategy> = {
     const oldHandler = (old as unknown as RuntimeClass | undefined)?.handler;
     return [
       ...validateString('handler', handler, dnsLabel),
-      ...checkResources('overhead', { limits: overhead?.podFixed ?? {} }),
+      ...validateResourceRequirements('overhead', { limits: overhead?.podFixed ?? {} }),
       ...validateLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
-      ...checkTolerations('scheduling.tolerations.tolerations', scheduling?.tolerations),
+      ...validateTolerations('scheduling.tolerations.tolerations', scheduling?.tolerations),
       ...(old && oldHandler !== handler
         ? [invalidValue('handler', handler, immutableFieldMessage)]
         : []),

@@ -6,8 +6,8 @@ import {
   type PodStatus,
   type Stored,
 } from 'course/kit';
-import { checkPodStatus } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
-import { fixedSpec } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
+import { validatePodStatusUpdate } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
+import { immutableSpecError } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
 import type { ObjectView } from '../api-call.ts';
 
 /**
@@ -24,7 +24,7 @@ const podStrategy: UpdateStrategy = (sent, { spec }) => {
   const isUnchanged =
     sent.spec?.nodeName === spec?.nodeName &&
     deepEqual(sent.spec?.ephemeralContainers ?? [], spec?.ephemeralContainers ?? []);
-  return [sent, isUnchanged ? [] : [fixedSpec]];
+  return [sent, isUnchanged ? [] : [immutableSpecError]];
 };
 
 const ephemeralContainersStrategy: UpdateStrategy = ({ metadata, spec }, stored) => [
@@ -38,7 +38,7 @@ const ephemeralContainersStrategy: UpdateStrategy = ({ metadata, spec }, stored)
 
 const statusStrategy: UpdateStrategy = (sent, stored) => {
   const pod = { ...sent, spec: stored.spec, status: defaultStatus(sent.status, stored.status) };
-  return [pod, checkPodStatus(pod, stored.status)];
+  return [pod, validatePodStatusUpdate(pod, stored.status)];
 };
 
 /** Keeps `podIP` and `podIPs[0]` in sync. If they differ, the older field, `podIP`, wins. */

@@ -9,7 +9,7 @@ import {
 import { findObject } from '#small-cluster';
 import { hasPodSpec } from '../../../objects/find-pod-spec.ts';
 import { findTemplate } from './find-template.ts';
-import { checkTemplate } from './pod-templates.ts';
+import { validatePodTemplateSpec } from './pod-templates.ts';
 
 /**
  * Drops the errors that a new object inherited from its owner's template, so that a workload stored
@@ -26,8 +26,9 @@ export function dropInheritedErrors(
   const owner = findObject(registries(), resource, object.metadata?.namespace ?? '', name);
   const found =
     owner && owner.metadata.uid === uid && findTemplate(resource, owner as Unstructured);
-  if (!found || checkTemplate(found.template, { moreVolumes: true }).length === 0) return errors;
-  const templateErrors = new Set(checkTemplate(found.template).map(toComparable));
+  if (!found || validatePodTemplateSpec(found.template, { moreVolumes: true }).length === 0)
+    return errors;
+  const templateErrors = new Set(validatePodTemplateSpec(found.template).map(toComparable));
   return errors.filter((error) => !templateErrors.has(toComparable(error)));
 }
 

@@ -11,21 +11,25 @@ import { podGracePeriod } from '#small-cluster';
 import type { ClusterParts } from '../../../parts.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
 import { defaultSpecOfPod } from './default-pod-spec.ts';
-import { followMetadata } from './prepare-pod.ts';
-import { findPriority } from './priority.ts';
+import { deriveSpecFromMetadata } from './prepare-pod.ts';
+import { resolvePriority } from './priority.ts';
 import { each, fields, forbiddenIf } from './rules.ts';
 import {
-  checkAnnotationUpdate,
-  checkPodAnnotations,
-  checkSameAppArmor,
+  validateAppArmorMatch,
+  validatePodAnnotationUpdate,
+  validatePodSpecificAnnotations,
 } from './validate-annotations.ts';
-import { checkImageEnds } from './validate-container.ts';
-import { checkPodSpec } from './validate-pod-spec.ts';
-import { checkPodUpdate, isGated } from './validate-pod-update.ts';
+import { validateImageWhitespace } from './validate-container.ts';
+import { validatePodSpec } from './validate-pod-spec.ts';
+import { isGated, validatePodUpdate } from './validate-pod-update.ts';
 
 type Lifecycle = Pick<ClusterParts['controllers/node-lifecycle'], 'defaultTolerations'>;
 
-/** Upstream: upstream SetDefaults_Pod and the admission plugins DefaultTolerationSeconds, Priority, RuntimeClass and ServiceAccount. */
+/**
+ * Creates the strategy for Pods.
+ * Upstream: SetDefaults_Pod and the DefaultTolerationSeconds, Priority, RuntimeClass and
+ * ServiceAccount admission plugins.
+ */
 export function podStrategy(
   { defaultTolerations }: Lifecycle,
   registries: () => Client,
@@ -34,61 +38,75 @@ export function podStrategy(
     default(object) {
       const { spec = { containers: [] }, status, ...pod } = object as Pod;
       const tolerations = defaultTolerations(spec.tolerations);
-      const filled = { ...pod, spec: { ...defaultSpecOfPod(spec), tolerations } };
-      // Plugins can give a new Pod other sizes, and with them another class.
+      const defaulted = { ...pod, spec: { ...defaultSpecOfPod(spec), tolerations } };
+      // Recompute a new Pod's status each time, since plugins can change its resources and so its
+      // QoS class.
       return {
-        ...filled,
-        status: (pod.metadata?.resourceVersion && status) || firstStatus(filled),
+        ...defaulted,
+        status: (pod.metadata?.resourceVersion && status) || initialStatus(defaulted),
       };
     },
     admit(object, old) {
       const pod = object as Pod;
       if (old || !pod.spec) return object;
       const account = pod.spec.serviceAccountName ?? 'default';
-      const accounts = { serviceAccountName: account, serviceAccount: account };
-      const added = { ...findPriority(pod, registries()), ...applyRuntimeClass(pod, registries()) };
-      return { ...pod, spec: { ...pod.spec, ...followMetadata(pod), ...accounts, ...added } };
+      const accountFields = { serviceAccountName: account, serviceAccount: account };
+      const classFields = {
+        ...resolvePriority(pod, registries()),
+        ...applyRuntimeClass(pod, registries()),
+      };
+      return {
+        ...pod,
+        spec: { ...pod.spec, ...deriveSpecFromMetadata(pod), ...accountFields, ...classFields },
+      };
     },
     validate(object, old) {
       const pod = object as Pod;
       const { spec = { containers: [] } } = pod;
       return [
-        ...checkPodAnnotations('metadata.annotations', pod),
-        ...checkPodSpec('spec', spec),
-        ...checkImages('spec', spec),
-        ...(old ? checkChange(pod, old as Pod) : checkNew(pod)),
+        ...validatePodSpecificAnnotations('metadata.annotations', pod),
+        ...validatePodSpec('spec', spec),
+        ...validateImages('spec', spec),
+        ...(old ? validateChanges(pod, old as Pod) : validatePodCreate(pod)),
       ];
     },
-    gracePeriodSeconds: (object, asked) => podGracePeriod(object as Pod, asked),
+    gracePeriodSeconds: (object, requested) => podGracePeriod(object as Pod, requested),
   };
 }
 
-const checkImages = fields<PodSpec>({
-  containers: each(checkImageEnds),
-  initContainers: each(checkImageEnds),
+const validateImages = fields<PodSpec>({
+  containers: each(validateImageWhitespace),
+  initContainers: each(validateImageWhitespace),
 });
 
-/** Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodCreate. */
-function checkNew(pod: Pod): FieldError[] {
+/**
+ * Applies the rules that only new Pods must meet.
+ * Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodCreate.
+ */
+function validatePodCreate(pod: Pod): FieldError[] {
   const { spec = { containers: [] } } = pod;
-  const noGuests = 'cannot be set on create; use the ephemeralcontainers updates instead';
-  const noNode = 'cannot be set until all schedulingGates have been cleared';
+  const ephemeralMessage = 'cannot be set on create; use the ephemeralcontainers updates instead';
+  const gatedMessage = 'cannot be set until all schedulingGates have been cleared';
   return [
-    ...forbiddenIf(spec.ephemeralContainers?.length, 'spec.ephemeralContainers', noGuests),
-    ...forbiddenIf(spec.nodeName && isGated(spec), 'spec.nodeName', noNode),
-    ...checkSameAppArmor('spec', pod),
+    ...forbiddenIf(spec.ephemeralContainers?.length, 'spec.ephemeralContainers', ephemeralMessage),
+    ...forbiddenIf(spec.nodeName && isGated(spec), 'spec.nodeName', gatedMessage),
+    ...validateAppArmorMatch('spec', pod),
   ];
 }
 
-function checkChange({ metadata, spec }: Pod, old: Pod): FieldError[] {
+function validateChanges({ metadata, spec }: Pod, old: Pod): FieldError[] {
   return [
-    ...checkAnnotationUpdate(metadata?.annotations, old.metadata?.annotations),
-    ...(spec && old.spec ? checkPodUpdate(spec, old.spec) : []),
+    ...validatePodAnnotationUpdate(metadata?.annotations, old.metadata?.annotations),
+    ...(spec && old.spec ? validatePodUpdate(spec, old.spec) : []),
   ];
 }
 
-/** Upstream: kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate and applySchedulingGatedCondition. */
-function firstStatus(pod: Pod): PodStatus {
+/**
+ * Returns the status of a new Pod.
+ * Upstream: kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate and
+ * applySchedulingGatedCondition.
+ */
+function initialStatus(pod: Pod): PodStatus {
   const status = { phase: 'Pending', qosClass: qosClass(pod) };
   if (!pod.spec?.schedulingGates?.length) return status;
   const condition = {

@@ -2,32 +2,43 @@ import type { FieldError, PodTemplate, PodTemplateSpec, ResourceStrategy } from 
 import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
 import { defaultPodTemplate } from './default-pod-spec.ts';
 import { forbiddenIf } from './rules.ts';
-import { checkPodAnnotations, checkSameAppArmor } from './validate-annotations.ts';
-import { checkPodSpec } from './validate-pod-spec.ts';
+import { validateAppArmorMatch, validatePodSpecificAnnotations } from './validate-annotations.ts';
+import { validatePodSpec } from './validate-pod-spec.ts';
 
-/** Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodTemplate. */
+/**
+ * The strategy for PodTemplates.
+ * Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodTemplate.
+ */
 export const podTemplateStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({
     ...object,
     template: defaultPodTemplate((object as PodTemplate).template),
   }),
-  validate: (object) => checkTemplate((object as PodTemplate).template ?? {}, {}, 'template'),
+  validate: (object) =>
+    validatePodTemplateSpec((object as PodTemplate).template ?? {}, {}, 'template'),
 };
 
-/** What is wrong with a template, whoever makes Pods of it. Upstream: ValidatePodTemplateSpec. */
-export function checkTemplate(
+/**
+ * Validates a Pod template with the rules that all workloads share.
+ * Upstream: ValidatePodTemplateSpec.
+ */
+export function validatePodTemplateSpec(
   template: PodTemplateSpec,
-  more?: Parameters<typeof checkPodSpec>[2],
-  field = 'spec.template',
+  options?: Parameters<typeof validatePodSpec>[2],
+  path = 'spec.template',
 ): FieldError[] {
   const { metadata = {}, spec = { containers: [] } } = template;
-  const noGuests = 'ephemeral containers not allowed in pod template';
+  const ephemeralMessage = 'ephemeral containers not allowed in pod template';
   return [
-    ...validateLabels(`${field}.labels`, metadata.labels),
-    ...validateAnnotations(`${field}.annotations`, metadata.annotations),
-    ...checkPodAnnotations(`${field}.annotations`, template),
-    ...checkPodSpec(`${field}.spec`, spec, more),
-    ...checkSameAppArmor(`${field}.spec`, template),
-    ...forbiddenIf(spec.ephemeralContainers?.length, `${field}.spec.ephemeralContainers`, noGuests),
+    ...validateLabels(`${path}.labels`, metadata.labels),
+    ...validateAnnotations(`${path}.annotations`, metadata.annotations),
+    ...validatePodSpecificAnnotations(`${path}.annotations`, template),
+    ...validatePodSpec(`${path}.spec`, spec, options),
+    ...validateAppArmorMatch(`${path}.spec`, template),
+    ...forbiddenIf(
+      spec.ephemeralContainers?.length,
+      `${path}.spec.ephemeralContainers`,
+      ephemeralMessage,
+    ),
   ];
 }

@@ -12,7 +12,7 @@ function podOf(container: Partial<Container> = {}, spec: Partial<PodSpec> = {}):
 }
 
 describe('a new Pod', () => {
-  it('gets what its author left out', () => {
+  it('gets defaults for omitted fields', () => {
     expect(simulateWrite('pods', podOf({ ports: [{ containerPort: 80 }] }))).toMatchObject({
       spec: {
         restartPolicy: 'Always',
@@ -35,21 +35,21 @@ describe('a new Pod', () => {
     });
   });
 
-  it('stays as it is when it is written again', () => {
+  it('is unchanged by a second write', () => {
     const readinessProbe = { httpGet: { port: 80 } };
     const limits = { cpu: '1', memory: '1Gi' };
     const volumes = [{ name: 'data' }, { name: 'settings', configMap: { name: 'web' } }];
     const pod = podOf({ readinessProbe, resources: { limits } }, { volumes, hostNetwork: true });
-    const once = simulateWrite('pods', pod);
-    expect(simulateWrite('pods', once, once)).toEqual(once);
-    expect(once.spec!.containers[0]).toMatchObject({
+    const stored = simulateWrite('pods', pod);
+    expect(simulateWrite('pods', stored, stored)).toEqual(stored);
+    expect(stored.spec!.containers[0]).toMatchObject({
       readinessProbe: { httpGet: { path: '/', scheme: 'HTTP' }, periodSeconds: 10 },
       resources: { requests: limits },
     });
-    expect(once.spec!.volumes![0]).toEqual({ name: 'data', emptyDir: {} });
+    expect(stored.spec!.volumes![0]).toEqual({ name: 'data', emptyDir: {} });
   });
 
-  it('has a second to end if its author wants less than none', () => {
+  it('gets a grace period of one second if it requests a negative one', () => {
     const { spec } = simulateWrite('pods', podOf({}, { terminationGracePeriodSeconds: -1 }));
     expect(spec?.terminationGracePeriodSeconds).toBe(1);
     expect(podGracePeriod({ spec: { ...spec!, nodeName: 'node-1' } }, -5)).toBe(1);
@@ -61,11 +61,11 @@ describe('a new Pod', () => {
     ['localhost:5000/nginx', true],
     ['nginx:1.27', false],
     ['nginx@sha256:0123', false],
-  ])('is pulled again each time when its image may have changed: %s', (image, latest) => {
+  ])('always pulls its image only if the tag is latest: %s', (image, latest) => {
     expect(hasLatestTag(image)).toBe(latest);
   });
 
-  // The texts are those of kubernetes pkg/apis/core/validation/validation.go.
+  // The messages come from kubernetes pkg/apis/core/validation/validation.go.
   it.each<[string, Pod]>([
     ['spec.containers: Required value', { metadata: { name: 'web' } }],
     ['spec.containers[0].image: Required value', podOf({ image: '' })],
@@ -113,21 +113,21 @@ describe('a new Pod', () => {
       'spec.securityContext.sysctls[0].name: Invalid value: "foo-": must have at most 253 characters and match regex ^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$',
       podOf({}, { securityContext: { sysctls: [{ name: 'foo-', value: '1' }] } }),
     ],
-  ])('is refused: %s', (why, pod) => {
-    expect(rejectionOf('pods', pod)).toBe(why);
+  ])('is rejected with: %s', (message, pod) => {
+    expect(rejectionOf('pods', pod)).toBe(message);
   });
 
-  it('is refused for a name that no host could have', () => {
+  it("is rejected if its name isn't a valid DNS subdomain", () => {
     expect(rejectionOf('pods', { ...podOf(), metadata: { name: 'Web_1' } })).toMatch(
       /^metadata.name: Invalid value: "Web_1": a lowercase RFC 1123 subdomain must consist of/,
     );
   });
 });
 
-describe('a Pod that is there', () => {
+describe('an existing Pod', () => {
   const old = simulateWrite('pods', podOf());
 
-  it('can get another image, more tolerations, and its node', () => {
+  it('can get a new image, more tolerations, and a node', () => {
     const [container] = old.spec!.containers;
     const tolerations = [{ key: 'disk', operator: 'Exists' }];
     const containers = [{ ...container!, image: 'nginx:1.28' }];
@@ -135,24 +135,24 @@ describe('a Pod that is there', () => {
     expect(rejectionOf('pods', { ...old, spec }, old)).toBe('taken');
   });
 
-  it('cannot change otherwise', () => {
+  it('cannot change in any other way', () => {
     const spec = { ...old.spec!, hostname: 'other' };
     expect(rejectionOf('pods', { ...old, spec }, old)).toBe(
       'spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
     );
-    const moved = { ...old, spec: { ...old.spec!, nodeName: 'node-1' } };
-    const again = { ...old, spec: { ...old.spec!, nodeName: 'node-2' } };
-    expect(rejectionOf('pods', again, moved)).toMatch(/^spec: Forbidden/);
+    const bound = { ...old, spec: { ...old.spec!, nodeName: 'node-1' } };
+    const rebound = { ...old, spec: { ...old.spec!, nodeName: 'node-2' } };
+    expect(rejectionOf('pods', rebound, bound)).toMatch(/^spec: Forbidden/);
   });
 });
 
-describe('a workload from a time with fewer rules', () => {
+describe('a workload that was stored under looser validation', () => {
   const volumes = [{ name: 'settings', configMap: { name: 'web', defaultMode: 644 } }];
   const volumeMounts = [{ name: 'settings', mountPath: '/settings' }];
   const { spec } = podOf({ volumeMounts }, { volumes });
   const owner = { metadata: { name: 'web', uid: '1' }, spec: { selector: {}, template: { spec } } };
-  const others = { get: () => owner, list: () => ({ items: [] }) } as unknown as Client;
-  const ownedBy = (uid: string, more: Partial<PodSpec> = {}): Pod => {
+  const client = { get: () => owner, list: () => ({ items: [] }) } as unknown as Client;
+  const ownedBy = (uid: string, overrides: Partial<PodSpec> = {}): Pod => {
     const reference = {
       apiVersion: 'apps/v1',
       kind: 'ReplicaSet',
@@ -162,28 +162,28 @@ describe('a workload from a time with fewer rules', () => {
     };
     return {
       metadata: { name: 'web-1', ownerReferences: [reference] },
-      spec: { ...spec!, ...more },
+      spec: { ...spec!, ...overrides },
     };
   };
 
   it('still gets its Pods', () => {
-    expect(rejectionOf('pods', ownedBy('1'), undefined, others)).toBe('taken');
+    expect(rejectionOf('pods', ownedBy('1'), undefined, client)).toBe('taken');
   });
 
-  it('excuses neither other faults nor the Pods of others', () => {
-    expect(rejectionOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, others)).toMatch(
+  it("doesn't excuse other errors, or Pods with a different owner", () => {
+    expect(rejectionOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, client)).toMatch(
       /^spec.hostname: /,
     );
-    expect(rejectionOf('pods', ownedBy('2'), undefined, others)).toContain('Invalid value: 644');
+    expect(rejectionOf('pods', ownedBy('2'), undefined, client)).toContain('Invalid value: 644');
   });
 });
 
-it('a Pod that was stored before a default was known can still be written', () => {
+it('a Pod that was stored before a default was introduced can still be updated', () => {
   const old = simulateWrite('pods', podOf());
   const items = [{ path: 'name', fieldRef: { fieldPath: 'metadata.name' } }];
-  const before = {
+  const legacyPod = {
     ...old,
     spec: { ...old.spec!, hostUsers: false, volumes: [{ name: 'self', downwardAPI: { items } }] },
   };
-  expect(simulateWrite('pods', before, before).spec?.hostUsers).toBe(false);
+  expect(simulateWrite('pods', legacyPod, legacyPod).spec?.hostUsers).toBe(false);
 });

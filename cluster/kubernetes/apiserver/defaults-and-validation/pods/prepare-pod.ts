@@ -1,4 +1,5 @@
-// What the server makes of a new Pod's spec. Upstream: kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate.
+// The changes that the apiserver makes to a new Pod's spec.
+// Upstream: kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate.
 import {
   type Container,
   deepEqual,
@@ -8,71 +9,81 @@ import {
   type PodSpec,
   type StringMap,
 } from 'course/kit';
-import { appArmorKey, readAppArmor } from './validate-annotations.ts';
+import { appArmorKeyPrefix, parseAppArmorAnnotation } from './validate-annotations.ts';
 
-/** The fields that follow from a Pod's labels and annotations. */
-export function followMetadata({
+/** Returns the spec fields that are derived from a Pod's labels and annotations. */
+export function deriveSpecFromMetadata({
   metadata = {},
   spec = { containers: [] },
 }: Pod): Partial<PodSpec> {
   const { affinity, containers, initContainers } = spec;
   const { podAffinity, podAntiAffinity } = affinity ?? {};
-  const confine = (container: Container) => followAppArmor(container, spec, metadata.annotations);
+  const withAppArmor = (container: Container) =>
+    applyAppArmorAnnotation(container, spec, metadata.annotations);
   return {
-    containers: containers.map(confine),
-    ...(initContainers && { initContainers: initContainers.map(confine) }),
+    containers: containers.map(withAppArmor),
+    ...(initContainers && { initContainers: initContainers.map(withAppArmor) }),
     ...(affinity && {
       affinity: {
         ...affinity,
-        ...(podAffinity && { podAffinity: followLabels(podAffinity, metadata.labels) }),
-        ...(podAntiAffinity && { podAntiAffinity: followLabels(podAntiAffinity, metadata.labels) }),
+        ...(podAffinity && { podAffinity: applyLabelKeys(podAffinity, metadata.labels) }),
+        ...(podAntiAffinity && {
+          podAntiAffinity: applyLabelKeys(podAntiAffinity, metadata.labels),
+        }),
       },
     }),
   };
 }
 
-function followAppArmor(
+function applyAppArmorAnnotation(
   container: Container,
   spec: PodSpec,
   annotations: StringMap = {},
 ): Container {
-  const appArmorProfile = readAppArmor(annotations[appArmorKey + container.name]);
+  const appArmorProfile = parseAppArmorAnnotation(annotations[appArmorKeyPrefix + container.name]);
   if (!appArmorProfile || deepEqual(appArmorProfile, spec.securityContext?.appArmorProfile))
     return container;
   return { ...container, securityContext: { appArmorProfile, ...container.securityContext } };
 }
 
-function followLabels(affinity: PodAffinity, labels: StringMap = {}): PodAffinity {
+function applyLabelKeys(affinity: PodAffinity, labels: StringMap = {}): PodAffinity {
   const {
-    requiredDuringSchedulingIgnoredDuringExecution: needed,
-    preferredDuringSchedulingIgnoredDuringExecution: wished,
+    requiredDuringSchedulingIgnoredDuringExecution: required,
+    preferredDuringSchedulingIgnoredDuringExecution: preferred,
   } = affinity;
   return {
-    ...(needed && {
-      requiredDuringSchedulingIgnoredDuringExecution: needed.map((term) =>
-        selectByKeys(term, labels),
+    ...(required && {
+      requiredDuringSchedulingIgnoredDuringExecution: required.map((term) =>
+        mergeLabelKeys(term, labels),
       ),
     }),
-    ...(wished && {
-      preferredDuringSchedulingIgnoredDuringExecution: wished.map((wish) => ({
-        ...wish,
-        podAffinityTerm: wish.podAffinityTerm && selectByKeys(wish.podAffinityTerm, labels),
+    ...(preferred && {
+      preferredDuringSchedulingIgnoredDuringExecution: preferred.map((weightedTerm) => ({
+        ...weightedTerm,
+        podAffinityTerm:
+          weightedTerm.podAffinityTerm && mergeLabelKeys(weightedTerm.podAffinityTerm, labels),
       })),
     }),
   };
 }
 
-/** `matchLabelKeys` become a part of the selector, once: admission can ask twice. */
-function selectByKeys(term: PodAffinityTerm, labels: StringMap): PodAffinityTerm {
+/**
+ * Merges `matchLabelKeys` and `mismatchLabelKeys` into the selector. Idempotent, because admission
+ * can run twice.
+ */
+function mergeLabelKeys(term: PodAffinityTerm, labels: StringMap): PodAffinityTerm {
   const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
-  const { matchExpressions: own = [] } = labelSelector ?? {};
+  const { matchExpressions: existing = [] } = labelSelector ?? {};
   const added = Object.entries({ In: matchLabelKeys, NotIn: mismatchLabelKeys })
     .flatMap(([operator, keys]) =>
       keys
         .filter((key) => Object.hasOwn(labels, key))
         .map((key) => ({ key, operator, values: [labels[key]!] })),
     )
-    .filter((wanted) => !own.some((other) => deepEqual(wanted, other)));
+    .filter((requirement) => !existing.some((other) => deepEqual(requirement, other)));
   if (!labelSelector || added.length === 0) return term;
-  return { ...term, labelSelector: { ...labelSelector, matchExpressions: [...own, ...added] } };
+  return {
+    ...term,
+    labelSelector: { ...labelSelector, matchExpressions: [...existing, ...added] },
+  };
 }

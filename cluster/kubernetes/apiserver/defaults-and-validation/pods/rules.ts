@@ -1,4 +1,5 @@
-// The words in which the rules of Pods are written down as tables. Errors come in the order of a table, which is upstream's.
+// Combinators for writing Pod validation as tables of rules. Errors are reported in table order,
+// which matches upstream's.
 import type { FieldError } from 'course/kit';
 import {
   duplicateValue,
@@ -10,112 +11,119 @@ import {
 } from '#apimachinery';
 import type { TextFormat } from '../fields/text-formats.ts';
 
-/** What is wrong with the value at `field`. */
-export type Rule<Value> = (field: string, value: Value) => FieldError[];
+/** Validates the value at a field path. */
+export type Rule<Value> = (path: string, value: Value) => FieldError[];
 
-/** A rule for some fields of an object. It also sees the object, for fields that depend on each other. */
+/**
+ * A rule for each field to validate. A rule also receives the parent object, for fields that depend
+ * on each other.
+ */
 export type Rules<T> = {
   readonly [Name in keyof T]?: (
-    field: string,
+    path: string,
     value: T[Name] | undefined,
-    owner: T,
+    parent: T,
   ) => FieldError[];
 };
 
-/** The largest number of 32 bits. */
-export const largestInt32 = 2 ** 31 - 1;
+export const maxInt32 = 2 ** 31 - 1;
 
-/** The rule of an object, which may be missing. */
+/** Creates a rule for an optional object from the rules for its fields. */
 export function fields<T extends object>(rules: Rules<T>): Rule<T | undefined> {
   const names = Object.keys(rules) as (keyof T & string)[];
-  return (field, owner) =>
-    owner ? names.flatMap((name) => rules[name]!(`${field}.${name}`, owner[name], owner)) : [];
+  return (path, parent) =>
+    parent ? names.flatMap((name) => rules[name]!(`${path}.${name}`, parent[name], parent)) : [];
 }
 
-/** The rule of a list, from that of its entries. `before` are the entries above one. */
+/**
+ * Creates a rule for a list from the rule for its entries. `earlier` holds the preceding entries.
+ */
 export function each<T>(
-  rule: (field: string, entry: T, before: readonly T[]) => FieldError[],
+  rule: (path: string, entry: T, earlier: readonly T[]) => FieldError[],
 ): Rule<readonly T[] | undefined> {
-  return (field, list = []) =>
-    list.flatMap((entry, i) => rule(`${field}[${i}]`, entry, list.slice(0, i)));
+  return (path, list = []) =>
+    list.flatMap((entry, i) => rule(`${path}[${i}]`, entry, list.slice(0, i)));
 }
 
-/** A text that has this format, if it is there. */
-export function text(format: TextFormat): Rule<string | undefined> {
-  return (field, value) => (value === undefined ? [] : validateString(field, value, format));
+/** Requires a string to have this format, if it's set. */
+export function optionalString(format: TextFormat): Rule<string | undefined> {
+  return (path, value) => (value === undefined ? [] : validateString(path, value, format));
 }
 
-/** A text that has this format. One that is missing counts as empty. */
-export function givenText(format: TextFormat): Rule<string | undefined> {
-  return (field, value = '') => validateString(field, value, format);
+/** Requires a string to have this format. A missing one counts as ''. */
+export function validString(format: TextFormat): Rule<string | undefined> {
+  return (path, value = '') => validateString(path, value, format);
 }
 
-/** One of these words, if it is there. */
-export function choice(...words: readonly string[]): Rule<string | undefined> {
-  return (field, value) => validateEnum(field, value, words);
+/** Requires a string to be one of these values, if it's set. */
+export function enumOf(...values: readonly string[]): Rule<string | undefined> {
+  return (path, value) => validateEnum(path, value, values);
 }
 
-/** A number in this range, if it is there. */
+/** Requires a number to be in this inclusive range, if it's set. */
 export function between(
-  least: number,
-  most: number,
-  detail = `must be between ${least} and ${most}, inclusive`,
+  min: number,
+  max: number,
+  detail = `must be between ${min} and ${max}, inclusive`,
 ): Rule<number | undefined> {
-  return (field, value) =>
-    invalidIf(value !== undefined && (value < least || value > most), field, value, detail);
+  return (path, value) =>
+    invalidIf(value !== undefined && (value < min || value > max), path, value, detail);
 }
 
-/** A value that is neither missing nor empty, and then follows `rule`. */
+/** Requires a value to be set and non-empty, and then applies `rule`. */
 export function required<T>(rule: Rule<T> = () => [], detail = ''): Rule<T | undefined> {
-  return (field, value) =>
+  return (path, value) =>
     !value || (Array.isArray(value) && value.length === 0)
-      ? [requiredValue(field, detail)]
-      : rule(field, value);
+      ? [requiredValue(path, detail)]
+      : rule(path, value);
 }
 
-/** None of these fields is there. */
-export function without<T extends object>(
+/** Forbids all of these fields. */
+export function forbiddenFields<T extends object>(
   names: readonly string[],
   detail: string,
 ): Rule<T | undefined> {
-  return (field, owner) =>
-    names.flatMap((name) => forbiddenIf(owner && name in owner, `${field}.${name}`, detail));
+  return (path, parent) =>
+    names.flatMap((name) => forbiddenIf(parent && name in parent, `${path}.${name}`, detail));
 }
 
-/** `Invalid value`, if `isWrong`. */
+/** Reports `Invalid value` if the condition is truthy. */
 export function invalidIf(
-  isWrong: unknown,
-  field: string,
+  condition: unknown,
+  path: string,
   value: unknown,
   detail: string,
 ): FieldError[] {
-  return isWrong ? [invalidValue(field, value, detail)] : [];
+  return condition ? [invalidValue(path, value, detail)] : [];
 }
 
-/** `Forbidden`, if `isWrong`. */
-export function forbiddenIf(isWrong: unknown, field: string, detail: string): FieldError[] {
-  return isWrong ? [forbiddenValue(field, detail)] : [];
+/** Reports `Forbidden` if the condition is truthy. */
+export function forbiddenIf(condition: unknown, path: string, detail: string): FieldError[] {
+  return condition ? [forbiddenValue(path, detail)] : [];
 }
 
-/** `Required value`, if `isMissing`. */
-export function requiredIf(isMissing: unknown, field: string, detail = ''): FieldError[] {
-  return isMissing ? [requiredValue(field, detail)] : [];
+/** Reports `Required value` if the value is missing. */
+export function requiredIf(isMissing: unknown, path: string, detail = ''): FieldError[] {
+  return isMissing ? [requiredValue(path, detail)] : [];
 }
 
-/** `Duplicate value`, if `isRepeated`. */
-export function repeatedIf(isRepeated: unknown, field: string, value: unknown): FieldError[] {
-  return isRepeated ? [duplicateValue(field, value)] : [];
+/** Reports `Duplicate value` if the value is a duplicate. */
+export function duplicateIf(isDuplicate: unknown, path: string, value: unknown): FieldError[] {
+  return isDuplicate ? [duplicateValue(path, value)] : [];
 }
 
-/** Only the first of the `ways` that an object has is looked at. The others are one too many. */
-export function oneOf<T extends object>(ways: Rules<T>, what: string): Rule<T> {
-  const names = Object.keys(ways) as (keyof T & string)[];
-  return (field, owner) => {
-    const [first, ...others] = names.filter((name) => owner[name]);
-    if (!first) return [requiredValue(field, `must specify a ${what} type`)];
+/**
+ * Requires exactly one of the `variants`. Only the first one that's set is validated; any others
+ * are forbidden.
+ */
+export function oneOf<T extends object>(variants: Rules<T>, noun: string): Rule<T> {
+  const names = Object.keys(variants) as (keyof T & string)[];
+  return (path, parent) => {
+    const [first, ...others] = names.filter((name) => parent[name]);
+    if (!first) return [requiredValue(path, `must specify a ${noun} type`)];
     return [
-      ...ways[first]!(`${field}.${first}`, owner[first], owner),
-      ...without(others, `may not specify more than 1 ${what} type`)(field, owner),
+      ...variants[first]!(`${path}.${first}`, parent[first], parent),
+      ...forbiddenFields(others, `may not specify more than 1 ${noun} type`)(path, parent),
     ];
   };
 }

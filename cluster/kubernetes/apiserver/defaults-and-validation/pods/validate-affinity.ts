@@ -1,4 +1,6 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateAffinity and validateTopologySpreadConstraints.
+// Validation of affinity and topology spread constraints.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateAffinity and
+// validateTopologySpreadConstraints.
 import type {
   Affinity,
   FieldError,
@@ -18,94 +20,95 @@ import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
 import {
   between,
-  choice,
+  duplicateIf,
   each,
+  enumOf,
   fields,
   forbiddenIf,
   invalidIf,
+  optionalString,
   type Rule,
-  repeatedIf,
   required,
   requiredIf,
-  text,
 } from './rules.ts';
 
-const selected = 'exists in both matchLabelKeys and labelSelector';
-const when = 'when `operator` is';
-const some: Rule<number> = (field, count) =>
-  requiredIf(count === 0, field, `must be specified ${when} 'In' or 'NotIn'`);
-const none: Rule<number> = (field, count) =>
-  forbiddenIf(count > 0, field, `may not be specified ${when} 'Exists' or 'DoesNotExist'`);
-const one: Rule<number> = (field, count) =>
-  requiredIf(count !== 1, field, `must be specified single value ${when} 'Lt' or 'Gt'`);
-const oneName: Rule<number> = (field, count) =>
+const duplicateKeyMessage = 'exists in both matchLabelKeys and labelSelector';
+const whenOperator = 'when `operator` is';
+const atLeastOneValue: Rule<number> = (path, count) =>
+  requiredIf(count === 0, path, `must be specified ${whenOperator} 'In' or 'NotIn'`);
+const noValues: Rule<number> = (path, count) =>
+  forbiddenIf(count > 0, path, `may not be specified ${whenOperator} 'Exists' or 'DoesNotExist'`);
+const oneValue: Rule<number> = (path, count) =>
+  requiredIf(count !== 1, path, `must be specified single value ${whenOperator} 'Lt' or 'Gt'`);
+const oneNodeName: Rule<number> = (path, count) =>
   requiredIf(
     count !== 1,
-    field,
-    `must be only one value ${when} 'In' or 'NotIn' for node field selector`,
+    path,
+    `must be only one value ${whenOperator} 'In' or 'NotIn' for node field selector`,
   );
 
-/** How many values each operator takes. */
+/** The rule for how many values each operator takes. */
 const labelOperators = {
-  In: some,
-  NotIn: some,
-  Exists: none,
-  DoesNotExist: none,
-  Gt: one,
-  Lt: one,
+  In: atLeastOneValue,
+  NotIn: atLeastOneValue,
+  Exists: noValues,
+  DoesNotExist: noValues,
+  Gt: oneValue,
+  Lt: oneValue,
 };
-const fieldOperators = { In: oneName, NotIn: oneName };
+const fieldOperators = { In: oneNodeName, NotIn: oneNodeName };
 
-function checkOperator(
-  field: string,
+function validateOperator(
+  path: string,
   { operator = '', values = [] }: NodeSelectorRequirement,
   operators: Readonly<Record<string, Rule<number>>>,
 ): FieldError[] {
   if (Object.hasOwn(operators, operator))
-    return operators[operator]!(`${field}.values`, values.length);
-  return [invalidValue(`${field}.operator`, operator, 'not a valid selector operator')];
+    return operators[operator]!(`${path}.values`, values.length);
+  return [invalidValue(`${path}.operator`, operator, 'not a valid selector operator')];
 }
 
 const nodeTerm = fields<NodeSelectorTerm>({
-  matchExpressions: each((field, requirement) => [
-    ...checkOperator(field, requirement, labelOperators),
-    ...validateString(`${field}.key`, requirement.key ?? '', qualifiedName),
+  matchExpressions: each((path, requirement) => [
+    ...validateOperator(path, requirement, labelOperators),
+    ...validateString(`${path}.key`, requirement.key ?? '', qualifiedName),
   ]),
-  matchFields: each((field, requirement) => [
-    ...checkOperator(field, requirement, fieldOperators),
+  matchFields: each((path, requirement) => [
+    ...validateOperator(path, requirement, fieldOperators),
     ...(requirement.key === 'metadata.name'
-      ? each<string>((at, name) => validateString(at, name, dnsSubdomain))(
-          `${field}.values`,
+      ? each<string>((itemPath, name) => validateString(itemPath, name, dnsSubdomain))(
+          `${path}.values`,
           requirement.values,
         )
-      : [invalidValue(`${field}.key`, requirement.key ?? '', 'not a valid field selector key')]),
+      : [invalidValue(`${path}.key`, requirement.key ?? '', 'not a valid field selector key')]),
   ]),
 });
 
-const weight: Rule<number | undefined> = (field, value = 0) =>
-  between(1, 100, 'must be in the range 1-100')(field, value);
+const weight: Rule<number | undefined> = (path, value = 0) =>
+  between(1, 100, 'must be in the range 1-100')(path, value);
 
-/** A value that no label can have is refused only where the term must hold. */
+/** Invalid label values are only rejected in required terms, not preferred ones. */
 const termValues = fields<NodeSelectorTerm>({
-  matchExpressions: each(fields<NodeSelectorRequirement>({ values: each(text(labelValue)) })),
+  matchExpressions: each(
+    fields<NodeSelectorRequirement>({ values: each(optionalString(labelValue)) }),
+  ),
 });
 
-/** What is wrong with the nodes to which something is limited. */
-export const checkNodeSelector = fields<NodeSelector>({
+export const validateNodeSelector = fields<NodeSelector>({
   nodeSelectorTerms: required(
-    each<NodeSelectorTerm>((field, term) => [...nodeTerm(field, term), ...termValues(field, term)]),
+    each<NodeSelectorTerm>((path, term) => [...nodeTerm(path, term), ...termValues(path, term)]),
     'must have at least one node selector term',
   ),
 });
 
 const nodeAffinity = fields<NodeAffinity>({
-  requiredDuringSchedulingIgnoredDuringExecution: checkNodeSelector,
+  requiredDuringSchedulingIgnoredDuringExecution: validateNodeSelector,
   preferredDuringSchedulingIgnoredDuringExecution: each(
     fields<PreferredSchedulingTerm>({ weight, preference: nodeTerm }),
   ),
 });
 
-function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): FieldError[] {
+function validatePodAffinityTerm(path: string, term: Partial<PodAffinityTerm> = {}): FieldError[] {
   const {
     labelSelector,
     namespaces = [],
@@ -114,48 +117,56 @@ function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): Field
     mismatchLabelKeys = [],
   } = term;
   return [
-    ...validateLabelSelector(`${field}.labelSelector`, labelSelector),
-    ...validateLabelSelector(`${field}.namespaceSelector`, term.namespaceSelector),
-    ...namespaces.flatMap((name) => validateString(`${field}.namespace`, name, dnsLabel)),
-    ...checkLabelKeys(`${field}.matchLabelKeys`, matchLabelKeys, labelSelector),
-    ...checkLabelKeys(`${field}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
-    ...checkSelectedTwice(field, matchLabelKeys, labelSelector),
-    ...each<string>((at, key) =>
+    ...validateLabelSelector(`${path}.labelSelector`, labelSelector),
+    ...validateLabelSelector(`${path}.namespaceSelector`, term.namespaceSelector),
+    ...namespaces.flatMap((name) => validateString(`${path}.namespace`, name, dnsLabel)),
+    ...validateLabelKeys(`${path}.matchLabelKeys`, matchLabelKeys, labelSelector),
+    ...validateLabelKeys(`${path}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
+    ...validateKeysNotInSelector(path, matchLabelKeys, labelSelector),
+    ...each<string>((itemPath, key) =>
       invalidIf(
         mismatchLabelKeys.includes(key),
-        at,
+        itemPath,
         key,
         'exists in both matchLabelKeys and mismatchLabelKeys',
       ),
-    )(`${field}.matchLabelKeys`, matchLabelKeys),
-    ...requiredIf(!topologyKey, `${field}.topologyKey`, 'can not be empty'),
-    ...validateString(`${field}.topologyKey`, topologyKey, qualifiedName),
+    )(`${path}.matchLabelKeys`, matchLabelKeys),
+    ...requiredIf(!topologyKey, `${path}.topologyKey`, 'can not be empty'),
+    ...validateString(`${path}.topologyKey`, topologyKey, qualifiedName),
   ];
 }
 
-function checkLabelKeys(
-  field: string,
+function validateLabelKeys(
+  path: string,
   keys: readonly string[],
   selector?: LabelSelector,
 ): FieldError[] {
   if (!selector)
     return forbiddenIf(
       keys.length > 0,
-      field,
+      path,
       'must not be specified when labelSelector is not set',
     );
-  return each<string>((at, key) => validateString(at, key, qualifiedName))(field, keys);
+  return each<string>((itemPath, key) => validateString(itemPath, key, qualifiedName))(path, keys);
 }
 
-/** The server has added these keys to the selector, so one that was there before is there twice. */
-function checkSelectedTwice(
-  field: string,
+/**
+ * The apiserver has already merged these keys into the selector, so a key that the user also put
+ * there appears twice.
+ */
+function validateKeysNotInSelector(
+  path: string,
   keys: readonly string[],
   selector?: LabelSelector,
 ): FieldError[] {
-  return each<string>((at, key) =>
-    invalidIf(listKeys(selector).filter((other) => other === key).length > 1, at, key, selected),
-  )(field, keys);
+  return each<string>((itemPath, key) =>
+    invalidIf(
+      listKeys(selector).filter((other) => other === key).length > 1,
+      itemPath,
+      key,
+      duplicateKeyMessage,
+    ),
+  )(path, keys);
 }
 
 function listKeys({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string[] {
@@ -163,68 +174,71 @@ function listKeys({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {
 }
 
 const podAffinity = fields<PodAffinity>({
-  requiredDuringSchedulingIgnoredDuringExecution: each((field, term) => checkPodTerm(field, term)),
+  requiredDuringSchedulingIgnoredDuringExecution: each((path, term) =>
+    validatePodAffinityTerm(path, term),
+  ),
   preferredDuringSchedulingIgnoredDuringExecution: each(
-    fields<WeightedPodAffinityTerm>({ weight, podAffinityTerm: checkPodTerm }),
+    fields<WeightedPodAffinityTerm>({ weight, podAffinityTerm: validatePodAffinityTerm }),
   ),
 });
 
-/** What is wrong with the nodes and the neighbours that a Pod wants. */
-export const checkAffinity = fields<Affinity>({
+/** Validates a Pod's node affinity, Pod affinity and Pod anti-affinity. */
+export const validateAffinity = fields<Affinity>({
   nodeAffinity,
   podAffinity,
   podAntiAffinity: podAffinity,
 });
 
 const positive = between(1, Infinity, 'must be greater than zero');
-const policy = choice('Honor', 'Ignore');
+const inclusionPolicy = enumOf('Honor', 'Ignore');
 
-/** What is wrong with how a Pod wants to be spread. */
-export function checkSpread(
-  field: string,
+export function validateTopologySpreadConstraints(
+  path: string,
   constraints: readonly TopologySpreadConstraint[] = [],
 ): FieldError[] {
   return constraints.flatMap((constraint, i) => {
-    const at = `${field}[${i}]`;
+    const itemPath = `${path}[${i}]`;
     const {
       maxSkew = 0,
       topologyKey = '',
       whenUnsatisfiable: action = '',
       minDomains,
     } = constraint;
-    const isRepeated = constraints
+    const isDuplicate = constraints
       .slice(i + 1)
       .some((other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === action);
-    const onlyStrict = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`;
+    const minDomainsMessage = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`;
     return [
-      ...positive(`${at}.maxSkew`, maxSkew),
-      ...requiredIf(!topologyKey, `${at}.topologyKey`, 'can not be empty'),
-      ...validateEnum(`${at}.whenUnsatisfiable`, action, ['DoNotSchedule', 'ScheduleAnyway']),
-      ...repeatedIf(
-        isRepeated,
-        `${at}.{topologyKey, whenUnsatisfiable}`,
+      ...positive(`${itemPath}.maxSkew`, maxSkew),
+      ...requiredIf(!topologyKey, `${itemPath}.topologyKey`, 'can not be empty'),
+      ...validateEnum(`${itemPath}.whenUnsatisfiable`, action, ['DoNotSchedule', 'ScheduleAnyway']),
+      ...duplicateIf(
+        isDuplicate,
+        `${itemPath}.{topologyKey, whenUnsatisfiable}`,
         `{${topologyKey}, ${action}}`,
       ),
-      ...positive(`${at}.minDomains`, minDomains),
+      ...positive(`${itemPath}.minDomains`, minDomains),
       ...invalidIf(
         minDomains !== undefined && action !== 'DoNotSchedule',
-        `${at}.minDomains`,
+        `${itemPath}.minDomains`,
         minDomains,
-        onlyStrict,
+        minDomainsMessage,
       ),
-      ...spreadPods(at, constraint),
+      ...validateSpreadSelection(itemPath, constraint),
     ];
   });
 }
 
-const spreadPods = fields<TopologySpreadConstraint>({
-  nodeAffinityPolicy: policy,
-  nodeTaintsPolicy: policy,
-  matchLabelKeys(field, keys = [], { labelSelector }) {
-    const named = listKeys(labelSelector);
+const validateSpreadSelection = fields<TopologySpreadConstraint>({
+  nodeAffinityPolicy: inclusionPolicy,
+  nodeTaintsPolicy: inclusionPolicy,
+  matchLabelKeys(path, keys = [], { labelSelector }) {
+    const selectorKeys = listKeys(labelSelector);
     return [
-      ...checkLabelKeys(field, keys, labelSelector),
-      ...each<string>((at, key) => invalidIf(named.includes(key), at, key, selected))(field, keys),
+      ...validateLabelKeys(path, keys, labelSelector),
+      ...each<string>((itemPath, key) =>
+        invalidIf(selectorKeys.includes(key), itemPath, key, duplicateKeyMessage),
+      )(path, keys),
     ];
   },
   labelSelector: validateLabelSelector,

@@ -1,5 +1,6 @@
-// Annotations that mean something to a Pod. Upstream: kubernetes pkg/apis/core/validation/validation.go,
-// ValidatePodSpecificAnnotations and ValidatePodSpecificAnnotationUpdates.
+// Validation of the annotations that have a special meaning on Pods.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpecificAnnotations and
+// ValidatePodSpecificAnnotationUpdates.
 import type {
   AppArmorProfile,
   Container,
@@ -9,121 +10,136 @@ import type {
   StringMap,
 } from 'course/kit';
 import { validateLocalDescendingPath } from '#small-cluster';
-import { forbiddenIf, invalidIf, largestInt32 } from './rules.ts';
+import { forbiddenIf, invalidIf, maxInt32 } from './rules.ts';
 
-/** With the name of a container behind it, this was once the way to choose its profile. */
-export const appArmorKey = 'container.apparmor.security.beta.kubernetes.io/';
+/**
+ * The prefix of the legacy annotation that sets a container's AppArmor profile. The container name
+ * follows it.
+ */
+export const appArmorKeyPrefix = 'container.apparmor.security.beta.kubernetes.io/';
 
-/** The same for seccomp, for a Pod and for a container. */
+/** The legacy seccomp annotations: the key for a Pod, and the prefix for a container. */
 export const seccompKeys = {
   pod: 'seccomp.security.alpha.kubernetes.io/pod',
   container: 'container.seccomp.security.alpha.kubernetes.io/',
 } as const;
 
 const mirrorKey = 'kubernetes.io/config.mirror';
-const costKey = 'controller.kubernetes.io/pod-deletion-cost';
+const deletionCostKey = 'controller.kubernetes.io/pod-deletion-cost';
 
-/** The profile that the value of an annotation means. */
-export function readAppArmor(value = ''): AppArmorProfile | undefined {
+/** Parses the value of an AppArmor annotation. Returns undefined if it's invalid. */
+export function parseAppArmorAnnotation(value = ''): AppArmorProfile | undefined {
   const [, localhostProfile] = /^localhost\/(.*)$/.exec(value) ?? [];
   if (localhostProfile !== undefined) return { type: 'Localhost', localhostProfile };
   if (value === 'runtime/default') return { type: 'RuntimeDefault' };
   return value === 'unconfined' ? { type: 'Unconfined' } : undefined;
 }
 
-/** All containers of the spec at `field`, each with its own place. */
-export function placeContainers(
-  field: string,
+/** Returns all containers of the spec at `path`, each with its own field path. */
+export function listContainersWithPaths(
+  path: string,
   spec: PodSpec,
 ): [at: string, container: Container][] {
   return (['initContainers', 'containers', 'ephemeralContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).map((container, i): [string, Container] => [
-      `${field}.${list}[${i}]`,
+      `${path}.${list}[${i}]`,
       container,
     ]),
   );
 }
 
-/** What is wrong with the annotations at `field` of a Pod or a template. */
-export function checkPodAnnotations(
-  field: string,
+/** Validates the special annotations of a Pod or template. */
+export function validatePodSpecificAnnotations(
+  path: string,
   { metadata, spec = { containers: [] } }: PodTemplateSpec,
 ): FieldError[] {
   return Object.entries(metadata?.annotations ?? {}).flatMap(([key, value]) => {
-    const at = `${field}[${key}]`;
+    const itemPath = `${path}[${key}]`;
     if (key === mirrorKey)
       return invalidIf(
         !spec.nodeName,
-        at,
+        itemPath,
         value,
         'must set spec.nodeName if mirror pod annotation is set',
       );
-    if (key === costKey) return invalidIf(!isInt32(value), at, value, 'must be a 32bit integer');
+    if (key === deletionCostKey)
+      return invalidIf(!isInt32(value), itemPath, value, 'must be a 32bit integer');
     if (key === seccompKeys.pod || key.startsWith(seccompKeys.container))
-      return checkSeccomp(`${field}.${key}`, value);
-    return key.startsWith(appArmorKey)
-      ? checkAppArmor(at, key.slice(appArmorKey.length), value, spec)
+      return validateSeccompAnnotation(`${path}.${key}`, value);
+    return key.startsWith(appArmorKeyPrefix)
+      ? validateAppArmorAnnotation(itemPath, key.slice(appArmorKeyPrefix.length), value, spec)
       : [];
   });
 }
 
 function isInt32(text: string): boolean {
-  return /^(0|-\d+|[1-9]\d*)$/.test(text) && +text <= largestInt32 && +text >= -largestInt32 - 1;
+  return /^(0|-\d+|[1-9]\d*)$/.test(text) && +text <= maxInt32 && +text >= -maxInt32 - 1;
 }
 
-function checkSeccomp(field: string, value: string): FieldError[] {
+function validateSeccompAnnotation(path: string, value: string): FieldError[] {
   if (value.startsWith('localhost/'))
-    return validateLocalDescendingPath(field, value.slice('localhost/'.length));
+    return validateLocalDescendingPath(path, value.slice('localhost/'.length));
   const isKnown = ['runtime/default', 'docker/default', 'unconfined'].includes(value);
-  return invalidIf(!isKnown, field, value, 'must be a valid seccomp profile');
+  return invalidIf(!isKnown, path, value, 'must be a valid seccomp profile');
 }
 
-function checkAppArmor(field: string, name: string, value: string, spec: PodSpec): FieldError[] {
-  const isThere = placeContainers('', spec).some(([, container]) => container.name === name);
+function validateAppArmorAnnotation(
+  path: string,
+  name: string,
+  value: string,
+  spec: PodSpec,
+): FieldError[] {
+  const containerExists = listContainersWithPaths('', spec).some(
+    ([, container]) => container.name === name,
+  );
   return [
-    ...invalidIf(!isThere, field, name, 'container not found'),
+    ...invalidIf(!containerExists, path, name, 'container not found'),
     ...invalidIf(
-      value && !readAppArmor(value),
-      field,
+      value && !parseAppArmorAnnotation(value),
+      path,
       value,
       `invalid AppArmor profile name: ${JSON.stringify(value)}`,
     ),
   ];
 }
 
-/** A container whose profile stands in an annotation and in a field has the same in both. */
-export function checkSameAppArmor(
-  field: string,
+/** Requires a container's AppArmor annotation and field to agree if both are set. */
+export function validateAppArmorMatch(
+  path: string,
   { metadata, spec = { containers: [] } }: PodTemplateSpec,
 ): FieldError[] {
-  return placeContainers(field, spec).flatMap(([at, { name, securityContext }]) => {
-    const noted = metadata?.annotations?.[appArmorKey + name];
+  return listContainersWithPaths(path, spec).flatMap(([itemPath, { name, securityContext }]) => {
+    const annotation = metadata?.annotations?.[appArmorKeyPrefix + name];
     const profile = securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile;
-    if (noted === undefined || !profile) return [];
-    const { type, localhostProfile } = readAppArmor(noted) ?? {};
-    const place = `${at}.securityContext.appArmorProfile`;
-    const same = 'in annotation and field must match';
-    if (type !== profile.type) return forbiddenIf(true, `${place}.type`, `apparmor type ${same}`);
+    if (annotation === undefined || !profile) return [];
+    const { type, localhostProfile } = parseAppArmorAnnotation(annotation) ?? {};
+    const profilePath = `${itemPath}.securityContext.appArmorProfile`;
+    const mustMatch = 'in annotation and field must match';
+    if (type !== profile.type)
+      return forbiddenIf(true, `${profilePath}.type`, `apparmor type ${mustMatch}`);
     return forbiddenIf(
       localhostProfile !== profile.localhostProfile,
-      `${place}.localhostProfile`,
-      `apparmor profile ${same}`,
+      `${profilePath}.localhostProfile`,
+      `apparmor profile ${mustMatch}`,
     );
   });
 }
 
-/** Some annotations of a Pod stay as they were when it was made. */
-export function checkAnnotationUpdate(now: StringMap = {}, old: StringMap = {}): FieldError[] {
-  return Object.keys({ ...old, ...now }).flatMap((key) => {
-    const what =
+/** Rejects changes to the mirror Pod and AppArmor annotations. */
+export function validatePodAnnotationUpdate(
+  annotations: StringMap = {},
+  old: StringMap = {},
+): FieldError[] {
+  return Object.keys({ ...old, ...annotations }).flatMap((key) => {
+    const label =
       key === mirrorKey
         ? 'mirror pod annotation'
-        : key.startsWith(appArmorKey) && 'AppArmor annotations';
+        : key.startsWith(appArmorKeyPrefix) && 'AppArmor annotations';
     const change = key in old ? 'remove or update' : 'add';
     return forbiddenIf(
-      what && now[key] !== old[key],
+      label && annotations[key] !== old[key],
       `metadata.annotations[${key}]`,
-      `may not ${change} ${what}`,
+      `may not ${change} ${label}`,
     );
   });
 }

@@ -1,4 +1,6 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateContainers and its like for the two other lists.
+// Validation of a Pod's containers.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateContainers and its
+// counterparts for init and ephemeral containers.
 import type {
   Container,
   ContainerPort,
@@ -12,143 +14,159 @@ import { protocols, validatePortNumber } from '../fields/ports.ts';
 import { dnsLabel, portName } from '../fields/text-formats.ts';
 import {
   between,
-  choice,
+  duplicateIf,
   each,
+  enumOf,
   fields,
+  forbiddenFields,
   forbiddenIf,
   invalidIf,
-  repeatedIf,
+  optionalString,
   required,
-  text,
-  without,
 } from './rules.ts';
-import { checkVariableSources, checkVariables } from './validate-environment.ts';
-import { checkDevices, checkMounts, type KnownVolumes } from './validate-mounts.ts';
-import { checkCare } from './validate-probe.ts';
-import { checkResources } from './validate-resources.ts';
-import { checkContainerSecurity } from './validate-security.ts';
+import { validateEnv, validateEnvFrom } from './validate-environment.ts';
+import {
+  type KnownVolumes,
+  validateVolumeDevices,
+  validateVolumeMounts,
+} from './validate-mounts.ts';
+import { validateHooksAndProbes } from './validate-probe.ts';
+import { validateResourceRequirements } from './validate-resources.ts';
+import { validateSecurityContext } from './validate-security.ts';
 
 const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'];
 
-/** What is wrong with the three lists of containers in the spec at `field`. */
-export function checkContainers(field: string, spec: PodSpec, volumes: KnownVolumes): FieldError[] {
-  const { containers = [], initContainers = [], terminationGracePeriodSeconds: grace = 30 } = spec;
-  const check = (at: string, container: Container) => checkContainer(at, container, volumes);
-  const main = each<Container>((at, container, before) => [
-    ...check(at, container),
-    ...checkUnique(at, container, before),
-    ...checkCare(at, container, grace),
+/** Validates the regular, init and ephemeral containers of the spec at `path`. */
+export function validateContainers(
+  path: string,
+  spec: PodSpec,
+  volumes: KnownVolumes,
+): FieldError[] {
+  const {
+    containers = [],
+    initContainers = [],
+    terminationGracePeriodSeconds: graceSeconds = 30,
+  } = spec;
+  const validateCommon = (itemPath: string, container: Container) =>
+    validateContainer(itemPath, container, volumes);
+  const regular = each<Container>((itemPath, container, earlier) => [
+    ...validateCommon(itemPath, container),
+    ...validateUniqueName(itemPath, container, earlier),
+    ...validateHooksAndProbes(itemPath, container, graceSeconds),
   ]);
-  const init = each<Container>((at, container, before) => [
-    ...check(at, container),
-    ...checkUnique(at, container, container.name ? [...containers, ...before] : []),
-    // They run one after the other, so each has the node's ports for itself.
-    ...checkHostPorts(`${field}.initContainers`, [container]),
+  const init = each<Container>((itemPath, container, earlier) => [
+    ...validateCommon(itemPath, container),
+    ...validateUniqueName(itemPath, container, container.name ? [...containers, ...earlier] : []),
+    // Init containers run one at a time, so their host ports can't conflict with each other.
+    ...validateHostPortConflicts(`${path}.initContainers`, [container]),
     ...(container.restartPolicy === 'Always'
-      ? checkCare(at, container, grace)
-      : checkEnding(at, container)),
+      ? validateHooksAndProbes(itemPath, container, graceSeconds)
+      : forbidHooksAndProbes(itemPath, container)),
   ]);
-  const ephemeral = each<EphemeralContainer>((at, container, before) => [
-    ...check(at, container),
-    ...checkImageEnds(at, container),
-    ...checkUnique(at, container, [...containers, ...initContainers, ...before]),
-    ...checkGuest(at, container, [...containers, ...initContainers]),
+  const ephemeral = each<EphemeralContainer>((itemPath, container, earlier) => [
+    ...validateCommon(itemPath, container),
+    ...validateImageWhitespace(itemPath, container),
+    ...validateUniqueName(itemPath, container, [...containers, ...initContainers, ...earlier]),
+    ...validateEphemeralContainer(itemPath, container, [...containers, ...initContainers]),
   ]);
   return [
-    ...required(main)(`${field}.containers`, containers),
-    ...checkHostPorts(`${field}.containers`, containers),
-    ...init(`${field}.initContainers`, initContainers),
-    ...ephemeral(`${field}.ephemeralContainers`, spec.ephemeralContainers),
+    ...required(regular)(`${path}.containers`, containers),
+    ...validateHostPortConflicts(`${path}.containers`, containers),
+    ...init(`${path}.initContainers`, initContainers),
+    ...ephemeral(`${path}.ephemeralContainers`, spec.ephemeralContainers),
   ];
 }
 
-/** A rule for Pods that templates are spared. */
-export const checkImageEnds = fields<Container>({
-  image: (field, image) =>
-    invalidIf(
-      image !== image?.trim(),
-      field,
-      image,
-      'must not have leading or trailing whitespace',
-    ),
+/** Rejects whitespace around an image name. This applies to Pods but not to templates. */
+export const validateImageWhitespace = fields<Container>({
+  image: (path, image) =>
+    invalidIf(image !== image?.trim(), path, image, 'must not have leading or trailing whitespace'),
 });
 
-function checkContainer(field: string, container: Container, volumes: KnownVolumes): FieldError[] {
+function validateContainer(
+  path: string,
+  container: Container,
+  volumes: KnownVolumes,
+): FieldError[] {
   return fields<Container>({
-    name: required(text(dnsLabel)),
+    name: required(optionalString(dnsLabel)),
     image: required(),
-    terminationMessagePolicy: choice('File', 'FallbackToLogsOnError'),
-    ports: each(checkPort),
-    env: checkVariables,
-    envFrom: checkVariableSources,
-    volumeMounts: (at) => checkMounts(at, container, volumes),
-    volumeDevices: (at) => checkDevices(at, container, volumes),
-    imagePullPolicy: choice('Always', 'IfNotPresent', 'Never'),
-    resources: checkResources,
-    securityContext: checkContainerSecurity,
-  })(field, container);
+    terminationMessagePolicy: enumOf('File', 'FallbackToLogsOnError'),
+    ports: each(validateContainerPort),
+    env: validateEnv,
+    envFrom: validateEnvFrom,
+    volumeMounts: (itemPath) => validateVolumeMounts(itemPath, container, volumes),
+    volumeDevices: (itemPath) => validateVolumeDevices(itemPath, container, volumes),
+    imagePullPolicy: enumOf('Always', 'IfNotPresent', 'Never'),
+    resources: validateResourceRequirements,
+    securityContext: validateSecurityContext,
+  })(path, container);
 }
 
-function checkUnique(
-  field: string,
+function validateUniqueName(
+  path: string,
   { name }: Container,
   others: readonly Container[],
 ): FieldError[] {
-  return repeatedIf(
+  return duplicateIf(
     others.some((other) => other.name === name),
-    `${field}.name`,
+    `${path}.name`,
     name ?? '',
   );
 }
 
-const checkEnding = without(
+const forbidHooksAndProbes = forbiddenFields(
   ['lifecycle', ...probes],
   'may not be set for init containers without restartPolicy=Always',
 );
 
-function checkGuest(
-  field: string,
-  guest: EphemeralContainer,
-  hosts: readonly Container[],
+function validateEphemeralContainer(
+  path: string,
+  container: EphemeralContainer,
+  targets: readonly Container[],
 ): FieldError[] {
-  const { targetContainerName: target, ports = [], resources = {}, volumeMounts } = guest;
-  const why = 'cannot be set for an Ephemeral Container';
-  const isLost = target && !hosts.some(({ name }) => name === target);
+  const { targetContainerName: target, ports = [], resources = {}, volumeMounts } = container;
+  const message = 'cannot be set for an Ephemeral Container';
+  const isTargetMissing = target && !targets.some(({ name }) => name === target);
   return [
-    ...(isLost ? [missingReference(`${field}.targetContainerName`, target)] : []),
-    ...forbiddenIf(ports.length > 0, `${field}.ports`, why),
-    ...forbiddenIf(Object.keys(resources).length > 0, `${field}.resources`, why),
-    ...without(['restartPolicy', ...probes, 'lifecycle'], why)(field, guest),
-    ...each<VolumeMount>(without(['subPath', 'subPathExpr'], why))(
-      `${field}.volumeMounts`,
+    ...(isTargetMissing ? [missingReference(`${path}.targetContainerName`, target)] : []),
+    ...forbiddenIf(ports.length > 0, `${path}.ports`, message),
+    ...forbiddenIf(Object.keys(resources).length > 0, `${path}.resources`, message),
+    ...forbiddenFields(['restartPolicy', ...probes, 'lifecycle'], message)(path, container),
+    ...each<VolumeMount>(forbiddenFields(['subPath', 'subPathExpr'], message))(
+      `${path}.volumeMounts`,
       volumeMounts,
     ),
   ];
 }
 
-function checkPort(
-  field: string,
+function validateContainerPort(
+  path: string,
   port: ContainerPort,
-  before: readonly ContainerPort[],
+  earlier: readonly ContainerPort[],
 ): FieldError[] {
   return fields<ContainerPort>({
-    name(at, name) {
-      const wrong = text(portName)(at, name);
-      return wrong.length > 0
-        ? wrong
-        : repeatedIf(name && before.some((other) => other.name === name), at, name);
+    name(itemPath, name) {
+      const errors = optionalString(portName)(itemPath, name);
+      return errors.length > 0
+        ? errors
+        : duplicateIf(name && earlier.some((other) => other.name === name), itemPath, name);
     },
     containerPort: required(validatePortNumber),
     hostPort: between(1, 65535),
-    protocol: choice(...protocols),
-  })(field, port);
+    protocol: enumOf(...protocols),
+  })(path, port);
 }
 
-function checkHostPorts(field: string, containers: readonly Container[]): FieldError[] {
+function validateHostPortConflicts(path: string, containers: readonly Container[]): FieldError[] {
   const taken = new Set<string>();
-  const ports = each<ContainerPort>((at, { hostPort, hostIP = '', protocol }) => {
-    const place = `${protocol}/${hostIP}/${hostPort}`;
-    return repeatedIf(hostPort && (taken.has(place) || !taken.add(place)), `${at}.hostPort`, place);
+  const ports = each<ContainerPort>((itemPath, { hostPort, hostIP = '', protocol }) => {
+    const key = `${protocol}/${hostIP}/${hostPort}`;
+    return duplicateIf(
+      hostPort && (taken.has(key) || !taken.add(key)),
+      `${itemPath}.hostPort`,
+      key,
+    );
   });
-  return each(fields<Container>({ ports }))(field, containers);
+  return each(fields<Container>({ ports }))(path, containers);
 }

@@ -1,45 +1,47 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and ValidateHostAliases.
+// Validation of a Pod's name resolution settings.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and
+// ValidateHostAliases.
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { ipAddress } from '../network/ip-addresses.ts';
-import { each, fields, givenText, invalidIf, requiredIf } from './rules.ts';
+import { each, fields, invalidIf, requiredIf, validString } from './rules.ts';
 
-const resolver = fields<PodDNSConfig>({
-  nameservers: (field, servers = []) => [
-    ...invalidIf(servers.length > 3, field, servers, 'must not have more than 3 nameservers'),
-    ...each(givenText(ipAddress))(field, servers),
+const dnsConfigRules = fields<PodDNSConfig>({
+  nameservers: (path, servers = []) => [
+    ...invalidIf(servers.length > 3, path, servers, 'must not have more than 3 nameservers'),
+    ...each(validString(ipAddress))(path, servers),
   ],
-  searches: (field, domains = []) => [
-    ...invalidIf(domains.length > 32, field, domains, 'must not have more than 32 search paths'),
+  searches: (path, domains = []) => [
+    ...invalidIf(domains.length > 32, path, domains, 'must not have more than 32 search paths'),
     ...invalidIf(
       domains.join(' ').length > 2048,
-      field,
+      path,
       domains,
       'must not have more than 2048 characters (including spaces) in the search list',
     ),
-    ...each(givenText(dnsSubdomain))(
-      field,
+    ...each(validString(dnsSubdomain))(
+      path,
       domains.map((domain) => domain.replace(/\.$/, '')),
     ),
   ],
-  options: each((field, { name }) => requiredIf(!name, field, 'must not be empty')),
+  options: each((path, { name }) => requiredIf(!name, path, 'must not be empty')),
 });
 
-/** What is wrong with a Pod's `dnsConfig`. */
-export function checkResolver(
-  field: string,
+/** Validates a Pod's `dnsConfig`, which is required if `dnsPolicy` is `None`. */
+export function validatePodDnsConfig(
+  path: string,
   config: PodDNSConfig | undefined,
   { dnsPolicy }: PodSpec,
 ): FieldError[] {
-  if (dnsPolicy !== 'None' || config?.nameservers?.length) return resolver(field, config);
+  if (dnsPolicy !== 'None' || config?.nameservers?.length) return dnsConfigRules(path, config);
   const when = 'when `dnsPolicy` is None';
   return config
-    ? [requiredValue(`${field}.nameservers`, `must provide at least one DNS nameserver ${when}`)]
-    : [requiredValue(field, `must provide \`dnsConfig\` ${when}`)];
+    ? [requiredValue(`${path}.nameservers`, `must provide at least one DNS nameserver ${when}`)]
+    : [requiredValue(path, `must provide \`dnsConfig\` ${when}`)];
 }
 
-/** What is wrong with the lines that a Pod wants in its `/etc/hosts`. */
-export const checkHostAliases = each(
-  fields<HostAlias>({ ip: givenText(ipAddress), hostnames: each(givenText(dnsSubdomain)) }),
+/** Validates the entries that a Pod adds to its `/etc/hosts`. */
+export const validateHostAliases = each(
+  fields<HostAlias>({ ip: validString(ipAddress), hostnames: each(validString(dnsSubdomain)) }),
 );

@@ -1,5 +1,6 @@
-// What a Pod can be told about itself. Upstream: kubernetes pkg/apis/core/validation/validation.go, validateObjectFieldSelector
-// and validateContainerResourceFieldSelector, and by pkg/apis/core/pods/helpers.go.
+// Validation of the downward API, which exposes a Pod's own fields to its containers.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateObjectFieldSelector and
+// validateContainerResourceFieldSelector, and pkg/apis/core/pods/helpers.go.
 import {
   compareQuantities,
   type FieldError,
@@ -12,81 +13,101 @@ import { invalidValue, requiredValue, validateEnum, validateString } from '#apim
 import { qualifiedName } from '../fields/text-formats.ts';
 import { invalidIf, requiredIf } from './rules.ts';
 
-/** Where a Pod reads it. */
-export type Reader = 'variable' | 'file';
+/** How a value is exposed: as an environment variable or as a file in a volume. */
+export type Exposure = 'variable' | 'file';
 
-const identity = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
-const notes = ['metadata.annotations', 'metadata.labels'];
-const addresses = ['status.hostIP', 'status.hostIPs', 'status.podIP', 'status.podIPs'];
-const paths: Readonly<Record<Reader, readonly string[]>> = {
-  variable: [...identity, 'spec.nodeName', 'spec.serviceAccountName', ...addresses],
-  file: [...notes, ...identity],
+const identityFields = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
+const mapFields = ['metadata.annotations', 'metadata.labels'];
+const addressFields = ['status.hostIP', 'status.hostIPs', 'status.podIP', 'status.podIPs'];
+const allowedPaths: Readonly<Record<Exposure, readonly string[]>> = {
+  variable: [...identityFields, 'spec.nodeName', 'spec.serviceAccountName', ...addressFields],
+  file: [...mapFields, ...identityFields],
 };
 const knownPaths = [
-  ...paths.variable,
-  ...notes,
+  ...allowedPaths.variable,
+  ...mapFields,
   'spec.restartPolicy',
   'spec.schedulerName',
   'status.phase',
 ];
 
-/** What is wrong with a `fieldRef`. */
-export function checkFieldRef(
-  field: string,
+export function validateFieldRef(
+  path: string,
   selector: ObjectFieldSelector,
-  reader: Reader,
+  exposure: Exposure,
 ): FieldError[] {
-  const { apiVersion = 'v1', fieldPath: path } = selector;
-  const at = `${field}.fieldPath`;
-  const refuse = (why: string) => [invalidValue(at, path, `error converting fieldPath: ${why}`)];
-  if (!path) return [requiredValue(at)];
-  if (apiVersion !== 'v1') return refuse(`unsupported pod version: ${apiVersion}`);
-  const [, map, key = ''] = /^(.+?)\['(.*)'\]$/.exec(path) ?? [];
-  if (map && !notes.includes(map)) return refuse(`field label does not support subscript: ${path}`);
+  const { apiVersion = 'v1', fieldPath } = selector;
+  const errorPath = `${path}.fieldPath`;
+  const conversionError = (reason: string) => [
+    invalidValue(errorPath, fieldPath, `error converting fieldPath: ${reason}`),
+  ];
+  if (!fieldPath) return [requiredValue(errorPath)];
+  if (apiVersion !== 'v1') return conversionError(`unsupported pod version: ${apiVersion}`);
+  const [, map, key = ''] = /^(.+?)\['(.*)'\]$/.exec(fieldPath) ?? [];
+  if (map && !mapFields.includes(map))
+    return conversionError(`field label does not support subscript: ${fieldPath}`);
   if (map)
-    return validateString(field, key, (text) =>
-      qualifiedName(map === notes[0] ? text.toLowerCase() : text),
+    return validateString(path, key, (text) =>
+      qualifiedName(map === mapFields[0] ? text.toLowerCase() : text),
     );
-  // The name that the node had in the first versions.
-  const name = path === 'spec.host' ? 'spec.nodeName' : path;
-  if (!knownPaths.includes(name)) return refuse(`field label not supported: ${path}`);
-  return validateEnum(at, name, paths[reader]);
+  // `spec.host` is the name that early API versions used for `spec.nodeName`.
+  const name = fieldPath === 'spec.host' ? 'spec.nodeName' : fieldPath;
+  if (!knownPaths.includes(name)) return conversionError(`field label not supported: ${fieldPath}`);
+  return validateEnum(errorPath, name, allowedPaths[exposure]);
 }
 
-const resources = ['limits', 'requests'].flatMap((side) =>
-  ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${side}.${name}`),
+const resources = ['limits', 'requests'].flatMap((list) =>
+  ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${list}.${name}`),
 );
-const sizes = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
-const ofSizes = (what: string) => ({
-  units: sizes,
-  words: `${sizes.join(', ')} are supported with the ${what}`,
+const byteUnits = [
+  '1',
+  '1k',
+  '1M',
+  '1G',
+  '1T',
+  '1P',
+  '1E',
+  '1Ki',
+  '1Mi',
+  '1Gi',
+  '1Ti',
+  '1Pi',
+  '1Ei',
+];
+const byteDivisors = (resourceLabel: string) => ({
+  units: byteUnits,
+  words: `${byteUnits.join(', ')} are supported with the ${resourceLabel}`,
 });
 const divisors: Readonly<Record<string, { units: readonly string[]; words: string }>> = {
   cpu: { units: ['1m', '1'], words: '1m and 1 are supported with the cpu' },
-  memory: ofSizes('memory'),
-  'ephemeral-storage': ofSizes('local ephemeral storage'),
-  'hugepages-': ofSizes('hugepages'),
+  memory: byteDivisors('memory'),
+  'ephemeral-storage': byteDivisors('local ephemeral storage'),
+  'hugepages-': byteDivisors('hugepages'),
 };
 
-/** What is wrong with a `resourceFieldRef`. */
-export function checkResourceRef(
-  field: string,
+export function validateResourceFieldRef(
+  path: string,
   selector: ResourceFieldSelector,
-  reader: Reader,
+  exposure: Exposure,
 ): FieldError[] {
   const { containerName, resource = '', divisor = '0' } = selector;
   const [, kind] =
     /^(?:limits|requests)\.(cpu$|memory$|ephemeral-storage$|hugepages-)/.exec(resource) ?? [];
-  const missing = [
-    ...requiredIf(reader === 'file' && !containerName, `${field}.containerName`),
-    ...requiredIf(!resource, `${field}.resource`),
-    ...(kind ? [] : validateEnum(`${field}.resource`, resource, resources)),
+  const errors = [
+    ...requiredIf(exposure === 'file' && !containerName, `${path}.containerName`),
+    ...requiredIf(!resource, `${path}.resource`),
+    ...(kind ? [] : validateEnum(`${path}.resource`, resource, resources)),
   ].slice(0, 1);
-  if (!kind || compareQuantities(divisor, '0') === 0) return missing;
+  if (!kind || compareQuantities(divisor, '0') === 0) return errors;
   const { units, words } = divisors[kind]!;
-  const isUnit = units.includes(formatQuantity(parseQuantity(divisor)));
+  const isSupported = units.includes(formatQuantity(parseQuantity(divisor)));
   return [
-    ...missing,
-    ...invalidIf(!isUnit, `${field}.divisor`, resource, `only divisor's values ${words} resource`),
+    ...errors,
+    ...invalidIf(
+      !isSupported,
+      `${path}.divisor`,
+      resource,
+      `only divisor's values ${words} resource`,
+    ),
   ];
 }

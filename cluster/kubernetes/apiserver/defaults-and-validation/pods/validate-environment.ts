@@ -1,3 +1,4 @@
+// Validation of a container's environment variables.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateEnv and ValidateEnvFrom.
 import type {
   ConfigMapKeySelector,
@@ -8,63 +9,60 @@ import type {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { dataKey, dnsSubdomain, type TextFormat, variableName } from '../fields/text-formats.ts';
-import { each, fields, givenText, invalidIf, required, text } from './rules.ts';
-import { checkFieldRef, checkResourceRef } from './validate-downward-api.ts';
+import { each, fields, invalidIf, optionalString, required, validString } from './rules.ts';
+import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
-const onlyOne = 'may not have more than one field specified at a time';
+const multipleSourcesMessage = 'may not have more than one field specified at a time';
 
 const keyRef = fields<ConfigMapKeySelector>({
-  name: givenText(dnsSubdomain),
-  key: required(text(dataKey)),
+  name: validString(dnsSubdomain),
+  key: required(optionalString(dataKey)),
 });
 
-const source = fields<EnvVarSource>({
-  fieldRef: (field, selector) => (selector ? checkFieldRef(field, selector, 'variable') : []),
-  resourceFieldRef: (field, selector) =>
-    selector ? checkResourceRef(field, selector, 'variable') : [],
+const envVarSource = fields<EnvVarSource>({
+  fieldRef: (path, selector) => (selector ? validateFieldRef(path, selector, 'variable') : []),
+  resourceFieldRef: (path, selector) =>
+    selector ? validateResourceFieldRef(path, selector, 'variable') : [],
   configMapKeyRef: keyRef,
   secretKeyRef: keyRef,
 });
 
-/** What is wrong with a container's `env`. */
-export const checkVariables = each(
+/** Validates a container's `env`. */
+export const validateEnv = each(
   fields<EnvVar>({
-    name: required(text(variableName)),
-    valueFrom: (field, from, { value }) =>
-      from ? [...source(field, from), ...checkSourceCount(field, from, value)] : [],
+    name: required(optionalString(variableName)),
+    valueFrom: (path, from, { value }) =>
+      from ? [...envVarSource(path, from), ...validateSourceCount(path, from, value)] : [],
   }),
 );
 
-function checkSourceCount(field: string, from: EnvVarSource, value?: string): FieldError[] {
+function validateSourceCount(path: string, from: EnvVarSource, value?: string): FieldError[] {
   const count = Object.keys(from).length;
   const sources = '`fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`';
-  if (count === 0) return [invalidValue(field, '', `must specify one of: ${sources}`)];
-  if (value) return [invalidValue(field, '', 'may not be specified when `value` is not empty')];
-  return invalidIf(count > 1, field, '', onlyOne);
+  if (count === 0) return [invalidValue(path, '', `must specify one of: ${sources}`)];
+  if (value) return [invalidValue(path, '', 'may not be specified when `value` is not empty')];
+  return invalidIf(count > 1, path, '', multipleSourcesMessage);
 }
 
-/** Upstream reads these names as the beginning of a name, which may end with a dash. */
-const nameStart: TextFormat = (name) => dnsSubdomain(name.replace(/.-$/, 'a'));
-const wholeRef = fields<{ name?: string }>({ name: required(text(nameStart)) });
-const wholeSource = fields<EnvFromSource>({
-  prefix: text(variableName),
-  configMapRef: wholeRef,
-  secretRef: wholeRef,
+/** Upstream validates these names as prefixes, so they may end with a dash. */
+const namePrefix: TextFormat = (name) => dnsSubdomain(name.replace(/.-$/, 'a'));
+const objectRef = fields<{ name?: string }>({ name: required(optionalString(namePrefix)) });
+const envFromSource = fields<EnvFromSource>({
+  prefix: optionalString(variableName),
+  configMapRef: objectRef,
+  secretRef: objectRef,
 });
 
-/** What is wrong with a container's `envFrom`. */
-export function checkVariableSources(
-  field: string,
-  sources?: readonly EnvFromSource[],
-): FieldError[] {
-  return each<EnvFromSource>((at, from) => [
-    ...wholeSource(at, from),
+/** Validates a container's `envFrom`. */
+export function validateEnvFrom(path: string, sources?: readonly EnvFromSource[]): FieldError[] {
+  return each<EnvFromSource>((itemPath, from) => [
+    ...envFromSource(itemPath, from),
     ...invalidIf(
       !from.configMapRef && !from.secretRef,
-      field,
+      path,
       '',
       'must specify one of: `configMapRef` or `secretRef`',
     ),
-    ...invalidIf(from.configMapRef && from.secretRef, field, '', onlyOne),
-  ])(field, sources);
+    ...invalidIf(from.configMapRef && from.secretRef, path, '', multipleSourcesMessage),
+  ])(path, sources);
 }

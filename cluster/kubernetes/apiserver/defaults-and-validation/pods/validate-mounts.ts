@@ -1,136 +1,144 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and ValidateVolumeDevices.
+// Validation of a container's volume mounts and block devices.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and
+// ValidateVolumeDevices.
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
 import { missingReference, validateEnum } from '#apimachinery';
 import { validateLocalDescendingPath } from '#small-cluster';
 import { each, forbiddenIf, invalidIf, requiredIf } from './rules.ts';
 
-/** The volumes that can be mounted, by name. Undefined when others come later. */
+/**
+ * The volumes that can be mounted, by name. Undefined if more will be added later, so names can't
+ * be checked.
+ */
 export type KnownVolumes = ReadonlyMap<string, Volume> | undefined;
 
-/** What is wrong with a container's `volumeMounts`. For some fields, upstream names no place in the list. */
-export function checkMounts(
-  field: string,
+/**
+ * Validates a container's `volumeMounts`. Like upstream, omits the list index from the path of some
+ * errors.
+ */
+export function validateVolumeMounts(
+  path: string,
   container: Container,
   volumes: KnownVolumes,
 ): FieldError[] {
   const { volumeMounts, volumeDevices: devices = [] } = container;
-  return each<VolumeMount>((at, mount, before) => {
-    const { name = '', mountPath: path = '', subPath = '', subPathExpr = '' } = mount;
-    const [atName, atPath] = [`${at}.name`, `${at}.mountPath`];
+  return each<VolumeMount>((itemPath, mount, earlier) => {
+    const { name = '', mountPath: target = '', subPath = '', subPathExpr = '' } = mount;
+    const [namePath, targetPath] = [`${itemPath}.name`, `${itemPath}.mountPath`];
     return [
-      ...requiredIf(!name, atName),
-      ...(volumes && !volumes.has(name) ? [missingReference(atName, name)] : []),
-      ...requiredIf(!path, atPath),
+      ...requiredIf(!name, namePath),
+      ...(volumes && !volumes.has(name) ? [missingReference(namePath, name)] : []),
+      ...requiredIf(!target, targetPath),
       ...invalidIf(
-        before.some(({ mountPath = '' }) => mountPath === path),
-        atPath,
-        path,
+        earlier.some(({ mountPath = '' }) => mountPath === target),
+        targetPath,
+        target,
         'must be unique',
       ),
       ...invalidIf(
         devices.some((device) => device.name === name),
-        atName,
+        namePath,
         name,
         'must not already exist in volumeDevices',
       ),
       ...invalidIf(
-        devices.some(({ devicePath }) => devicePath === path),
-        atPath,
-        path,
+        devices.some(({ devicePath }) => devicePath === target),
+        targetPath,
+        target,
         'must not already exist as a path in volumeDevices',
       ),
-      ...validateLocalDescendingPath(`${field}.subPath`, subPath),
+      ...validateLocalDescendingPath(`${path}.subPath`, subPath),
       ...invalidIf(
         subPath && subPathExpr,
-        `${at}.subPathExpr`,
+        `${itemPath}.subPathExpr`,
         subPathExpr,
         'subPathExpr and subPath are mutually exclusive',
       ),
-      ...validateLocalDescendingPath(`${field}.subPathExpr`, subPathExpr),
-      ...checkPropagation(`${field}.mountPropagation`, mount, container),
-      ...checkRecursion(`${field}.recursiveReadOnly`, mount),
+      ...validateLocalDescendingPath(`${path}.subPathExpr`, subPathExpr),
+      ...validateMountPropagation(`${path}.mountPropagation`, mount, container),
+      ...validateRecursiveReadOnly(`${path}.recursiveReadOnly`, mount),
     ];
-  })(field, volumeMounts);
+  })(path, volumeMounts);
 }
 
-function checkPropagation(
-  field: string,
-  { mountPropagation: way }: VolumeMount,
+function validateMountPropagation(
+  path: string,
+  { mountPropagation: mode }: VolumeMount,
   { securityContext }: Container,
 ): FieldError[] {
-  const why = 'Bidirectional mount propagation is available only to privileged containers';
+  const message = 'Bidirectional mount propagation is available only to privileged containers';
   return [
-    ...validateEnum(field, way, ['Bidirectional', 'HostToContainer', 'None']),
-    ...forbiddenIf(way === 'Bidirectional' && !securityContext?.privileged, field, why),
+    ...validateEnum(path, mode, ['Bidirectional', 'HostToContainer', 'None']),
+    ...forbiddenIf(mode === 'Bidirectional' && !securityContext?.privileged, path, message),
   ];
 }
 
-function checkRecursion(field: string, mount: VolumeMount): FieldError[] {
-  const { recursiveReadOnly: way, readOnly, mountPropagation = 'None' } = mount;
-  if (way !== 'Enabled' && way !== 'IfPossible')
-    return validateEnum(field, way, ['Disabled', 'Enabled', 'IfPossible']);
+function validateRecursiveReadOnly(path: string, mount: VolumeMount): FieldError[] {
+  const { recursiveReadOnly: mode, readOnly, mountPropagation = 'None' } = mount;
+  if (mode !== 'Enabled' && mode !== 'IfPossible')
+    return validateEnum(path, mode, ['Disabled', 'Enabled', 'IfPossible']);
   const when = 'may only be specified when';
   return [
-    ...forbiddenIf(!readOnly, field, `${when} readOnly is true`),
+    ...forbiddenIf(!readOnly, path, `${when} readOnly is true`),
     ...forbiddenIf(
       mountPropagation !== 'None',
-      field,
+      path,
       `${when} mountPropagation is None or not specified`,
     ),
   ];
 }
 
-/** What is wrong with a container's `volumeDevices`. */
-export function checkDevices(
-  field: string,
+/** Validates a container's `volumeDevices`. */
+export function validateVolumeDevices(
+  path: string,
   container: Container,
   volumes: KnownVolumes,
 ): FieldError[] {
   const { volumeDevices, volumeMounts: mounts = [] } = container;
-  return each<VolumeDevice>((at, { name = '', devicePath: path = '' }, before) => {
-    const [atName, atPath] = [`${at}.name`, `${at}.devicePath`];
+  return each<VolumeDevice>((itemPath, { name = '', devicePath: target = '' }, earlier) => {
+    const [namePath, targetPath] = [`${itemPath}.name`, `${itemPath}.devicePath`];
     const volume = volumes?.get(name);
-    const isOther = volume && !volume.persistentVolumeClaim && !volume.ephemeral;
+    const isUnsupportedSource = volume && !volume.persistentVolumeClaim && !volume.ephemeral;
     return [
-      ...requiredIf(!name, atName),
+      ...requiredIf(!name, namePath),
       ...invalidIf(
-        before.some((other) => other.name === name),
-        atName,
+        earlier.some((other) => other.name === name),
+        namePath,
         name,
         'must be unique',
       ),
       ...invalidIf(
-        isOther,
-        atName,
+        isUnsupportedSource,
+        namePath,
         name,
         'can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode',
       ),
-      ...(volumes && !volume ? [missingReference(atName, name)] : []),
-      ...requiredIf(!path, atPath),
+      ...(volumes && !volume ? [missingReference(namePath, name)] : []),
+      ...requiredIf(!target, targetPath),
       ...invalidIf(
-        before.some(({ devicePath }) => devicePath === path),
-        atPath,
-        path,
+        earlier.some(({ devicePath }) => devicePath === target),
+        targetPath,
+        target,
         'must be unique',
       ),
       ...invalidIf(
-        path.split('/').includes('..'),
-        atPath,
-        path,
+        target.split('/').includes('..'),
+        targetPath,
+        target,
         "can not contain backsteps ('..')",
       ),
       ...invalidIf(
         mounts.some((mount) => mount.name === name),
-        atName,
+        namePath,
         name,
         'must not already exist in volumeMounts',
       ),
       ...invalidIf(
-        mounts.some(({ mountPath }) => mountPath === path),
-        atPath,
-        path,
+        mounts.some(({ mountPath }) => mountPath === target),
+        targetPath,
+        target,
         'must not already exist as a path in volumeMounts',
       ),
     ];
-  })(field, volumeDevices);
+  })(path, volumeDevices);
 }

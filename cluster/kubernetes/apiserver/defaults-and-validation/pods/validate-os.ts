@@ -1,61 +1,74 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateOS, validateLinux and validateWindows.
+// Validation of a Pod's `spec.os`.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateOS, validateLinux and
+// validateWindows.
 import type { Container, FieldError, PodSpec } from 'course/kit';
-import { choice, each, fields, type Rule, required, without } from './rules.ts';
+import { each, enumOf, fields, forbiddenFields, type Rule, required } from './rules.ts';
 
-interface System {
-  /** What a Pod of this system does not have: in its `securityContext`, in its spec, and in that of a container. */
-  readonly lacks: readonly [
+interface OsRestrictions {
+  /**
+   * The fields that this OS forbids in the Pod's `securityContext`, in its spec, and in a
+   * container's `securityContext`.
+   */
+  readonly forbidden: readonly [
     pod: readonly string[],
     spec: readonly string[],
     container: readonly string[],
   ];
-  readonly why: string;
+  readonly message: string;
 }
 
-const profiles = ['appArmorProfile', 'seLinuxOptions', 'seccompProfile'];
-const users = ['runAsUser', 'runAsGroup'];
+const profileFields = ['appArmorProfile', 'seLinuxOptions', 'seccompProfile'];
+const userFields = ['runAsUser', 'runAsGroup'];
 
-const systems: Readonly<Record<string, System>> = {
+const restrictionsByOs: Readonly<Record<string, OsRestrictions>> = {
   linux: {
-    lacks: [['windowsOptions'], [], ['windowsOptions']],
-    why: 'windows options cannot be set for a linux pod',
+    forbidden: [['windowsOptions'], [], ['windowsOptions']],
+    message: 'windows options cannot be set for a linux pod',
   },
   windows: {
-    lacks: [
-      [...profiles, 'fsGroup', 'fsGroupChangePolicy', 'sysctls', ...users, 'supplementalGroups'],
+    forbidden: [
+      [
+        ...profileFields,
+        'fsGroup',
+        'fsGroupChangePolicy',
+        'sysctls',
+        ...userFields,
+        'supplementalGroups',
+      ],
       ['hostPID', 'hostIPC', 'shareProcessNamespace'],
       [
-        ...profiles,
+        ...profileFields,
         'capabilities',
         'readOnlyRootFilesystem',
         'privileged',
         'allowPrivilegeEscalation',
         'procMount',
-        ...users,
+        ...userFields,
       ],
     ],
-    why: 'cannot be set for a windows pod',
+    message: 'cannot be set for a windows pod',
   },
 };
 
-/** What is wrong with the operating system that the spec at `field` names, and what that system cannot do. */
-export function checkSystem(field: string, spec: PodSpec): FieldError[] {
+/** Validates the OS name, and rejects the fields that this OS doesn't support. */
+export function validateOs(path: string, spec: PodSpec): FieldError[] {
   if (!spec.os) return [];
   const { name } = spec.os;
-  if (!name) return required()(`${field}.os.name`, name);
-  if (!Object.hasOwn(systems, name)) return choice(...Object.keys(systems))(`${field}.os`, name);
+  if (!name) return required()(`${path}.os.name`, name);
+  if (!Object.hasOwn(restrictionsByOs, name))
+    return enumOf(...Object.keys(restrictionsByOs))(`${path}.os`, name);
   const {
-    lacks: [ofPod, ofSpec, ofContainer],
-    why,
-  } = systems[name]!;
+    forbidden: [podFields, specFields, containerFields],
+    message,
+  } = restrictionsByOs[name]!;
   const containers: Rule<readonly Container[] | undefined> = each(
-    fields<Container>({ securityContext: without(ofContainer, why) }),
+    fields<Container>({ securityContext: forbiddenFields(containerFields, message) }),
   );
   return [
-    ...without(ofPod, why)(`${field}.securityContext`, spec.securityContext),
-    ...without(ofSpec, why)(field, spec),
+    ...forbiddenFields(podFields, message)(`${path}.securityContext`, spec.securityContext),
+    ...forbiddenFields(specFields, message)(path, spec),
     ...fields<PodSpec>({ initContainers: containers, containers, ephemeralContainers: containers })(
-      field,
+      path,
       spec,
     ),
   ];

@@ -10,33 +10,33 @@ import { validateLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
   between,
-  choice,
+  duplicateIf,
   each,
+  enumOf,
   fields,
-  givenText,
   invalidIf,
-  largestInt32,
-  repeatedIf,
+  maxInt32,
+  optionalString,
   required,
-  text,
+  validString,
 } from './rules.ts';
-import { checkAffinity, checkSpread } from './validate-affinity.ts';
-import { checkContainers } from './validate-container.ts';
-import { checkHostAliases, checkResolver } from './validate-dns.ts';
-import { checkSystem } from './validate-os.ts';
-import { checkResources } from './validate-resources.ts';
-import { checkPodSecurity } from './validate-security.ts';
-import { checkTolerations } from './validate-tolerations.ts';
+import { validateAffinity, validateTopologySpreadConstraints } from './validate-affinity.ts';
+import { validateContainers } from './validate-container.ts';
+import { validateHostAliases, validatePodDnsConfig } from './validate-dns.ts';
+import { validateOs } from './validate-os.ts';
+import { validateResourceRequirements } from './validate-resources.ts';
+import { validatePodSecurityContext } from './validate-security.ts';
+import { validateTolerations } from './validate-tolerations.ts';
 import { validateVolumes } from './validate-volumes.ts';
 
-const samePorts = each(
+const validateHostNetworkPorts = each(
   fields<Container>({
     ports: each(
       fields<ContainerPort>({
-        hostPort: (field, port, { containerPort }) =>
+        hostPort: (path, port, { containerPort }) =>
           invalidIf(
             port && port !== containerPort,
-            field,
+            path,
             port,
             'must match `containerPort` when `hostNetwork` is true',
           ),
@@ -45,55 +45,56 @@ const samePorts = each(
   }),
 );
 
-const settings = fields<PodSpec>({
-  containers: (field, containers, { hostNetwork }) =>
-    hostNetwork ? samePorts(field, containers) : [],
-  restartPolicy: choice('Always', 'OnFailure', 'Never'),
-  dnsPolicy: choice('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'),
+const validateSpecFields = fields<PodSpec>({
+  containers: (path, containers, { hostNetwork }) =>
+    hostNetwork ? validateHostNetworkPorts(path, containers) : [],
+  restartPolicy: enumOf('Always', 'OnFailure', 'Never'),
+  dnsPolicy: enumOf('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'),
   nodeSelector: validateLabels,
-  securityContext: (field, _, spec) => checkPodSecurity(field, spec),
-  affinity: checkAffinity,
-  dnsConfig: checkResolver,
-  readinessGates: each(fields<PodReadinessGate>({ conditionType: givenText(qualifiedName) })),
-  schedulingGates: each<PodSchedulingGate>((field, { name }, before) => [
-    ...givenText(qualifiedName)(field, name),
-    ...repeatedIf(
-      before.some((other) => other.name === name),
-      field,
+  securityContext: (path, _, spec) => validatePodSecurityContext(path, spec),
+  affinity: validateAffinity,
+  dnsConfig: validatePodDnsConfig,
+  readinessGates: each(fields<PodReadinessGate>({ conditionType: validString(qualifiedName) })),
+  schedulingGates: each<PodSchedulingGate>((path, { name }, earlier) => [
+    ...validString(qualifiedName)(path, name),
+    ...duplicateIf(
+      earlier.some((other) => other.name === name),
+      path,
       name ?? '',
     ),
   ]),
-  topologySpreadConstraints: checkSpread,
-  serviceAccountName: text(dnsSubdomain),
-  nodeName: text(dnsSubdomain),
-  activeDeadlineSeconds: between(1, largestInt32),
-  hostname: text(dnsLabel),
-  subdomain: text(dnsLabel),
-  tolerations: checkTolerations,
-  hostAliases: checkHostAliases,
-  priorityClassName: text(dnsSubdomain),
-  runtimeClassName: text(dnsSubdomain),
-  preemptionPolicy: (field, policy) =>
+  topologySpreadConstraints: validateTopologySpreadConstraints,
+  serviceAccountName: optionalString(dnsSubdomain),
+  nodeName: optionalString(dnsSubdomain),
+  activeDeadlineSeconds: between(1, maxInt32),
+  hostname: optionalString(dnsLabel),
+  subdomain: optionalString(dnsLabel),
+  tolerations: validateTolerations,
+  hostAliases: validateHostAliases,
+  priorityClassName: optionalString(dnsSubdomain),
+  runtimeClassName: optionalString(dnsSubdomain),
+  preemptionPolicy: (path, policy) =>
     policy === undefined
       ? []
-      : required<string>(choice('PreemptLowerPriority', 'Never'))(field, policy),
-  overhead: (field, limits = {}) => checkResources(field, { limits }),
+      : required<string>(enumOf('PreemptLowerPriority', 'Never'))(path, policy),
+  overhead: (path, limits = {}) => validateResourceRequirements(path, { limits }),
 });
 
 /**
- * What is wrong with what a Pod shall be, in a Pod or in a template. `moreVolumes`: others will be there that the spec does not
- * name, as in a StatefulSet. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpec.
+ * Validates the spec of a Pod or template. Set `moreVolumes` if volumes will be added that the spec
+ * doesn't list, as in a StatefulSet.
+ * Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpec.
  */
-export function checkPodSpec(
-  field: string,
+export function validatePodSpec(
+  path: string,
   spec: PodSpec,
   { moreVolumes = false } = {},
 ): FieldError[] {
-  const { errors, validVolumes } = validateVolumes(`${field}.volumes`, spec.volumes);
+  const { errors, validVolumes } = validateVolumes(`${path}.volumes`, spec.volumes);
   return [
     ...errors,
-    ...checkContainers(field, spec, moreVolumes ? undefined : validVolumes),
-    ...settings(field, spec),
-    ...checkSystem(field, spec),
+    ...validateContainers(path, spec, moreVolumes ? undefined : validVolumes),
+    ...validateSpecFields(path, spec),
+    ...validateOs(path, spec),
   ];
 }

@@ -3,79 +3,82 @@ import type { ContainerStatus, FieldError, Pod, PodCondition, PodStatus } from '
 import { immutableFieldMessage } from '#apimachinery';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { familyOf, ipAddress } from '../network/ip-addresses.ts';
-import { each, fields, forbiddenIf, givenText, invalidIf, text } from './rules.ts';
+import { each, fields, forbiddenIf, invalidIf, optionalString, validString } from './rules.ts';
 
-/** What is wrong with a status that a client writes over `old`. */
-export function checkPodStatus({ spec, status }: Pod, old: PodStatus = {}): FieldError[] {
-  const ended = (
-    field: string,
-    now: readonly ContainerStatus[] = [],
-    before: typeof now = [],
+/** Validates a Pod's new status against the stored one. */
+export function validatePodStatusUpdate({ spec, status }: Pod, old: PodStatus = {}): FieldError[] {
+  const validateStates = (
+    path: string,
+    current: readonly ContainerStatus[] = [],
+    previous: typeof current = [],
     sidecars: readonly string[] = [],
   ) =>
-    checkEnded(
-      field,
-      now,
-      before.filter(({ name }) => !sidecars.includes(name)),
+    validateStateTransitions(
+      path,
+      current,
+      previous.filter(({ name }) => !sidecars.includes(name)),
       spec?.restartPolicy,
     );
   const sidecars = spec?.initContainers
     ?.filter(({ restartPolicy }) => restartPolicy)
     .map(({ name }) => name);
   return fields<PodStatus>({
-    conditions: each<PodCondition>((field, { type }) =>
-      givenText(qualifiedName)(`${field}.Type`, type),
+    conditions: each<PodCondition>((path, { type }) =>
+      validString(qualifiedName)(`${path}.Type`, type),
     ),
-    nominatedNodeName: text(dnsSubdomain),
-    qosClass: (field, now) => invalidIf(now !== old.qosClass, field, now, immutableFieldMessage),
-    containerStatuses: (field, now) => ended(field, now, old.containerStatuses),
-    initContainerStatuses: (field, now) => ended(field, now, old.initContainerStatuses, sidecars),
-    ephemeralContainerStatuses: (field, now = []) =>
-      checkEnded(field, now, old.ephemeralContainerStatuses ?? [], 'Never'),
-    podIPs: checkAddresses,
-    hostIPs: (field, list, { hostIP = '' }) => [
+    nominatedNodeName: optionalString(dnsSubdomain),
+    qosClass: (path, current) =>
+      invalidIf(current !== old.qosClass, path, current, immutableFieldMessage),
+    containerStatuses: (path, current) => validateStates(path, current, old.containerStatuses),
+    initContainerStatuses: (path, current) =>
+      validateStates(path, current, old.initContainerStatuses, sidecars),
+    ephemeralContainerStatuses: (path, current = []) =>
+      validateStateTransitions(path, current, old.ephemeralContainerStatuses ?? [], 'Never'),
+    podIPs: validateIps,
+    hostIPs: (path, list, { hostIP = '' }) => [
       ...invalidIf(
         list?.[0] && list[0].ip !== hostIP,
-        `${field}[0].ip`,
+        `${path}[0].ip`,
         list?.[0]?.ip ?? '',
         'must be equal to `hostIP`',
       ),
-      ...checkAddresses(field, list),
+      ...validateIps(path, list),
     ],
   })('status', status);
 }
 
-/** A container that is not started again stays ended. */
-function checkEnded(
-  field: string,
-  now: readonly ContainerStatus[],
-  old: typeof now,
+/** Requires a terminated container to stay terminated if it won't be restarted. */
+function validateStateTransitions(
+  path: string,
+  current: readonly ContainerStatus[],
+  old: typeof current,
   policy = 'Always',
 ): FieldError[] {
   const isFinal = ({ state }: ContainerStatus) =>
     state?.terminated &&
     (policy === 'Never' || (policy === 'OnFailure' && !state.terminated.exitCode));
-  return old.flatMap((before, i) => {
-    const isBack =
-      isFinal(before) && now.some(({ name, state }) => name === before.name && !state?.terminated);
+  return old.flatMap((previous, i) => {
+    const isRevived =
+      isFinal(previous) &&
+      current.some(({ name, state }) => name === previous.name && !state?.terminated);
     return forbiddenIf(
-      isBack,
-      `${field}[${i}].state`,
+      isRevived,
+      `${path}[${i}].state`,
       'may not be transitioned to non-terminated state',
     );
   });
 }
 
-function checkAddresses(field: string, list: readonly { ip?: string }[] = []): FieldError[] {
+function validateIps(path: string, list: readonly { ip?: string }[] = []): FieldError[] {
   const addresses = list.map(({ ip }) => ip);
   const families = new Set(addresses.map((ip = '') => familyOf(ip)));
-  const shown = addresses.map((IP) => ({ IP }));
+  const goIps = addresses.map((IP) => ({ IP }));
   return [
-    ...each(givenText(ipAddress))(field, addresses),
+    ...each(validString(ipAddress))(path, addresses),
     ...invalidIf(
       families.size < list.length,
-      field,
-      shown,
+      path,
+      goIps,
       'may specify no more than one IP for each IP family',
     ),
   ];

@@ -1,4 +1,6 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodUpdate and ValidatePodEphemeralContainersUpdate.
+// Validation of updates to a Pod's spec.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodUpdate and
+// ValidatePodEphemeralContainersUpdate.
 import {
   deepEqual,
   type EphemeralContainer,
@@ -10,10 +12,10 @@ import {
   type Toleration,
 } from 'course/kit';
 import { forbiddenValue, invalidValue } from '#apimachinery';
-import { between, each, forbiddenIf, invalidIf, largestInt32, required } from './rules.ts';
-import { checkTolerations } from './validate-tolerations.ts';
+import { between, each, forbiddenIf, invalidIf, maxInt32, required } from './rules.ts';
+import { validateTolerations } from './validate-tolerations.ts';
 
-const changeable = [
+const mutableFields = [
   '`spec.containers[*].image`',
   '`spec.initContainers[*].image`',
   '`spec.activeDeadlineSeconds`',
@@ -21,46 +23,52 @@ const changeable = [
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
 ].join(',');
 
-/** The refusal of a change that has no rule of its own. */
-export const fixedSpec = forbiddenValue(
+/** The error for any change that has no more specific rule. */
+export const immutableSpecError = forbiddenValue(
   'spec',
-  `pod updates may not change fields other than ${changeable}`,
+  `pod updates may not change fields other than ${mutableFields}`,
 );
 
-/** What of a change is not allowed once a Pod is there. */
-export function checkPodUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
+/** Rejects the changes that an existing Pod's spec doesn't allow. */
+export function validatePodUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
   const lists = ['containers', 'initContainers'] as const;
   const resized = lists.find((list) => (spec[list] ?? []).length !== (old[list] ?? []).length);
   if (resized)
     return [forbiddenValue(`spec.${resized}`, 'pod updates may not add or remove containers')];
-  const images = lists.flatMap((list) => checkImages(`spec.${list}`, spec[list]));
-  const deadline = checkDeadline(spec.activeDeadlineSeconds, old.activeDeadlineSeconds);
-  if (deadline.length > 0) return [...images, ...deadline];
+  const imageErrors = lists.flatMap((list) => validateImages(`spec.${list}`, spec[list]));
+  const deadlineErrors = validateDeadlineUpdate(
+    spec.activeDeadlineSeconds,
+    old.activeDeadlineSeconds,
+  );
+  if (deadlineErrors.length > 0) return [...imageErrors, ...deadlineErrors];
   return [
-    ...images,
-    ...checkOldTolerations(spec.tolerations, old.tolerations),
-    ...checkTolerations('spec.tolerations', spec.tolerations),
-    ...checkGates(spec.schedulingGates, old.schedulingGates),
-    ...(isGated(old) ? checkNarrowing(spec, old) : []),
-    ...checkGuests(spec.ephemeralContainers, old.ephemeralContainers),
-    ...(deepEqual(withoutChangeable(spec, old), old) ? [] : [fixedSpec]),
+    ...imageErrors,
+    ...validateOnlyAddedTolerations(spec.tolerations, old.tolerations),
+    ...validateTolerations('spec.tolerations', spec.tolerations),
+    ...validateOnlyDeletedGates(spec.schedulingGates, old.schedulingGates),
+    ...(isGated(old) ? validateNodeConstraintsUpdate(spec, old) : []),
+    ...validateEphemeralContainersUpdate(spec.ephemeralContainers, old.ephemeralContainers),
+    ...(deepEqual(resetMutableFields(spec, old), old) ? [] : [immutableSpecError]),
   ];
 }
 
-/** Whether a Pod still waits before the scheduler may try it. */
+/** Returns true if scheduling gates still keep the Pod from being scheduled. */
 export function isGated({ schedulingGates = [] }: PodSpec): boolean {
   return schedulingGates.length > 0;
 }
 
-/** The new spec with the old values where a change is allowed. */
-function withoutChangeable(spec: PodSpec, old: PodSpec): PodSpec {
+/**
+ * Returns the new spec with all mutable fields reset to their old values, for comparison with the
+ * old spec.
+ */
+function resetMutableFields(spec: PodSpec, old: PodSpec): PodSpec {
   const { activeDeadlineSeconds, tolerations, schedulingGates, nodeSelector } = old;
   const restore = (list: 'containers' | 'initContainers') =>
     spec[list]?.map((each, i) => ({ ...each, image: old[list]![i]!.image }));
-  const { nodeAffinity: _, ...neighbours } = spec.affinity ?? {};
-  const hasAffinity = old.affinity ?? Object.keys(neighbours).length > 0;
+  const { nodeAffinity: _, ...podAffinities } = spec.affinity ?? {};
+  const hasAffinity = old.affinity ?? Object.keys(podAffinities).length > 0;
   const affinity = hasAffinity
-    ? { ...neighbours, nodeAffinity: old.affinity?.nodeAffinity }
+    ? { ...podAffinities, nodeAffinity: old.affinity?.nodeAffinity }
     : undefined;
   return {
     ...spec,
@@ -70,74 +78,86 @@ function withoutChangeable(spec: PodSpec, old: PodSpec): PodSpec {
     ...(isGated(old) && { nodeSelector, affinity }),
     containers: restore('containers') ?? [],
     initContainers: restore('initContainers'),
-    // The subresources `ephemeralcontainers` and `binding` arrive as updates.
+    // Writes to the `ephemeralcontainers` and `binding` subresources arrive here as updates.
     ephemeralContainers: old.ephemeralContainers,
     nodeName: old.nodeName ? spec.nodeName : undefined,
   };
 }
 
-const checkImages = each<{ image?: string }>((field, { image = '' }) => [
-  ...required()(`${field}.image`, image),
+const validateImages = each<{ image?: string }>((path, { image = '' }) => [
+  ...required()(`${path}.image`, image),
   ...invalidIf(
     image !== image.trim(),
-    `${field}.image`,
+    `${path}.image`,
     image,
     'must not have leading or trailing whitespace',
   ),
 ]);
 
-function checkGuests(now: readonly EphemeralContainer[] = [], old: typeof now = []): FieldError[] {
-  return old.flatMap((guest) => {
-    const found = now.find(({ name }) => name === guest.name);
-    const why = `existing ephemeral containers "${guest.name}" may not be ${found ? 'changed' : 'removed\n'}`;
-    return forbiddenIf(!deepEqual(found, guest), 'spec.ephemeralContainers', why);
+function validateEphemeralContainersUpdate(
+  updated: readonly EphemeralContainer[] = [],
+  old: typeof updated = [],
+): FieldError[] {
+  return old.flatMap((oldContainer) => {
+    const container = updated.find(({ name }) => name === oldContainer.name);
+    const message = `existing ephemeral containers "${oldContainer.name}" may not be ${container ? 'changed' : 'removed\n'}`;
+    return forbiddenIf(!deepEqual(container, oldContainer), 'spec.ephemeralContainers', message);
   });
 }
 
-function checkDeadline(deadline: number | undefined, old: number | undefined): FieldError[] {
-  const field = 'spec.activeDeadlineSeconds';
+function validateDeadlineUpdate(
+  deadline: number | undefined,
+  old: number | undefined,
+): FieldError[] {
+  const path = 'spec.activeDeadlineSeconds';
   if (deadline === undefined)
-    return invalidIf(old, field, null, 'must not update from a positive integer to nil value');
-  const wrong = between(0, largestInt32)(field, deadline);
-  return wrong.length > 0
-    ? wrong
+    return invalidIf(old, path, null, 'must not update from a positive integer to nil value');
+  const errors = between(0, maxInt32)(path, deadline);
+  return errors.length > 0
+    ? errors
     : invalidIf(
         old && deadline > old,
-        field,
+        path,
         deadline,
         'must be less than or equal to previous value',
       );
 }
 
-function checkOldTolerations(now: readonly Toleration[] = [], old: typeof now = []): FieldError[] {
-  const isKept = ({ tolerationSeconds: _, ...before }: Toleration) =>
-    now.some(({ tolerationSeconds: _, ...each }) => deepEqual(each, before));
+function validateOnlyAddedTolerations(
+  updated: readonly Toleration[] = [],
+  old: typeof updated = [],
+): FieldError[] {
+  const isPreserved = ({ tolerationSeconds: _, ...oldToleration }: Toleration) =>
+    updated.some(({ tolerationSeconds: _, ...each }) => deepEqual(each, oldToleration));
   return forbiddenIf(
-    !old.every(isKept),
+    !old.every(isPreserved),
     'spec.tolerations',
     'existing toleration can not be modified except its tolerationSeconds',
   );
 }
 
-function checkGates(now: readonly PodSchedulingGate[] = [], old: typeof now = []): FieldError[] {
-  return each<PodSchedulingGate>((field, { name = '' }) =>
+function validateOnlyDeletedGates(
+  updated: readonly PodSchedulingGate[] = [],
+  old: typeof updated = [],
+): FieldError[] {
+  return each<PodSchedulingGate>((path, { name = '' }) =>
     forbiddenIf(
       !old.some((gate) => gate.name === name),
-      `${field}.name`,
+      `${path}.name`,
       `only deletion is allowed, but found new scheduling gate '${name}'`,
     ),
-  )('spec.schedulingGates', now);
+  )('spec.schedulingGates', updated);
 }
 
-/** Behind a gate, a Pod can be given fewer nodes to choose from, and never more. */
-function checkNarrowing(spec: PodSpec, old: PodSpec): FieldError[] {
-  const isKept = Object.entries(old.nodeSelector ?? {}).every(
+/** While a Pod is gated, its node constraints may be narrowed but never widened. */
+function validateNodeConstraintsUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
+  const isPreserved = Object.entries(old.nodeSelector ?? {}).every(
     ([key, value]) => spec.nodeSelector?.[key] === value,
   );
-  const why = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
+  const message = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
   return [
-    ...invalidIf(!isKept, 'spec.nodeSelector', spec.nodeSelector ?? null, why),
-    ...checkTerms(termsOf(spec), termsOf(old)),
+    ...invalidIf(!isPreserved, 'spec.nodeSelector', spec.nodeSelector ?? null, message),
+    ...validateNodeSelectorTermsUpdate(termsOf(spec), termsOf(old)),
   ];
 }
 
@@ -145,40 +165,43 @@ function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] | undefined
   return affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 }
 
-function quoteTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
-  const quote = (list?: readonly NodeSelectorRequirement[]) =>
+function toGoTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
+  const toGoRequirements = (list?: readonly NodeSelectorRequirement[]) =>
     list?.map(({ key = '', operator = '', values = null }) => ({
       Key: key,
       Operator: operator,
       Values: values,
     })) ?? null;
-  return { MatchExpressions: quote(matchExpressions), MatchFields: quote(matchFields) };
+  return {
+    MatchExpressions: toGoRequirements(matchExpressions),
+    MatchFields: toGoRequirements(matchFields),
+  };
 }
 
-function checkTerms(
-  now: readonly NodeSelectorTerm[] | undefined,
+function validateNodeSelectorTermsUpdate(
+  updated: readonly NodeSelectorTerm[] | undefined,
   old: readonly NodeSelectorTerm[] = [],
 ): FieldError[] {
-  const field =
+  const path =
     'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
-  if (old.length > 0 && now?.length !== old.length)
+  if (old.length > 0 && updated?.length !== old.length)
     return [
       invalidValue(
-        field,
-        now?.map(quoteTerm) ?? null,
+        path,
+        updated?.map(toGoTerm) ?? null,
         'no additions/deletions to non-empty NodeSelectorTerms list are allowed',
       ),
     ];
-  const begins = (list: NodeSelectorRequirement[] = [], start: typeof list = []) =>
-    deepEqual(list.slice(0, start.length), start);
+  const startsWith = (list: NodeSelectorRequirement[] = [], prefix: typeof list = []) =>
+    deepEqual(list.slice(0, prefix.length), prefix);
   return old.flatMap(({ matchExpressions, matchFields }, i) => {
-    const isKept =
-      begins(now![i]!.matchExpressions, matchExpressions) &&
-      begins(now![i]!.matchFields, matchFields);
+    const isPreserved =
+      startsWith(updated![i]!.matchExpressions, matchExpressions) &&
+      startsWith(updated![i]!.matchFields, matchFields);
     return invalidIf(
-      !isKept,
-      `${field}[${i}]`,
-      quoteTerm(now![i]!),
+      !isPreserved,
+      `${path}[${i}]`,
+      toGoTerm(updated![i]!),
       'only additions are allowed (no mutations or deletions)',
     );
   });

@@ -1,3 +1,4 @@
+// Validation of a container's probes and lifecycle hooks.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateProbe and validateLifecycle.
 import type {
   Container,
@@ -11,7 +12,7 @@ import type {
 import { validateNonNegative, validateString } from '#apimachinery';
 import { validatePortNumberOrName } from '../fields/ports.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
-import { between, choice, fields, invalidIf, oneOf, type Rule, required } from './rules.ts';
+import { between, enumOf, fields, invalidIf, oneOf, type Rule, required } from './rules.ts';
 
 const headerName: TextFormat = (name) =>
   /^[-A-Za-z0-9]+$/.test(name)
@@ -20,20 +21,20 @@ const headerName: TextFormat = (name) =>
         "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')",
       ];
 
-const toPort = fields<{ port: number | string }>({ port: validatePortNumberOrName });
-const ways = {
+const portAction = fields<{ port: number | string }>({ port: validatePortNumberOrName });
+const commonHandlers = {
   exec: fields<ExecAction>({ command: required() }),
   httpGet: fields<HTTPGetAction>({
     port: validatePortNumberOrName,
-    scheme: choice('HTTP', 'HTTPS'),
-    httpHeaders: (field, headers = []) =>
-      headers.flatMap(({ name = '' }) => validateString(field, name, headerName)),
+    scheme: enumOf('HTTP', 'HTTPS'),
+    httpHeaders: (path, headers = []) =>
+      headers.flatMap(({ name = '' }) => validateString(path, name, headerName)),
   }),
-  tcpSocket: toPort,
+  tcpSocket: portAction,
 };
 
-const probeHandler = oneOf<Probe>({ ...ways, grpc: toPort }, 'handler');
-const probeCounts = fields<Probe>({
+const probeHandler = oneOf<Probe>({ ...commonHandlers, grpc: portAction }, 'handler');
+const probeTimings = fields<Probe>({
   initialDelaySeconds: validateNonNegative,
   timeoutSeconds: validateNonNegative,
   periodSeconds: validateNonNegative,
@@ -42,35 +43,47 @@ const probeCounts = fields<Probe>({
   terminationGracePeriodSeconds: between(1, Infinity, 'must be greater than 0'),
 });
 
-function probe(own: Rule<Probe>): Rule<Probe | undefined> {
-  return (field, given) =>
-    given ? [probeHandler, probeCounts, own].flatMap((rule) => rule(field, given)) : [];
+function probe(extraRule: Rule<Probe>): Rule<Probe | undefined> {
+  return (path, value) =>
+    value ? [probeHandler, probeTimings, extraRule].flatMap((rule) => rule(path, value)) : [];
 }
 
-const killingProbe = probe(fields<Probe>({ successThreshold: between(1, 1, 'must be 1') }));
+const livenessOrStartupProbe = probe(
+  fields<Probe>({ successThreshold: between(1, 1, 'must be 1') }),
+);
 const readinessProbe = probe(
   fields<Probe>({
-    terminationGracePeriodSeconds: (field, seconds) =>
-      invalidIf(seconds !== undefined, field, seconds, 'must not be set for readinessProbes'),
+    terminationGracePeriodSeconds: (path, seconds) =>
+      invalidIf(seconds !== undefined, path, seconds, 'must not be set for readinessProbes'),
   }),
 );
 
-/** What is wrong with a container's hooks and probes. `grace` is the time that its Pod has to end. */
-export function checkCare(field: string, container: Container, grace: number): FieldError[] {
-  const inTime = between(
+/**
+ * Validates a container's hooks and probes. `graceSeconds` is its Pod's termination grace period.
+ */
+export function validateHooksAndProbes(
+  path: string,
+  container: Container,
+  graceSeconds: number,
+): FieldError[] {
+  const withinGracePeriod = between(
     1,
-    grace,
-    `must be greater than 0 and less than terminationGracePeriodSeconds (${grace}). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.`,
+    graceSeconds,
+    `must be greater than 0 and less than terminationGracePeriodSeconds (${graceSeconds}). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.`,
   );
   const handler = oneOf<LifecycleHandler>(
-    { ...ways, sleep: (at, sleep) => inTime(at, sleep?.seconds ?? 0) },
+    {
+      ...commonHandlers,
+      sleep: (itemPath, sleep) => withinGracePeriod(itemPath, sleep?.seconds ?? 0),
+    },
     'handler',
   );
-  const hook: Rule<LifecycleHandler | undefined> = (at, given) => (given ? handler(at, given) : []);
+  const hook: Rule<LifecycleHandler | undefined> = (itemPath, value) =>
+    value ? handler(itemPath, value) : [];
   return fields<Container>({
     lifecycle: fields<Lifecycle>({ postStart: hook, preStop: hook }),
-    livenessProbe: killingProbe,
+    livenessProbe: livenessOrStartupProbe,
     readinessProbe,
-    startupProbe: killingProbe,
-  })(field, container);
+    startupProbe: livenessOrStartupProbe,
+  })(path, container);
 }

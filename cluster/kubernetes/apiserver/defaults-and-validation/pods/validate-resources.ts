@@ -1,3 +1,4 @@
+// Validation of resource requests and limits.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateResourceRequirements.
 import {
   compareQuantities,
@@ -10,48 +11,48 @@ import { invalidValue, validateString } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
 import { forbiddenIf, invalidIf, requiredIf } from './rules.ts';
 
-const ofContainers = /^(cpu$|memory$|ephemeral-storage$|hugepages-)/;
-const ofQuotas =
+const containerResources = /^(cpu$|memory$|ephemeral-storage$|hugepages-)/;
+const otherStandardResources =
   /^((limits|requests)\.(cpu|memory|ephemeral-storage)|requests\.(storage|hugepages-.*)|storage|pods|resourcequotas|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|secrets|configmaps|persistentvolumeclaims)$/;
 
 const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');
 
-/** What is wrong with what a container wants. */
-export function checkResources(
-  field: string,
+/** Validates a container's requests and limits. */
+export function validateResourceRequirements(
+  path: string,
   { limits = {}, requests = {} }: ResourceRequirements = {},
 ): FieldError[] {
   const names = Object.keys({ ...limits, ...requests });
-  const hasOnlyPages =
+  const hasOnlyHugePages =
     names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory');
   return [
     ...Object.entries(limits).flatMap(([name, limit]) => [
-      ...checkAmount(`${field}.limits[${name}]`, name, limit),
-      ...checkPages(`${field}.limits[${name}]`, name, limit),
+      ...validateAmount(`${path}.limits[${name}]`, name, limit),
+      ...validateHugePages(`${path}.limits[${name}]`, name, limit),
     ]),
     ...Object.entries(requests).flatMap(([name, request]) => [
-      ...checkAmount(`${field}.requests[${name}]`, name, request),
-      ...checkRequest(field, name, request, limits[name]),
-      ...checkPages(`${field}.requests[${name}]`, name, request),
+      ...validateAmount(`${path}.requests[${name}]`, name, request),
+      ...validateRequest(path, name, request, limits[name]),
+      ...validateHugePages(`${path}.requests[${name}]`, name, request),
     ]),
-    ...forbiddenIf(hasOnlyPages, field, 'HugePages require cpu or memory'),
+    ...forbiddenIf(hasOnlyHugePages, path, 'HugePages require cpu or memory'),
   ];
 }
 
-function checkAmount(field: string, name: string, amount: Quantity): FieldError[] {
-  const isCounted = !isNative(name) && !name.startsWith('requests.');
+function validateAmount(path: string, name: string, amount: Quantity): FieldError[] {
+  const mustBeInteger = !isNative(name) && !name.startsWith('requests.');
   return [
-    ...validateString(field, name, findNameProblems),
+    ...validateString(path, name, findNameProblems),
     ...invalidIf(
       compareQuantities(amount, '0') < 0,
-      field,
+      path,
       amount,
       'must be greater than or equal to 0',
     ),
     ...invalidIf(
-      isCounted && parseQuantity(amount).nano % 10n ** 9n !== 0n,
-      field,
+      mustBeInteger && parseQuantity(amount).nano % 10n ** 9n !== 0n,
+      path,
       amount,
       'must be an integer',
     ),
@@ -59,49 +60,52 @@ function checkAmount(field: string, name: string, amount: Quantity): FieldError[
 }
 
 function findNameProblems(name: string): string[] {
-  const wrong = qualifiedName(name);
+  const problems = qualifiedName(name);
   if (!isNative(name)) {
     const isExtended =
       !name.startsWith('requests.') && qualifiedName(`requests.${name}`).length === 0;
-    return [...wrong, ...(isExtended ? [] : ["doesn't follow extended resource name standard"])];
+    return [...problems, ...(isExtended ? [] : ["doesn't follow extended resource name standard"])];
   }
-  if (name.includes('/') || ofContainers.test(name)) return [...wrong];
-  const isUnknown = wrong.length === 0 && !ofQuotas.test(name);
+  if (name.includes('/') || containerResources.test(name)) return [...problems];
+  const isUnknown = problems.length === 0 && !otherStandardResources.test(name);
   return [
-    ...(isUnknown ? ['must be a standard resource type or fully qualified'] : wrong),
+    ...(isUnknown ? ['must be a standard resource type or fully qualified'] : problems),
     'must be a standard resource for containers',
   ];
 }
 
-/** A node promises devices and huge pages only once, so of these a container gets exactly its limit. */
-function checkRequest(
-  field: string,
+/**
+ * Validates a request against its limit. Extended resources and huge pages can't be overcommitted,
+ * so the two must be equal.
+ */
+function validateRequest(
+  path: string,
   name: string,
   request: Quantity,
   limit: Quantity | undefined,
 ): FieldError[] {
-  const isExact = !isNative(name) || isHugePages(name);
+  const mustEqualLimit = !isNative(name) || isHugePages(name);
   if (limit === undefined)
     return requiredIf(
-      isExact,
-      `${field}.limits`,
+      mustEqualLimit,
+      `${path}.limits`,
       'Limit must be set for non overcommitable resources',
     );
   const order = compareQuantities(request, limit);
-  if (order === 0 || (order < 0 && !isExact)) return [];
-  const wanted = isExact ? 'equal to' : 'less than or equal to';
+  if (order === 0 || (order < 0 && !mustEqualLimit)) return [];
+  const relation = mustEqualLimit ? 'equal to' : 'less than or equal to';
   return [
-    invalidValue(`${field}.requests`, request, `must be ${wanted} ${name} limit of ${limit}`),
+    invalidValue(`${path}.requests`, request, `must be ${relation} ${name} limit of ${limit}`),
   ];
 }
 
-function checkPages(field: string, name: string, amount: Quantity): FieldError[] {
+function validateHugePages(path: string, name: string, amount: Quantity): FieldError[] {
   if (!isHugePages(name)) return [];
-  const [size] = /(?<=^hugepages-)[1-9]\d*([KMGTPE]i|[kMGTPE])?$/.exec(name) ?? [];
-  const isWhole = size && parseQuantity(amount).nano % parseQuantity(size).nano === 0n;
+  const [pageSize] = /(?<=^hugepages-)[1-9]\d*([KMGTPE]i|[kMGTPE])?$/.exec(name) ?? [];
+  const isMultiple = pageSize && parseQuantity(amount).nano % parseQuantity(pageSize).nano === 0n;
   return invalidIf(
-    !isWhole,
-    field,
+    !isMultiple,
+    path,
     amount,
     `${amount} is not positive integer multiple of ${name}`,
   );

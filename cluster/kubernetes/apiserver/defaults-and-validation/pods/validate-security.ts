@@ -1,4 +1,6 @@
-// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and validatePodSpecSecurityContext.
+// Validation of Pod and container security contexts.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and
+// validatePodSpecSecurityContext.
 import type {
   AppArmorProfile,
   FieldError,
@@ -14,31 +16,31 @@ import { asGoStruct } from '../fields/go-struct.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import {
   between,
-  choice,
+  duplicateIf,
   each,
+  enumOf,
   fields,
   invalidIf,
-  largestInt32,
-  repeatedIf,
+  maxInt32,
+  optionalString,
   required,
   requiredIf,
-  text,
 } from './rules.ts';
 
-const id = between(0, largestInt32);
-const profileType = choice('Localhost', 'RuntimeDefault', 'Unconfined');
+const userOrGroupId = between(0, maxInt32);
+const profileType = enumOf('Localhost', 'RuntimeDefault', 'Unconfined');
 
 const seccompProfile = fields<SeccompProfile>({
   type: required(profileType, 'type is required when seccompProfile is set'),
-  localhostProfile(field, path, { type = '' }) {
+  localhostProfile(path, profilePath, { type = '' }) {
     if (type === 'Localhost')
-      return path !== undefined
-        ? validateLocalDescendingPath(field, path)
-        : [requiredValue(field, 'must be set when seccomp type is Localhost')];
+      return profilePath !== undefined
+        ? validateLocalDescendingPath(path, profilePath)
+        : [requiredValue(path, 'must be set when seccomp type is Localhost')];
     return invalidIf(
-      path !== undefined,
-      field,
-      { Type: type, LocalhostProfile: path },
+      profilePath !== undefined,
+      path,
+      { Type: type, LocalhostProfile: profilePath },
       'can only be set when seccomp type is Localhost',
     );
   },
@@ -46,15 +48,15 @@ const seccompProfile = fields<SeccompProfile>({
 
 const appArmorProfile = fields<AppArmorProfile>({
   type: required(profileType, 'type is required when appArmorProfile is set'),
-  localhostProfile(field, name, { type }) {
+  localhostProfile(path, name, { type }) {
     const when = 'set when AppArmor type is Localhost';
     if (type === 'RuntimeDefault' || type === 'Unconfined')
-      return invalidIf(name, field, name, `can only be ${when}`);
+      return invalidIf(name, path, name, `can only be ${when}`);
     return [
-      ...requiredIf(type === 'Localhost' && !name, field, `must be ${when}`),
+      ...requiredIf(type === 'Localhost' && !name, path, `must be ${when}`),
       ...invalidIf(
         type === 'Localhost' && name !== name?.trim(),
-        field,
+        path,
         name,
         'must not be padded with whitespace',
       ),
@@ -77,96 +79,102 @@ const contextFields = [
   'appArmorProfile',
 ];
 
-function quoteContext(context: SecurityContext): object {
+function toGoSecurityContext(context: SecurityContext): object {
   const { capabilities, seccompProfile, appArmorProfile } = context;
   const profile = ['type', 'localhostProfile'];
-  const inner = {
+  const nested = {
     capabilities: capabilities && asGoStruct(capabilities, ['add', 'drop']),
     seccompProfile: seccompProfile && asGoStruct(seccompProfile, profile),
     appArmorProfile: appArmorProfile && asGoStruct(appArmorProfile, profile),
   };
   return asGoStruct(
-    { ...context, ...inner, sELinuxOptions: context.seLinuxOptions },
+    { ...context, ...nested, sELinuxOptions: context.seLinuxOptions },
     contextFields,
   );
 }
 
-/** What is wrong with a container's `securityContext`. */
-export function checkContainerSecurity(field: string, context: SecurityContext = {}): FieldError[] {
+/** Validates a container's `securityContext`. */
+export function validateSecurityContext(path: string, context: SecurityContext = {}): FieldError[] {
   const { allowPrivilegeEscalation, privileged, capabilities } = context;
   const conflicts = [
     ...(privileged ? ['`privileged` to true'] : []),
     ...(capabilities?.add?.includes('CAP_SYS_ADMIN') ? ['`capabilities.Add` CAP_SYS_ADMIN'] : []),
   ];
   return [
-    ...fields<SecurityContext>({ runAsUser: id, runAsGroup: id, seccompProfile })(field, context),
+    ...fields<SecurityContext>({
+      runAsUser: userOrGroupId,
+      runAsGroup: userOrGroupId,
+      seccompProfile,
+    })(path, context),
     ...(allowPrivilegeEscalation === false ? conflicts : []).map((other) =>
       invalidValue(
-        field,
-        quoteContext(context),
+        path,
+        toGoSecurityContext(context),
         `cannot set \`allowPrivilegeEscalation\` to false and ${other}`,
       ),
     ),
-    ...appArmorProfile(`${field}.appArmorProfile`, context.appArmorProfile),
+    ...appArmorProfile(`${path}.appArmorProfile`, context.appArmorProfile),
   ];
 }
 
-/** What is wrong with a Pod's `securityContext`. */
-export function checkPodSecurity(field: string, spec: PodSpec): FieldError[] {
-  const shares = 'ShareProcessNamespace and HostPID cannot both be enabled';
+/** Validates a Pod's `securityContext`. */
+export function validatePodSecurityContext(path: string, spec: PodSpec): FieldError[] {
+  const hostPidMessage = 'ShareProcessNamespace and HostPID cannot both be enabled';
   return [
     ...fields<PodSecurityContext>({
-      fsGroup: id,
-      runAsUser: id,
-      runAsGroup: id,
-      supplementalGroups: each(id),
-    })(field, spec.securityContext),
+      fsGroup: userOrGroupId,
+      runAsUser: userOrGroupId,
+      runAsGroup: userOrGroupId,
+      supplementalGroups: each(userOrGroupId),
+    })(path, spec.securityContext),
     ...invalidIf(
       spec.shareProcessNamespace && spec.hostPID,
-      `${field}.shareProcessNamespace`,
+      `${path}.shareProcessNamespace`,
       true,
-      shares,
+      hostPidMessage,
     ),
     ...fields<PodSecurityContext>({
-      sysctls: each((at, sysctl, before) => checkSysctl(`${at}.name`, sysctl, before, spec)),
-      fsGroupChangePolicy: choice('Always', 'OnRootMismatch'),
+      sysctls: each((itemPath, sysctl, earlier) =>
+        validateSysctl(`${itemPath}.name`, sysctl, earlier, spec),
+      ),
+      fsGroupChangePolicy: enumOf('Always', 'OnRootMismatch'),
       seccompProfile,
       appArmorProfile,
-    })(field, spec.securityContext),
+    })(path, spec.securityContext),
   ];
 }
 
 const segment = '[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
 const sysctlPattern = `^(${segment}[\\./])*${segment}$`;
 
-/** `kernel.shm_rmid_forced`: names of parameters of the kernel. */
+/** A kernel parameter name, such as `kernel.shm_rmid_forced`. */
 const sysctlName: TextFormat = (name) =>
   name.length <= 253 && new RegExp(sysctlPattern).test(name)
     ? []
     : [`must have at most 253 characters and match regex ${sysctlPattern}`];
 
-/** The parameters that would change the node, if a Pod shares this with it. */
-const nodeParameters = {
+/** The sysctls that would affect the node if the Pod shares its network or IPC namespace. */
+const hostSysctls = {
   hostNetwork: /^net[./]/,
   hostIPC: /^(kernel[./](sem$|shm|msg)|fs[./]mqueue[./])/,
 } as const;
 
-function checkSysctl(
-  field: string,
+function validateSysctl(
+  path: string,
   { name }: Sysctl,
-  before: readonly Sysctl[],
+  earlier: readonly Sysctl[],
   spec: PodSpec,
 ): FieldError[] {
-  const wrong = required(text(sysctlName))(field, name);
+  const errors = required(optionalString(sysctlName))(path, name);
   return [
-    ...wrong,
-    ...repeatedIf(wrong.length === 0 && before.some((other) => other.name === name), field, name),
-    ...(['hostNetwork', 'hostIPC'] as const).flatMap((shared) =>
+    ...errors,
+    ...duplicateIf(errors.length === 0 && earlier.some((other) => other.name === name), path, name),
+    ...(['hostNetwork', 'hostIPC'] as const).flatMap((hostNamespace) =>
       invalidIf(
-        spec[shared] && nodeParameters[shared].test(name),
-        field,
+        spec[hostNamespace] && hostSysctls[hostNamespace].test(name),
+        path,
         name,
-        `may not be specified when '${shared}' is true`,
+        `may not be specified when '${hostNamespace}' is true`,
       ),
     ),
   ];

@@ -1,4 +1,5 @@
-// The volumes whose files the kubelet writes. Where upstream leaves out the place in a list, so do these texts.
+// Validation of the volumes whose files the kubelet writes. Error paths omit the list index
+// wherever upstream's do.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateVolumeSource.
 import type {
   ConfigMapProjection,
@@ -15,107 +16,107 @@ import type {
 import { requiredValue } from '#apimachinery';
 import { validateLocalNonReservedPath } from '#small-cluster';
 import { between, each, fields, forbiddenIf, invalidIf, required } from './rules.ts';
-import { checkFieldRef, checkResourceRef } from './validate-downward-api.ts';
+import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
 const mode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive');
-const path = required(validateLocalNonReservedPath);
-const items = each(fields<KeyToPath>({ key: required(), path, mode }));
+const filePath = required(validateLocalNonReservedPath);
+const items = each(fields<KeyToPath>({ key: required(), path: filePath, mode }));
 
-/** What is wrong with a volume of a Secret. */
-export const checkSecretVolume = fields<SecretVolumeSource>({
+export const validateSecretVolume = fields<SecretVolumeSource>({
   secretName: required(),
   defaultMode: mode,
   items,
 });
 
-/** What is wrong with a volume of a ConfigMap. */
-export const checkConfigMapVolume = fields<ConfigMapVolumeSource>({
+export const validateConfigMapVolume = fields<ConfigMapVolumeSource>({
   name: required(),
   defaultMode: mode,
   items,
 });
 
-/** What is wrong with a volume that tells a Pod about itself. */
-export function checkDownwardVolume(
-  field: string,
+/** Validates a volume that exposes a Pod's own fields as files. */
+export function validateDownwardApiVolume(
+  path: string,
   source: DownwardAPIVolumeSource = {},
 ): FieldError[] {
   return [
-    ...mode(`${field}.defaultMode`, source.defaultMode),
-    ...(source.items ?? []).flatMap((file) => checkDownwardFile(field, file)),
+    ...mode(`${path}.defaultMode`, source.defaultMode),
+    ...(source.items ?? []).flatMap((file) => validateDownwardApiFile(path, file)),
   ];
 }
 
-function checkDownwardFile(field: string, file: DownwardAPIVolumeFile): FieldError[] {
+function validateDownwardApiFile(path: string, file: DownwardAPIVolumeFile): FieldError[] {
   return [
-    ...path(`${field}.path`, file.path),
-    ...checkContent(field, file),
-    ...mode(`${field}.mode`, file.mode),
+    ...filePath(`${path}.path`, file.path),
+    ...validateFileSource(path, file),
+    ...mode(`${path}.mode`, file.mode),
   ];
 }
 
-function checkContent(
-  field: string,
+function validateFileSource(
+  path: string,
   { fieldRef, resourceFieldRef }: DownwardAPIVolumeFile,
 ): FieldError[] {
-  const both = 'fieldRef and resourceFieldRef can not be specified simultaneously';
+  const bothRefsMessage = 'fieldRef and resourceFieldRef can not be specified simultaneously';
   if (fieldRef)
     return [
-      ...checkFieldRef(`${field}.fieldRef`, fieldRef, 'file'),
-      ...invalidIf(resourceFieldRef, field, 'resource', both),
+      ...validateFieldRef(`${path}.fieldRef`, fieldRef, 'file'),
+      ...invalidIf(resourceFieldRef, path, 'resource', bothRefsMessage),
     ];
   if (resourceFieldRef)
-    return checkResourceRef(`${field}.resourceFieldRef`, resourceFieldRef, 'file');
-  return [requiredValue(field, 'one of fieldRef and resourceFieldRef is required')];
+    return validateResourceFieldRef(`${path}.resourceFieldRef`, resourceFieldRef, 'file');
+  return [requiredValue(path, 'one of fieldRef and resourceFieldRef is required')];
 }
 
-/** What is wrong with a volume that is put together from several sources. */
-export function checkProjectedVolume(
-  field: string,
+/** Validates a volume that combines several sources. */
+export function validateProjectedVolume(
+  path: string,
   source: ProjectedVolumeSource = {},
 ): FieldError[] {
-  const taken = new Set<string>();
-  const claim = (file: string | undefined, shown: string | undefined) =>
+  const usedPaths = new Set<string>();
+  const reservePath = (file: string | undefined, badValue: string | undefined) =>
     invalidIf(
-      file && (taken.has(file) || !taken.add(file)),
-      field,
-      shown ?? '',
+      file && (usedPaths.has(file) || !usedPaths.add(file)),
+      path,
+      badValue ?? '',
       'conflicting duplicate paths',
     );
-  const keyed = (at: string, from?: ConfigMapProjection) => [
-    ...fields<ConfigMapProjection>({ name: required(), items })(at, from),
-    ...(from?.items ?? []).flatMap((item) => claim(item.path, from?.name)),
+  const validateKeyProjection = (itemPath: string, from?: ConfigMapProjection) => [
+    ...fields<ConfigMapProjection>({ name: required(), items })(itemPath, from),
+    ...(from?.items ?? []).flatMap((item) => reservePath(item.path, from?.name)),
   ];
   const projection = fields<VolumeProjection>({
-    secret: keyed,
-    configMap: keyed,
-    downwardAPI: (at, from) =>
+    secret: validateKeyProjection,
+    configMap: validateKeyProjection,
+    downwardAPI: (itemPath, from) =>
       (from?.items ?? []).flatMap((file) => [
-        ...checkDownwardFile(at, file),
-        ...claim(file.path, file.path),
+        ...validateDownwardApiFile(itemPath, file),
+        ...reservePath(file.path, file.path),
       ]),
-    serviceAccountToken: (at, token) =>
-      token ? [...checkLifetime(at, token), ...path(`${field}.path`, token.path)] : [],
+    serviceAccountToken: (itemPath, token) =>
+      token
+        ? [...validateTokenLifetime(itemPath, token), ...filePath(`${path}.path`, token.path)]
+        : [],
   });
   return [
-    ...mode(`${field}.defaultMode`, source.defaultMode),
-    ...each<VolumeProjection>((at, from) => [
-      ...projection(at, from),
+    ...mode(`${path}.defaultMode`, source.defaultMode),
+    ...each<VolumeProjection>((itemPath, from) => [
+      ...projection(itemPath, from),
       ...forbiddenIf(
         Object.keys(from).length > 1,
-        at,
+        itemPath,
         'may not specify more than 1 volume type per source',
       ),
-    ])(`${field}.sources`, source.sources),
+    ])(`${path}.sources`, source.sources),
   ];
 }
 
-const checkLifetime = fields<ServiceAccountTokenProjection>({
-  expirationSeconds: (field, seconds = 3600) => [
-    ...invalidIf(seconds < 600, field, seconds, 'may not specify a duration less than 10 minutes'),
+const validateTokenLifetime = fields<ServiceAccountTokenProjection>({
+  expirationSeconds: (path, seconds = 3600) => [
+    ...invalidIf(seconds < 600, path, seconds, 'may not specify a duration less than 10 minutes'),
     ...invalidIf(
       seconds > 2 ** 32,
-      field,
+      path,
       seconds,
       'may not specify a duration larger than 2^32 seconds',
     ),

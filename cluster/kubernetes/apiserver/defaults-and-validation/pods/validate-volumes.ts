@@ -9,22 +9,22 @@ import { validateMaxLength } from '../fields/validators.ts';
 import { validateClaimSpec } from '../storage/claims.ts';
 import {
   between,
-  choice,
+  duplicateIf,
+  enumOf,
   fields,
+  forbiddenFields,
   forbiddenIf,
   invalidIf,
   oneOf,
+  optionalString,
   type Rule,
-  repeatedIf,
   required,
-  text,
-  without,
 } from './rules.ts';
 import {
-  checkConfigMapVolume,
-  checkDownwardVolume,
-  checkProjectedVolume,
-  checkSecretVolume,
+  validateConfigMapVolume,
+  validateDownwardApiVolume,
+  validateProjectedVolume,
+  validateSecretVolume,
 } from './validate-volume-files.ts';
 
 type Source<Name extends keyof Volume> = NonNullable<Volume[Name]>;
@@ -42,7 +42,7 @@ const validateClaimTemplate = fields<ClaimTemplate>({
   metadata: (field, { labels, annotations, ...others } = {}) => [
     ...validateAnnotations(`${field}.annotations`, annotations),
     ...validateLabels(`${field}.labels`, labels),
-    ...without(Object.keys(others), 'cannot be set')(field, others),
+    ...forbiddenFields(Object.keys(others), 'cannot be set')(field, others),
   ],
   spec: validateClaimSpec,
 });
@@ -61,7 +61,7 @@ const validateVolumeSource = oneOf<Volume & { image?: object }>(
       source?.path
         ? [
             ...validatePathNoBacksteps(`${field}.path`, source.path),
-            ...choice(...enums['v1.HostPathType'])(`${field}.type`, source.type),
+            ...enumOf(...enums['v1.HostPathType'])(`${field}.type`, source.type),
           ]
         : requireFields('path')(field, source),
     gitRepo: fields<Source<'gitRepo'>>({
@@ -71,7 +71,7 @@ const validateVolumeSource = oneOf<Volume & { image?: object }>(
     gcePersistentDisk: (field, disk) =>
       requireFields('pdName')(field.replace(/gceP(\w+)$/, 'p$1'), disk),
     awsElasticBlockStore: requireFields('volumeID'),
-    secret: checkSecretVolume,
+    secret: validateSecretVolume,
     nfs: fields<Source<'nfs'>>({
       server: required(),
       path: (field, path = '') => [
@@ -91,27 +91,27 @@ const validateVolumeSource = oneOf<Volume & { image?: object }>(
     cinder: requireFields('volumeID'),
     cephfs: requireFields('monitors'),
     quobyte: requireFields('volume'),
-    downwardAPI: checkDownwardVolume,
+    downwardAPI: validateDownwardApiVolume,
     fc: requireFields(),
     flexVolume: requireFields('driver'),
-    configMap: checkConfigMapVolume,
+    configMap: validateConfigMapVolume,
     azureFile: requireFields('secretName', 'shareName'),
     vsphereVolume: requireFields('volumePath'),
     photonPersistentDisk: requireFields('pdID'),
     portworxVolume: requireFields('volumeID'),
     azureDisk: requireFields('diskName', 'diskURI'),
     storageos: requireFields('volumeName'),
-    projected: checkProjectedVolume,
+    projected: validateProjectedVolume,
     scaleIO: requireFields('gateway', 'system', 'volumeName'),
     csi: fields<Source<'csi'>>({
       driver: (field, name = '') => [
         ...required()(field, name),
         ...validateMaxLength(field, name.length, 63),
-        ...text((driver) => dnsSubdomain(driver.toLowerCase()))(field, name),
+        ...optionalString((driver) => dnsSubdomain(driver.toLowerCase()))(field, name),
       ],
       nodePublishSecretRef: (field, secret) => [
         ...requireFields('name')(field, secret),
-        ...text(dnsSubdomain)(field.replace(/\w+$/, 'name'), secret?.name),
+        ...optionalString(dnsSubdomain)(field.replace(/\w+$/, 'name'), secret?.name),
       ],
     }),
     ephemeral: fields<Source<'ephemeral'>>({
@@ -135,8 +135,8 @@ export function validateVolumes(
     const volumeField = `${field}[${i}]`;
     const volumeErrors = [
       ...validateVolumeSource(volumeField, volume),
-      ...required(text(dnsLabel))(`${volumeField}.name`, volume.name),
-      ...repeatedIf(validVolumes.has(volume.name), `${volumeField}.name`, volume.name),
+      ...required(optionalString(dnsLabel))(`${volumeField}.name`, volume.name),
+      ...duplicateIf(validVolumes.has(volume.name), `${volumeField}.name`, volume.name),
     ];
     if (volumeErrors.length === 0) validVolumes.set(volume.name, volume);
     return volumeErrors;

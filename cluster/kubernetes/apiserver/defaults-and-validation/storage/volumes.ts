@@ -12,7 +12,7 @@ import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apim
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { errorIf, validateImmutableField, validateOptionalString } from '../fields/validators.ts';
-import { checkNodeSelector } from '../pods/validate-affinity.ts';
+import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import {
   addProtectionFinalizer,
   dropAttributesClass,
@@ -127,7 +127,7 @@ function validateCapacity(field: string, capacity?: ResourceList): FieldError[] 
 }
 
 function validateVolumeNodeAffinity(field: string, { required }: VolumeNodeAffinity): FieldError[] {
-  if (required) return [...checkNodeSelector(field, required)];
+  if (required) return [...validateNodeSelector(field, required)];
   return [requiredValue(field, 'must specify required node constraints')];
 }
 

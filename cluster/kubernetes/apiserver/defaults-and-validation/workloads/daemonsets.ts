@@ -1,7 +1,7 @@
 import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
-import { checkTemplate } from '../pods/pod-templates.ts';
+import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { defaultUpdateStrategy, validateDaemonSetUpdateStrategy } from './update-strategies.ts';
 import {
   validateLongRunningTemplate,
@@ -46,7 +46,7 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
       ...validateSelectorUnchanged(spec, old as DaemonSet | undefined),
       ...(selector ? validateWorkloadSelector(selector, 'daemonset') : []),
       ...validateSelectorMatchesTemplate(spec),
-      ...checkTemplate(template),
+      ...validatePodTemplateSpec(template),
       ...validateLongRunningTemplate(template, 'DaemonSet'),
       ...validateNonNegativeFields('spec', spec, ['minReadySeconds']),
       ...validateDaemonSetUpdateStrategy(spec.updateStrategy),

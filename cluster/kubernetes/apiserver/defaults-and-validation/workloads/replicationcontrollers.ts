@@ -3,7 +3,7 @@ import { requiredValue } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { errorIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
-import { checkTemplate } from '../pods/pod-templates.ts';
+import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import {
   validateLongRunningTemplate,
   validateSelectorMatchesTemplate,
@@ -44,7 +44,7 @@ function validateSelectedTemplate({ selector = {}, template }: Spec): FieldError
   const matchesSelector = Object.entries(selector).every(([key, value]) => labels[key] === value);
   return [
     ...(matchesSelector ? [] : validateSelectorMatchesTemplate({ template })),
-    ...checkTemplate(template),
+    ...validatePodTemplateSpec(template),
     ...validateLongRunningTemplate(template, 'ReplicationController'),
   ];
 }

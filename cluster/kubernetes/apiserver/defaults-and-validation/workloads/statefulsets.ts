@@ -19,7 +19,7 @@ import type { ResourceList } from '../fields/quantities.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
-import { checkTemplate } from '../pods/pod-templates.ts';
+import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { defaultClaim, validateClaimSpec } from '../storage/claims.ts';
 import { quoteSelector } from './quoted-labels.ts';
 import {
@@ -127,7 +127,10 @@ function validateSelectorAndTemplate(spec: Spec): FieldError[] {
   return [
     ...validateWorkloadSelector(selector, 'statefulset'),
     ...(isValidSelector(selector)
-      ? [...validateSelectorMatchesTemplate(spec), ...checkTemplate(addClaimVolumes(spec))]
+      ? [
+          ...validateSelectorMatchesTemplate(spec),
+          ...validatePodTemplateSpec(addClaimVolumes(spec)),
+        ]
       : [invalidValue('spec.selector', quoteSelector(selector), '')]),
     ...validateLongRunningTemplate(template, 'StatefulSet'),
   ];

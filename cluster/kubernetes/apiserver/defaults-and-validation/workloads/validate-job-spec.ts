@@ -3,7 +3,7 @@ import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
-import { checkTemplate } from '../pods/pod-templates.ts';
+import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 
 const countFields = [
@@ -33,7 +33,7 @@ export function validateJobSpec(field: string, spec: JobSpec): FieldError[] {
       : validateNonIndexedJob(field, spec)),
     ...validatePodFailurePolicy(`${field}.podFailurePolicy`, spec),
     ...validateEnum(`${field}.podReplacementPolicy`, podReplacementPolicy, replacementPolicies),
-    ...checkTemplate(spec.template, {}, `${field}.template`),
+    ...validatePodTemplateSpec(spec.template, {}, `${field}.template`),
     ...validateRestartPolicy(`${field}.template.spec.restartPolicy`, spec),
   ];
 }

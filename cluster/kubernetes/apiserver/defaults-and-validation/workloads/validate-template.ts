@@ -14,7 +14,7 @@ import {
 } from '#apimachinery';
 import { isEmptySelector, validateLabelSelector } from '../fields/selectors.ts';
 import { errorIf } from '../fields/validators.ts';
-import { checkTemplate } from '../pods/pod-templates.ts';
+import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 
 /** The fields of a workload's spec that select its Pods and describe new ones. */
@@ -38,7 +38,7 @@ export function validateReplicatedSpec(spec: PodOwnerSpec): FieldError[] {
   return [
     ...selectorErrors,
     ...validateSelectorMatchesTemplate(spec),
-    ...checkTemplate(template),
+    ...validatePodTemplateSpec(template),
     ...validateLongRunningTemplate(template, 'ReplicaSet'),
   ];
 }
