@@ -13,7 +13,7 @@ import type { PodReport } from './daemon/examine-pods.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartClusterOptions, StartedCluster } from './daemon/start-cluster.ts';
 import type { ThrowawayCluster } from './daemon/throwaway-cluster.ts';
-import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
+import type { DiagnosisOptions, DiagnosisReport } from './diagnosis/diagnose-parts.ts';
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
@@ -220,7 +220,7 @@ export async function checkFinale(catalog: readonly Exercise[]): Promise<AuthorE
 
 /** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */
 export async function diagnoseParts(
-  request: DiagnosisRequest,
+  request: DiagnosisOptions,
 ): Promise<DiagnosisReport | undefined> {
   return (await import('./diagnosis/diagnose-parts.ts')).diagnoseParts(request);
 }
@@ -229,7 +229,7 @@ export async function diagnoseParts(
 export async function listDiagnosisChecks(): Promise<
   readonly Pick<DiagnosisCheck, 'name' | 'suspect'>[]
 > {
-  return (await import('./diagnosis/diagnosis.ts')).tour;
+  return (await import('./diagnosis/diagnosis.ts')).diagnosisChecks;
 }
 
 /** Starts a new cluster beside a workspace's own, with its files of these exercises. */

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/course-root.ts';
 import { nightly } from '../../test/support/nightly.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
-import { viewCluster } from './control/view-cluster.ts';
+import { getClusterView } from './control/view-cluster.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
 
 const part = 'controllers/replicaset';
@@ -140,7 +140,7 @@ it("excludes a file with a syntax error at startup, and runs the learner's other
   writeFileSync(join(root, `${broken}.ts`), 'export const = ;');
   await open([part, broken]);
   expect(cluster.core.own).toEqual([part]);
-  const partsWithNotes = (await viewCluster(cluster)).parts.filter(({ note }) => note);
+  const partsWithNotes = (await getClusterView(cluster)).parts.filter(({ note }) => note);
   expect(partsWithNotes).toMatchObject([
     { exercise: broken, note: expect.stringContaining(`start with it: ${broken}.ts:1:14`) },
   ]);

@@ -3,11 +3,14 @@ import type { PrivateJwk } from 'course/kit';
 import { describeComputer } from '../daemon/describe-computer.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 
-/** The token of the client, who can do anything. No server listens through which others could use it. */
+/**
+ * The admin token of the diagnosis client. A fixed value is safe because this cluster doesn't
+ * listen on any port.
+ */
 export const adminToken = 'tourist';
 
-/** A new cluster of three nodes. */
-export function beginDiagnosis(now: number): LiveClusterOptions {
+/** Returns the options for the fresh three-node cluster that a diagnosis runs against. */
+export function createDiagnosisClusterOptions(now: number): LiveClusterOptions {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   return {
     now,

@@ -8,40 +8,43 @@ import { type CoreCast, castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { beginDiagnosis } from './begin-diagnosis.ts';
-import { tour } from './diagnosis.ts';
+import { createDiagnosisClusterOptions } from './begin-diagnosis.ts';
+import { diagnosisChecks } from './diagnosis.ts';
 import type { DiagnosisCheck } from './diagnosis-cluster.ts';
 import { type Finding, runDiagnosis } from './run-diagnosis.ts';
 
-/** Whose files a cluster is made of, for a tour. */
-export interface DiagnosisRequest {
-  /** The workspace. */
+/** Selects which of the learner's files to diagnose. */
+export interface DiagnosisOptions {
+  /** The workspace directory. */
   readonly root: string;
-  /** The exercises whose files are the learner's; references play all other parts. */
+  /** The exercises that use the learner's file. All others use the reference solution. */
   readonly own: readonly string[];
-  /** The check with which the tour ends; absent: it goes through all of them. */
+  /** The name of the last check to run. By default, all checks run. */
   readonly last?: string | undefined;
 }
 
-/** What a tour has found. */
+/** The first failure that a diagnosis found. */
 export interface DiagnosisReport extends Finding {
-  /** The exercise that is tried first when somebody looks for the part to blame. */
+  /** The exercise to try first when searching for the part at fault. */
   readonly suspect?: string | undefined;
-  /** What one of the learner's files threw, and where. */
+  /** The error that a learner's file threw, and its location. */
   readonly thrown?: { readonly error: string; readonly place: SourceLocation | null };
 }
 
-/** Errors that a learner's file can be the reason for. */
-const problems = [SubmissionProblem, CoreBroke, CoreLost];
+/** Errors that a learner's file can cause. */
+const learnerErrorTypes = [SubmissionProblem, CoreBroke, CoreLost];
 
-/** Makes a new cluster of these parts and looks at it as clients do; undefined when it does all that a correct one does. */
+/**
+ * Starts a fresh cluster with these parts and tests it through its APIs. Returns the first failure,
+ * or undefined if all checks pass.
+ */
 export async function diagnoseParts({
   root,
   own,
   last,
-}: DiagnosisRequest): Promise<DiagnosisReport | undefined> {
+}: DiagnosisOptions): Promise<DiagnosisReport | undefined> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
-  const beginning = beginDiagnosis(Date.now());
+  const clusterOptions = createDiagnosisClusterOptions(Date.now());
   let core: CoreProcess | undefined;
   try {
     const cast = await castCore(await readCoreCode(), {
@@ -49,21 +52,22 @@ export async function diagnoseParts({
       own,
       files: new TakenFiles(root),
     });
-    core = await CoreProcess.start(cast, beginning);
-    const found = await runDiagnosis(core, beginning, endAt(last));
-    if (!found) return undefined;
-    const { faults, ...finding } = found;
-    return { ...finding, ...blameFault(faults, cast, exercises) };
+    core = await CoreProcess.start(cast, clusterOptions);
+    const failure = await runDiagnosis(core, clusterOptions, getChecksUpTo(last));
+    if (!failure) return undefined;
+    const { faults: failures, ...finding } = failure;
+    return { ...finding, ...findThrowingPart(failures, cast, exercises) };
   } catch (error) {
-    if (own.length === 0 || !problems.some((kind) => error instanceof kind)) throw error;
+    if (own.length === 0 || !learnerErrorTypes.some((errorType) => error instanceof errorType))
+      throw error;
     const { message } = error as Error;
-    const isNamed = ({ id, file }: Exercise) => message.includes(id) || message.includes(file);
+    const isMentioned = ({ id, file }: Exercise) => message.includes(id) || message.includes(file);
     return {
       check: 'The cluster starts.',
       request: 'start a new cluster',
       correct: 'it starts',
       came: message,
-      suspect: exercises.find((each) => own.includes(each.id) && isNamed(each))?.id,
+      suspect: exercises.find((each) => own.includes(each.id) && isMentioned(each))?.id,
     };
   } finally {
     core?.kill();
@@ -71,17 +75,22 @@ export async function diagnoseParts({
   }
 }
 
-function endAt(last: string | undefined): readonly DiagnosisCheck[] {
-  return last === undefined ? tour : tour.slice(0, tour.findIndex(({ name }) => name === last) + 1);
+function getChecksUpTo(last: string | undefined): readonly DiagnosisCheck[] {
+  return last === undefined
+    ? diagnosisChecks
+    : diagnosisChecks.slice(0, diagnosisChecks.findIndex(({ name }) => name === last) + 1);
 }
 
-/** What a learner's file threw says most. */
-function blameFault(
-  faults: readonly ComponentFailure[],
+/**
+ * Finds an error thrown by a learner's file, which is the strongest evidence of which part is at
+ * fault.
+ */
+function findThrowingPart(
+  failures: readonly ComponentFailure[],
   cast: CoreCast,
   exercises: readonly Exercise[],
 ) {
-  for (const { error } of faults) {
+  for (const { error } of failures) {
     const place = cast.place(error);
     const thrower = exercises.find(({ file }) => file === place?.file);
     if (thrower) return { suspect: thrower.id, thrown: { error: error.split('\n')[0]!, place } };

@@ -12,22 +12,25 @@ import {
 } from '../kubernetes/live/format-core-request.ts';
 import type { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
 
-/** A check that also looks behind the apiserver, and always has a suspect. */
+/**
+ * A check that can also reach the components behind the apiserver. Its `suspect` is the exercise
+ * most likely at fault if it fails.
+ */
 export type DiagnosisCheck = Required<Check<DiagnosisCluster>>;
 
-/** A simulated cluster, whose client also reaches etcd, the network and the machines. */
+/** A client for a simulated cluster that can also reach etcd, the network and the machines. */
 export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine>> {
   get machines(): Readonly<Record<string, FakeMachine>> {
     return this.backend.machines;
   }
 
-  /** Follows changes. Gives a function that tells what has come since. */
+  /** Starts a watch. Returns a function that drains the events received so far. */
   async watch(url: string): Promise<() => object[]> {
     await this.ask('GET', url);
-    return this.#followLast();
+    return this.#followLastWatch();
   }
 
-  /** Calls etcd. Gives the code of a refusal as `refused`. */
+  /** Calls etcd. If etcd rejects the call, the result's `refused` field holds the error code. */
   async etcd<C extends EtcdCall['call']>(
     call: EtcdCall & { readonly call: C },
   ): Promise<EtcdResults[C] & { readonly refused?: string }> {
@@ -37,63 +40,70 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
     return ('value' in etcd ? etcd.value : etcd) as EtcdResults[C];
   }
 
-  /** Follows changes of keys. Gives a function that tells what has come since. */
+  /** Starts an etcd watch. Returns a function that drains the responses received so far. */
   async watchKeys(call: Omit<EtcdWatchCall, 'call'>) {
     await this.etcd({ call: 'watch', ...call });
-    return this.#followLast();
+    return this.#followLastWatch();
   }
 
-  /** Opens connections. Gives the address at which each arrives, or `refused` or `dropped`. */
+  /**
+   * Opens `times` connections. Returns the address that each one reached, or `refused` or
+   * `dropped`.
+   */
   async dial(dial: Dial, times = 1): Promise<string[]> {
     this.request = formatDial(dial, times);
     const requests = Array.from({ length: times }, () => ({ dial }));
-    const answers = await this.awaitAnswer(this.backend.askAll(requests, 'dial'));
-    return answers.map(({ dial: to }) =>
+    const responses = await this.awaitAnswer(this.backend.askAll(requests, 'dial'));
+    return responses.map(({ dial: to }) =>
       typeof to === 'string' ? to : `${to.address}:${to.port}`,
     );
   }
 
-  /** Sends requests that arrive at the same moment, and are called `what`. Gives the answers in the order in which they come. */
-  askAtOnce(requests: readonly { readonly web: WebRequest }[], what: string) {
-    this.request = what;
+  /**
+   * Sends requests simultaneously and returns the responses in arrival order. `description` labels
+   * them in failure messages.
+   */
+  sendConcurrently(requests: readonly { readonly web: WebRequest }[], description: string) {
+    this.request = description;
     return this.awaitAnswer(this.backend.askAll(requests, 'web'));
   }
 
-  /** Asks a component what only it knows. */
-  async question<T>(to: string, about: object): Promise<T> {
+  /** Queries a component's internal state. */
+  async queryComponent<T>(to: string, about: object): Promise<T> {
     this.request = `a query to the ${to}: ${tellValue(about)}`;
     const { told } = await this.awaitAnswer(this.backend.ask({ question: { to, about } }, 'told'));
     return told as T;
   }
 
-  async interfere(deed: Interference): Promise<void> {
-    this.request = formatInterference(deed);
-    await this.awaitAnswer(this.backend.exchange([{ deed }], []));
+  async interfere(action: Interference): Promise<void> {
+    this.request = formatInterference(action);
+    await this.awaitAnswer(this.backend.exchange([{ deed: action }], []));
   }
 
-  /** A container ends by itself. */
-  async endContainer(node: string, id: string, exitCode: number): Promise<void> {
-    const news = this.machines[node]!.end(id, exitCode);
-    await this.awaitAnswer(this.backend.exchange([], 'all', { [node]: [news] }));
+  /** Simulates a container exiting on its own. */
+  async exitContainer(node: string, id: string, exitCode: number): Promise<void> {
+    const event = this.machines[node]!.end(id, exitCode);
+    await this.awaitAnswer(this.backend.exchange([], 'all', { [node]: [event] }));
   }
 
-  pass(seconds: number): Promise<void> {
+  advanceSeconds(seconds: number): Promise<void> {
     return this.awaitAnswer(this.backend.pass(seconds));
   }
 
-  /** A check also fails if a part threw meanwhile. */
-  override async around(look: () => Promise<void>): Promise<void> {
-    const before = this.backend.faults.length;
-    await look();
-    const fault = this.backend.faults[before];
-    if (fault) throw this.fail('no error', `${fault.component}: ${fault.error.split('\n')[0]}`);
+  /** Also fails the check if a component threw while it ran. */
+  override async around(check: () => Promise<void>): Promise<void> {
+    const previousCount = this.backend.faults.length;
+    await check();
+    const failure = this.backend.faults[previousCount];
+    if (failure)
+      throw this.fail('no error', `${failure.component}: ${failure.error.split('\n')[0]}`);
   }
 
-  #followLast(): () => object[] {
-    const [request, take] = [this.request, this.backend.followLast()];
+  #followLastWatch(): () => object[] {
+    const [request, drain] = [this.request, this.backend.followLast()];
     return () => {
       this.request = request;
-      return take();
+      return drain();
     };
   }
 }

@@ -11,8 +11,8 @@ import type { ClusterParts } from '../kubernetes/parts.ts';
 import { stages } from './diagnosis.ts';
 import { diagnosisTexts } from './testing/diagnosis-texts.ts';
 
-/** For each part of the cluster a mistake that its clients can see. */
-const mistakes: Readonly<Record<string, string>> = {
+/** For each part of the cluster, a mutant whose bug is visible to clients. */
+const mutantNames: Readonly<Record<string, string>> = {
   'addons/cluster-dns': 'a-missing-name-is-an-empty-answer',
   'addons/helm-values': 'replaces-tables',
   'addons/horizontal-pod-autoscaler': 'turns-on-what-is-switched-off',
@@ -64,27 +64,27 @@ beforeAll(async () => {
   references = await loadReferences();
 });
 
-describe('a mistake in a part shows, and this part is suspected first', () => {
+describe('detects a mutant and names its exercise as the suspect', () => {
   for (const [exercise, tier] of splitCases(exercises, 3))
     it(exercise.id, tier, async () => {
       const mutant = (await readKillableMutants(exercise)).find(
-        ({ name }) => name === mistakes[exercise.id],
+        ({ name }) => name === mutantNames[exercise.id],
       );
       if (!mutant) throw new Error(`choose a mistake of ${exercise.id} that clients can see`);
-      const text = applyMutant(exercise, mutant);
-      // The stages before it would find nothing: the part is suspected for none of their checks.
+      const source = applyMutant(exercise, mutant);
+      // Earlier stages can be skipped, because none of their checks suspects this exercise.
       const stage = stages.find((checks) => checks.some(({ suspect }) => suspect === exercise.id));
-      const found = await diagnosisTexts(references, [[exercise, text]], stage);
-      expect(found?.suspect).toBe(exercise.id);
+      const finding = await diagnosisTexts(references, [[exercise, source]], stage);
+      expect(finding?.suspect).toBe(exercise.id);
     });
 });
 
-describe('a cluster of other correct solutions does all that it must', () => {
-  it.each([0, 1])('number %i of each exercise', nightly, async (number) => {
+describe('passes on a cluster built from alternative correct solutions', () => {
+  it.each([0, 1])('with accepted solution %i of each exercise', nightly, async (index) => {
     const accepted = exercises.flatMap((exercise) => {
       const folder = join(exercise.answerKey, secretFiles.accepted);
       const files = existsSync(folder) ? readdirSync(folder).sort() : [];
-      const file = files[number];
+      const file = files[index];
       return file ? [[exercise, readFileSync(join(folder, file), 'utf8')] as const] : [];
     });
     expect(accepted.length).toBeGreaterThan(20);

@@ -2,41 +2,44 @@ import { accessChecks } from './checks/access.ts';
 import { admissionChecks } from './checks/admission.ts';
 import { autoscalingChecks } from './checks/autoscaling.ts';
 import { daemonSetChecks } from './checks/daemon-sets.ts';
-import { floodChecks } from './checks/floods.ts';
+import { flowControlChecks } from './checks/floods.ts';
 import { imageChecks } from './checks/images.ts';
 import { jobChecks } from './checks/jobs.ts';
 import { keyChecks } from './checks/keys.ts';
 import { logChecks } from './checks/logs.ts';
 import { memberChecks } from './checks/members.ts';
-import { nameChecks } from './checks/names.ts';
-import { neighbourChecks } from './checks/neighbours.ts';
-import { nodeChecks, startChecks } from './checks/nodes.ts';
+import { dnsChecks } from './checks/names.ts';
+import { podAffinityChecks } from './checks/neighbours.ts';
+import { nodeFailureChecks, nodeStartupChecks } from './checks/nodes.ts';
 import { objectChecks } from './checks/objects.ts';
 import { operatorChecks } from './checks/operators.ts';
-import { packageChecks } from './checks/packages.ts';
+import { helmChecks } from './checks/packages.ts';
 import { patchChecks } from './checks/patches.ts';
 import { podChecks } from './checks/pods.ts';
 import { policyChecks } from './checks/policies.ts';
-import { routeChecks } from './checks/routes.ts';
+import { ingressChecks } from './checks/routes.ts';
 import { schedulingChecks } from './checks/scheduling.ts';
 import { serviceChecks } from './checks/services.ts';
 import { volumeChecks } from './checks/volumes.ts';
 import { workloadChecks } from './checks/workloads.ts';
 import type { DiagnosisCheck } from './diagnosis-cluster.ts';
 
-/** Checks that only need those of their own stage before them, and nodes. */
+/**
+ * The checks, grouped into stages. A check depends only on ready nodes and on earlier checks in its
+ * own stage.
+ */
 export const stages: readonly (readonly DiagnosisCheck[])[] = [
   keyChecks,
   memberChecks,
-  startChecks,
+  nodeStartupChecks,
   accessChecks,
-  floodChecks,
+  flowControlChecks,
   objectChecks,
   patchChecks,
   admissionChecks,
-  packageChecks,
+  helmChecks,
   schedulingChecks,
-  neighbourChecks,
+  podAffinityChecks,
   podChecks,
   imageChecks,
   workloadChecks,
@@ -44,14 +47,17 @@ export const stages: readonly (readonly DiagnosisCheck[])[] = [
   jobChecks,
   autoscalingChecks,
   volumeChecks,
-  routeChecks,
+  ingressChecks,
   serviceChecks,
   policyChecks,
   logChecks,
-  nameChecks,
+  dnsChecks,
   operatorChecks,
-  nodeChecks,
+  nodeFailureChecks,
 ];
 
-/** What every correct cluster does, from the ground up: what comes first is often to blame for what fails after it. */
-export const tour: readonly DiagnosisCheck[] = stages.flat();
+/**
+ * Every check that a correct cluster must pass. Lower layers come first, because a bug there often
+ * causes later failures too.
+ */
+export const diagnosisChecks: readonly DiagnosisCheck[] = stages.flat();

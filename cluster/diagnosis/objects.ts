@@ -9,12 +9,11 @@ import type {
 } from 'course/kit';
 import type { DiagnosisCluster } from './diagnosis-cluster.ts';
 
-/** Where the tour's Pods are. */
 export const podsUrl = '/api/v1/namespaces/default/pods';
 export const deploymentsUrl = '/apis/apps/v1/namespaces/default/deployments';
 
-/** A Pod of one container. */
-export function makePod(
+/** Builds a Pod with a single container. */
+export function buildPod(
   name: string,
   spec: Partial<PodSpec> = {},
   container: Partial<Container> = {},
@@ -25,13 +24,13 @@ export function makePod(
   };
 }
 
-/** A Deployment whose Pods have the label `app=name`. */
-export function makeDeployment(
+/** Builds a Deployment whose Pods have the label `app=<name>`. */
+export function buildDeployment(
   name: string,
   spec: Partial<Deployment['spec']>,
   container: Partial<Container> = {},
 ): Deployment {
-  const { metadata, spec: pod } = makePod(name, {}, container);
+  const { metadata, spec: pod } = buildPod(name, {}, container);
   const template = { metadata: { labels: metadata!.labels! }, spec: pod! };
   return {
     metadata: { name },
@@ -44,16 +43,18 @@ export interface List<T extends KubernetesObject> {
   readonly items: readonly Stored<T>[];
 }
 
-/** For Pods and nodes. */
+/** Returns whether a Pod's or Node's Ready condition is True. */
 export function isReady({ status }: Pick<Pod, 'status'> | Pick<Node, 'status'>): boolean {
   return (
-    status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false
+    status?.conditions?.some(
+      ({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True',
+    ) ?? false
   );
 }
 
 export const nameOf = ({ metadata }: Stored<object>): string => metadata.name;
 
-/** The Pods with the label `app=name`, by name. */
+/** Lists the Pods with the label `app=<app>`, sorted by name. */
 export async function listPods(
   cluster: DiagnosisCluster,
   app: string,
@@ -61,7 +62,7 @@ export async function listPods(
   return (await cluster.get<List<Pod>>(`${podsUrl}?labelSelector=app%3D${app}`)).items;
 }
 
-/** Wants another number of Pods of a Deployment. */
+/** Sets a Deployment's replica count. */
 export async function scale(
   cluster: DiagnosisCluster,
   name: string,

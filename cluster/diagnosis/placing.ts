@@ -1,21 +1,20 @@
 import type { Node, Pod, PodSpec, Stored, Taint } from 'course/kit';
 import type { DiagnosisCluster } from './diagnosis-cluster.ts';
-import { type List, makePod, nameOf, podsUrl } from './objects.ts';
+import { buildPod, type List, nameOf, podsUrl } from './objects.ts';
 
-/** The nodes of a tour. */
+/** The nodes of the diagnosis cluster. */
 export const nodes = ['node-1', 'node-2', 'node-3'];
 
-/** The label by which Pods choose a node. */
-export const hostname = 'kubernetes.io/hostname';
+export const hostnameLabel = 'kubernetes.io/hostname';
 
-/** Creates Pods with these labels, by default `app=name`. */
+/** Creates one Pod per spec. The labels default to `app=<name>`. */
 export async function createPods(
   cluster: DiagnosisCluster,
   specs: Readonly<Record<string, Partial<PodSpec>>>,
   labels?: Record<string, string>,
 ): Promise<void> {
   for (const [name, spec] of Object.entries(specs)) {
-    const { metadata, ...pod } = makePod(name, spec);
+    const { metadata, ...pod } = buildPod(name, spec);
     await cluster.do('POST', podsUrl, {
       ...pod,
       metadata: { ...metadata, ...(labels && { labels }) },
@@ -23,45 +22,51 @@ export async function createPods(
   }
 }
 
-/** Waits until each Pod is on its node. `none` is for a Pod that must not get one. */
-export async function awaitPlaces(
+/**
+ * Waits until each Pod is on its expected node. Use `none` for a Pod that must stay unscheduled.
+ */
+export async function waitForPlacement(
   cluster: DiagnosisCluster,
-  places: Readonly<Record<string, string>>,
+  expectedNodes: Readonly<Record<string, string>>,
   seconds?: number,
 ): Promise<void> {
-  await cluster.pass(2);
-  await cluster.await(() => placesOf(cluster, Object.keys(places)), places, seconds);
+  await cluster.advanceSeconds(2);
+  await cluster.await(
+    () => getPlacement(cluster, Object.keys(expectedNodes)),
+    expectedNodes,
+    seconds,
+  );
 }
 
-/** The same when it does not matter which Pod is where. */
-export async function awaitSpread(
+/** Waits until the Pods occupy these nodes, regardless of which Pod is on which. */
+export async function waitForSpread(
   cluster: DiagnosisCluster,
   names: readonly string[],
-  places: readonly string[],
+  expectedNodes: readonly string[],
 ): Promise<void> {
-  await cluster.pass(2);
-  const look = async () => Object.values(await placesOf(cluster, names)).sort();
-  await cluster.await(look, places);
+  await cluster.advanceSeconds(2);
+  const readNodes = async () => Object.values(await getPlacement(cluster, names)).sort();
+  await cluster.await(readNodes, expectedNodes);
 }
 
-/** The node of each Pod, or `none`, by the Pod's name. */
-export async function placesOf(
+/** Maps each Pod's name to its node, or to `none` if it's unscheduled. */
+export async function getPlacement(
   cluster: DiagnosisCluster,
   names: readonly string[],
 ): Promise<Readonly<Record<string, string>>> {
   const { items } = await cluster.get<List<Pod>>(podsUrl);
-  const placeOf = (name: string) => items.find((pod) => nameOf(pod) === name)?.spec?.nodeName;
-  return Object.fromEntries(names.map((name) => [name, placeOf(name) || 'none']));
+  const nodeOf = (name: string) => items.find((pod) => nameOf(pod) === name)?.spec?.nodeName;
+  return Object.fromEntries(names.map((name) => [name, nodeOf(name) || 'none']));
 }
 
-/** Makes room for the next check. */
+/** Deletes all Pods to free up the nodes for the next check. */
 export async function removePods(cluster: DiagnosisCluster): Promise<void> {
   await cluster.do('DELETE', podsUrl);
   await cluster.await(async () => (await cluster.get<List<Pod>>(podsUrl)).items.length, 0);
 }
 
-/** Gives a node these taints, and no others. */
-export async function taint(
+/** Replaces a node's taints. */
+export async function setTaints(
   cluster: DiagnosisCluster,
   name: string,
   taints: Taint[],

@@ -5,34 +5,38 @@ import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
 import { adminToken } from './begin-diagnosis.ts';
-import { tour } from './diagnosis.ts';
+import { diagnosisChecks } from './diagnosis.ts';
 import { type DiagnosisCheck, DiagnosisCluster } from './diagnosis-cluster.ts';
 
-/** Something that no correct cluster does. */
+/** A failed check: behavior that no correct cluster shows. */
 export interface Finding extends Seen {
-  /** What was to be seen: `a Deployment has as many Pods as it wants`. */
+  /** The check's name, which states the expected behavior, such as `Ready nodes have no taints.` */
   readonly check: string;
 }
 
-/** The first thing that no correct cluster does. */
+/** The first failed check, with the exercise most likely at fault. */
 export interface DiagnosisFinding extends Finding {
   readonly suspect: string;
-  /** What parts threw until then. */
+  /** The errors that components threw up to that point. */
   readonly faults: readonly ComponentFailure[];
 }
 
-/** Looks at a new cluster as clients do; undefined when everything is as it must be. */
+/**
+ * Runs the checks in order against a fresh cluster. Returns the first failure, or undefined if all
+ * pass.
+ */
 export async function runDiagnosis(
   core: Core,
   { now, nodes }: Pick<LiveClusterOptions, 'now' | 'nodes'>,
-  checks: readonly DiagnosisCheck[] = tour,
+  checks: readonly DiagnosisCheck[] = diagnosisChecks,
 ): Promise<DiagnosisFinding | undefined> {
   const backend = new SimulatedBackend(core, { now, nodes, adminToken, Machine: FakeMachine });
   for (const { images } of Object.values(backend.machines)) images.add('web:2');
   const cluster = new DiagnosisCluster(backend);
   for (const check of checks) {
-    const seen = await runCheck(check, cluster);
-    if (seen) return { check: check.name, suspect: check.suspect, ...seen, faults: backend.faults };
+    const mismatch = await runCheck(check, cluster);
+    if (mismatch)
+      return { check: check.name, suspect: check.suspect, ...mismatch, faults: backend.faults };
   }
   return undefined;
 }

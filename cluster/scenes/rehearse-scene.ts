@@ -5,7 +5,7 @@ import type { Scene } from '#scene';
 import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot, listSimulationParts } from '../../grader/index.ts';
-import { adminToken, beginDiagnosis } from '../diagnosis/begin-diagnosis.ts';
+import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/begin-diagnosis.ts';
 import { storyId } from '../story/story-home.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import { buildSceneBundle, type FallbackMode } from './scene-bundle.ts';
@@ -91,7 +91,7 @@ async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<Scen
   };
   const open = async (isReference: boolean): Promise<SceneCluster> => {
     const bundle = isReference ? await buildSceneBundle(root, ids, ownIds, 'all') : learnerBundle;
-    const initialState = { ...beginDiagnosis(Date.now()), lags: scene.lags };
+    const initialState = { ...createDiagnosisClusterOptions(Date.now()), lags: scene.lags };
     const parts =
       scene.besideCluster && !hasPassed ? await buildSceneBundle(root, ids, [], 'none') : bundle;
     const sandbox = await CoreProcess.start(parts, initialState);

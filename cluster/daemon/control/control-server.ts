@@ -8,8 +8,8 @@ import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.
 import type { OpenCluster } from '../open-cluster.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { ControlLine, ControlRequest } from './control-messages.ts';
-import { reachInside } from './reach-inside.ts';
-import { viewCluster } from './view-cluster.ts';
+import { accessContainer } from './reach-inside.ts';
+import { getClusterView } from './view-cluster.ts';
 
 /** How often to check for changes to send to a `follow` client. */
 const followIntervalMs = 250;
@@ -70,7 +70,7 @@ export class ControlServer {
     const { machines, admin } = this.#cluster;
     switch (request.ask) {
       case 'view':
-        return viewCluster(this.#cluster);
+        return getClusterView(this.#cluster);
       case 'places':
         return machines.reachable;
       case 'get':
@@ -80,7 +80,7 @@ export class ControlServer {
           ? this.#interfere(request.request.deed)
           : admin.ask(request.request);
       case 'inside':
-        return reachInside(machines, request.request);
+        return accessContainer(machines, request.request);
       case 'use':
         return this.#cluster.parts.use(request.exercises);
       case 'stop':
@@ -102,7 +102,7 @@ export class ControlServer {
   async #follow(socket: Socket, send: (view: ClusterView) => void): Promise<void> {
     let previous = '';
     while (!socket.destroyed) {
-      const view = await viewCluster(this.#cluster);
+      const view = await getClusterView(this.#cluster);
       const { at: _, objects, ...rest } = view;
       const current = JSON.stringify([rest, objects.map(({ ageMs: __, ...object }) => object)]);
       if (current !== previous) send(view);

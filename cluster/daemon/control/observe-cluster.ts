@@ -2,8 +2,8 @@ import type { Node, ObjectMeta, Stored } from 'course/kit';
 import type { AdminClient } from '../../supervisor/admin-client.ts';
 import type { MemberView, NodeView, ObjectView } from './cluster-view.ts';
 
-/** What a screen shows of the objects, in this order. */
-const shown = [
+/** The resources that the UI lists, in display order. */
+const displayedResources = [
   ['pods', '/api/v1/pods'],
   ['deployments', '/apis/apps/v1/deployments'],
   ['replicasets', '/apis/apps/v1/replicasets'],
@@ -13,7 +13,7 @@ const shown = [
   ['jobs', '/apis/batch/v1/jobs'],
 ] as const;
 
-const asTable = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
+const tableAcceptHeader = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
 interface Table {
   readonly columnDefinitions: readonly { readonly name: string; readonly priority?: number }[];
@@ -23,14 +23,21 @@ interface Table {
   }[];
 }
 
-/** Columns that stand elsewhere on a screen, or are too long for it. */
-const leftOut = new Set(['Name', 'Age', 'Restarts', 'Cluster-IP', 'External-IP', 'Endpoints']);
+/** Columns that the UI shows elsewhere, or that are too wide for it. */
+const hiddenColumns = new Set([
+  'Name',
+  'Age',
+  'Restarts',
+  'Cluster-IP',
+  'External-IP',
+  'Endpoints',
+]);
 
-/** Reads the objects that a screen shows, as `kubectl get` would. */
+/** Lists the objects for the UI, with the same columns as `kubectl get`. */
 export async function listObjects(client: AdminClient, now: number): Promise<ObjectView[]> {
   const lists = await Promise.all(
-    shown.map(async ([resource, url]) => {
-      const { columnDefinitions, rows } = await client.get<Table>(url, asTable);
+    displayedResources.map(async ([resource, url]) => {
+      const { columnDefinitions, rows } = await client.get<Table>(url, tableAcceptHeader);
       const columns = columnDefinitions.map(({ name, priority = 0 }, at) => ({
         name,
         priority,
@@ -38,15 +45,17 @@ export async function listObjects(client: AdminClient, now: number): Promise<Obj
       }));
       return rows.map(({ cells, object }): ObjectView => {
         const { namespace = '', name, creationTimestamp } = object.metadata;
-        const told = columns.filter((each) => each.priority === 0 && !leftOut.has(each.name));
-        const state = told.map(({ at }) => String(cells[at])).join('  ');
+        const visibleColumns = columns.filter(
+          (each) => each.priority === 0 && !hiddenColumns.has(each.name),
+        );
+        const state = visibleColumns.map(({ at }) => String(cells[at])).join('  ');
         const node = cells[columns.find((each) => each.name === 'Node')?.at ?? -1];
         return {
           resource,
           namespace,
           name,
           state,
-          isWell: isWell(state),
+          isWell: isHealthy(state),
           ...(typeof node === 'string' && node !== '<none>' && { node }),
           ageMs: now - Date.parse(String(creationTimestamp)),
         };
@@ -56,13 +65,19 @@ export async function listObjects(client: AdminClient, now: number): Promise<Obj
   return lists.flat();
 }
 
-/** `2/3` is not well, and neither is a Pod that does not run. */
-function isWell(state: string): boolean {
-  const [, ready, wanted] = /^(\d+)\/(\d+)\b/.exec(state) ?? [];
-  return ready === wanted && !/Error|BackOff|Unknown|Failed|Evicted|Pending/.test(state);
+/**
+ * Returns false if not everything is ready (`2/3`), or if the status shows a Pod that isn't
+ * running.
+ */
+function isHealthy(state: string): boolean {
+  const [, ready, desired] = /^(\d+)\/(\d+)\b/.exec(state) ?? [];
+  return ready === desired && !/Error|BackOff|Unknown|Failed|Evicted|Pending/.test(state);
 }
 
-/** How the nodes are. `isCut` knows those whose connection somebody has cut. */
+/**
+ * Lists the nodes and their status. `isCut` reports whether a node has been disconnected on
+ * purpose.
+ */
 export async function listNodes(
   client: AdminClient,
   isCut: (node: string) => boolean,
@@ -76,14 +91,14 @@ export async function listNodes(
   }));
 }
 
-/** The members of etcd, those that are stopped too. */
+/** Lists all three etcd members, including stopped ones. */
 export function listMembers(
   running: readonly { id: number; leader: number; term: number; revision: number }[],
 ): MemberView[] {
   return [1, 2, 3].map((id) => {
-    const found = running.find((member) => member.id === id);
-    if (!found) return { id, runs: false, leads: false, term: 0, revision: 0 };
-    const { leader, term, revision } = found;
+    const status = running.find((member) => member.id === id);
+    if (!status) return { id, runs: false, leads: false, term: 0, revision: 0 };
+    const { leader, term, revision } = status;
     return { id, runs: true, leads: leader === id, term, revision };
   });
 }

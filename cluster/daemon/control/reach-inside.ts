@@ -3,11 +3,14 @@ import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluste
 import { findIsolation } from '../../runtime/isolation/find-isolation.ts';
 import type { ClusterMachines } from '../cluster-machines.ts';
 
-/** A command of a goal's check must not hold the check for ever. */
-const patienceMs = 10_000;
+/** Keeps a hung command from blocking a goal's check forever. */
+const execTimeoutMs = 10_000;
 
-/** Runs a command in a container, or reads its log. No webhook of a goal can refuse it, because the apiserver is not asked. */
-export async function reachInside(
+/**
+ * Runs a command in a container or reads its log. This bypasses the apiserver, so a goal's
+ * admission webhook can't reject it.
+ */
+export async function accessContainer(
   machines: ClusterMachines,
   { at, command }: InsideRequest,
 ): Promise<InsideAnswer> {
@@ -16,17 +19,17 @@ export async function reachInside(
     const machine = machines.find(at.node);
     if (!machine) throw new Error('the Pod has no node');
     if (!command) {
-      const wish = { follow: false, previous: false, timestamps: false, tailLines: 1000 };
-      const output = await text(await machine.readLog({ to: 'log', at, ...wish }));
+      const logOptions = { follow: false, previous: false, timestamps: false, tailLines: 1000 };
+      const output = await text(await machine.readLog({ to: 'log', at, ...logOptions }));
       return { exitCode: 0, output, errors: '', isConfined };
     }
     const streams = { stdin: false, stdout: true, stderr: true, tty: false };
-    const running = await machine.openTerminal({ to: 'exec', at, command, ...streams });
-    const timer = setTimeout(() => running.kill(), patienceMs);
+    const session = await machine.openTerminal({ to: 'exec', at, command, ...streams });
+    const timer = setTimeout(() => session.kill(), execTimeoutMs);
     const [output, errors, exitCode] = await Promise.all([
-      text(running.stdout),
-      text(running.stderr),
-      running.exitCode,
+      text(session.stdout),
+      text(session.stderr),
+      session.exitCode,
     ]).finally(() => clearTimeout(timer));
     return { exitCode, output, errors, isConfined };
   } catch (error) {

@@ -3,28 +3,31 @@ import type { OpenCluster } from '../open-cluster.ts';
 import type { ClusterView, ComponentView, PartView } from './cluster-view.ts';
 import { listMembers, listNodes, listObjects } from './observe-cluster.ts';
 
-/** Looks at everything that a screen shows of a cluster. Where a debugger has stopped it, nobody waits for its answers. */
-export async function viewCluster(cluster: OpenCluster): Promise<ClusterView> {
+/**
+ * Builds the snapshot of a cluster that the UI shows. If a debugger has paused the cluster, returns
+ * a partial view instead of waiting for it.
+ */
+export async function getClusterView(cluster: OpenCluster): Promise<ClusterView> {
   const { debugServer } = cluster;
-  const answered = new AbortController();
+  const finished = new AbortController();
   const observed = observeCluster(cluster);
   const view = debugServer
-    ? await Promise.race([observed, debugServer.whenPaused(answered.signal)]).finally(() =>
-        answered.abort(),
+    ? await Promise.race([observed, debugServer.whenPaused(finished.signal)]).finally(() =>
+        finished.abort(),
       )
     : await observed;
-  return view ?? viewHalted(cluster);
+  return view ?? getPausedView(cluster);
 }
 
-function viewHalted(cluster: OpenCluster): ClusterView {
+function getPausedView(cluster: OpenCluster): ClusterView {
   const { activity, addons, core, debugServer } = cluster;
-  const place = debugServer?.pausedAt ? core.place(debugServer.pausedAt) : null;
+  const location = debugServer?.pausedAt ? core.place(debugServer.pausedAt) : null;
   return {
     at: clusterNow(),
     objects: [],
     nodes: [],
     members: [],
-    halt: place ?? { file: "one of the course's files", line: 0 },
+    halt: location ?? { file: "one of the course's files", line: 0 },
     addons: addons.views,
     happenings: activity.latest,
     parts: listParts(cluster),
@@ -35,46 +38,47 @@ function viewHalted(cluster: OpenCluster): ClusterView {
 async function observeCluster(cluster: OpenCluster): Promise<ClusterView> {
   const { admin, core, activity, addons } = cluster;
   const at = clusterNow();
-  let trouble: string | undefined;
+  let apiError: string | undefined;
   const [objects, nodes, status] = await Promise.all([
-    // Without etcd or its guards, the apiserver gives nothing. The rest can be shown all the same.
+    // The apiserver can't respond without etcd, authentication and authorization, but the rest of
+    // the view is still useful.
     listObjects(admin, at).catch(() => []),
     listNodes(admin, (name) =>
-      core.deeds.some((deed) => deed.do === 'cut-node' && deed.node === name),
+      core.deeds.some((action) => action.do === 'cut-node' && action.node === name),
     ).catch((error: Error) => {
-      trouble = error.message;
+      apiError = error.message;
       return [];
     }),
     core.ask({ etcd: { call: 'status' } }),
   ]);
-  const running = 'etcd' in status && 'value' in status.etcd ? status.etcd.value : [];
+  const runningMembers = 'etcd' in status && 'value' in status.etcd ? status.etcd.value : [];
   return {
     at,
     objects,
     nodes,
     addons: addons.views,
     happenings: activity.latest,
-    ...(trouble && { trouble }),
+    ...(apiError && { trouble: apiError }),
     parts: listParts(cluster),
     components: listComponents(cluster),
-    members: listMembers(running as Parameters<typeof listMembers>[0]),
+    members: listMembers(runningMembers as Parameters<typeof listMembers>[0]),
   };
 }
 
-/** Why the course's own plays the part of a file that has passed once. */
-export function leftOutNote(id: string, { faults }: Pick<OpenCluster, 'faults'>): string {
+/** Explains why the reference solution has replaced a learner's file that passed its tests. */
+export function describeExcludedPart(id: string, { faults }: Pick<OpenCluster, 'faults'>): string {
   const fault = faults.lastOf(id)?.message;
-  const what = fault
+  const reason = fault
     ? `the cluster can't start with it: ${fault}`
     : 'it brought down the whole cluster';
-  return `${what}\n    The cluster will use the reference solution until you save the file again.`;
+  return `${reason}\n    The cluster will use the reference solution until you save the file again.`;
 }
 
 function listParts(cluster: OpenCluster): PartView[] {
   const { exercises, core, partProblems } = cluster;
   return exercises.map(({ id, title }) => {
     const own = core.own.includes(id);
-    const note = core.leftOut.has(id) ? leftOutNote(id, cluster) : partProblems.get(id);
+    const note = core.leftOut.has(id) ? describeExcludedPart(id, cluster) : partProblems.get(id);
     return { exercise: id, title, own, ...(note && { note }) };
   });
 }
@@ -84,7 +88,7 @@ function listComponents({ core, faults }: OpenCluster): ComponentView[] {
     const until = core.waitingUntil(name);
     const fault = faults.lastOf(name)?.message;
     const stopped = core.deeds.some(
-      (deed) => deed.do === 'stop-component' && deed.component === name,
+      (action) => action.do === 'stop-component' && action.component === name,
     );
     return {
       name,

@@ -1,12 +1,12 @@
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { type List, podsUrl } from '../objects.ts';
 
-const maps = '/api/v1/namespaces/default/configmaps';
-const accounts = '/api/v1/namespaces/default/serviceaccounts';
-const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces';
-const everything = { apiGroups: ['*'], resources: ['*'], verbs: ['*'] };
+const configMapsUrl = '/api/v1/namespaces/default/configmaps';
+const serviceAccountsUrl = '/api/v1/namespaces/default/serviceaccounts';
+const rbacUrl = '/apis/rbac.authorization.k8s.io/v1/namespaces';
+const wildcardRule = { apiGroups: ['*'], resources: ['*'], verbs: ['*'] };
 
-/** What is asked, who comes in, and what they can do. */
+/** Checks request parsing, authentication and authorization. */
 export const accessChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver parses every request correctly.',
@@ -18,10 +18,10 @@ export const accessChecks: readonly DiagnosisCheck[] = [
       cluster.expect(await kindOf(`${podsUrl}?watch=0`), 'PodList');
       const labels = { tour: 'requests' };
       for (const name of ['first', 'second'])
-        await cluster.do('POST', maps, { metadata: { name, labels } });
-      const ours = `${maps}?labelSelector=tour%3Drequests`;
-      await cluster.do('DELETE', ours);
-      cluster.expect((await cluster.get<List<object>>(ours)).items.length, 0);
+        await cluster.do('POST', configMapsUrl, { metadata: { name, labels } });
+      const selectedUrl = `${configMapsUrl}?labelSelector=tour%3Drequests`;
+      await cluster.do('DELETE', selectedUrl);
+      cluster.expect((await cluster.get<List<object>>(selectedUrl)).items.length, 0);
       const { body } = await cluster.ask('GET', '/api/v1/po/web');
       const { message = '' } = body as { message?: string };
       cluster.expect(/Did you mean (.*)\?$/.exec(message)?.[1], '/api/v1/pods/web');
@@ -31,10 +31,10 @@ export const accessChecks: readonly DiagnosisCheck[] = [
     name: 'The apiserver identifies who sent a request.',
     suspect: 'apiserver/authentication',
     async look(cluster) {
-      cluster.expect(await statusFor(cluster, 'nobody-has-this-token'), 401);
-      cluster.expect(await statusFor(cluster, null), 403);
-      await cluster.do('POST', accounts, { metadata: { name: 'guest' } });
-      const token = await tokenOf(cluster, 'guest');
+      cluster.expect(await getListPodsStatus(cluster, 'nobody-has-this-token'), 401);
+      cluster.expect(await getListPodsStatus(cluster, null), 403);
+      await cluster.do('POST', serviceAccountsUrl, { metadata: { name: 'guest' } });
+      const token = await requestToken(cluster, 'guest');
       cluster.expect(await identify(cluster, { token }), {
         username: 'system:serviceaccount:default:guest',
         groups: [
@@ -47,58 +47,58 @@ export const accessChecks: readonly DiagnosisCheck[] = [
         username: 'ada',
         groups: ['system:authenticated'],
       });
-      await cluster.do('DELETE', `${accounts}/guest`);
-      cluster.expect(await statusFor(cluster, token), 401);
+      await cluster.do('DELETE', `${serviceAccountsUrl}/guest`);
+      cluster.expect(await getListPodsStatus(cluster, token), 401);
     },
   },
   {
     name: 'Roles determine what a user may do.',
     suspect: 'apiserver/rbac-authorizer',
     async look(cluster) {
-      await cluster.do('POST', accounts, { metadata: { name: 'reader' } });
-      const token = await tokenOf(cluster, 'reader');
-      cluster.expect(await statusFor(cluster, token), 403);
-      await cluster.do('POST', `${rbac}/kube-system/roles`, {
+      await cluster.do('POST', serviceAccountsUrl, { metadata: { name: 'reader' } });
+      const token = await requestToken(cluster, 'reader');
+      cluster.expect(await getListPodsStatus(cluster, token), 403);
+      await cluster.do('POST', `${rbacUrl}/kube-system/roles`, {
         metadata: { name: 'reader' },
-        rules: [everything],
+        rules: [wildcardRule],
       });
-      await cluster.do('POST', `${rbac}/default/roles`, {
+      await cluster.do('POST', `${rbacUrl}/default/roles`, {
         metadata: { name: 'reader' },
         rules: [
           { apiGroups: [''], resources: ['pods'], verbs: ['get', 'list'] },
-          { ...everything, resources: ['configmaps'], resourceNames: ['open'] },
+          { ...wildcardRule, resources: ['configmaps'], resourceNames: ['open'] },
         ],
       });
-      await cluster.do('POST', `${rbac}/default/rolebindings`, {
+      await cluster.do('POST', `${rbacUrl}/default/rolebindings`, {
         metadata: { name: 'reader' },
         roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' },
         subjects: [{ kind: 'ServiceAccount', name: 'reader', namespace: 'default' }],
       });
-      await cluster.await(() => statusFor(cluster, token), 200);
-      const others = [
+      await cluster.await(() => getListPodsStatus(cluster, token), 200);
+      const forbiddenRequests = [
         ['GET', '/api/v1/namespaces/kube-system/pods'],
-        ['GET', maps],
-        ['GET', `${maps}/closed`],
+        ['GET', configMapsUrl],
+        ['GET', `${configMapsUrl}/closed`],
         ['GET', '/api/v1/watch/namespaces/default/configmaps?fieldSelector=metadata.name%3Dopen'],
         ['GET', `${podsUrl}/some/log`],
         ['DELETE', `${podsUrl}/some`],
       ] as const;
-      for (const [method, url] of others)
+      for (const [method, url] of forbiddenRequests)
         cluster.expect((await cluster.ask(method, url, { token })).status, 403);
-      cluster.expect((await cluster.ask('GET', `${maps}/open`, { token })).status, 404);
-      await cluster.do('DELETE', `${rbac}/default/rolebindings/reader`);
-      await cluster.await(() => statusFor(cluster, token), 403);
+      cluster.expect((await cluster.ask('GET', `${configMapsUrl}/open`, { token })).status, 404);
+      await cluster.do('DELETE', `${rbacUrl}/default/rolebindings/reader`);
+      await cluster.await(() => getListPodsStatus(cluster, token), 403);
     },
   },
 ];
 
-async function statusFor(cluster: DiagnosisCluster, token: string | null): Promise<number> {
+async function getListPodsStatus(cluster: DiagnosisCluster, token: string | null): Promise<number> {
   return (await cluster.ask('GET', podsUrl, { token })).status;
 }
 
-async function tokenOf(cluster: DiagnosisCluster, account: string): Promise<string> {
+async function requestToken(cluster: DiagnosisCluster, account: string): Promise<string> {
   const kind = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' };
-  const url = `${accounts}/${account}/token`;
+  const url = `${serviceAccountsUrl}/${account}/token`;
   const { status } = await cluster.do<{ status: { token: string } }>('POST', url, {
     ...kind,
     spec: {},
@@ -106,13 +106,13 @@ async function tokenOf(cluster: DiagnosisCluster, account: string): Promise<stri
   return status.token;
 }
 
-/** What the apiserver says who somebody is. */
-async function identify(cluster: DiagnosisCluster, who: { token?: string; as?: string }) {
+/** Returns the user name and groups that the apiserver assigns to these credentials. */
+async function identify(cluster: DiagnosisCluster, credentials: { token?: string; as?: string }) {
   const kind = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
   const url = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
   const { status } = await cluster.do<{
     status: { userInfo: { username: string; groups?: string[] } };
-  }>('POST', url, kind, who);
+  }>('POST', url, kind, credentials);
   const { username, groups = [] } = status.userInfo;
   return { username, groups: [...groups].sort() };
 }

@@ -1,10 +1,10 @@
 import type { Deployment } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
-import { deploymentsUrl, makeDeployment, scale } from '../objects.ts';
+import { buildDeployment, deploymentsUrl, scale } from '../objects.ts';
 
-const scalersUrl = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
+const autoscalersUrl = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
 
-/** How many replicas an autoscaler wants. */
+/** Checks the replica counts that a HorizontalPodAutoscaler chooses. */
 export const autoscalingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An autoscaler doubles a Deployment whose Pods use twice their target.',
@@ -12,10 +12,10 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const machines = Object.values(cluster.machines);
       for (const machine of machines) machine.memoryBytes = 100 * 2 ** 20;
-      await startScaler(cluster, 'busy', 2, {
+      await createAutoscaledDeployment(cluster, 'busy', 2, {
         minReplicas: 1,
         maxReplicas: 4,
-        metrics: [{ type: 'Resource', resource: { name: 'memory', target: half } }],
+        metrics: [{ type: 'Resource', resource: { name: 'memory', target: halfOfUsage } }],
       });
       await cluster.await(() => countReplicas(cluster, 'busy'), 4, 60);
       for (const machine of machines) machine.memoryBytes = 0;
@@ -25,28 +25,31 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
     name: 'An autoscaler keeps a Deployment within its bounds, and ignores one that is scaled to 0.',
     suspect: 'addons/horizontal-pod-autoscaler',
     async look(cluster) {
-      await startScaler(cluster, 'elastic', 1, { minReplicas: 2, maxReplicas: 3 });
+      await createAutoscaledDeployment(cluster, 'elastic', 1, { minReplicas: 2, maxReplicas: 3 });
       await cluster.await(() => countReplicas(cluster, 'elastic'), 2);
       await scale(cluster, 'elastic', 5);
       await cluster.await(() => countReplicas(cluster, 'elastic'), 3);
       await scale(cluster, 'elastic', 0);
-      await cluster.pass(20);
+      await cluster.advanceSeconds(20);
       cluster.expect(await countReplicas(cluster, 'elastic'), 0);
     },
   },
 ];
 
-const half = { type: 'AverageValue', averageValue: '50Mi' };
+const halfOfUsage = { type: 'AverageValue', averageValue: '50Mi' };
 
-async function startScaler(
+async function createAutoscaledDeployment(
   cluster: DiagnosisCluster,
   name: string,
   replicas: number,
   spec: object,
 ): Promise<void> {
-  await cluster.do('POST', deploymentsUrl, makeDeployment(name, { replicas }));
+  await cluster.do('POST', deploymentsUrl, buildDeployment(name, { replicas }));
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name };
-  await cluster.do('POST', scalersUrl, { metadata: { name }, spec: { scaleTargetRef, ...spec } });
+  await cluster.do('POST', autoscalersUrl, {
+    metadata: { name },
+    spec: { scaleTargetRef, ...spec },
+  });
 }
 
 async function countReplicas(cluster: DiagnosisCluster, name: string): Promise<number | undefined> {

@@ -2,25 +2,35 @@ import { writeRequest } from '../../client/backend.ts';
 import { adminToken } from '../begin-diagnosis.ts';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 
-const flood = 200;
+const floodSize = 200;
 
-/** Who is answered first when there are too few seats. */
-export const floodChecks: readonly DiagnosisCheck[] = [
+/**
+ * Checks that API Priority and Fairness queues requests fairly when the apiserver is overloaded.
+ */
+export const flowControlChecks: readonly DiagnosisCheck[] = [
   {
     name: "A quiet client doesn't wait behind another client's flood.",
     suspect: 'apiserver/flow-control',
     async look(cluster) {
-      const ask = (as: string) => ({ web: writeRequest('GET', '/api', { token: adminToken, as }) });
-      const requests = [...Array.from({ length: flood }, () => ask('loud')), ask('quiet')];
-      const answers = await cluster.askAtOnce(
+      const requestAs = (as: string) => ({
+        web: writeRequest('GET', '/api', { token: adminToken, as }),
+      });
+      const requests = [
+        ...Array.from({ length: floodSize }, () => requestAs('loud')),
+        requestAs('quiet'),
+      ];
+      const responses = await cluster.sendConcurrently(
         requests,
-        `GET /api, ${flood} times by one user and then once by another`,
+        `GET /api, ${floodSize} times by one user and then once by another`,
       );
-      const last = Math.max(...answers.map(({ id }) => id));
-      const place = answers.findIndex(({ id }) => id === last);
-      cluster.expect(answers[place]?.web.status, 200);
-      if (place > flood / 2)
-        throw cluster.fail('an early response for the quiet user', `response number ${place + 1}`);
+      const quietRequestId = Math.max(...responses.map(({ id }) => id));
+      const position = responses.findIndex(({ id }) => id === quietRequestId);
+      cluster.expect(responses[position]?.web.status, 200);
+      if (position > floodSize / 2)
+        throw cluster.fail(
+          'an early response for the quiet user',
+          `response number ${position + 1}`,
+        );
     },
   },
 ];

@@ -1,13 +1,13 @@
 import type { Container, Node, Pod } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
-import { type List, makePod, podsUrl } from '../objects.ts';
+import { buildPod, type List, podsUrl } from '../objects.ts';
 import { removePods } from '../placing.ts';
 
 const [pullingNode, fullNode] = ['node-2', 'node-3'];
 const suspect = 'kubelet/image-store';
 const [pulled, present] = [['Pulling', 'Successfully pulled'], ['already present']];
 
-/** What kubelets do with images. */
+/** Checks how the kubelet pulls and garbage-collects images. */
 export const imageChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A node pulls an image according to the pull policy, and lists it under its full name.',
@@ -31,19 +31,20 @@ export const imageChecks: readonly DiagnosisCheck[] = [
   {
     name: 'When its disk is 85% full, a node removes unused images, oldest first, until it is down to 80%.',
     suspect,
-    // The numbers follow from the layers and the disk in cluster/kubernetes/node/images/manifest.ts.
+    // The numbers are derived from the layer and disk sizes in
+    // cluster/kubernetes/node/images/manifest.ts.
     async look(cluster) {
       for (const [index, version] of [1, 2, 3, 4, 5, 1].entries()) {
         await runImages(cluster, `tool-${index}`, [`tool:${version}`]);
         await cluster.do('DELETE', `${podsUrl}/tool-${index}`);
-        await cluster.pass(3);
+        await cluster.advanceSeconds(3);
       }
       const expectTools = async (...versions: number[]) => {
-        await cluster.pass(12);
+        await cluster.advanceSeconds(12);
         const tags = versions.map((version) => `docker.io/library/tool:${version}`);
         cluster.expect(await listTags(cluster, fullNode, '/tool:'), tags);
       };
-      // Earlier checks can have left `web` on the node.
+      // Earlier checks may have left `web` on the node.
       await runImages(cluster, 'to-83-percent', ['web', ...listFillers(1, 15)]);
       await expectTools(1, 2, 3, 4, 5);
       await runImages(cluster, 'to-86-percent', listFillers(16, 16));
@@ -63,7 +64,7 @@ function listFillers(first: number, last: number): string[] {
 
 function createPod(cluster: DiagnosisCluster, name: string, node: string, containers: Container[]) {
   for (const { image = '' } of containers) cluster.machines[node]!.images.add(image);
-  return cluster.do('POST', podsUrl, makePod(name, { nodeName: node, containers }));
+  return cluster.do('POST', podsUrl, buildPod(name, { nodeName: node, containers }));
 }
 
 async function runImages(cluster: DiagnosisCluster, name: string, images: readonly string[]) {
@@ -73,26 +74,31 @@ async function runImages(cluster: DiagnosisCluster, name: string, images: readon
   await cluster.await(readPhase, 'Running');
 }
 
-/** Creates a Pod, and waits for what its events say about its image. */
+/** Creates a Pod and waits for its image-related Events to match. */
 async function expectPull(
   cluster: DiagnosisCluster,
   name: string,
   image: string,
   imagePullPolicy: NonNullable<Container['imagePullPolicy']>,
-  told: readonly string[],
+  expectedEvents: readonly string[],
 ): Promise<void> {
   await createPod(cluster, name, pullingNode, [{ name: 'main', image, imagePullPolicy }]);
   const url = `/api/v1/namespaces/default/events?fieldSelector=involvedObject.name%3D${name}`;
-  const words = /Pulling|Successfully pulled|already present|is not present|Failed to pull/;
+  const imageEventPattern =
+    /Pulling|Successfully pulled|already present|is not present|Failed to pull/;
   await cluster.await(async () => {
     const { items } = await cluster.get<List<{ metadata?: object; message?: string }>>(url);
-    return items.flatMap(({ message = '' }) => words.exec(message) ?? []).sort();
-  }, told);
+    return items.flatMap(({ message = '' }) => imageEventPattern.exec(message) ?? []).sort();
+  }, expectedEvents);
 }
 
-/** The names with a tag in a Node's status that contain this text. */
-async function listTags(cluster: DiagnosisCluster, node: string, text: string): Promise<string[]> {
+/** Returns the tagged image names in a Node's status that contain the substring. */
+async function listTags(
+  cluster: DiagnosisCluster,
+  node: string,
+  substring: string,
+): Promise<string[]> {
   const { status } = await cluster.get<Node>(`/api/v1/nodes/${node}`);
   const names = (status?.images ?? []).flatMap((image) => image.names ?? []);
-  return names.filter((name) => name.includes(text) && !name.includes('@')).sort();
+  return names.filter((name) => name.includes(substring) && !name.includes('@')).sort();
 }

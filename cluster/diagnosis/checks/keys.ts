@@ -1,9 +1,9 @@
 import { type KeyValueEvent, prefixEnd, type WatchResponse } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
-const all = { rangeEnd: prefixEnd('/tour/') };
+const wholePrefix = { rangeEnd: prefixEnd('/tour/') };
 
-/** What etcd does with keys. */
+/** Checks etcd's key-value API: revisions, transactions, watches and leases. */
 export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'etcd keeps every version of a key until you compact it.',
@@ -16,14 +16,18 @@ export const keyChecks: readonly DiagnosisCheck[] = [
       cluster.expect(await read(cluster), latest);
       const before = ['/tour/a=two (version 1)', '/tour/b=one (version 1)'];
       cluster.expect(await read(cluster, revision - 1), before);
-      const { deleted } = await cluster.etcd({ call: 'deleteRange', key: '/tour/', options: all });
+      const { deleted } = await cluster.etcd({
+        call: 'deleteRange',
+        key: '/tour/',
+        options: wholePrefix,
+      });
       cluster.expect(deleted, 2);
       cluster.expect(await read(cluster), []);
       cluster.expect(await read(cluster, revision), latest);
       await put(cluster, '/tour/b', 'four');
       cluster.expect(await read(cluster), ['/tour/b=four (version 1)']);
       await cluster.etcd({ call: 'compact', revision });
-      const options = { ...all, revision: revision - 1 };
+      const options = { ...wholePrefix, revision: revision - 1 };
       const { refused } = await cluster.etcd({ call: 'range', key: '/tour/', options });
       cluster.expect(refused, 'Compacted');
     },
@@ -33,18 +37,18 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     suspect: 'etcd/txn-cas-cad',
     async look(cluster) {
       await put(cluster, '/tour/lock', 'free');
-      const first = await swap(cluster, 'free', 'ada');
+      const first = await compareAndSwap(cluster, 'free', 'ada');
       cluster.expect(first.succeeded, true);
       cluster.expect(await read(cluster), [
         '/tour/b=four (version 1)',
         '/tour/holder=ada (version 1)',
         '/tour/lock=ada (version 2)',
       ]);
-      const second = await swap(cluster, 'free', 'bob');
+      const second = await compareAndSwap(cluster, 'free', 'bob');
       cluster.expect(second.succeeded, false);
       cluster.expect(second.revision - first.revision, 0);
       await cluster.etcd({ call: 'range', key: '/tour/holder' });
-      const { kvs } = await cluster.etcd({ call: 'range', key: '/tour/', options: all });
+      const { kvs } = await cluster.etcd({ call: 'range', key: '/tour/', options: wholePrefix });
       const revisions = kvs.slice(1).map(({ modRevision }) => modRevision - first.revision);
       cluster.expect(revisions, [0, 0]);
     },
@@ -54,7 +58,10 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     suspect: 'etcd/watch',
     async look(cluster) {
       const start = (await put(cluster, '/tour/news', '1')) - 1;
-      const live = await cluster.watchKeys({ key: '/tour/', options: { ...all, prevKv: true } });
+      const live = await cluster.watchKeys({
+        key: '/tour/',
+        options: { ...wholePrefix, prevKv: true },
+      });
       const replay = await cluster.watchKeys({
         key: '/tour/news',
         options: { startRevision: start + 1, filters: ['nodelete'] },
@@ -62,28 +69,28 @@ export const keyChecks: readonly DiagnosisCheck[] = [
       await put(cluster, '/tour/news', '2');
       await cluster.etcd({ call: 'deleteRange', key: '/tour/news' });
       await put(cluster, '/tour0', 'not below /tour/');
-      await cluster.pass(1);
-      cluster.expect(tellEvents(live()), ['PUT 2 after 1', 'DELETE after 2']);
-      cluster.expect(tellEvents(replay()), ['PUT 1', 'PUT 2']);
+      await cluster.advanceSeconds(1);
+      cluster.expect(formatEvents(live()), ['PUT 2 after 1', 'DELETE after 2']);
+      cluster.expect(formatEvents(replay()), ['PUT 1', 'PUT 2']);
       await put(cluster, '/tour/news', '3');
-      await cluster.pass(1);
-      cluster.expect(tellEvents(live()), ['PUT 3']);
+      await cluster.advanceSeconds(1);
+      cluster.expect(formatEvents(live()), ['PUT 3']);
     },
   },
   {
     name: 'An etcd watch is canceled if the next revision it needs has been compacted.',
     suspect: 'etcd/watch',
     async look(cluster) {
-      const gone = await put(cluster, '/tour/old', '1');
+      const compacted = await put(cluster, '/tour/old', '1');
       const next = await put(cluster, '/tour/old', '2');
-      await cluster.etcd({ call: 'compact', revision: gone });
-      for (const [startRevision, told] of [
-        [gone, 'canceled, with the compacted revision'],
+      await cluster.etcd({ call: 'compact', revision: compacted });
+      for (const [startRevision, expected] of [
+        [compacted, 'canceled, with the compacted revision'],
         [next, 'PUT 2'],
       ] as const) {
         const watch = await cluster.watchKeys({ key: '/tour/old', options: { startRevision } });
-        await cluster.pass(1);
-        cluster.expect(tellWatch(watch()), [told]);
+        await cluster.advanceSeconds(1);
+        cluster.expect(formatWatch(watch()), [expected]);
       }
     },
   },
@@ -93,27 +100,27 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       await cluster.etcd({ call: 'grant', lease: 7, ttl: 30 });
       await put(cluster, '/tour/session', 'ada', 7);
-      const isThere = async () => {
+      const sessionExists = async () => {
         const { count } = await cluster.etcd({ call: 'range', key: '/tour/session' });
         return count === 1;
       };
-      await cluster.pass(20);
+      await cluster.advanceSeconds(20);
       const { ttl, grantedTtl, keys } = await cluster.etcd({ call: 'timeToLive', lease: 7 });
       cluster.expect({ grantedTtl, keys }, { grantedTtl: 30, keys: ['/tour/session'] });
       cluster.expect(ttl <= 10 && ttl >= 8 ? 'about 10 s' : `${ttl} s`, 'about 10 s');
       await cluster.etcd({ call: 'keepAlive', lease: 7 });
-      await cluster.pass(25);
-      cluster.expect(await isThere(), true);
-      await cluster.pass(7);
-      cluster.expect(await isThere(), false);
+      await cluster.advanceSeconds(25);
+      cluster.expect(await sessionExists(), true);
+      await cluster.advanceSeconds(7);
+      cluster.expect(await sessionExists(), false);
       await cluster.etcd({ call: 'grant', lease: 8, ttl: 600 });
       await put(cluster, '/tour/session', 'bob', 8);
       await put(cluster, '/tour/guest', 'eve', 8);
       await cluster.etcd({ call: 'deleteRange', key: '/tour/guest' });
-      const left = await cluster.etcd({ call: 'timeToLive', lease: 8 });
-      cluster.expect(left.keys, ['/tour/session']);
+      const remaining = await cluster.etcd({ call: 'timeToLive', lease: 8 });
+      cluster.expect(remaining.keys, ['/tour/session']);
       await cluster.etcd({ call: 'revoke', lease: 8 });
-      cluster.expect(await isThere(), false);
+      cluster.expect(await sessionExists(), false);
     },
   },
 ];
@@ -129,12 +136,12 @@ async function put(
 }
 
 async function read(cluster: DiagnosisCluster, revision = 0): Promise<string[]> {
-  const options = { ...all, revision };
+  const options = { ...wholePrefix, revision };
   const { kvs = [] } = await cluster.etcd({ call: 'range', key: '/tour/', options });
   return kvs.map(({ key, value, version }) => `${key}=${value} (version ${version})`);
 }
 
-function swap(cluster: DiagnosisCluster, from: string, to: string) {
+function compareAndSwap(cluster: DiagnosisCluster, from: string, to: string) {
   const request = {
     compare: [{ key: '/tour/lock', target: 'value', result: '=', than: from }],
     success: [
@@ -146,14 +153,14 @@ function swap(cluster: DiagnosisCluster, from: string, to: string) {
   return cluster.etcd({ call: 'txn', request });
 }
 
-/** The events of a watch, or why it has ended. */
-function tellWatch(responses: readonly object[]): string[] {
-  const end = (responses as WatchResponse[]).find(({ canceled }) => canceled);
-  if (!end) return tellEvents(responses);
-  return [end.compactRevision ? 'canceled, with the compacted revision' : 'canceled'];
+/** Formats a watch's events, or the reason it was canceled. */
+function formatWatch(responses: readonly object[]): string[] {
+  const cancellation = (responses as WatchResponse[]).find(({ canceled }) => canceled);
+  if (!cancellation) return formatEvents(responses);
+  return [cancellation.compactRevision ? 'canceled, with the compacted revision' : 'canceled'];
 }
 
-function tellEvents(responses: readonly object[]): string[] {
+function formatEvents(responses: readonly object[]): string[] {
   const events = (responses as WatchResponse[]).flatMap((response) => response.events);
   return events.map(({ type, kv, prevKv }: KeyValueEvent) => {
     const after = prevKv ? ` after ${prevKv.value}` : '';

@@ -4,7 +4,7 @@ import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 const path = '/var/log/pods/default_bell_1/bell/0.log';
 const text = '2026-12-21T09:00:00Z stdout F ding\n2026-12-21T09:00:01Z stdout F do';
 
-/** What becomes of the lines that containers print. */
+/** Checks the log collector. */
 export const logChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The collector delivers log lines before it records how far it has read.',
@@ -16,15 +16,17 @@ export const logChecks: readonly DiagnosisCheck[] = [
   },
 ];
 
-/** Shows the collector a log with a line and a half, and tells what it wants to be done. */
+/**
+ * Feeds the collector a log with one and a half lines, and describes the actions that it requests.
+ */
 async function collect(cluster: DiagnosisCluster): Promise<string[]> {
-  const { deeds } = await cluster.question<CollectLogsResponse>('log collector', {
+  const { deeds } = await cluster.queryComponent<CollectLogsResponse>('log collector', {
     logs: [{ path, files: [{ id: '1', size: text.length }] }],
     texts: [{ file: '1', position: 0, text }],
   });
-  return deeds.map((deed) =>
-    deed.do === 'send'
-      ? `deliver ${deed.lines.map((line) => line.text).join(', ')}`
-      : `read up to ${deed.checkpoint.position}`,
+  return deeds.map((action) =>
+    action.do === 'send'
+      ? `deliver ${action.lines.map((line) => line.text).join(', ')}`
+      : `read up to ${action.checkpoint.position}`,
   );
 }

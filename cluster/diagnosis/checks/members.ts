@@ -1,23 +1,23 @@
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
-/** What the members of etcd do when some of them crash. */
+/** Checks that etcd survives member crashes. */
 export const memberChecks: readonly DiagnosisCheck[] = [
   {
     name: 'If the etcd leader crashes, another member takes over.',
     suspect: 'etcd/raft-leader-election',
     async look(cluster) {
       for (const round of [1, 2, 3]) {
-        const { leader } = await onlyView(cluster);
+        const { leader } = await waitForLeader(cluster);
         await cluster.interfere({ do: 'stop-member', member: leader });
-        await cluster.pass(5);
-        const next = await onlyView(cluster);
+        await cluster.advanceSeconds(5);
+        const next = await waitForLeader(cluster);
         cluster.expect(
           next.leader === leader ? 'the crashed member' : 'another member',
           'another member',
         );
         await cluster.etcd({ call: 'put', key: '/members/round', value: String(round) });
         await cluster.interfere({ do: 'start-member', member: leader });
-        await cluster.pass(2);
+        await cluster.advanceSeconds(2);
       }
     },
   },
@@ -25,40 +25,40 @@ export const memberChecks: readonly DiagnosisCheck[] = [
     name: 'All etcd members have the same keys, even after they all crash.',
     suspect: 'etcd/raft-log-replication',
     async look(cluster) {
-      const { leader } = await onlyView(cluster);
+      const { leader } = await waitForLeader(cluster);
       const follower = (leader % 3) + 1;
       await cluster.interfere({ do: 'stop-member', member: follower });
       for (const value of ['a', 'b', 'c'])
         await cluster.etcd({ call: 'put', key: '/members/letter', value });
       await cluster.interfere({ do: 'start-member', member: follower });
-      await cluster.await(() => revisionsOf(cluster), 'the same revision on all three');
+      await cluster.await(() => describeRevisions(cluster), 'the same revision on all three');
       for (const member of [1, 2, 3]) await cluster.interfere({ do: 'stop-member', member });
       for (const member of [1, 2, 3]) await cluster.interfere({ do: 'start-member', member });
-      await cluster.pass(5);
+      await cluster.advanceSeconds(5);
       const { kvs } = await cluster.etcd({ call: 'range', key: '/members/letter' });
       cluster.expect(
         kvs.map(({ value }) => value),
         ['c'],
       );
-      await cluster.await(() => revisionsOf(cluster), 'the same revision on all three');
+      await cluster.await(() => describeRevisions(cluster), 'the same revision on all three');
     },
   },
 ];
 
-/** What all members that run say of the leader. */
-async function onlyView(cluster: DiagnosisCluster): Promise<{ readonly leader: number }> {
-  const look = async () => {
+/** Waits until all running members agree on a leader, then returns one member's status. */
+async function waitForLeader(cluster: DiagnosisCluster): Promise<{ readonly leader: number }> {
+  const describeAgreement = async () => {
     const status = await cluster.etcd({ call: 'status' });
     const views = new Set(status.map(({ leader, term }) => `${leader} in term ${term}`));
     return views.size === 1 && status[0]!.leader !== 0
       ? 'all members agree on the leader'
       : [...views].join('; ');
   };
-  await cluster.await(look, 'all members agree on the leader');
+  await cluster.await(describeAgreement, 'all members agree on the leader');
   return (await cluster.etcd({ call: 'status' }))[0]!;
 }
 
-async function revisionsOf(cluster: DiagnosisCluster): Promise<string> {
+async function describeRevisions(cluster: DiagnosisCluster): Promise<string> {
   const status = await cluster.etcd({ call: 'status' });
   const revisions = status.map(({ revision }) => revision);
   const areSame = revisions.length === 3 && new Set(revisions).size === 1;

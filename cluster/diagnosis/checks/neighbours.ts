@@ -1,23 +1,34 @@
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
-import { awaitPlaces, awaitSpread, createPods, hostname, nodes, removePods } from '../placing.ts';
+import {
+  createPods,
+  hostnameLabel,
+  nodes,
+  removePods,
+  waitForPlacement,
+  waitForSpread,
+} from '../placing.ts';
 
-/** How the scheduler places Pods beside other Pods. */
-export const neighbourChecks: readonly DiagnosisCheck[] = [
+/** Checks inter-Pod affinity and topology spread constraints. */
+export const podAffinityChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Pods run on the same node or on different nodes, according to their affinity.',
     suspect: 'scheduler/pod-affinity-and-spread',
     async look(cluster) {
-      const apart = { affinity: { podAntiAffinity: termFor('apart') } };
+      const antiAffinitySpec = { affinity: { podAntiAffinity: requiredTermFor('apart') } };
       const labels = { app: 'apart' };
-      await createPods(cluster, { 'apart-1': apart, 'apart-2': apart, 'apart-3': apart }, labels);
-      await cluster.pass(1);
+      await createPods(
+        cluster,
+        { 'apart-1': antiAffinitySpec, 'apart-2': antiAffinitySpec, 'apart-3': antiAffinitySpec },
+        labels,
+      );
+      await cluster.advanceSeconds(1);
       await createPods(cluster, { 'not-wanted': {} }, labels);
       const names = ['apart-1', 'apart-2', 'apart-3', 'not-wanted'];
-      await awaitSpread(cluster, names, [...nodes, 'none']);
-      await createPods(cluster, { host: { nodeSelector: { [hostname]: 'node-2' } } });
-      await awaitPlaces(cluster, { host: 'node-2' });
-      await createPods(cluster, { friend: { affinity: { podAffinity: termFor('host') } } });
-      await awaitPlaces(cluster, { friend: 'node-2' });
+      await waitForSpread(cluster, names, [...nodes, 'none']);
+      await createPods(cluster, { host: { nodeSelector: { [hostnameLabel]: 'node-2' } } });
+      await waitForPlacement(cluster, { host: 'node-2' });
+      await createPods(cluster, { friend: { affinity: { podAffinity: requiredTermFor('host') } } });
+      await waitForPlacement(cluster, { friend: 'node-2' });
     },
   },
   {
@@ -26,7 +37,7 @@ export const neighbourChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const constraint = {
         maxSkew: 1,
-        topologyKey: hostname,
+        topologyKey: hostnameLabel,
         whenUnsatisfiable: 'DoNotSchedule',
         labelSelector: { matchLabels: { app: 'spread' } },
       };
@@ -34,13 +45,13 @@ export const neighbourChecks: readonly DiagnosisCheck[] = [
       const spec = { topologySpreadConstraints: [constraint] };
       const specs = Object.fromEntries(names.map((name) => [name, spec]));
       await createPods(cluster, specs, { app: 'spread' });
-      await awaitSpread(cluster, names, [...nodes, ...nodes].sort());
+      await waitForSpread(cluster, names, [...nodes, ...nodes].sort());
       await removePods(cluster);
     },
   },
 ];
 
-function termFor(app: string) {
-  const term = { topologyKey: hostname, labelSelector: { matchLabels: { app } } };
+function requiredTermFor(app: string) {
+  const term = { topologyKey: hostnameLabel, labelSelector: { matchLabels: { app } } };
   return { requiredDuringSchedulingIgnoredDuringExecution: [term] };
 }

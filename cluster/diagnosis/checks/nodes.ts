@@ -1,17 +1,17 @@
 import type { Lease, Node } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import {
+  buildDeployment,
   deploymentsUrl,
   isReady,
   type List,
   listPods,
-  makeDeployment,
   nameOf,
 } from '../objects.ts';
 import { nodes } from '../placing.ts';
 
-/** Without nodes, there is nothing else to see. */
-export const startChecks: readonly DiagnosisCheck[] = [
+/** Checks that nodes register and stay healthy. Later stages need working nodes. */
+export const nodeStartupChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Nodes register and become ready.',
     suspect: 'kubelet/node-registration-heartbeat',
@@ -29,7 +29,7 @@ export const startChecks: readonly DiagnosisCheck[] = [
       const url = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1';
       const { spec: before } = await cluster.get<Lease>(url);
       cluster.expect(before?.holderIdentity, 'node-1');
-      await cluster.pass(15);
+      await cluster.advanceSeconds(15);
       const { spec: after } = await cluster.get<Lease>(url);
       const isNewer = String(after?.renewTime) > String(before?.renewTime);
       cluster.expect(isNewer ? 'a new renewTime' : 'the old renewTime', 'a new renewTime');
@@ -41,70 +41,81 @@ export const startChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const read = async () => (await cluster.get<Node>('/api/v1/nodes/node-1')).status ?? {};
       const before = await read();
-      await cluster.pass(15);
+      await cluster.advanceSeconds(15);
       const { conditions = [], capacity, allocatable } = await read();
-      const told = conditions.map(({ type, status }) => `${type} ${status}`).sort();
+      const summaries = conditions.map(({ type, status }) => `${type} ${status}`).sort();
       const healthy = ['DiskPressure False', 'MemoryPressure False', 'PIDPressure False'];
-      cluster.expect(told, [...healthy, 'Ready True']);
-      const since = conditions.map(({ type, lastTransitionTime }) => [type, lastTransitionTime]);
-      const earlier = (before.conditions ?? []).map((each) => [each.type, each.lastTransitionTime]);
-      cluster.expect(since, earlier);
+      cluster.expect(summaries, [...healthy, 'Ready True']);
+      const transitionTimes = conditions.map(({ type, lastTransitionTime }) => [
+        type,
+        lastTransitionTime,
+      ]);
+      const previousTransitionTimes = (before.conditions ?? []).map((each) => [
+        each.type,
+        each.lastTransitionTime,
+      ]);
+      cluster.expect(transitionTimes, previousTransitionTimes);
       cluster.expect(allocatable, capacity);
     },
   },
 ];
 
-async function findNodes(cluster: DiagnosisCluster, isWanted: (node: Node) => boolean) {
+async function findNodes(cluster: DiagnosisCluster, predicate: (node: Node) => boolean) {
   const { items } = await cluster.get<List<Node>>('/api/v1/nodes');
-  return items.filter(isWanted).map(nameOf);
+  return items.filter(predicate).map(nameOf);
 }
 
 function hasNoTaint({ spec }: Node): boolean {
   return (spec?.taints ?? []).length === 0;
 }
 
-/** What becomes of the Pods of a node that is lost. */
-export const nodeChecks: readonly DiagnosisCheck[] = [
+/** Checks that the Pods of an unreachable node are replaced. */
+export const nodeFailureChecks: readonly DiagnosisCheck[] = [
   {
     name: 'If a node stops sending heartbeats, its Pods are replaced on other nodes.',
     suspect: 'controllers/node-lifecycle',
     async look(cluster) {
-      const deployment = makeDeployment('mover', { replicas: 3 });
-      deployment.spec!.template.spec!.tolerations = ['not-ready', 'unreachable'].map((what) => ({
-        key: `node.kubernetes.io/${what}`,
-        operator: 'Exists',
-        effect: 'NoExecute',
-        tolerationSeconds: 20,
-      }));
+      const deployment = buildDeployment('mover', { replicas: 3 });
+      deployment.spec!.template.spec!.tolerations = ['not-ready', 'unreachable'].map(
+        (taintName) => ({
+          key: `node.kubernetes.io/${taintName}`,
+          operator: 'Exists',
+          effect: 'NoExecute',
+          tolerationSeconds: 20,
+        }),
+      );
       await cluster.do('POST', deploymentsUrl, deployment);
-      await cluster.await(async () => (await readyPlaces(cluster)).length, 3);
-      const [lost = ''] = await readyPlaces(cluster);
-      await cluster.interfere({ do: 'cut-node', node: lost });
-      await cluster.pass(20);
-      cluster.expect(await tellNode(cluster, lost), 'Ready True, taints: none');
-      const silent = 'Ready Unknown, taints: node.kubernetes.io/unreachable';
-      await cluster.await(() => tellNode(cluster, lost), silent, 60);
-      await cluster.pass(10);
-      cluster.expect((await readyPlaces(cluster)).length < 3 ? 'not yet' : 'too early', 'not yet');
+      await cluster.await(async () => (await getReadyPodNodes(cluster)).length, 3);
+      const [lostNode = ''] = await getReadyPodNodes(cluster);
+      await cluster.interfere({ do: 'cut-node', node: lostNode });
+      await cluster.advanceSeconds(20);
+      cluster.expect(await describeNode(cluster, lostNode), 'Ready True, taints: none');
+      const unreachable = 'Ready Unknown, taints: node.kubernetes.io/unreachable';
+      await cluster.await(() => describeNode(cluster, lostNode), unreachable, 60);
+      await cluster.advanceSeconds(10);
+      cluster.expect(
+        (await getReadyPodNodes(cluster)).length < 3 ? 'not yet' : 'too early',
+        'not yet',
+      );
       const isReplaced = async () => {
-        const places = await readyPlaces(cluster);
-        return places.length === 3 && !places.includes(lost);
+        const podNodes = await getReadyPodNodes(cluster);
+        return podNodes.length === 3 && !podNodes.includes(lostNode);
       };
       await cluster.await(isReplaced, true, 60);
-      await cluster.interfere({ do: 'reconnect-node', node: lost });
-      await cluster.await(() => tellNode(cluster, lost), 'Ready True, taints: none', 60);
+      await cluster.interfere({ do: 'reconnect-node', node: lostNode });
+      await cluster.await(() => describeNode(cluster, lostNode), 'Ready True, taints: none', 60);
     },
   },
 ];
 
-async function tellNode(cluster: DiagnosisCluster, name: string): Promise<string> {
+async function describeNode(cluster: DiagnosisCluster, name: string): Promise<string> {
   const { spec, status } = await cluster.get<Node>(`/api/v1/nodes/${name}`);
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   const keys = new Set((spec?.taints ?? []).map(({ key }) => key));
   return `Ready ${ready}, taints: ${[...keys].join(', ') || 'none'}`;
 }
 
-/** The nodes of the Pods that are ready. */
-async function readyPlaces(cluster: DiagnosisCluster): Promise<(string | undefined)[]> {
+/** Returns the node names of the Deployment's ready Pods. */
+async function getReadyPodNodes(cluster: DiagnosisCluster): Promise<(string | undefined)[]> {
   return (await listPods(cluster, 'mover')).filter(isReady).map(({ spec }) => spec?.nodeName);
 }

@@ -3,25 +3,27 @@ import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { type List, nameOf } from '../objects.ts';
 
 const url = '/api/v1/namespaces/default/configmaps';
-const labelled = `${url}?labelSelector=${encodeURIComponent('tour')}`;
+const labeledUrl = `${url}?labelSelector=${encodeURIComponent('tour')}`;
 
-/** How the apiserver keeps objects. */
+/** Checks how the apiserver stores, lists, watches and deletes objects. */
 export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: "The apiserver rejects a write if the client hasn't seen the latest version.",
     suspect: 'apiserver/registry',
     async look(cluster) {
       const first = await create(cluster, 'one', { tour: '1', color: 'red' });
-      const again = await cluster.ask('POST', url, { body: { metadata: { name: 'one' } } });
-      cluster.expect(again.status, 409);
+      const duplicate = await cluster.ask('POST', url, { body: { metadata: { name: 'one' } } });
+      cluster.expect(duplicate.status, 409);
       const same = await cluster.do<ConfigMap>('PUT', `${url}/one`, first);
       cluster.expect(
         versionOf(same) === versionOf(first) ? 'no new version' : 'a new version',
         'no new version',
       );
       await cluster.do('PUT', `${url}/one`, { ...first, data: { x: '1' } });
-      const late = await cluster.ask('PUT', `${url}/one`, { body: { ...first, data: { x: '2' } } });
-      cluster.expect(late.status, 409);
+      const stale = await cluster.ask('PUT', `${url}/one`, {
+        body: { ...first, data: { x: '2' } },
+      });
+      cluster.expect(stale.status, 409);
       cluster.expect((await cluster.get<ConfigMap>(`${url}/one`)).data, { x: '1' });
     },
   },
@@ -31,19 +33,21 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       await create(cluster, 'two', { tour: '22', color: 'blue' });
       await create(cluster, 'three', { tour: '3' });
-      const first = await cluster.get<List<ConfigMap>>(`${labelled}&limit=2`);
+      const first = await cluster.get<List<ConfigMap>>(`${labeledUrl}&limit=2`);
       cluster.expect(first.items.map(nameOf), ['one', 'three']);
       const { continue: token = '', resourceVersion } = first.metadata;
       const rest = await cluster.get<List<ConfigMap>>(
-        `${labelled}&limit=2&continue=${encodeURIComponent(token)}`,
+        `${labeledUrl}&limit=2&continue=${encodeURIComponent(token)}`,
       );
       cluster.expect(rest.items.map(nameOf), ['two']);
-      const news = await cluster.watch(`${labelled}&watch=true&resourceVersion=${resourceVersion}`);
-      const made = await create(cluster, 'four', { tour: '4' });
-      await cluster.do('PUT', `${url}/four`, { ...made, data: { x: '1' } });
+      const drainEvents = await cluster.watch(
+        `${labeledUrl}&watch=true&resourceVersion=${resourceVersion}`,
+      );
+      const created = await create(cluster, 'four', { tour: '4' });
+      await cluster.do('PUT', `${url}/four`, { ...created, data: { x: '1' } });
       await cluster.do('DELETE', `${url}/four`);
-      await cluster.pass(1);
-      const events = news() as { type: string; object: List<ConfigMap>['items'][number] }[];
+      await cluster.advanceSeconds(1);
+      const events = drainEvents() as { type: string; object: List<ConfigMap>['items'][number] }[];
       cluster.expect(
         events.map(({ type, object }) => `${type} ${nameOf(object)}`),
         ['ADDED four', 'MODIFIED four', 'DELETED four'],
@@ -74,7 +78,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     suspect: 'apiserver/label-selectors',
     async look(cluster) {
       await create(cluster, 'blank', { tour: '0', color: '' });
-      const found: Record<string, readonly string[]> = {
+      const expectedBySelector: Record<string, readonly string[]> = {
         'tour,color=red': ['one'],
         'tour,color!=red': ['blank', 'three', 'two'],
         color: ['blank', 'one', 'two'],
@@ -83,7 +87,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
         'tour,color notin (red)': ['blank', 'three', 'two'],
         'tour>3': ['two'],
       };
-      for (const [selector, names] of Object.entries(found)) {
+      for (const [selector, names] of Object.entries(expectedBySelector)) {
         const query = `labelSelector=${encodeURIComponent(selector)}`;
         const { items } = await cluster.get<List<ConfigMap>>(`${url}?${query}`);
         cluster.expect(items.map(nameOf), names);

@@ -1,23 +1,25 @@
 import type { HelmRequest, HelmResponses } from '../../kubernetes/components/helm/request.ts';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
-const ask = <Q extends HelmRequest>(cluster: DiagnosisCluster, question: Q) =>
-  cluster.question<HelmResponses[Q['about']]>('helm', question);
+const queryHelm = <Q extends HelmRequest>(cluster: DiagnosisCluster, request: Q) =>
+  cluster.queryComponent<HelmResponses[Q['about']]>('helm', request);
 
-/** What `cluster install` wants to know. */
-export const packageChecks: readonly DiagnosisCheck[] = [
+/** Checks the Helm logic that `cluster install` relies on. */
+export const helmChecks: readonly DiagnosisCheck[] = [
   {
     name: "When a chart is installed, the user's values override its defaults.",
     suspect: 'addons/helm-values',
     async look(cluster) {
       const values = { image: { name: 'web', tag: 1 }, color: 'red' };
-      const answer = await ask(cluster, {
+      const response = await queryHelm(cluster, {
         about: 'values',
         chart: { name: 'shop', values, subcharts: [] },
         files: [{ color: null }],
         settings: [{ text: 'image.tag=2', asText: false }],
       });
-      cluster.expect('all' in answer ? answer.all : answer, { image: { name: 'web', tag: 2 } });
+      cluster.expect('all' in response ? response.all : response, {
+        image: { name: 'web', tag: 2 },
+      });
     },
   },
   {
@@ -29,7 +31,7 @@ export const packageChecks: readonly DiagnosisCheck[] = [
         kind: 'Pod',
         metadata: { name },
       }));
-      const plan = await ask(cluster, {
+      const plan = await queryHelm(cluster, {
         about: 'upgrade',
         installed: [web!, job!],
         wanted: [web!, cache!],

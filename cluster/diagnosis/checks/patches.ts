@@ -1,16 +1,16 @@
 import type { ConfigMap, Service } from 'course/kit';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 
-const namespace = '/api/v1/namespaces/default';
+const namespaceUrl = '/api/v1/namespaces/default';
 const strategic = { contentType: 'application/strategic-merge-patch+json' };
 
-/** How the apiserver changes parts of objects. */
+/** Checks merge patches and strategic merge patches. */
 export const patchChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A merge patch changes the fields it names, and null removes a field.',
     suspect: 'apiserver/patch',
     async look(cluster) {
-      const url = `${namespace}/configmaps`;
+      const url = `${namespaceUrl}/configmaps`;
       const data = { soup: '3', cake: '4', tea: '2' };
       await cluster.do('POST', url, { metadata: { name: 'menu' }, data });
       const patch = { data: { soup: '5', cake: null } };
@@ -22,7 +22,7 @@ export const patchChecks: readonly DiagnosisCheck[] = [
     name: 'A strategic merge patch changes and deletes individual list entries.',
     suspect: 'apiserver/patch',
     async look(cluster) {
-      const url = `${namespace}/services`;
+      const url = `${namespaceUrl}/services`;
       const ports = [80, 81, 82].map((port) => ({ name: `port-${port}`, port }));
       await cluster.do('POST', url, { metadata: { name: 'patched' }, spec: { ports } });
       const changes = [

@@ -1,10 +1,10 @@
 import type { Container, Pod, PodSpec, Stored } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
-import { isReady, makePod, podsUrl } from '../objects.ts';
+import { buildPod, isReady, podsUrl } from '../objects.ts';
 
 const node = 'node-1';
 
-/** What kubelets do with Pods. */
+/** Checks how the kubelet runs Pods, reports their status and probes them. */
 export const podChecks: readonly DiagnosisCheck[] = [
   {
     name: "A container that exits is restarted if its Pod's policy says so. Init containers run first.",
@@ -12,25 +12,25 @@ export const podChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const initContainers: Container[] = [{ name: 'prepare', image: 'web' }];
       await createPod(cluster, 'shop', { initContainers });
-      await cluster.await(async () => startsOf(cluster, 'shop'), ['prepare']);
-      await cluster.pass(5);
-      cluster.expect(startsOf(cluster, 'shop'), ['prepare']);
-      await end(cluster, 'shop', 0);
-      await cluster.await(async () => startsOf(cluster, 'shop'), ['prepare', 'main']);
-      await end(cluster, 'shop', 1);
-      await cluster.await(async () => startsOf(cluster, 'shop'), ['prepare', 'main', 'main']);
+      await cluster.await(async () => listStarts(cluster, 'shop'), ['prepare']);
+      await cluster.advanceSeconds(5);
+      cluster.expect(listStarts(cluster, 'shop'), ['prepare']);
+      await exitLatestContainer(cluster, 'shop', 0);
+      await cluster.await(async () => listStarts(cluster, 'shop'), ['prepare', 'main']);
+      await exitLatestContainer(cluster, 'shop', 1);
+      await cluster.await(async () => listStarts(cluster, 'shop'), ['prepare', 'main', 'main']);
       await cluster.await(async () => (await readPod(cluster, 'shop')).restarts, 1);
       for (const [name, exitCode] of [
         ['done', 0],
         ['broken', 3],
       ] as const) {
         await createPod(cluster, name, { restartPolicy: exitCode === 0 ? 'OnFailure' : 'Never' });
-        await cluster.await(async () => startsOf(cluster, name), ['main']);
-        await end(cluster, name, exitCode);
+        await cluster.await(async () => listStarts(cluster, name), ['main']);
+        await exitLatestContainer(cluster, name, exitCode);
       }
-      await cluster.pass(30);
+      await cluster.advanceSeconds(30);
       cluster.expect(
-        [...startsOf(cluster, 'done'), ...startsOf(cluster, 'broken')],
+        [...listStarts(cluster, 'done'), ...listStarts(cluster, 'broken')],
         ['main', 'main'],
       );
     },
@@ -39,19 +39,27 @@ export const podChecks: readonly DiagnosisCheck[] = [
     name: "A Pod's status shows where it is in its lifecycle.",
     suspect: 'kubelet/pod-phase-and-conditions',
     async look(cluster) {
-      const tell = (name: string) => async () => {
+      const statusReader = (name: string) => async () => {
         const { phase, ready, reason } = await readPod(cluster, name);
         return { phase, ready, reason };
       };
-      await cluster.await(tell('shop'), { phase: 'Running', ready: true, reason: undefined });
-      await cluster.await(tell('done'), {
+      await cluster.await(statusReader('shop'), {
+        phase: 'Running',
+        ready: true,
+        reason: undefined,
+      });
+      await cluster.await(statusReader('done'), {
         phase: 'Succeeded',
         ready: false,
         reason: 'PodCompleted',
       });
-      await cluster.await(tell('broken'), { phase: 'Failed', ready: false, reason: 'PodFailed' });
+      await cluster.await(statusReader('broken'), {
+        phase: 'Failed',
+        ready: false,
+        reason: 'PodFailed',
+      });
       await createPod(cluster, 'waits', { initContainers: [{ name: 'prepare', image: 'web' }] });
-      await cluster.await(tell('waits'), {
+      await cluster.await(statusReader('waits'), {
         phase: 'Pending',
         ready: false,
         reason: 'ContainersNotReady',
@@ -71,28 +79,28 @@ export const podChecks: readonly DiagnosisCheck[] = [
       const machine = cluster.machines[node]!;
       machine.probeFailure = 'connection refused';
       await createPod(cluster, 'probed', {}, { readinessProbe: probe, livenessProbe });
-      const look = async () => {
+      const readProbedPod = async () => {
         const { ready, restarts } = await readPod(cluster, 'probed');
         return { ready, restarts };
       };
-      await cluster.pass(12);
-      cluster.expect(await look(), { ready: false, restarts: 0 });
+      await cluster.advanceSeconds(12);
+      cluster.expect(await readProbedPod(), { ready: false, restarts: 0 });
       machine.probeFailure = '';
-      await cluster.await(look, { ready: true, restarts: 0 });
+      await cluster.await(readProbedPod, { ready: true, restarts: 0 });
       await createPod(
         cluster,
         'slow',
         {},
         { readinessProbe: { ...probe, initialDelaySeconds: 20 } },
       );
-      await cluster.pass(10);
+      await cluster.advanceSeconds(10);
       cluster.expect((await readPod(cluster, 'slow')).ready, false);
       machine.probeFailure = 'connection refused';
-      await cluster.pass(16);
-      cluster.expect(await look(), { ready: false, restarts: 0 });
-      await cluster.await(look, { ready: false, restarts: 1 }, 60);
+      await cluster.advanceSeconds(16);
+      cluster.expect(await readProbedPod(), { ready: false, restarts: 0 });
+      await cluster.await(readProbedPod, { ready: false, restarts: 1 }, 60);
       machine.probeFailure = '';
-      await cluster.await(look, { ready: true, restarts: 1 });
+      await cluster.await(readProbedPod, { ready: true, restarts: 1 });
     },
   },
 ];
@@ -104,23 +112,27 @@ function createPod(
   container: Partial<Container> = {},
 ) {
   const nodeSelector = { 'kubernetes.io/hostname': node };
-  return cluster.do('POST', podsUrl, makePod(name, { nodeSelector, ...spec }, container));
+  return cluster.do('POST', podsUrl, buildPod(name, { nodeSelector, ...spec }, container));
 }
 
-function ordersOf(cluster: DiagnosisCluster, name: string) {
+function getStartCommands(cluster: DiagnosisCluster, name: string) {
   return cluster.machines[node]!.commandsOfType('start-container').filter(
     ({ pod }) => pod.name === name,
   );
 }
 
-/** Which containers the machine was told to start, in this order. */
-function startsOf(cluster: DiagnosisCluster, name: string): string[] {
-  return ordersOf(cluster, name).map(({ container }) => container.name);
+/** Returns the names of the containers that the machine was asked to start, in order. */
+function listStarts(cluster: DiagnosisCluster, name: string): string[] {
+  return getStartCommands(cluster, name).map(({ container }) => container.name);
 }
 
-/** The container that was started last ends by itself. */
-function end(cluster: DiagnosisCluster, name: string, exitCode: number): Promise<void> {
-  return cluster.endContainer(node, ordersOf(cluster, name).at(-1)!.id, exitCode);
+/** Makes the Pod's most recently started container exit. */
+function exitLatestContainer(
+  cluster: DiagnosisCluster,
+  name: string,
+  exitCode: number,
+): Promise<void> {
+  return cluster.exitContainer(node, getStartCommands(cluster, name).at(-1)!.id, exitCode);
 }
 
 async function readPod(cluster: DiagnosisCluster, name: string) {

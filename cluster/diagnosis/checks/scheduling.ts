@@ -1,15 +1,15 @@
 import type { PodSpec } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
-import { makePod, podsUrl } from '../objects.ts';
+import { buildPod, podsUrl } from '../objects.ts';
 import {
-  awaitPlaces,
-  awaitSpread,
   createPods,
-  hostname,
+  getPlacement,
+  hostnameLabel,
   nodes,
-  placesOf,
   removePods,
-  taint,
+  setTaints,
+  waitForPlacement,
+  waitForSpread,
 } from '../placing.ts';
 
 /** How the scheduler chooses a node for a Pod. */
@@ -25,7 +25,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
         far: requireTerm(termFor('NotIn', ['node-1', 'node-3'])),
         wish: { affinity: { nodeAffinity: preferred } },
       });
-      await awaitPlaces(cluster, { near: 'node-2', far: 'node-2', wish: 'node-3' });
+      await waitForPlacement(cluster, { near: 'node-2', far: 'node-2', wish: 'node-3' });
     },
   },
   {
@@ -33,21 +33,21 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     suspect: 'scheduler/taints-tolerations',
     async look(cluster) {
       const closed = { key: 'tour', value: 'closed', effect: 'NoSchedule' };
-      await taint(cluster, 'node-1', [closed]);
-      await taint(cluster, 'node-2', [closed, { key: 'other', effect: 'NoSchedule' }]);
-      await cluster.pass(1);
+      await setTaints(cluster, 'node-1', [closed]);
+      await setTaints(cluster, 'node-2', [closed, { key: 'other', effect: 'NoSchedule' }]);
+      await cluster.advanceSeconds(1);
       const tolerations = [{ ...closed, operator: 'Equal' }];
       const strange = [{ ...closed, key: 'strange', operator: 'Equal' }];
       await createPods(cluster, {
         plain: {},
-        guest: { nodeSelector: { [hostname]: 'node-1' }, tolerations },
-        stranger: { nodeSelector: { [hostname]: 'node-1' }, tolerations: strange },
-        half: { nodeSelector: { [hostname]: 'node-2' }, tolerations },
+        guest: { nodeSelector: { [hostnameLabel]: 'node-1' }, tolerations },
+        stranger: { nodeSelector: { [hostnameLabel]: 'node-1' }, tolerations: strange },
+        half: { nodeSelector: { [hostnameLabel]: 'node-2' }, tolerations },
       });
       const places = { plain: 'node-3', guest: 'node-1', stranger: 'none', half: 'none' };
-      await awaitPlaces(cluster, places);
-      for (const node of ['node-1', 'node-2']) await taint(cluster, node, []);
-      await awaitPlaces(cluster, { stranger: 'node-1', half: 'node-2' }, 60);
+      await waitForPlacement(cluster, places);
+      for (const node of ['node-1', 'node-2']) await setTaints(cluster, node, []);
+      await waitForPlacement(cluster, { stranger: 'node-1', half: 'node-2' }, 60);
     },
   },
   {
@@ -57,18 +57,18 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
       const big = ['big-1', 'big-2', 'big-3'];
       for (const name of [...big, 'too-much']) {
         await createBig(cluster, name);
-        await cluster.pass(1);
+        await cluster.advanceSeconds(1);
       }
-      await awaitSpread(cluster, big, nodes);
-      await awaitPlaces(cluster, { 'too-much': 'none' });
+      await waitForSpread(cluster, big, nodes);
+      await waitForPlacement(cluster, { 'too-much': 'none' });
       const requests = { cpu: '1500m' };
-      const onFirst = { nodeSelector: { [hostname]: 'node-1' } };
-      const exact = makePod('exact', onFirst, { resources: { requests } });
+      const onFirst = { nodeSelector: { [hostnameLabel]: 'node-1' } };
+      const exact = buildPod('exact', onFirst, { resources: { requests } });
       await cluster.do('POST', podsUrl, exact);
-      await awaitPlaces(cluster, { exact: 'node-1' });
-      const { 'big-2': place = '' } = await placesOf(cluster, big);
+      await waitForPlacement(cluster, { exact: 'node-1' });
+      const { 'big-2': place = '' } = await getPlacement(cluster, big);
       await cluster.do('DELETE', `${podsUrl}/big-2`);
-      await awaitPlaces(cluster, { 'too-much': place }, 60);
+      await waitForPlacement(cluster, { 'too-much': place }, 60);
       await removePods(cluster);
     },
   },
@@ -78,18 +78,18 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       // It pushes nobody out, or it would get the place in any case.
       await createClass(cluster, 'patient', 1000, 'Never');
-      const nodeSelector = { [hostname]: 'node-1' };
+      const nodeSelector = { [hostnameLabel]: 'node-1' };
       await createBig(cluster, 'holder', { nodeSelector });
-      await awaitPlaces(cluster, { holder: 'node-1' });
+      await waitForPlacement(cluster, { holder: 'node-1' });
       await createBig(cluster, 'usual', { nodeSelector });
       await createBig(cluster, 'patient', { nodeSelector, priorityClassName: 'patient' });
-      await cluster.pass(60);
-      cluster.expect(await placesOf(cluster, ['usual', 'patient']), {
+      await cluster.advanceSeconds(60);
+      cluster.expect(await getPlacement(cluster, ['usual', 'patient']), {
         usual: 'none',
         patient: 'none',
       });
       await cluster.do('DELETE', `${podsUrl}/holder`);
-      await awaitPlaces(cluster, { usual: 'none', patient: 'node-1' }, 60);
+      await waitForPlacement(cluster, { usual: 'none', patient: 'node-1' }, 60);
       await removePods(cluster);
     },
   },
@@ -99,14 +99,14 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       await createClass(cluster, 'useful', 500);
       await createClass(cluster, 'urgent', 1000);
-      const nodeSelector = { [hostname]: 'node-1' };
+      const nodeSelector = { [hostnameLabel]: 'node-1' };
       const resources = { requests: { cpu: '1250m' } };
       const useful = { nodeSelector, priorityClassName: 'useful' };
-      await cluster.do('POST', podsUrl, makePod('useful', useful, { resources }));
-      await cluster.do('POST', podsUrl, makePod('spare', { nodeSelector }, { resources }));
-      await awaitPlaces(cluster, { useful: 'node-1', spare: 'node-1' });
+      await cluster.do('POST', podsUrl, buildPod('useful', useful, { resources }));
+      await cluster.do('POST', podsUrl, buildPod('spare', { nodeSelector }, { resources }));
+      await waitForPlacement(cluster, { useful: 'node-1', spare: 'node-1' });
       await createBig(cluster, 'urgent', { nodeSelector, priorityClassName: 'urgent' });
-      await awaitPlaces(cluster, { useful: 'node-1', spare: 'none', urgent: 'node-1' }, 60);
+      await waitForPlacement(cluster, { useful: 'node-1', spare: 'none', urgent: 'node-1' }, 60);
       await removePods(cluster);
     },
   },
@@ -124,7 +124,7 @@ async function createClass(
 
 function termFor(operator: string, values: string[]) {
   const hasNoLabel = { key: 'tour/closed', operator: 'NotIn', values: ['yes'] };
-  return { matchExpressions: [{ key: hostname, operator, values }, hasNoLabel] };
+  return { matchExpressions: [{ key: hostnameLabel, operator, values }, hasNoLabel] };
 }
 
 function requireTerm(term: ReturnType<typeof termFor>): Partial<PodSpec> {
@@ -141,5 +141,5 @@ async function createBig(
   spec: Partial<PodSpec> = {},
 ): Promise<void> {
   const resources = { requests: { cpu: '2500m', memory: '1Gi' } };
-  await cluster.do('POST', podsUrl, makePod(name, spec, { resources }));
+  await cluster.do('POST', podsUrl, buildPod(name, spec, { resources }));
 }

@@ -1,6 +1,6 @@
 import type { EndpointSlice, Service } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
-import { deploymentsUrl, type List, listPods, makeDeployment, scale } from '../objects.ts';
+import { buildDeployment, deploymentsUrl, type List, listPods, scale } from '../objects.ts';
 
 const url = '/api/v1/namespaces/default/services';
 const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices';
@@ -15,7 +15,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
       await cluster.do(
         'POST',
         deploymentsUrl,
-        makeDeployment('door', { replicas: 3 }, { readinessProbe }),
+        buildDeployment('door', { replicas: 3 }, { readinessProbe }),
       );
       await cluster.do('POST', url, {
         metadata: { name: 'door' },
@@ -37,7 +37,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
       const { spec } = await cluster.get<Service>(`${url}/door`);
       const dial = { address: spec!.clusterIP!, port: 80 };
       const pods = (await addressesOf(cluster)).map((address) => `${address}:8080`);
-      await cluster.pass(1);
+      await cluster.advanceSeconds(1);
       const ends = await cluster.dial(dial, 1200);
       cluster.expect([...new Set(ends)].sort(), pods);
       const fewest = Math.min(...pods.map((pod) => ends.filter((end) => end === pod).length));
@@ -47,7 +47,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
       );
       await scale(cluster, 'door', 0);
       await cluster.await(async () => (await addressesOf(cluster)).length, 0);
-      await cluster.pass(2);
+      await cluster.advanceSeconds(2);
       cluster.expect(await cluster.dial(dial), ['refused']);
     },
   },

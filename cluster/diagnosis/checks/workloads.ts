@@ -1,12 +1,12 @@
 import type { Deployment, Pod, ReplicaSet } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import {
+  buildDeployment,
+  buildPod,
   deploymentsUrl,
   isReady,
   type List,
   listPods,
-  makeDeployment,
-  makePod,
   nameOf,
   podsUrl,
   scale,
@@ -21,8 +21,8 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     name: 'A Deployment gets its desired number of Pods, and each deleted Pod is replaced.',
     suspect: 'controllers/replicaset',
     async look(cluster) {
-      await cluster.do('POST', podsUrl, makePod('store'));
-      await cluster.do('POST', deploymentsUrl, makeDeployment('store', { replicas: 3 }));
+      await cluster.do('POST', podsUrl, buildPod('store'));
+      await cluster.do('POST', deploymentsUrl, buildDeployment('store', { replicas: 3 }));
       await cluster.await(() => countReady(cluster, 'store'), '4 Pods, 4 ready');
       await cluster.do('DELETE', `${podsUrl}/store`);
       await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
@@ -34,7 +34,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.await(async () => (await listPods(cluster, 'store')).length, 4);
       for (const machine of machines) machine.isStalled = false;
       await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
-      await cluster.pass(5);
+      await cluster.advanceSeconds(5);
       cluster.expect(await countReady(cluster, 'store'), '3 Pods, 3 ready');
       await scale(cluster, 'store', 1);
       await cluster.await(() => countReady(cluster, 'store'), '1 Pods, 1 ready');
@@ -44,8 +44,8 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     name: 'A ReplicaSet adopts Pods that match its selector and have no owner.',
     suspect: 'controllers/replicaset',
     async look(cluster) {
-      await cluster.do('POST', podsUrl, makePod('flock'));
-      const { spec } = makeDeployment('flock', { replicas: 2 });
+      await cluster.do('POST', podsUrl, buildPod('flock'));
+      const { spec } = buildDeployment('flock', { replicas: 2 });
       await cluster.do('POST', replicaSetsUrl, { metadata: { name: 'flock' }, spec });
       await cluster.await(() => countReady(cluster, 'flock'), '2 Pods, 2 ready');
       const { metadata } = await cluster.get<Pod>(`${podsUrl}/flock`);
@@ -70,9 +70,9 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     suspect: 'controllers/deployment-rollout',
     async look(cluster) {
       const strategy = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
-      await cluster.do('POST', deploymentsUrl, makeDeployment('roll', { replicas: 4, strategy }));
+      await cluster.do('POST', deploymentsUrl, buildDeployment('roll', { replicas: 4, strategy }));
       await cluster.await(() => countReady(cluster, 'roll'), '4 Pods, 4 ready');
-      const { spec } = makeDeployment('roll', {}, { image: 'web:2' });
+      const { spec } = buildDeployment('roll', {}, { image: 'web:2' });
       await cluster.do('PATCH', `${deploymentsUrl}/roll`, { spec: { template: spec!.template } });
       let [fewest, most] = [4, 4];
       const look = async () => {
@@ -103,7 +103,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
         return `${sets.items.length} ReplicaSets, ${(await listPods(cluster, app)).length} Pods`;
       };
       for (const name of ['family', 'orphans']) {
-        await cluster.do('POST', deploymentsUrl, makeDeployment(name, { replicas: 2 }));
+        await cluster.do('POST', deploymentsUrl, buildDeployment(name, { replicas: 2 }));
         await cluster.await(() => count(name), '1 ReplicaSets, 2 Pods');
       }
       await cluster.do('DELETE', `${deploymentsUrl}/family`, { propagationPolicy: 'Background' });
@@ -113,7 +113,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
         const { items } = await cluster.get<List<Deployment>>(deploymentsUrl);
         return items.some((each) => nameOf(each) === 'orphans');
       }, false);
-      await cluster.pass(5);
+      await cluster.advanceSeconds(5);
       cluster.expect(await count('orphans'), '1 ReplicaSets, 2 Pods');
       await cluster.do('DELETE', `${replicaSetsUrl}?labelSelector=app%3Dorphans`);
       await cluster.await(() => count('orphans'), '0 ReplicaSets, 0 Pods', 60);
@@ -123,7 +123,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     name: 'A StatefulSet gives its Pods numbers, and each number keeps its template.',
     suspect: 'controllers/statefulset',
     async look(cluster) {
-      const { spec } = makeDeployment('tale', { replicas: 3 });
+      const { spec } = buildDeployment('tale', { replicas: 3 });
       const set = { metadata: { name: 'tale' }, spec: { ...spec, serviceName: 'tale' } };
       const change = (wish: object) =>
         cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: wish });
@@ -138,7 +138,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.do('POST', statefulSetsUrl, set);
       await cluster.await(look, ['tale-0 web', 'tale-1 web', 'tale-2 web']);
       cluster.expect({ isInOrder }, { isInOrder: true });
-      const { spec: next } = makeDeployment('tale', {}, { image: 'web:2' });
+      const { spec: next } = buildDeployment('tale', {}, { image: 'web:2' });
       const updateStrategy = { rollingUpdate: { partition: 1 } };
       await change({ template: next!.template, updateStrategy });
       await cluster.await(look, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2'], 60);

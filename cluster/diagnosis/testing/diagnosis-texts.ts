@@ -4,7 +4,7 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 import { transformLearnerFile } from '../../../grader/engine/submission/learner-code.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
-import { beginDiagnosis } from '../begin-diagnosis.ts';
+import { createDiagnosisClusterOptions } from '../begin-diagnosis.ts';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 import { type DiagnosisFinding, runDiagnosis } from '../run-diagnosis.ts';
 
@@ -16,7 +16,7 @@ export async function diagnosisTexts(
 ): Promise<DiagnosisFinding | undefined> {
   const own = texts.map(async ([exercise, text]) => [exercise.id, await load(exercise, text)]);
   const parts = { ...references, ...Object.fromEntries(await Promise.all(own)) };
-  const beginning = beginDiagnosis(Date.now());
+  const beginning = createDiagnosisClusterOptions(Date.now());
   return runDiagnosis(new LiveCluster(parts, beginning), beginning, checks);
 }
 
