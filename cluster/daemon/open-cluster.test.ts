@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/course-root.ts';
 import { nightly } from '../../test/support/nightly.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
-import { getClusterView } from './control/view-cluster.ts';
+import { getClusterView } from './control/get-cluster-view.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
 
 const part = 'controllers/replicaset';

@@ -8,7 +8,7 @@ import { type CoreCast, castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { createDiagnosisClusterOptions } from './begin-diagnosis.ts';
+import { createDiagnosisClusterOptions } from './cluster-options.ts';
 import { diagnosisChecks } from './diagnosis.ts';
 import type { DiagnosisCheck } from './diagnosis-cluster.ts';
 import { type Finding, runDiagnosis } from './run-diagnosis.ts';

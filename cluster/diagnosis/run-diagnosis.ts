@@ -4,7 +4,7 @@ import type { Seen } from '../client/surprise.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
-import { adminToken } from './begin-diagnosis.ts';
+import { adminToken } from './cluster-options.ts';
 import { diagnosisChecks } from './diagnosis.ts';
 import { type DiagnosisCheck, DiagnosisCluster } from './diagnosis-cluster.ts';
 

@@ -5,7 +5,7 @@ import type { Scene } from '#scene';
 import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot, listSimulationParts } from '../../grader/index.ts';
-import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/begin-diagnosis.ts';
+import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/cluster-options.ts';
 import { storyId } from '../story/story-home.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import { buildSceneBundle, type FallbackMode } from './scene-bundle.ts';

@@ -6,10 +6,10 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
 import type { OpenCluster } from '../open-cluster.ts';
+import { accessContainer } from './access-container.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { ControlLine, ControlRequest } from './control-messages.ts';
-import { accessContainer } from './reach-inside.ts';
-import { getClusterView } from './view-cluster.ts';
+import { getClusterView } from './get-cluster-view.ts';
 
 /** How often to check for changes to send to a `follow` client. */
 const followIntervalMs = 250;

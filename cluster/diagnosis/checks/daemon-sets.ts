@@ -1,6 +1,6 @@
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { buildDeployment, isReady, listPods, nameOf, podsUrl } from '../objects.ts';
-import { nodes, setTaints } from '../placing.ts';
+import { nodes, setTaints } from '../placement.ts';
 
 const daemonSetsUrl = '/apis/apps/v1/namespaces/default/daemonsets';
 

@@ -1,7 +1,7 @@
 import type { Container, Node, Pod } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { buildPod, type List, podsUrl } from '../objects.ts';
-import { removePods } from '../placing.ts';
+import { removePods } from '../placement.ts';
 
 const [pullingNode, fullNode] = ['node-2', 'node-3'];
 const suspect = 'kubelet/image-store';

@@ -8,7 +8,7 @@ import {
   listPods,
   nameOf,
 } from '../objects.ts';
-import { nodes } from '../placing.ts';
+import { nodes } from '../placement.ts';
 
 /** Checks that nodes register and stay healthy. Later stages need working nodes. */
 export const nodeStartupChecks: readonly DiagnosisCheck[] = [

@@ -10,7 +10,7 @@ import {
   setTaints,
   waitForPlacement,
   waitForSpread,
-} from '../placing.ts';
+} from '../placement.ts';
 
 /** How the scheduler chooses a node for a Pod. */
 export const schedulingChecks: readonly DiagnosisCheck[] = [

@@ -4,7 +4,7 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 import { transformLearnerFile } from '../../../grader/engine/submission/learner-code.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
-import { createDiagnosisClusterOptions } from '../begin-diagnosis.ts';
+import { createDiagnosisClusterOptions } from '../cluster-options.ts';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 import { type DiagnosisFinding, runDiagnosis } from '../run-diagnosis.ts';
 

@@ -6,7 +6,7 @@ import {
   removePods,
   waitForPlacement,
   waitForSpread,
-} from '../placing.ts';
+} from '../placement.ts';
 
 /** Checks inter-Pod affinity and topology spread constraints. */
 export const podAffinityChecks: readonly DiagnosisCheck[] = [

@@ -1,5 +1,5 @@
 import { writeRequest } from '../../client/backend.ts';
-import { adminToken } from '../begin-diagnosis.ts';
+import { adminToken } from '../cluster-options.ts';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 
 const floodSize = 200;
