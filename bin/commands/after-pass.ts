@@ -15,7 +15,7 @@ import {
 } from '../../learner/index.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
-import { aimCommands } from './cluster/cluster-here.ts';
+import { addWorkspaceFlag } from './cluster/cluster-here.ts';
 
 /**
  * Returns the commands to suggest after a pass: watching the code in action, reading the guide and,
@@ -36,7 +36,7 @@ export function formatAfterPass(
     ...suggestGuide(exercise),
     ...announceEnding(session),
   ];
-  return lines.length > 0 ? aimCommands(`\n${lines.join('\n')}\n`, options) : '';
+  return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';
 }
 
 /**
@@ -67,7 +67,7 @@ export function formatAssignmentStatus(
     ...assignmentLines(outline, progress, getVerdict),
     ...(next ? [words.next(next)] : []),
   ];
-  return lines.length > 0 ? aimCommands(`\n${lines.join('\n')}\n`, options) : '';
+  return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';
 }
 
 function suggestWatching({ id, hasScene }: Exercise): string[] {

@@ -23,8 +23,8 @@ import { clusterFinding, isWindows, UsageError, windowsAdvice } from '../../plat
 import { describeSystemError } from '../describe-system-error.ts';
 import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
-import { missingKubectl } from './cluster/kubectl-here.ts';
-import { adviseInstall } from './cluster/lesson-tools.ts';
+import { getKubectlInstallHint } from './cluster/kubectl-here.ts';
+import { getInstallCommand } from './cluster/lesson-tools.ts';
 import { checkPods, checkServices } from './doctor-cluster.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
@@ -64,19 +64,19 @@ async function checkCluster(canStartSandboxes: boolean): Promise<DoctorFinding[]
     await checkTool(
       'kubectl',
       ['version', '--client'],
-      `you need it to control your cluster, though npx course cluster get can list objects without it. To install it: ${missingKubectl() ?? 'reinstall kubectl'}`,
+      `you need it to control your cluster, though npx course cluster get can list objects without it. To install it: ${getKubectlInstallHint() ?? 'reinstall kubectl'}`,
     ),
     await checkTool(
       'etcdctl',
       ['version'],
-      `the etcd lessons need it: ${adviseInstall(['etcdctl'])}`,
+      `the etcd lessons need it: ${getInstallCommand(['etcdctl'])}`,
     ),
     await checkTool(
       'curl',
       ['--version'],
-      `the lessons use it to send requests to Services: ${adviseInstall(['curl'])}`,
+      `the lessons use it to send requests to Services: ${getInstallCommand(['curl'])}`,
     ),
-    await checkTool('dig', ['-v'], `the DNS lesson needs it: ${adviseInstall(['dig'])}`),
+    await checkTool('dig', ['-v'], `the DNS lesson needs it: ${getInstallCommand(['dig'])}`),
   ];
 }
 

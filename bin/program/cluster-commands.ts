@@ -50,7 +50,11 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     )
       .helpGroup(clusterGroups.run)
       .action(async (words, options) =>
-        (await import('../commands/cluster/switch-part.ts')).switchPart(verb, words, options),
+        (await import('../commands/cluster/switch-part.ts')).stopOrStartComponent(
+          verb,
+          words,
+          options,
+        ),
       );
   command(
     'restore <file>',

@@ -11,9 +11,9 @@ import {
   formatNoLearnerParts,
   formatNothingFound,
 } from './blame-wording.ts';
-import { findRoot } from './cluster-here.ts';
+import { findWorkspaceRoot } from './cluster-here.ts';
 import { findBlame } from './find-blame.ts';
-import { findFailed } from './find-failed.ts';
+import { findFailingExercises } from './find-failed.ts';
 
 interface BlameOptions extends Omit<OwnPartsOptions, 'references'> {
   readonly json?: boolean;
@@ -24,12 +24,12 @@ interface BlameOptions extends Omit<OwnPartsOptions, 'references'> {
  * one.
  */
 export async function blame({ json, ...options }: BlameOptions): Promise<ExitCode> {
-  const root = findRoot(options);
+  const root = findWorkspaceRoot(options);
   const view = await (await findCluster(root))?.view();
   const own = chooseFiles(options, view);
   const culprit = await findBlame(root, own);
   // The exercises' own tests catch more bugs than a client can observe in a minute.
-  const failed = culprit || own.length === 0 ? [] : await findFailed(root, own);
+  const failed = culprit || own.length === 0 ? [] : await findFailingExercises(root, own);
   const errors = (view?.happenings ?? []).filter(({ kind }) => kind === 'fault');
   if (json) printJson({ own, blame: culprit ?? blameFromTestResults(failed) });
   else if (culprit) printText(formatBlame(culprit));

@@ -14,7 +14,7 @@ import { printJson, printText } from '../../terminal.ts';
 import { clearLine } from '../class/progress-reporter.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { createCheckReport, formatCheckReport } from './check-wording.ts';
-import { findRoot } from './cluster-here.ts';
+import { findWorkspaceRoot } from './cluster-here.ts';
 import { findBlame } from './find-blame.ts';
 
 interface CheckOptions extends OwnPartsOptions {
@@ -23,50 +23,56 @@ interface CheckOptions extends OwnPartsOptions {
   readonly json?: boolean;
 }
 
-/** Does what the official conformance tests do, and says what works. Exit code 1 when something does not. */
+/**
+ * Runs checks modeled on the Kubernetes conformance tests and reports the results. The exit code is
+ * 1 if any check fails.
+ */
 export async function check({ only, fresh, json, ...options }: CheckOptions): Promise<ExitCode> {
-  const areas = only && (await chooseAreas(only));
-  const root = findRoot(options);
+  const areas = only && (await resolveAreas(only));
+  const root = findWorkspaceRoot(options);
   const catalog = readCatalog(courseRoot);
   const view = options.with || options.references ? undefined : await viewCluster(root);
-  const own = view ? listOwn(view) : chooseOwnParts(clusterTarget, catalog, options).own;
-  const beside = fresh || !view ? await startFreshCluster(root, own) : undefined;
+  const own = view ? listLearnerParts(view) : chooseOwnParts(clusterTarget, catalog, options).own;
+  const freshCluster = fresh || !view ? await startFreshCluster(root, own) : undefined;
   try {
-    const place = { root: beside?.root ?? root, only: areas };
-    const found = await checkCluster({ ...place, tell: showProgress });
-    const failed = found.some((area) => area.failed.length > 0);
+    const target = { root: freshCluster?.root ?? root, only: areas };
+    const results = await checkCluster({ ...target, tell: showProgress });
+    const failed = results.some((area) => area.failed.length > 0);
     const blame = failed && own.length > 0 ? await findBlame(root, own) : undefined;
-    const report = createCheckReport(found, own, blame);
-    // The map tells of the learner's own cluster.
+    const report = createCheckReport(results, own, blame);
+    // The course map shows this score, so only save it for a full run on the learner's own cluster.
     if (!only && !options.references) keepScore(root, report);
     if (json) printJson(report);
     else printText(formatCheckReport(report, catalog));
     return failed ? exitCode.notPassed : exitCode.success;
   } finally {
-    await beside?.remove();
+    await freshCluster?.remove();
   }
 }
 
 const viewCluster = async (root: string) => (await findCluster(root))?.view();
 
-function listOwn({ parts }: ClusterView): string[] {
+function listLearnerParts({ parts }: ClusterView): string[] {
   return parts.filter(({ own }) => own).map(({ exercise }) => exercise);
 }
 
-/** People can leave out `sig-`. Throws UsageError. */
-async function chooseAreas(only: readonly string[]): Promise<string[]> {
+/**
+ * Resolves area names, in which the `sig-` prefix is optional. Throws UsageError for an unknown
+ * area.
+ */
+async function resolveAreas(only: readonly string[]): Promise<string[]> {
   const areas = await listConformanceAreas();
   return only.map((name) => {
     const area = areas.find((each) => each === name || each === `sig-${name}`);
     if (area) return area;
-    const known = areas.map((each) => each.replace('sig-', '')).join(', ');
-    throw new UsageError(`Unknown area "${name}".`, `Choose one of these: ${known}.`);
+    const available = areas.map((each) => each.replace('sig-', '')).join(', ');
+    throw new UsageError(`Unknown area "${name}".`, `Choose one of these: ${available}.`);
   });
 }
 
-/** A counter on a terminal, nothing elsewhere. */
-function showProgress(done: number, all: number): void {
+/** Shows a progress counter if stderr is a terminal. */
+function showProgress(done: number, total: number): void {
   const { stderr } = process;
   if (!stderr.isTTY) return;
-  stderr.write(done === all ? clearLine : `${clearLine}${done} of ${all} checks`);
+  stderr.write(done === total ? clearLine : `${clearLine}${done} of ${total} checks`);
 }

@@ -10,74 +10,88 @@ import { findWorkspace, quotePath } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 
-/** How a command says whose cluster it means. */
+/** The option that selects which workspace's cluster a command uses. */
 export interface ClusterOptions {
   readonly workspace?: string;
 }
 
-/** The folder of the workspace that one is in. Throws UsageError. */
-export function findRoot({ workspace }: ClusterOptions): string {
+/** Returns the current workspace's directory. Throws UsageError. */
+export function findWorkspaceRoot({ workspace }: ClusterOptions): string {
   return findWorkspace({ from: process.cwd(), flag: workspace, courseVersion }).dir;
 }
 
-/** The text with commands that reach the same cluster. Without the workspace that was named, they would reach another one. */
-export function aimCommands(text: string, { workspace }: ClusterOptions): string {
+/**
+ * Appends `--workspace` to the commands suggested in `text` if the user passed it, because they
+ * would otherwise reach a different cluster.
+ */
+export function addWorkspaceFlag(text: string, { workspace }: ClusterOptions): string {
   if (workspace === undefined) return text;
-  const here = process.cwd();
-  const named = ` --workspace ${quotePath(resolve(here, workspace), here)}`;
-  return text.replace(/npx course (cluster [a-z]+|scene|built)/g, (command) => command + named);
-}
-
-/** An error whose advice reaches the same cluster. */
-export function aimFault(error: Error, options: ClusterOptions): Error {
-  if (!(error instanceof MachineFault)) return error;
-  return new UsageError(error.what, aimCommands(error.fix, options));
+  const cwd = process.cwd();
+  const flag = ` --workspace ${quotePath(resolve(cwd, workspace), cwd)}`;
+  return text.replace(/npx course (cluster [a-z]+|scene|built)/g, (command) => command + flag);
 }
 
 /**
- * The throwaway cluster of a goal, while it runs: commands reach it then, and say so. Throws UsageError in a shell of one that is
- * gone, where a command must not reach the learner's own cluster by surprise.
+ * Applies `addWorkspaceFlag` to a machine error's suggested fix. Returns any other error unchanged.
+ */
+export function addWorkspaceFlagToError(error: Error, options: ClusterOptions): Error {
+  if (!(error instanceof MachineFault)) return error;
+  return new UsageError(error.what, addWorkspaceFlag(error.fix, options));
+}
+
+/**
+ * Returns the goal's throwaway cluster if one is running, and prints a notice, because commands
+ * then target it. Throws UsageError in the shell of a throwaway cluster that no longer exists, so
+ * that a command can't hit the learner's own cluster by accident.
  */
 export async function findThrowaway(
   options: ClusterOptions,
 ): Promise<ThrowawayCluster | undefined> {
-  const throwaway = await throwawayOf(findRoot(options));
-  const first = process.env.KUBECONFIG?.split(delimiter)[0];
-  const isItsShell = process.env.KUBECONFIG === throwaway.kubeconfig;
+  const throwaway = await throwawayOf(findWorkspaceRoot(options));
+  const activeKubeconfig = process.env.KUBECONFIG?.split(delimiter)[0];
+  const isThrowawayShell = process.env.KUBECONFIG === throwaway.kubeconfig;
   if (await throwaway.isRunning()) {
-    const elsewhere =
-      first !== undefined && first !== throwaway.kubeconfig && first !== throwaway.link
+    const shellHint =
+      activeKubeconfig !== undefined &&
+      activeKubeconfig !== throwaway.kubeconfig &&
+      activeKubeconfig !== throwaway.link
         ? 'To use kubectl with it, open a new `npx course cluster shell`.\n'
         : '';
     printText(
-      `This is the throwaway cluster for the "${throwaway.goal}" goal, not your own cluster.\n${elsewhere}`,
+      `This is the throwaway cluster for the "${throwaway.goal}" goal, not your own cluster.\n${shellHint}`,
       process.stderr,
     );
     return throwaway;
   }
-  if (!isItsShell) return undefined;
+  if (!isThrowawayShell) return undefined;
   throw new UsageError(
     "This shell was connected to a goal's throwaway cluster, which no longer exists.",
     'To connect to your own cluster, run: KUBECONFIG= npx course cluster shell',
   );
 }
 
-/** The folder of the cluster that commands reach. Throws UsageError. */
+/**
+ * Returns the directory of the cluster that commands target: the throwaway cluster's, or else the
+ * workspace. Throws UsageError.
+ */
 export async function findClusterRoot(options: ClusterOptions): Promise<string> {
-  return (await findThrowaway(options))?.root ?? findRoot(options);
+  return (await findThrowaway(options))?.root ?? findWorkspaceRoot(options);
 }
 
-/** The cluster that commands reach, or the one of `root`. Throws UsageError when it does not run. */
+/**
+ * Returns the cluster in `root`, or by default the one that commands target. Throws UsageError if
+ * it isn't running.
+ */
 export async function requireCluster(
   options: ClusterOptions,
   root?: string,
 ): Promise<RunningCluster> {
   const cluster = await findCluster(root ?? (await findClusterRoot(options))).catch((error) => {
-    throw aimFault(error, options);
+    throw addWorkspaceFlagToError(error, options);
   });
   if (cluster) return cluster;
   throw new UsageError(
     "Your cluster isn't running.",
-    aimCommands('To start it, run: npx course cluster up', options),
+    addWorkspaceFlag('To start it, run: npx course cluster up', options),
   );
 }

@@ -1,29 +1,37 @@
 import { deleteCluster, stopCluster } from '../../../cluster/index.ts';
 import { printText } from '../../terminal.ts';
-import { aimCommands, type ClusterOptions, findRoot, findThrowaway } from './cluster-here.ts';
+import {
+  addWorkspaceFlag,
+  type ClusterOptions,
+  findThrowaway,
+  findWorkspaceRoot,
+} from './cluster-here.ts';
 
 interface DownOptions extends ClusterOptions {
   readonly delete?: boolean;
 }
 
-/** Stops the cluster; what is in it stays on disk, unless it is to be deleted. A throwaway cluster goes in its place. */
+/**
+ * Stops the cluster, keeping its data on disk unless `--delete` is set. If a throwaway cluster is
+ * running, deletes that one instead.
+ */
 export async function down(options: DownOptions): Promise<void> {
   const throwaway = await findThrowaway(options);
   if (throwaway) {
     await throwaway.remove();
     return void printText('Deleted the throwaway cluster. Your own cluster is unchanged.\n');
   }
-  const root = findRoot(options);
-  const ran = await stopCluster(root);
+  const root = findWorkspaceRoot(options);
+  const wasRunning = await stopCluster(root);
   if (options.delete) await deleteCluster(root);
-  const text = resultText(ran, options.delete === true);
-  printText(`${aimCommands(text, options)}\n`);
+  const text = formatResult(wasRunning, options.delete === true);
+  printText(`${addWorkspaceFlag(text, options)}\n`);
 }
 
-function resultText(ran: boolean, isDeleted: boolean): string {
+function formatResult(wasRunning: boolean, isDeleted: boolean): string {
   if (isDeleted)
     return 'Deleted your cluster and all its objects. Your files are unchanged.\nTo create a new cluster, run `npx course cluster up`.';
-  return ran
+  return wasRunning
     ? 'Your cluster has stopped. Run `npx course cluster up` to bring it back as it was.'
     : "Your cluster isn't running.";
 }

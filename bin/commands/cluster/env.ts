@@ -1,18 +1,18 @@
 import { quoteWord } from '../../../platform/index.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { clusterEnvironment, prependPath } from './environment.ts';
-import { proxyExceptions } from './proxy-exceptions.ts';
+import { getNoProxyVariables } from './proxy-exceptions.ts';
 import { wrapEtcdctl } from './wrap-etcdctl.ts';
 
-/** Prints lines for `eval`, with which any shell speaks to the cluster. */
+/** Prints `export` lines that connect a shell to the cluster when passed to `eval`. */
 export async function env(options: ClusterOptions): Promise<void> {
   const cluster = await requireCluster(options);
   const variables = Object.entries({
     ...clusterEnvironment(cluster),
-    ...proxyExceptions(process.env, await cluster.listReachable(), cluster.services),
+    ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   });
   const lines = variables.map(([name, value]) => `export ${name}=${quoteWord(value)}\n`);
-  const programs = wrapEtcdctl(cluster);
-  if (programs) lines.push(`${prependPath(programs)}\n`);
+  const wrapperDir = wrapEtcdctl(cluster);
+  if (wrapperDir) lines.push(`${prependPath(wrapperDir)}\n`);
   process.stdout.write(lines.join(''));
 }

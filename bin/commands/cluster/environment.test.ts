@@ -5,7 +5,7 @@ import { clusterEnvironment } from './environment.ts';
 const client = { certificate: '/w/etcd/client.crt', key: '/w/etcd/client.key' };
 const cluster = { kubeconfig: '/w/kubeconfig', etcdFiles: { authority: '/w/etcd/ca.crt', client } };
 
-it('etcdctl gets a certificate with which etcd lets it in', () => {
+it('points etcdctl at the client certificate that etcd requires', () => {
   const etcd = ['https://127.0.0.1:1', 'https://127.0.0.1:2'];
   expect(clusterEnvironment({ ...cluster, etcd } as unknown as RunningCluster)).toMatchObject({
     ETCDCTL_ENDPOINTS: 'https://127.0.0.1:1,https://127.0.0.1:2',
@@ -15,14 +15,14 @@ it('etcdctl gets a certificate with which etcd lets it in', () => {
   });
 });
 
-it('a cluster that an older course has started can still be reached', () => {
+it('omits the certificates for a cluster started by an older version', () => {
   const older = { ...cluster, etcd: ['127.0.0.1:1'] } as unknown as RunningCluster;
   const variables = clusterEnvironment(older);
   expect(variables.ETCDCTL_ENDPOINTS).toBe('127.0.0.1:1');
   expect(variables).not.toHaveProperty('ETCDCTL_CACERT');
 });
 
-it('without its kubeconfig, kubectl has no other default address than the cluster', () => {
+it("makes the cluster kubectl's default server if the kubeconfig is missing", () => {
   const running = { ...cluster, apiserver: 7443, etcd: [] } as unknown as RunningCluster;
   expect(clusterEnvironment(running).KUBERNETES_MASTER).toBe('https://127.0.0.1:7443');
 });

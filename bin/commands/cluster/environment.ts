@@ -1,20 +1,24 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
 import { quoteWord } from '../../../platform/index.ts';
-import { needsApiVersion } from './etcdctl-here.ts';
+import { needsEtcdctlApiVariable } from './etcdctl-here.ts';
 
-/** What kubectl, etcdctl and curl look at to find the cluster, and to enter it. */
+/**
+ * Returns the environment variables that kubectl, etcdctl and curl use to find the cluster and
+ * authenticate to it.
+ */
 export function clusterEnvironment(cluster: RunningCluster): Record<string, string> {
   const { kubeconfig, etcd, etcdFiles } = cluster;
-  // A cluster that an older course has started, and that still runs, has no certificates for etcd.
-  const asksForCertificate = etcd.every((endpoint) => endpoint.startsWith('https:'));
+  // A cluster that is still running from an older version of the course has no etcd certificates.
+  const etcdUsesTls = etcd.every((endpoint) => endpoint.startsWith('https:'));
   return {
     KUBECONFIG: kubeconfig,
-    // kubectl's default address, for the case that people remove the kubeconfig. Else it is localhost:8080, which can be anybody's.
+    // kubectl's fallback if the user deletes the kubeconfig. The default is localhost:8080, where
+    // anything could be listening.
     KUBERNETES_MASTER: `https://127.0.0.1:${cluster.apiserver}`,
     CURL_HOME: cluster.curlHome,
-    ...(needsApiVersion() && { ETCDCTL_API: '3' }),
+    ...(needsEtcdctlApiVariable() && { ETCDCTL_API: '3' }),
     ETCDCTL_ENDPOINTS: etcd.join(','),
-    ...(asksForCertificate && {
+    ...(etcdUsesTls && {
       ETCDCTL_CACERT: etcdFiles.authority,
       ETCDCTL_CERT: etcdFiles.client.certificate,
       ETCDCTL_KEY: etcdFiles.client.key,
@@ -22,7 +26,7 @@ export function clusterEnvironment(cluster: RunningCluster): Record<string, stri
   };
 }
 
-/** The line with which sh, zsh and fish look for programs in this folder first. */
+/** Returns a line for sh, zsh or fish that puts this directory first on the PATH. */
 export function prependPath(folder: string): string {
   return `export PATH=${quoteWord(folder)}:"$PATH"`;
 }

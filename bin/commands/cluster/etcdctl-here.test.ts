@@ -10,15 +10,15 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('ETCDCTL_API is set only for an etcdctl that needs it, because newer ones warn of it', () => {
+it('sets ETCDCTL_API only for an etcdctl that needs it, because newer ones warn about it', () => {
   const cluster = { kubeconfig: '/kubeconfig', etcd: ['127.0.0.1:1'] };
-  const setWith = (script: string) => {
+  const getApiVariableFor = (script: string) => {
     writeFileSync(join(folder, 'etcdctl'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     return clusterEnvironment(cluster as never).ETCDCTL_API;
   };
   vi.stubEnv('PATH', `${folder}:/usr/bin:/bin`);
-  expect(setWith('[ "$ETCDCTL_API" ] || echo "API version: 2"')).toBe('3');
-  expect(setWith('echo "Error: unknown flag: --version" >&2; exit 1')).toBeUndefined();
+  expect(getApiVariableFor('[ "$ETCDCTL_API" ] || echo "API version: 2"')).toBe('3');
+  expect(getApiVariableFor('echo "Error: unknown flag: --version" >&2; exit 1')).toBeUndefined();
   vi.stubEnv('PATH', '');
   expect(clusterEnvironment(cluster as never).ETCDCTL_API).toBeUndefined();
 });

@@ -2,10 +2,13 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, openGrader, type ResultRecord } from '../../../grader/index.ts';
 
 /**
- * Grades the learner's files of these exercises. Gives the verdicts of those that do not pass. Each has passed once, but the file
- * can have changed since then, and so can the tests.
+ * Regrades the learner's files for these exercises and returns the records of those that fail. Each
+ * passed once, but the file or its tests may have changed since.
  */
-export async function findFailed(root: string, ids: readonly string[]): Promise<ResultRecord[]> {
+export async function findFailingExercises(
+  root: string,
+  ids: readonly string[],
+): Promise<ResultRecord[]> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
   const grader = await openGrader();
   const failed: ResultRecord[] = [];

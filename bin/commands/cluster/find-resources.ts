@@ -2,24 +2,29 @@ import type { RunningCluster } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { closestId } from '../../../text/index.ts';
 
-/** A resource as the apiserver's discovery tells it. */
-export interface FoundResource {
+/** A resource type from the apiserver's discovery API. */
+export interface DiscoveredResource {
   readonly resource: string;
-  /** `/api/v1`, `/apis/apps/v1` */
+  /** The group version's URL path, such as `/api/v1` or `/apis/apps/v1`. */
   readonly root: string;
   readonly namespaced: boolean;
-  /** Before the names where several kinds are shown: `pod`, `deployment.apps`. */
+  /**
+   * The prefix for object names when several kinds are listed, such as `pod` or `deployment.apps`.
+   */
   readonly prefix: string;
 }
 
-interface Groups {
+interface ApiGroupDiscoveryList {
   readonly items: readonly {
     readonly metadata: { readonly name?: string };
-    readonly versions: readonly { readonly version: string; readonly resources: readonly Told[] }[];
+    readonly versions: readonly {
+      readonly version: string;
+      readonly resources: readonly ApiResourceDiscovery[];
+    }[];
   }[];
 }
 
-interface Told {
+interface ApiResourceDiscovery {
   readonly resource: string;
   readonly responseKind: { readonly kind: string };
   readonly scope: 'Namespaced' | 'Cluster';
@@ -28,54 +33,65 @@ interface Told {
   readonly categories?: readonly string[];
 }
 
-const asGroups =
+const acceptAggregatedDiscovery =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
 
-/** Finds what people mean by `pods`, `pod`, `po`, `widgets.example.com`, `all` or `pods,svc`. Throws UsageError for what there is not. */
+/**
+ * Resolves a kubectl-style resource argument such as `pods`, `pod`, `po`, `widgets.example.com`,
+ * `all` or `pods,svc`. Throws UsageError for an unknown resource.
+ */
 export async function findResources(
   cluster: RunningCluster,
-  words: string,
-): Promise<FoundResource[]> {
+  argument: string,
+): Promise<DiscoveredResource[]> {
   const lists = await Promise.all(
-    ['/api', '/apis'].map((path) => cluster.get<Groups>(path, asGroups)),
+    ['/api', '/apis'].map((path) =>
+      cluster.get<ApiGroupDiscoveryList>(path, acceptAggregatedDiscovery),
+    ),
   );
-  const all = lists.flatMap(({ items }) => items).flatMap(listResources);
-  return words.split(',').flatMap((word) => {
-    const meant = all.filter((each) => namesOf(each).includes(word.toLowerCase()));
-    if (meant.length > 0) return meant.slice(0, 1);
-    const category = all.filter(({ told }) => told.categories?.includes(word));
+  const resources = lists.flatMap(({ items }) => items).flatMap(listResources);
+  return argument.split(',').flatMap((typeName) => {
+    const matches = resources.filter((each) => listAliases(each).includes(typeName.toLowerCase()));
+    if (matches.length > 0) return matches.slice(0, 1);
+    const category = resources.filter(({ discovery }) => discovery.categories?.includes(typeName));
     if (category.length > 0) return category;
-    const near = closestId(word, [...new Set(all.map(({ resource }) => resource))]);
+    const closest = closestId(typeName, [...new Set(resources.map(({ resource }) => resource))]);
     throw new UsageError(
-      `The cluster has no resource type ${JSON.stringify(word)}.`,
-      `Did you mean ${near}? If you have kubectl, \`kubectl api-resources\` lists them all.`,
+      `The cluster has no resource type ${JSON.stringify(typeName)}.`,
+      `Did you mean ${closest}? If you have kubectl, \`kubectl api-resources\` lists them all.`,
     );
   });
 }
 
-interface Listed extends FoundResource {
+interface ResourceEntry extends DiscoveredResource {
   readonly group: string;
   readonly version: string;
-  readonly told: Told;
+  readonly discovery: ApiResourceDiscovery;
 }
 
-function listResources({ metadata, versions }: Groups['items'][number]): Listed[] {
+function listResources({
+  metadata,
+  versions,
+}: ApiGroupDiscoveryList['items'][number]): ResourceEntry[] {
   return versions.flatMap(({ version, resources }) =>
-    resources.map((told) => ({
-      resource: told.resource,
+    resources.map((discovery) => ({
+      resource: discovery.resource,
       root: metadata.name ? `/apis/${metadata.name}/${version}` : `/api/${version}`,
-      namespaced: told.scope === 'Namespaced',
-      prefix: [told.singularResource, metadata.name].filter(Boolean).join('.'),
+      namespaced: discovery.scope === 'Namespaced',
+      prefix: [discovery.singularResource, metadata.name].filter(Boolean).join('.'),
       group: metadata.name ?? '',
       version,
-      told,
+      told: discovery,
     })),
   );
 }
 
-/** Several groups can have a resource with the same name, so each name can be followed by the group, or by version and group. */
-function namesOf({ told, group, version }: Listed): string[] {
-  const { resource, singularResource, responseKind, shortNames = [] } = told;
+/**
+ * Lists the names that refer to a resource. Several groups can share a resource name, so each may
+ * be qualified by its group, or by version and group.
+ */
+function listAliases({ discovery, group, version }: ResourceEntry): string[] {
+  const { resource, singularResource, responseKind, shortNames = [] } = discovery;
   const names = [resource, singularResource, responseKind.kind.toLowerCase(), ...shortNames];
   return names.flatMap((name) => [name, `${name}.${group}`, `${name}.${version}.${group}`]);
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readTarget } from './get.ts';
+import { parseTarget } from './get.ts';
 
-it('an object can be named as in kubectl, after its resource or after a slash', () => {
-  expect(readTarget('pods', 'web')).toEqual(['pods', 'web']);
-  expect(readTarget('pod/web', undefined)).toEqual(['pod', 'web']);
-  expect(readTarget('pods,svc', undefined)).toEqual(['pods,svc', undefined]);
+it("accepts an object's name as a second argument or after a slash, like kubectl", () => {
+  expect(parseTarget('pods', 'web')).toEqual(['pods', 'web']);
+  expect(parseTarget('pod/web', undefined)).toEqual(['pod', 'web']);
+  expect(parseTarget('pods,svc', undefined)).toEqual(['pods,svc', undefined]);
 });

@@ -1,7 +1,7 @@
 import { type Installed, installChart, type ObjectOutcome } from '../../../cluster/index.ts';
 import { printData, printText } from '../../terminal.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
-import { orUsageError } from './helm-usage.ts';
+import { rethrowChartError } from './helm-usage.ts';
 
 interface InstallOptions extends ClusterOptions {
   readonly name?: string;
@@ -13,7 +13,7 @@ interface InstallOptions extends ClusterOptions {
   readonly dryRun?: boolean;
 }
 
-/** Installs a chart as `helm upgrade --install` does. */
+/** Installs a chart, like `helm upgrade --install`. */
 export async function install(chart: string, options: InstallOptions): Promise<void> {
   const { name, namespace, values = [], set = [], setString = [] } = options;
   const { resetValues = false, dryRun = false } = options;
@@ -24,20 +24,20 @@ export async function install(chart: string, options: InstallOptions): Promise<v
   ];
   const request = { chart, namespace, files: values, settings, resetValues, dryRun };
   const installed = await installChart(cluster, { ...request, ...(name && { name }) }).catch(
-    orUsageError,
+    rethrowChartError,
   );
   if (dryRun) printData(installed.manifest);
-  else printText(installedText(installed));
+  else printText(formatInstallResult(installed));
 }
 
-/** What an installation has done. */
-export function installedText({ name, revision, outcomes, notes }: Installed): string {
-  const what = revision === 1 ? 'installed' : `upgraded to revision ${revision}`;
-  const parts = [`The release "${name}" was ${what}.`, outcomesText(outcomes), notes];
+/** Formats the result of an install or upgrade. */
+export function formatInstallResult({ name, revision, outcomes, notes }: Installed): string {
+  const action = revision === 1 ? 'installed' : `upgraded to revision ${revision}`;
+  const parts = [`The release "${name}" was ${action}.`, formatObjectOutcomes(outcomes), notes];
   return `${parts.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** What became of each object, one a line. */
-export function outcomesText(outcomes: readonly ObjectOutcome[]): string {
+/** Formats what happened to each object, one per line. */
+export function formatObjectOutcomes(outcomes: readonly ObjectOutcome[]): string {
   return outcomes.map(({ did, kind, name }) => `  ${did.padEnd(9)}  ${kind} ${name}`).join('\n');
 }

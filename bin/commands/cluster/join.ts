@@ -14,7 +14,7 @@ interface JoinOptions extends OwnPartsOptions {
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
-/** Runs the learner's scheduler in a real cluster, until Ctrl+C. */
+/** Runs the learner's scheduler against a real Kubernetes cluster until Ctrl+C. */
 export async function join({ kubeconfig, context, namespace, ...options }: JoinOptions) {
   if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace))
     throw new UsageError(
@@ -23,12 +23,12 @@ export async function join({ kubeconfig, context, namespace, ...options }: JoinO
     );
   const catalog = readCatalog(courseRoot);
   const parts = chooseOwnParts(clusterTarget, catalog, options);
-  const stop = new AbortController();
-  for (const signal of signals) process.once(signal, () => stop.abort());
+  const controller = new AbortController();
+  for (const signal of signals) process.once(signal, () => controller.abort());
   const problem = await joinCluster({
     ...{ kubeconfig, context, namespace, catalog, ...parts },
     print: (text) => printText(`${wrap(text, '  ')}\n`),
-    signal: stop.signal,
+    signal: controller.signal,
   });
   if (problem) throw new UsageError(wrap(problem.message), wrap(problem.fix));
 }

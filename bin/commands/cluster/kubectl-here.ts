@@ -1,12 +1,12 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-const howToGet: Partial<Record<NodeJS.Platform, string>> = {
+const installHints: Partial<Record<NodeJS.Platform, string>> = {
   darwin: 'brew install kubectl',
   linux: 'https://kubernetes.io/docs/tasks/tools/install-kubectl-linux/',
 };
 
-/** Whether a program can be started by its name. */
+/** Returns whether a program is on the PATH. */
 export function isInstalled(program: string): boolean {
   return (process.env.PATH ?? '').split(delimiter).some((folder) => {
     try {
@@ -18,8 +18,8 @@ export function isInstalled(program: string): boolean {
   });
 }
 
-/** Null when kubectl is there, else how to get it. */
-export function missingKubectl(): string | null {
+/** Returns how to install kubectl, or null if it's already installed. */
+export function getKubectlInstallHint(): string | null {
   if (isInstalled('kubectl')) return null;
-  return howToGet[process.platform] ?? 'https://kubernetes.io/docs/tasks/tools/';
+  return installHints[process.platform] ?? 'https://kubernetes.io/docs/tasks/tools/';
 }

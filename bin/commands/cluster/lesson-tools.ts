@@ -1,6 +1,6 @@
 import { isInstalled } from './kubectl-here.ts';
 
-/** The programs besides kubectl that lessons and goals type, with their packages. */
+/** The tools besides kubectl that lessons and goals use, with their package names. */
 export const lessonTools = {
   curl: { apt: 'curl', brew: 'curl' },
   dig: { apt: 'bind9-dnsutils', brew: 'bind' },
@@ -10,14 +10,14 @@ export const lessonTools = {
 
 export type LessonTool = keyof typeof lessonTools;
 
-/** The command that installs them on this computer. */
-export function adviseInstall(tools: readonly LessonTool[]): string {
+/** Returns the command that installs these tools on this platform. */
+export function getInstallCommand(tools: readonly LessonTool[]): string {
   const manager = process.platform === 'darwin' ? 'brew' : 'apt';
   const packages = tools.map((tool) => lessonTools[tool][manager]).join(' ');
   return `${manager === 'brew' ? 'brew' : 'sudo apt-get'} install ${packages}`;
 }
 
-/** Those that this computer lacks. */
+/** Lists the tools that aren't installed. */
 export function listMissingTools(): LessonTool[] {
   return (Object.keys(lessonTools) as LessonTool[]).filter((tool) => !isInstalled(tool));
 }

@@ -18,36 +18,36 @@ interface LogsOptions extends ClusterOptions {
   readonly json?: boolean;
 }
 
-/** Within this time, a line arrives. */
-const patienceMs = 1000;
-/** So often it looks for new lines. */
-const followMs = 300;
+/** The longest that the log collector takes to pick up a line. */
+const collectionDelayMs = 1000;
+/** How often `--follow` polls for new lines. */
+const followIntervalMs = 300;
 
-/** Searches the collected logs of the cluster, which also runs without it. */
+/** Searches the cluster's collected logs. Works even when the cluster isn't running. */
 export async function logs({ grep, since, ...options }: LogsOptions): Promise<void> {
-  const found = await findCollectedLines(await findClusterRoot(options), {
+  const reader = await findCollectedLines(await findClusterRoot(options), {
     ...options,
     ...(grep !== undefined && { text: grep }),
-    ...(since !== undefined && { since: Date.now() - readDuration(since) }),
-  }).catch(refuse);
+    ...(since !== undefined && { since: Date.now() - parseDurationMs(since) }),
+  }).catch(rethrowSelectorError);
   const print = (lines: readonly CollectedLine[]) =>
-    printData(makeVisible(lines.map((line) => showLine(line, options)).join('')));
-  let lines = inOrder(found.read());
+    printData(makeVisible(lines.map((line) => formatLine(line, options)).join('')));
+  let lines = sortByTime(reader.read());
   if (lines.length === 0) {
-    // What was printed just now is still on its way.
-    await wait(patienceMs);
-    lines = inOrder(found.read());
+    // A line that was just logged may not have been collected yet.
+    await wait(collectionDelayMs);
+    lines = sortByTime(reader.read());
   }
   print(options.tail ? lines.slice(-options.tail) : lines);
   if (!options.follow && lines.length === 0) printText('No lines found.\n', process.stderr);
   while (options.follow) {
-    await wait(followMs);
-    print(inOrder(found.read()));
+    await wait(followIntervalMs);
+    print(sortByTime(reader.read()));
   }
 }
 
-/** `90s`, `10m` or `1h30m` in milliseconds. Throws UsageError. */
-export function readDuration(text: string): number {
+/** Parses a duration such as `90s`, `10m` or `1h30m` into milliseconds. Throws UsageError. */
+export function parseDurationMs(text: string): number {
   const units: Record<string, number> = { s: 1000, m: 60_000, h: 3_600_000 };
   if (!/^(\d+[smh])+$/.test(text))
     throw new UsageError(
@@ -58,20 +58,18 @@ export function readDuration(text: string): number {
   return parts.reduce((sum, part) => sum + Number.parseInt(part, 10) * units[part.at(-1)!]!, 0);
 }
 
-/** Containers are collected one after the other, so their lines must be sorted. */
-function inOrder(lines: Iterable<CollectedLine>): CollectedLine[] {
-  return [...lines].sort((one, other) =>
-    one.time === other.time ? 0 : one.time < other.time ? -1 : 1,
-  );
+/** Sorts lines by time, because the collector reads one container at a time. */
+function sortByTime(lines: Iterable<CollectedLine>): CollectedLine[] {
+  return [...lines].sort((a, b) => (a.time === b.time ? 0 : a.time < b.time ? -1 : 1));
 }
 
-function showLine(line: CollectedLine, { timestamps, json }: LogsOptions): string {
+function formatLine(line: CollectedLine, { timestamps, json }: LogsOptions): string {
   if (json) return `${JSON.stringify(line)}\n`;
   const { time, namespace, pod, container, text } = line;
   return `${timestamps ? `${time} ` : ''}${namespace}/${pod}/${container}: ${text}\n`;
 }
 
-function refuse(error: Error): never {
+function rethrowSelectorError(error: Error): never {
   if (error.name !== 'SelectorSyntaxError') throw error;
   throw new UsageError(error.message, 'For example: --selector app=web');
 }

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { proxyExceptions } from './proxy-exceptions.ts';
+import { getNoProxyVariables } from './proxy-exceptions.ts';
 
-const places = [
+const mappings = [
   { target: { name: 'Service default/web', address: '127.96.7.7', port: 80 }, at: null },
 ];
-const services = '127.96.0.0/16';
-const list = (env: NodeJS.ProcessEnv) =>
-  proxyExceptions(env, places, services).no_proxy!.split(',');
+const serviceCidr = '127.96.0.0/16';
+const getNoProxyEntries = (env: NodeJS.ProcessEnv) =>
+  getNoProxyVariables(env, mappings, serviceCidr).no_proxy!.split(',');
 
-it('programs do not ask a proxy for this computer, whichever way they read its addresses', () => {
-  expect(list({ http_proxy: 'http://proxy:3128' })).toEqual(
+it('bypasses the proxy for local addresses in every NO_PROXY syntax', () => {
+  expect(getNoProxyEntries({ http_proxy: 'http://proxy:3128' })).toEqual(
     expect.arrayContaining([
       'localhost',
       '127.0.0.0/8',
@@ -21,16 +21,16 @@ it('programs do not ask a proxy for this computer, whichever way they read its a
   );
 });
 
-it('without a proxy, the list is short', () => {
-  expect(list({})).toHaveLength(5);
+it('omits Service addresses when no proxy is set', () => {
+  expect(getNoProxyEntries({})).toHaveLength(5);
 });
 
-it('what a person has excepted stays, and nothing is there twice in a shell within a shell', () => {
+it("preserves the user's entries and adds no duplicates in a nested shell", () => {
   const env = { no_proxy: '.corp, 10.0.0.1', NO_PROXY: '.corp', HTTPS_PROXY: 'http://proxy' };
-  expect(list(env).slice(0, 3)).toEqual(['.corp', '10.0.0.1', 'localhost']);
-  const outer = proxyExceptions(env, places, services);
-  expect(proxyExceptions({ ...env, ...outer }, places, services)).toEqual(outer);
-  expect(proxyExceptions({ NO_PROXY: '*' }, places, services)).toEqual({
+  expect(getNoProxyEntries(env).slice(0, 3)).toEqual(['.corp', '10.0.0.1', 'localhost']);
+  const outer = getNoProxyVariables(env, mappings, serviceCidr);
+  expect(getNoProxyVariables({ ...env, ...outer }, mappings, serviceCidr)).toEqual(outer);
+  expect(getNoProxyVariables({ NO_PROXY: '*' }, mappings, serviceCidr)).toEqual({
     NO_PROXY: '*',
     no_proxy: '*',
   });

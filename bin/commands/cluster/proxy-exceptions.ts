@@ -1,12 +1,12 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
 
-type Places = Awaited<ReturnType<RunningCluster['listReachable']>>;
+type AddressMappings = Awaited<ReturnType<RunningCluster['listReachable']>>;
 
 /**
- * This computer, as programs read it: most know networks, Node ranges, and some only single names. The `.localhost` is for
- * Ingresses.
+ * The local machine, in every NO_PROXY syntax: most programs accept CIDR blocks, Node accepts
+ * ranges, and some accept only single hosts. `.localhost` covers Ingresses.
  */
-const thisComputer = [
+const localHosts = [
   'localhost',
   '.localhost',
   '127.0.0.1',
@@ -14,31 +14,35 @@ const thisComputer = [
   '127.0.0.1-127.255.255.255',
 ];
 
-/** So many Services can be added before a program that knows only single addresses calls the proxy again. */
-const mostNew = 20;
+/**
+ * How many Services can be added before a program that accepts only single addresses goes through
+ * the proxy again.
+ */
+const maxNewServices = 20;
 
 /**
- * The variables that keep programs from asking a proxy for the addresses of a cluster. What a person has in them stays. Python's
- * urllib, wget and a curl before 7.86 know only single addresses, so those of Services are listed where there is a proxy.
+ * Returns NO_PROXY variables that keep the cluster's addresses from going through a proxy,
+ * preserving the user's own entries. Python's urllib, wget and curl before 7.86 accept only single
+ * addresses, so if a proxy is set, Service addresses are listed individually.
  */
-export function proxyExceptions(
+export function getNoProxyVariables(
   env: NodeJS.ProcessEnv,
-  places: Places,
-  services: string,
+  mappings: AddressMappings,
+  serviceCidr: string,
 ): Record<string, string> {
-  const own = [env.no_proxy, env.NO_PROXY].flatMap((list) => list?.split(/[\s,]+/) ?? []);
+  const userEntries = [env.no_proxy, env.NO_PROXY].flatMap((list) => list?.split(/[\s,]+/) ?? []);
   const hasProxy = Object.keys(env).some((name) => /^(http|https|all)_proxy$/i.test(name));
-  const all = own.includes('*')
+  const entries = userEntries.includes('*')
     ? ['*']
-    : [...own, ...thisComputer, ...(hasProxy ? listAddresses(places, services) : [])];
-  const list = [...new Set(all.filter((each) => each !== ''))].join(',');
+    : [...userEntries, ...localHosts, ...(hasProxy ? listAddresses(mappings, serviceCidr) : [])];
+  const list = [...new Set(entries.filter((each) => each !== ''))].join(',');
   return { NO_PROXY: list, no_proxy: list };
 }
 
-/** Those that there are, and those that the next Services will get. */
-function listAddresses(places: Places, services: string): string[] {
-  const known = places.map(({ target }) => target.address);
-  const network = services.replace(/0\.0\/16$/, '1.');
-  const next = Array.from({ length: mostNew }, (_, index) => `${network}${index + 1}`);
-  return [...known, ...next];
+/** Lists the existing addresses and those that the next Services will get. */
+function listAddresses(mappings: AddressMappings, serviceCidr: string): string[] {
+  const existing = mappings.map(({ target }) => target.address);
+  const network = serviceCidr.replace(/0\.0\/16$/, '1.');
+  const upcoming = Array.from({ length: maxNewServices }, (_, index) => `${network}${index + 1}`);
+  return [...existing, ...upcoming];
 }

@@ -2,50 +2,61 @@ import { type RealApiserver, startRealApiserver } from '../../../cluster/index.t
 import { quotePath } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import { aimFault, type ClusterOptions, findRoot, requireCluster } from './cluster-here.ts';
+import {
+  addWorkspaceFlagToError,
+  type ClusterOptions,
+  findWorkspaceRoot,
+  requireCluster,
+} from './cluster-here.ts';
 import { isInstalled } from './kubectl-here.ts';
 
 const program = 'kube-apiserver';
-/** The one with which the course is tested. */
+/** The kube-apiserver version that the course is tested with. */
 const version = '1.34.3';
 
-/** Runs the computer's kube-apiserver on the etcd of the learner's cluster, until a signal ends the command. */
+/**
+ * Runs the locally installed kube-apiserver against the learner's etcd until a signal stops the
+ * command.
+ */
 export async function realApiserver(options: ClusterOptions): Promise<void> {
-  const root = findRoot(options);
+  const root = findWorkspaceRoot(options);
   if (!isInstalled(program))
-    throw new UsageError(`${program} is not in your PATH.`, howToGet(process));
+    throw new UsageError(`${program} is not in your PATH.`, getInstallInstructions(process));
   const cluster = await requireCluster(options, root);
   printText('Starting the real kube-apiserver. This can take half a minute.\n');
   try {
     const server = await startRealApiserver(root, cluster, program);
-    printText(readyText(server));
+    printText(formatReadyMessage(server));
     await server.watch();
   } catch (error) {
-    throw aimFault(error as Error, options);
+    throw addWorkspaceFlagToError(error as Error, options);
   }
 }
 
-/** Where the program comes from, for this kind of computer. */
-export function howToGet({ platform, arch }: Pick<NodeJS.Process, 'platform' | 'arch'>): string {
+/** Returns instructions for installing kube-apiserver on this platform. */
+export function getInstallInstructions({
+  platform,
+  arch,
+}: Pick<NodeJS.Process, 'platform' | 'arch'>): string {
   if (platform !== 'linux')
     return `Kubernetes only releases this program for Linux.
 Run the course in a Linux virtual machine, for example with Lima.
 Or continue without it: \`npx course cluster join\` connects your scheduler to a kind or minikube cluster.`;
-  const processor = { x64: 'amd64', ppc64: 'ppc64le' }[arch as string] ?? arch;
+  const goArch = { x64: 'amd64', ppc64: 'ppc64le' }[arch as string] ?? arch;
   return `Download it from the Kubernetes project:
   mkdir -p ~/.local/bin && export PATH=~/.local/bin:"$PATH"
-  curl -fLo ~/.local/bin/${program} https://dl.k8s.io/v${version}/bin/linux/${processor}/${program}
+  curl -fLo ~/.local/bin/${program} https://dl.k8s.io/v${version}/bin/linux/${goArch}/${program}
   chmod +x ~/.local/bin/${program}
 Or install it from conda-forge:
   conda install -c conda-forge kubernetes-server=${version}`;
 }
 
-function readyText({ port, kubeconfig, log }: RealApiserver): string {
-  const short = (path: string): string => quotePath(path, process.cwd());
+function formatReadyMessage({ port, kubeconfig, log }: RealApiserver): string {
+  const formatPath = (path: string): string => quotePath(path, process.cwd());
   return `The real kube-apiserver is ready at https://127.0.0.1:${port}.
 It stores its objects in your cluster's etcd, under /real.
-It logs to ${short(log)}. Try:
-  kubectl --kubeconfig ${short(kubeconfig)} get namespaces
+It logs to ${formatPath(log)}. Try:
+  kubectl --kubeconfig ${formatPath(kubeconfig)} get namespaces
 Press Ctrl+C to stop it.
 `;
 }

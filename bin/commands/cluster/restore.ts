@@ -4,38 +4,49 @@ import { readSnapshotFile, restoreCluster } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { confirm } from '../confirm.ts';
-import { type ClusterOptions, findRoot, findThrowaway, requireCluster } from './cluster-here.ts';
+import {
+  type ClusterOptions,
+  findThrowaway,
+  findWorkspaceRoot,
+  requireCluster,
+} from './cluster-here.ts';
 
 interface RestoreOptions extends ClusterOptions {
   readonly yes?: boolean;
 }
 
 const howToSave = 'Pass a file created by `etcdctl snapshot save`.';
-const loss =
+const dataLossWarning =
   'Restoring replaces every object in your own cluster. All changes since the snapshot will be lost.';
 
-/** Starts the cluster again from a snapshot of etcd. On the learner's own cluster, it asks first. */
+/**
+ * Restarts the cluster from an etcd snapshot. Asks for confirmation unless it's a throwaway
+ * cluster.
+ */
 export async function restore(file: string, { yes, ...options }: RestoreOptions): Promise<void> {
-  const contents = await readContents(file);
+  const snapshot = await readSnapshot(file);
   const throwaway = await findThrowaway(options);
-  const root = throwaway?.root ?? findRoot(options);
+  const root = throwaway?.root ?? findWorkspaceRoot(options);
   const { parts } = await (await requireCluster(options, root)).view();
-  if (!throwaway && !yes && !(await confirmLoss())) return void printText('Nothing was changed.\n');
+  if (!throwaway && !yes && !(await confirmDataLoss()))
+    return void printText('Nothing was changed.\n');
   const own = parts.filter((part) => part.own).map(({ exercise }) => exercise);
-  await restoreCluster(root, own, contents);
+  await restoreCluster(root, own, snapshot);
   printText(
-    `Restored ${contents.kvs.length} keys to etcd, as they were at revision ${contents.revision}.\nAll components and containers are restarting. Files in volumes are unchanged.\n`,
+    `Restored ${snapshot.kvs.length} keys to etcd, as they were at revision ${snapshot.revision}.\nAll components and containers are restarting. Files in volumes are unchanged.\n`,
   );
 }
 
-/** Throws UsageError. */
-async function readContents(file: string) {
-  const contents = await readSnapshotFile(readBytes(file));
-  if (!contents)
+/**
+ * Reads a snapshot and checks that it came from one of the course's clusters. Throws UsageError.
+ */
+async function readSnapshot(file: string) {
+  const snapshot = await readSnapshotFile(readBytes(file));
+  if (!snapshot)
     throw new UsageError(`${file} isn't an etcd snapshot, or it's corrupted.`, howToSave);
-  // A real apiserver stores protobuf, and ours JSON.
-  const namespace = contents.kvs.find(({ key }) => key === '/registry/namespaces/default');
-  if (namespace?.value.startsWith('{')) return contents;
+  // A real apiserver stores protobuf, whereas ours stores JSON.
+  const namespace = snapshot.kvs.find(({ key }) => key === '/registry/namespaces/default');
+  if (namespace?.value.startsWith('{')) return snapshot;
   throw new UsageError(
     `${file} is an etcd snapshot, but not from one of this course's clusters.`,
     'To create one, run `etcdctl snapshot save` inside `npx course cluster shell`.',
@@ -53,8 +64,11 @@ function readBytes(file: string): Buffer {
   }
 }
 
-async function confirmLoss(): Promise<boolean> {
+async function confirmDataLoss(): Promise<boolean> {
   if (!process.stdin.isTTY)
-    throw new UsageError(loss, "Can't ask for confirmation here. To restore anyway, add --yes.");
-  return confirm(`${loss}\nRestore the snapshot?`);
+    throw new UsageError(
+      dataLossWarning,
+      "Can't ask for confirmation here. To restore anyway, add --yes.",
+    );
+  return confirm(`${dataLossWarning}\nRestore the snapshot?`);
 }

@@ -2,43 +2,46 @@ import type { ClusterView, RunningCluster } from '../../../cluster/index.ts';
 
 type Request = Parameters<RunningCluster['request']>[0];
 
-/** A part of a cluster that people can stop and start. */
-export interface Switch {
-  /** As people type it: `scheduler`, `kubelet node-1`, `etcd 2`, `job-controller`. */
+/** A cluster component that the user can stop and start, with the daemon requests that do so. */
+export interface StoppableComponent {
+  /** The name on the command line: `scheduler`, `kubelet node-1`, `etcd 2` or `job-controller`. */
   readonly name: string;
-  readonly runs: boolean;
+  readonly isRunning: boolean;
   readonly stop: Request;
   readonly start: Request;
 }
 
-/** Not the apiserver and the add-ons: they also answer when they have no turn. */
-const stoppable =
+/**
+ * Excludes the apiserver and the add-ons. Stopping a component only pauses its loop, and they would
+ * still serve requests.
+ */
+const stoppableNames =
   /^(scheduler|kube-proxy|node-\d+|garbage collector|horizontal pod autoscaler|.+ controller)$/;
 
-/** All of them, by name. */
-export function listSwitches({
+/** Lists the stoppable components, sorted by name. */
+export function listStoppableComponents({
   components,
   members,
-}: Pick<ClusterView, 'components' | 'members'>): Switch[] {
-  // Each node has a kube-proxy of the same name.
+}: Pick<ClusterView, 'components' | 'members'>): StoppableComponent[] {
+  // Remove duplicates, because every node has a kube-proxy with the same name.
   const distinct = [...new Map(components.map((each) => [each.name, each])).values()];
   return [
     ...distinct
-      .filter(({ name }) => stoppable.test(name))
+      .filter(({ name }) => stoppableNames.test(name))
       .map(
-        ({ name: component, stopped }): Switch => ({
+        ({ name: component, stopped }): StoppableComponent => ({
           name: component.startsWith('node-')
             ? `kubelet ${component}`
             : component.replaceAll(' ', '-'),
-          runs: !stopped,
+          isRunning: !stopped,
           stop: { deed: { do: 'stop-component', component } },
           start: { deed: { do: 'start-component', component } },
         }),
       ),
     ...members.map(
-      ({ id: member, runs }): Switch => ({
+      ({ id: member, runs: isRunning }): StoppableComponent => ({
         name: `etcd ${member}`,
-        runs,
+        isRunning,
         stop: { deed: { do: 'stop-member', member } },
         start: { deed: { do: 'start-member', member } },
       }),

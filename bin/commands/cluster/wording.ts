@@ -1,32 +1,35 @@
 import type { ClusterView, PodReport, RunningCluster } from '../../../cluster/index.ts';
 import { countNoun } from '../../../text/words.ts';
-import { adviseInstall, type LessonTool } from './lesson-tools.ts';
+import { getInstallCommand, type LessonTool } from './lesson-tools.ts';
 
-/** What `cluster up` says. */
-export function upText(
+/**
+ * Formats the output of `cluster up`. `kubectlHint` says how to install kubectl, and is null if
+ * it's installed.
+ */
+export function formatClusterStarted(
   { parts, addons }: Pick<ClusterView, 'parts' | 'addons'>,
-  kubectl: string | null,
+  kubectlHint: string | null,
   { walls, failure }: PodReport,
 ): string {
   if (failure)
     return `Your cluster started, but Pods can't start on this computer: ${failure}\nTo find out how to fix this, run: npx course doctor\n`;
-  const own = parts.filter((part) => part.own).length;
-  const whose =
-    own === 0
+  const ownCount = parts.filter((part) => part.own).length;
+  const partsSummary =
+    ownCount === 0
       ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
-      : `It uses your code for ${countNoun(own, 'component')}.`;
+      : `It uses your code for ${countNoun(ownCount, 'component')}.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!walls.isAvailable)
     notes.push(
       `${walls.description}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
     );
-  const next = kubectl
+  const nextSteps = kubectlHint
     ? [
         "kubectl isn't installed, but you can list objects without it:",
         '',
         '  npx course cluster get pods -A',
         '',
-        `To install kubectl: ${kubectl}`,
+        `To install kubectl: ${kubectlHint}`,
       ]
     : [
         'Next, open a shell where kubectl and etcdctl are connected to it:',
@@ -38,33 +41,39 @@ export function upText(
         '',
         'Or practice fixing a broken cluster: npx course cluster goal',
       ];
-  const also = tellAddons(addons).map((line) => `  ${line}\n`);
-  const more = also.length > 0 ? `\nAdd-ons:\n${also.join('')}` : '';
-  return `Your cluster is running. ${whose}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${next.join('\n')}\n${more}\nTo stop it and keep its objects, run \`npx course cluster down\`.\n`;
+  const addonLines = formatAddons(addons).map((line) => `  ${line}\n`);
+  const addonSection = addonLines.length > 0 ? `\nAdd-ons:\n${addonLines.join('')}` : '';
+  return `Your cluster is running. ${partsSummary}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${nextSteps.join('\n')}\n${addonSection}\nTo stop it and keep its objects, run \`npx course cluster down\`.\n`;
 }
 
-/** Each with what people type. */
-export function tellAddons(addons: ClusterView['addons']): string[] {
+/** Formats each add-on with the command for using it. */
+export function formatAddons(addons: ClusterView['addons']): string[] {
   const width = Math.max(0, ...addons.map(({ name }) => name.length));
   return addons.map(({ name, use }) => `${name.padEnd(width)}  ${use}`);
 }
 
-/** What `cluster up --nodes` says when there is a cluster already. */
-export function keepsNodes(count: number): string {
+/** Formats the warning that `cluster up --nodes` can't resize an existing cluster. */
+export function formatNodeCountUnchanged(count: number): string {
   return `Your cluster already exists, so it keeps its ${countNoun(count, 'node')}. To start over, delete it first: npx course cluster down --delete`;
 }
 
-/** What a second `cluster up` says. */
-export function alreadyUp({ pid }: Pick<RunningCluster, 'pid'>): string {
+/** Formats the output of `cluster up` when the cluster is already running. */
+export function formatAlreadyRunning({ pid }: Pick<RunningCluster, 'pid'>): string {
   return `Your cluster is already running (process ${pid}). For details, run \`npx course cluster status\`.\n`;
 }
 
-/** What the shell says when it opens. `kubectl` tells how to get it where it is missing. */
-export function shellText(kubectl: string | null, missing: readonly LessonTool[]): string {
+/**
+ * Formats the greeting of `cluster shell`. `kubectlHint` says how to install kubectl, and is null
+ * if it's installed.
+ */
+export function formatShellGreeting(
+  kubectlHint: string | null,
+  missing: readonly LessonTool[],
+): string {
   const hasEtcdctl = !missing.includes('etcdctl');
   const lines = [
-    ...(kubectl
-      ? [`kubectl isn't installed. To install it: ${kubectl}`, 'Until then, try:', '']
+    ...(kubectlHint
+      ? [`kubectl isn't installed. To install it: ${kubectlHint}`, 'Until then, try:', '']
       : [
           `In this shell, ${hasEtcdctl ? 'kubectl and etcdctl are' : 'kubectl is'} connected to your cluster. Try:`,
           '',
@@ -74,13 +83,13 @@ export function shellText(kubectl: string | null, missing: readonly LessonTool[]
           '  kubectl expose deployment web --port=80',
           '  kubectl get services      then curl the address under CLUSTER-IP',
         ]),
-    ...(kubectl ? ['  npx course cluster get pods -A'] : []),
+    ...(kubectlHint ? ['  npx course cluster get pods -A'] : []),
     ...(hasEtcdctl ? ['  etcdctl get / --prefix --keys-only'] : []),
     ...(missing.length > 0
       ? [
           '',
           `Some lessons and goals need tools that aren't installed: ${missing.join(', ')}.`,
-          `To install: ${adviseInstall(missing)}`,
+          `To install: ${getInstallCommand(missing)}`,
         ]
       : []),
   ];

@@ -16,11 +16,11 @@ afterEach(() => {
   rmSync(home, { recursive: true });
 });
 
-/** Runs a line in a shell that has read `cluster env` of these clusters. */
+/** Runs a command line in a shell that has evaluated `cluster env` for each of these clusters. */
 function run(line: string, clusters = ['a', 'b', 'a']) {
-  const real =
+  const fakeEtcdctl =
     '#!/bin/sh\necho "$ETCDCTL_ENDPOINTS,$ETCDCTL_CACERT,$ETCDCTL_CERT,$ETCDCTL_KEY $#"\n';
-  writeFileSync(join(home, 'etcdctl'), real, { mode: 0o755 });
+  writeFileSync(join(home, 'etcdctl'), fakeEtcdctl, { mode: 0o755 });
   const paths = clusters.map((name) =>
     prependPath(wrapEtcdctl({ kubeconfig: join(home, name, 'kubeconfig') })!),
   );
@@ -39,15 +39,18 @@ it.each([
   ['--endpoints x --cacert=y --cert z --key=w get a', ',,, 8'],
   ['snapshot save b.db --endpoints=x', ',a,c,k 4'],
   ['put a -- --key', 'e,a,c,k 4'],
-])('etcdctl %s has only the variables for which it has no flag', (words, seen) => {
-  expect(run(`etcdctl ${words}`)).toMatchObject({ stdout: `${seen}\n`, stderr: '' });
+])('etcdctl %s unsets only the variables that its flags override', (args, expected) => {
+  expect(run(`etcdctl ${args}`)).toMatchObject({ stdout: `${expected}\n`, stderr: '' });
 });
 
-it.each([' ', '='])('the paths of an exam are answered with those of this cluster', (gap) => {
-  const { stderr } = run(`etcdctl --cacert${gap}/etc/kubernetes/none/ca.crt get a`, ['a']);
-  expect(stderr.match(/--cacert="\$ETCDCTL_CACERT"/g)).toHaveLength(1);
-});
+it.each([' ', '='])(
+  "suggests this cluster's certificate flags when given the paths used in the CKA exam",
+  (separator) => {
+    const { stderr } = run(`etcdctl --cacert${separator}/etc/kubernetes/none/ca.crt get a`, ['a']);
+    expect(stderr.match(/--cacert="\$ETCDCTL_CACERT"/g)).toHaveLength(1);
+  },
+);
 
-it('a computer without etcdctl does not seem to have one', () => {
+it("writes no wrapper if etcdctl isn't installed", () => {
   expect(wrapEtcdctl({ kubeconfig: join(home, 'kubeconfig') })).toBeUndefined();
 });

@@ -3,8 +3,11 @@ import { delimiter, dirname, join } from 'node:path';
 import type { RunningCluster } from '../../../cluster/index.ts';
 import { isInstalled } from './kubectl-here.ts';
 
-/** It leaves the PATH itself before it looks for the real etcdctl, so that the wrappers of two clusters end there, too. */
-const wrapper = `#!/bin/sh
+/**
+ * The script removes its own directory from the PATH before running etcdctl, so that even two
+ * clusters' stacked wrappers end at the real one.
+ */
+const wrapperScript = `#!/bin/sh
 # etcdctl rejects a flag if its variable is also set. This script lets the flag win.
 for word; do
   case "$word" in
@@ -27,8 +30,10 @@ PATH=\${others#:} exec etcdctl "$@"
 `;
 
 /**
- * Writes an `etcdctl` into the cluster's folder that takes `--endpoints` and the certificates as flags although their variables are set. The
- * variables stay, because people's scripts read them. Gives the folder for the front of the PATH, or undefined if it cannot help.
+ * Writes an `etcdctl` wrapper into the cluster's directory that lets `--endpoints` and the
+ * certificate flags override their environment variables. The variables stay set, because users'
+ * scripts read them. Returns the directory to put first on the PATH, or undefined if the wrapper
+ * can't be used.
  */
 export function wrapEtcdctl({
   kubeconfig,
@@ -36,9 +41,9 @@ export function wrapEtcdctl({
   const folder = join(dirname(kubeconfig), 'bin');
   if (!isInstalled('etcdctl') || folder.includes(delimiter)) return undefined;
   mkdirSync(folder, { recursive: true });
-  // Another shell can run it at this moment.
-  const fresh = join(folder, `.etcdctl-${process.pid}`);
-  writeFileSync(fresh, wrapper, { mode: 0o755 });
-  renameSync(fresh, join(folder, 'etcdctl'));
+  // Replace the file atomically, because another shell may be running it right now.
+  const tempPath = join(folder, `.etcdctl-${process.pid}`);
+  writeFileSync(tempPath, wrapperScript, { mode: 0o755 });
+  renameSync(tempPath, join(folder, 'etcdctl'));
   return folder;
 }

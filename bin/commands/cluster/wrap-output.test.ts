@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { wrapOutput } from './wrap-output.ts';
 
-it('a long line goes on in indented rows, and a long name stays whole', () => {
+it("indents continuation lines and doesn't break a long name", () => {
   const text =
     'web-1 finds no node: 3 Insufficient cpu.\nSee /home/ada/clusters/kind.kubeconfig\nweb-2 goes to node-abc';
   expect(wrapOutput(text, 22, '  ').split('\n')).toEqual([
@@ -13,7 +13,7 @@ it('a long line goes on in indented rows, and a long name stays whole', () => {
   ]);
 });
 
-it('a long command can still be pasted into a shell', () => {
+it('wraps a long command so that it can still be pasted into a shell', () => {
   const command = "  kubectl --kubeconfig 'it'\\''s my file' create namespace course";
   expect(wrapOutput(command, 30).split('\n')).toEqual([
     '  kubectl --kubeconfig \\',

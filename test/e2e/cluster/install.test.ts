@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { installedText } from '../../../bin/commands/cluster/install.ts';
+import { formatInstallResult } from '../../../bin/commands/cluster/install.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-install-'));
@@ -35,7 +35,7 @@ it('people see what became of each object, and the notes of the chart', () => {
     { did: 'unchanged', kind: 'Deployment', name: 'web' },
   ] as const;
   const release = { name: 'web', manifest: '', notes: 'Visit it.', outcomes };
-  expect(installedText({ ...release, revision: 2 })).toBe(
+  expect(formatInstallResult({ ...release, revision: 2 })).toBe(
     [
       'The release "web" was upgraded to revision 2.',
       '',

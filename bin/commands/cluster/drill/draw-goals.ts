@@ -1,15 +1,16 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Domain, type Goal, isInDomain } from '../../../../cluster/index.ts';
 
-/** The goals of a domain that are not drawn yet. */
+/** A domain's goals that haven't been drawn yet. */
 interface Pool {
   readonly weight: number;
   goals: readonly Goal[];
 }
 
 /**
- * Draws `count` goals, or all that the domains have. Each domain gets the share of its weight, and the others make up for a
- * domain that has too few. Within that, repairs and tasks that build are kept even. The same seed gives the same goals in the same order.
+ * Randomly draws `count` goals, or as many as the domains have. Each domain gets a share
+ * proportional to its weight, and the others make up for one that has too few. Within those shares,
+ * repair and build goals are kept balanced. The same seed returns the same goals in the same order.
  */
 export function drawGoals(
   goals: readonly Goal[],
@@ -26,10 +27,10 @@ export function drawGoals(
   }));
   const drawn: Goal[] = [];
   while (drawn.length < count) {
-    const open = pools.filter((pool) => pool.goals.length > 0);
-    if (open.length === 0) break;
-    for (const pool of spread(open, count - drawn.length, random)) {
-      const taken = takeOne(keepRarestKind(pool.goals, drawn));
+    const nonEmpty = pools.filter((pool) => pool.goals.length > 0);
+    if (nonEmpty.length === 0) break;
+    for (const pool of allocateSlots(nonEmpty, count - drawn.length, random)) {
+      const taken = takeOne(filterRarestKind(pool.goals, drawn));
       pool.goals = pool.goals.filter((goal) => !taken.includes(goal));
       drawn.push(...taken);
     }
@@ -37,18 +38,21 @@ export function drawGoals(
   return [...drawn].flatMap(() => takeOne(drawn));
 }
 
-function keepRarestKind(goals: readonly Goal[], drawn: readonly Goal[]): Goal[] {
+function filterRarestKind(goals: readonly Goal[], drawn: readonly Goal[]): Goal[] {
   const countDrawn = ({ kind }: Goal) => drawn.filter((each) => each.kind === kind).length;
-  const least = Math.min(...goals.map(countDrawn));
-  return goals.filter((goal) => countDrawn(goal) === least);
+  const minCount = Math.min(...goals.map(countDrawn));
+  return goals.filter((goal) => countDrawn(goal) === minCount);
 }
 
-/** Systematic sampling: a share of 1.5 places gives one or two, and 1.5 on average. So a light domain also comes up in short drills. */
-function spread(pools: readonly Pool[], places: number, random: Random): Pool[] {
+/**
+ * Assigns slots to pools by systematic sampling: a share of 1.5 slots yields one or two, and 1.5 on
+ * average. That way a low-weight domain also appears in short drills.
+ */
+function allocateSlots(pools: readonly Pool[], slots: number, random: Random): Pool[] {
   const wheel = pools.flatMap((pool) => Array<Pool>(pool.weight).fill(pool));
   const start = random.intn(wheel.length);
   return Array.from(
-    { length: places },
-    (_, place) => wheel[Math.floor((start + place * wheel.length) / places)] as Pool,
+    { length: slots },
+    (_, slot) => wheel[Math.floor((start + slot * wheel.length) / slots)] as Pool,
   );
 }

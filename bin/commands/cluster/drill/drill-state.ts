@@ -1,8 +1,8 @@
 import type { Domain, Exam, Goal, GoalNeed } from '../../../../cluster/index.ts';
 
-/** What a player asks for. */
-export interface DrillWish {
-  /** By default the first exam that has the domain. */
+/** The options for a drill, which is a timed series of goals that imitates a certification exam. */
+export interface DrillRequest {
+  /** Defaults to the first exam that has the domain. */
   readonly exam?: string;
   readonly domain?: string;
   readonly goals: number;
@@ -10,40 +10,43 @@ export interface DrillWish {
   readonly seed: number;
 }
 
-/** A goal that this computer cannot play. */
-export interface LeftOut {
+/** A goal that can't run on this machine, and what it's missing. */
+export interface UnavailableGoal {
   readonly goal: Goal;
   readonly lacks: readonly GoalNeed[];
 }
 
-/** A drill before it is played. */
+/** A planned drill. */
 export interface Drill {
   readonly exam: Exam;
-  /** The one that was asked for, or all of the exam. */
+  /** The requested domain, or else all of the exam's domains. */
   readonly domains: readonly Domain[];
   readonly goals: readonly Goal[];
-  /** How many goals were asked for. */
-  readonly wanted: number;
+  /** The number of goals requested, which may be more than are available. */
+  readonly requestedCount: number;
   readonly minutes: number;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly UnavailableGoal[];
 }
 
-/** How a goal of a drill has ended. `open`: the player has stopped. `failed`: the cluster could not play it. */
+/**
+ * How a goal in a drill ended. `open` means that the player stopped the drill, and `failed` that
+ * the cluster couldn't run the goal.
+ */
 export type Outcome = 'reached' | 'skipped' | 'open' | 'out-of-time' | 'failed' | 'not-begun';
 
-/** One goal of a drill. */
+/** The result of one goal in a drill. */
 export interface Round {
   readonly goal: Goal;
   readonly outcome: Outcome;
-  /** Without the time that its set-up took. */
-  readonly ms: number;
-  /** How many of its hints were shown. */
+  /** The time spent, excluding setup. */
+  readonly elapsedMs: number;
+  /** The number of hints shown. */
   readonly hints: number;
 }
 
-/** Where a round lies in its drill. */
-export interface Turn {
-  /** From 1. */
+/** A round's position in the drill, and the time left. */
+export interface RoundPosition {
+  /** Starts at 1. */
   readonly number: number;
   readonly count: number;
   readonly msLeft: number;

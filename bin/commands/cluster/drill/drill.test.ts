@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { domainsOf, type Goal } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/usage-error.ts';
-import type { DrillWish, Round } from './drill-state.ts';
+import type { DrillRequest, Round } from './drill-state.ts';
 import { planDrill } from './plan-drill.ts';
 import { type DrillPorts, playDrill } from './play-drill.ts';
-import { openingText, resultText } from './wording.ts';
+import { formatDrillIntro, formatDrillResult } from './wording.ts';
 
-function makeGoal(name: string, facts: Partial<Goal> = {}): Goal {
+function makeGoal(name: string, overrides: Partial<Goal> = {}): Goal {
   return {
     name,
     title: `The ${name}`,
@@ -19,71 +19,73 @@ function makeGoal(name: string, facts: Partial<Goal> = {}): Goal {
     exercises: [],
     lesson: `lessons/${name}`,
     objects: '',
-    ...facts,
+    ...overrides,
   };
 }
 
-describe('the choice of goals', () => {
+describe('planDrill', () => {
   const goals = domainsOf('cka').flatMap(({ name }) =>
     Array.from({ length: 8 }, (_, index) => makeGoal(`${name}-${index}`, { cka: name })),
   );
-  const plan = (wish: Partial<DrillWish>, all = goals) =>
-    planDrill(all, { goals: 5, seed: 1, ...wish }, ['helm']);
+  const plan = (request: Partial<DrillRequest>, all = goals) =>
+    planDrill(all, { goals: 5, seed: 1, ...request }, ['helm']);
   const countByDomain = (drawn: readonly Goal[]) =>
     domainsOf('cka').map(({ name }) => drawn.filter(({ cka }) => cka === name).length);
 
-  it('is spread as the exam weighs its domains', () => {
+  it("distributes goals according to the exam's domain weights", () => {
     for (const seed of [0, 1, 2])
       expect(countByDomain(plan({ goals: 20, seed }).goals)).toEqual([5, 3, 4, 2, 6]);
   });
 
-  it('gives a light domain its share of short drills', () => {
+  it('gives a low-weight domain its share of short drills', () => {
     const drawn = Array.from({ length: 2000 }, (_, seed) => plan({ goals: 1, seed }).goals).flat();
     const percents = countByDomain(drawn).map((count) => Math.round(count / 100) * 5);
     expect(percents).toEqual([25, 15, 20, 10, 30]);
   });
 
-  it('mixes repairs and tasks that build, also where one kind is rare', () => {
-    const mixed = goals.map((goal, at): Goal => (at % 8 < 2 ? { ...goal, kind: 'build' } : goal));
+  it('balances repair and build goals, even when one kind is rare', () => {
+    const mixed = goals.map(
+      (goal, index): Goal => (index % 8 < 2 ? { ...goal, kind: 'build' } : goal),
+    );
     for (let seed = 0; seed < 50; seed++) {
       const kinds = plan({ goals: 4, seed }, mixed).goals.map(({ kind }) => kind);
       expect(kinds.sort()).toEqual(['build', 'build', 'repair', 'repair']);
     }
   });
 
-  it('is the same for the same seed', () => {
+  it('picks the same goals for the same seed', () => {
     expect(plan({ seed: 7 }).goals).toEqual(plan({ seed: 7 }).goals);
     expect(plan({ seed: 7 }).goals).not.toEqual(plan({ seed: 8 }).goals);
   });
 
-  it('takes no goal twice, and fills up when a domain has too few', () => {
+  it('never repeats a goal, and uses other domains when one has too few', () => {
     expect(new Set(plan({ goals: 39 }).goals).size).toBe(39);
   });
 
-  it('keeps to one domain, and says when it has too few goals', () => {
+  it('can be limited to one domain, and says when that has too few goals', () => {
     const drill = plan({ domain: 'storage', goals: 10 });
     expect(countByDomain(drill.goals)).toEqual([0, 0, 0, 8, 0]);
-    expect(openingText(drill, 'cd .')).toContain('8 goals in 48 minutes');
-    expect(openingText(drill, 'cd .')).toMatch(/Only\s8\sgoals/);
+    expect(formatDrillIntro(drill, 'cd .')).toContain('8 goals in 48 minutes');
+    expect(formatDrillIntro(drill, 'cd .')).toMatch(/Only\s8\sgoals/);
   });
 
-  it('finds the exam of a domain', () => {
+  it('infers the exam from the domain', () => {
     const all = [makeGoal('mill', { ckad: 'design' })];
     expect(plan({ domain: 'design' }, all).exam).toBe('ckad');
     expect(() => plan({ domain: 'design', exam: 'cka' }, all)).toThrow('"design" for the CKA');
     expect(() => plan({ exam: 'cks' })).toThrow('Unknown exam "cks"');
   });
 
-  it('leaves out what this computer cannot play, and says so', () => {
+  it("leaves out goals that can't run on this machine, and says so", () => {
     const chart = makeGoal('chart', { cka: 'storage', needs: ['helm'] });
     const drill = plan({ goals: 50 }, [...goals, chart]);
     expect(drill.goals).not.toContain(chart);
-    expect(openingText(drill, 'cd .')).toMatch(/chart\s\(needs\shelm\)/);
+    expect(formatDrillIntro(drill, 'cd .')).toMatch(/chart\s\(needs\shelm\)/);
     expect(() => plan({}, [chart])).toThrow('chart (needs helm)');
   });
 });
 
-describe('a drill', () => {
+describe('playDrill', () => {
   beforeEach(() => vi.useFakeTimers());
   afterEach(() => vi.useRealTimers());
 
@@ -94,45 +96,52 @@ describe('a drill', () => {
   ];
   const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-  /** `acts` by second: a line to type, or what happens. A set-up takes 10 seconds, and the limit is 2 minutes. */
-  async function play(acts: Record<number, string>) {
+  /**
+   * Runs a drill. `script` maps seconds to a line that the player types, or to an event starting
+   * with `!`. Each setup takes 10 seconds, and the time limit is 2 minutes.
+   */
+  async function runDrill(script: Record<number, string>) {
     const start = Date.now();
-    const due = Object.entries(acts).map(([second, act]) => ({ at: start + +second * 1000, act }));
-    const has = (act: string) => due.some((each) => each.act === act && each.at <= Date.now());
-    const lines = due.filter(({ act }) => !act.startsWith('!'));
-    const seen = { told: '', clocks: new Set<string>(), steps: [] as string[] };
+    const scheduled = Object.entries(script).map(([second, action]) => ({
+      at: start + +second * 1000,
+      act: action,
+    }));
+    const hasHappened = (action: string) =>
+      scheduled.some((each) => each.act === action && each.at <= Date.now());
+    const lines = scheduled.filter(({ act: action }) => !action.startsWith('!'));
+    const recorded = { output: '', clocks: new Set<string>(), steps: [] as string[] };
     const ports: DrillPorts = {
       player: {
-        tell: (text) => (seen.told += text),
+        print: (text) => (recorded.output += text),
         showMissing: () => {},
-        showClock: (text) => seen.clocks.add(text),
+        showClock: (text) => recorded.clocks.add(text),
         takeLine: () => (lines[0] && lines[0].at <= Date.now() ? lines.shift()?.act : undefined),
-        hasLeft: () => has('!leave'),
+        hasLeft: () => hasHappened('!leave'),
       },
       pace: { now: () => Date.now(), pause: () => sleep(500) },
-      record: ({ goal, outcome }) => seen.steps.push(`${goal.name} ${outcome}`),
+      record: ({ goal, outcome }) => recorded.steps.push(`${goal.name} ${outcome}`),
       async setUp({ name }) {
         await sleep(10_000);
-        if (has(`!refuse ${name}`)) throw new UsageError('No room.', 'Make room.');
-        const look = async () => {
-          if (has('!hang')) await new Promise(() => {});
-          if (has('!down')) throw new UsageError('Your cluster has stopped.', 'Start it.');
-          return has(`!repair ${name}`) ? undefined : 'No Pod is ready.';
+        if (hasHappened(`!refuse ${name}`)) throw new UsageError('No room.', 'Make room.');
+        const check = async () => {
+          if (hasHappened('!hang')) await new Promise(() => {});
+          if (hasHappened('!down')) throw new UsageError('Your cluster has stopped.', 'Start it.');
+          return hasHappened(`!repair ${name}`) ? undefined : 'No Pod is ready.';
         };
-        return { look, leave: async () => void seen.steps.push(`leave ${name}`) };
+        return { check, cleanUp: async () => void recorded.steps.push(`leave ${name}`) };
       },
     };
-    const played = playDrill(goals, 120_000, ports);
+    const running = playDrill(goals, 120_000, ports);
     await vi.runAllTimersAsync();
-    const rounds = await played;
-    return { ...seen, rounds, outcomes: rounds.map(({ outcome }) => outcome) };
+    const rounds = await running;
+    return { ...recorded, rounds, outcomes: rounds.map(({ outcome }) => outcome) };
   }
 
-  const resultOf = (rounds: readonly Round[]) =>
-    resultText(planDrill(goals, { goals: 3, seed: 1 }, []), rounds);
+  const formatResultOf = (rounds: readonly Round[]) =>
+    formatDrillResult(planDrill(goals, { goals: 3, seed: 1 }, []), rounds);
 
-  it('ends with a result by domain, and the lessons of what was hard', async () => {
-    const { rounds, steps } = await play({
+  it('ends with results by domain and suggests lessons for the goals that were hard', async () => {
+    const { rounds, steps } = await runDrill({
       40: '!repair mill',
       55: '',
       60: '!repair ferry',
@@ -141,7 +150,7 @@ describe('a drill', () => {
     expect(steps.join()).toBe(
       'mill reached,leave mill,ferry reached,leave ferry,barn skipped,leave barn',
     );
-    const result = resultOf(rounds);
+    const result = formatResultOf(rounds);
     expect(result).toContain('The mill had a wrong name.');
     expect(result).not.toContain('The barn had');
     expect(result).toContain('2 of 3 goals reached in 1 min 0 s');
@@ -156,40 +165,44 @@ Storage: 1 of 2
 `);
   });
 
-  it('ends when the time is up, also if the cluster gives no answer, and does not count set-ups', async () => {
-    const { rounds, outcomes, clocks } = await play({ 30: 'skip', 50: '!hang' });
+  it("ends when time is up even if the cluster hangs, and doesn't count setup time", async () => {
+    const { rounds, outcomes, clocks } = await runDrill({ 30: 'skip', 50: '!hang' });
     expect(outcomes).toEqual(['skipped', 'out-of-time', 'not-begun']);
-    expect(rounds.map(({ ms }) => ms)).toEqual([20_000, 100_000, 0]);
+    expect(rounds.map(({ elapsedMs }) => elapsedMs)).toEqual([20_000, 100_000, 0]);
     expect([...clocks].join()).toMatch(/2 min left.*60 s left.*10 s left/);
-    expect(resultOf(rounds)).not.toContain('lessons/barn');
+    expect(formatResultOf(rounds)).not.toContain('lessons/barn');
   });
 
-  it.each(['stop', ' Stop ', '!leave'])('can be ended with "%s" during a set-up', async (act) => {
-    const { outcomes, steps } = await play({ 5: act });
+  it.each(['stop', ' Stop ', '!leave'])('can be stopped with "%s" during setup', async (action) => {
+    const { outcomes, steps } = await runDrill({ 5: action });
     expect(outcomes).toEqual(['open', 'not-begun', 'not-begun']);
     expect(steps).toContain('leave mill');
   });
 
-  it('gives no hint for a command, and no more hints than the goal has', async () => {
-    const { told, rounds } = await play({
+  it('shows no hint for a mistyped command, and no more hints than the goal has', async () => {
+    const { output, rounds } = await runDrill({
       11: 'kubectl get pods',
       12: 'skip',
       30: '',
       31: 'hint',
       32: '',
     });
-    expect(told).toContain('only tracks the drill');
+    expect(output).toContain('only tracks the drill');
     expect(rounds.map(({ hints }) => hints)).toEqual([0, 2, 0]);
   });
 
-  it('goes on after a goal that cannot be set up', async () => {
-    const { outcomes, told } = await play({ 0: '!refuse mill', 1: '!repair ferry', 40: 'stop' });
+  it('continues after a goal fails to set up', async () => {
+    const { outcomes, output } = await runDrill({
+      0: '!refuse mill',
+      1: '!repair ferry',
+      40: 'stop',
+    });
     expect(outcomes).toEqual(['failed', 'reached', 'open']);
-    expect(told).toContain('No room. Make room.');
+    expect(output).toContain('No room. Make room.');
   });
 
-  it('keeps what was reached when the cluster stops', async () => {
-    const { outcomes, steps } = await play({ 20: '!repair mill', 35: '!down' });
+  it('keeps the goals already reached when the cluster stops', async () => {
+    const { outcomes, steps } = await runDrill({ 20: '!repair mill', 35: '!down' });
     expect(outcomes).toEqual(['reached', 'failed', 'failed']);
     expect(steps).toContain('leave ferry');
   });

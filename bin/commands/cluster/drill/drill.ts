@@ -16,50 +16,50 @@ import {
 } from '../../../../learner/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printColored } from '../../../terminal.ts';
-import { aimCommands, type ClusterOptions, requireCluster } from '../cluster-here.ts';
+import { addWorkspaceFlag, type ClusterOptions, requireCluster } from '../cluster-here.ts';
 import { connectGoal } from '../goal/connect-goal.ts';
 import { tellTrouble } from '../goal/goal.ts';
 import { findLacking } from '../goal/needs.ts';
-import type { DrillWish, Round } from './drill-state.ts';
+import type { DrillRequest, Round } from './drill-state.ts';
 import { planDrill } from './plan-drill.ts';
-import { type Broken, playDrill } from './play-drill.ts';
+import { type ActiveGoal, playDrill } from './play-drill.ts';
 import { openPlayer } from './player.ts';
-import { againText, openingText, resultText } from './wording.ts';
+import { formatDrillIntro, formatDrillResult, formatRepeatCommand } from './wording.ts';
 
-interface DrillOptions extends ClusterOptions, Omit<DrillWish, 'seed'> {
+interface DrillOptions extends ClusterOptions, Omit<DrillRequest, 'seed'> {
   readonly seed?: number;
 }
 
-/** Its time does not jump when the computer's clock is set. */
+/** Uses a monotonic clock, so that changing the system time doesn't affect the drill. */
 const pace = { now: () => performance.now(), pause: () => setTimeout(250) };
 
-/** Plays several goals with a clock, and prints the result by domain. */
+/** Runs a timed series of goals and prints the results by exam domain. */
 export async function drill(options: DrillOptions): Promise<ExitCode> {
-  const wish = { ...options, seed: options.seed ?? randomInt(100_000) };
+  const request = { ...options, seed: options.seed ?? randomInt(100_000) };
   const goals = readGoals(courseRoot);
-  const planned = planDrill(goals, wish, await findLacking(goals));
+  const plan = planDrill(goals, request, await findLacking(goals));
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);
   await requireCluster(options, workspace.dir);
-  printColored(openingText(planned, formatCd(workspace.dir)));
+  printColored(formatDrillIntro(plan, formatCd(workspace.dir)));
   const record = ({ goal, outcome }: Round) => {
     if (outcome === 'reached')
       progress.update((before) => markGoalReached(before, goal.name, Date.now()));
   };
   const player = openPlayer();
   const ports = { player, pace, record, setUp: (goal: Goal) => setUp(goal, options) };
-  const rounds = await playDrill(planned.goals, planned.minutes * 60_000, ports).finally(
-    player.close,
+  const rounds = await playDrill(plan.goals, plan.minutes * 60_000, ports).finally(player.close);
+  printColored(
+    formatDrillResult(plan, rounds) + addWorkspaceFlag(formatRepeatCommand(request), options),
   );
-  printColored(resultText(planned, rounds) + aimCommands(againText(wish), options));
   return rounds.every(({ outcome }) => outcome === 'reached')
     ? exitCode.success
     : exitCode.notPassed;
 }
 
-async function setUp(goal: Goal, options: ClusterOptions): Promise<Broken> {
+async function setUp(goal: Goal, options: ClusterOptions): Promise<ActiveGoal> {
   const rules = await loadRules(goal.name);
   const connection = await connectGoal(options);
   const cluster = await tellTrouble(setUpGoal(goal, rules, connection));
-  return { look: () => rules.check(cluster), leave: () => tellTrouble(clearGoals(connection)) };
+  return { check: () => rules.check(cluster), cleanUp: () => tellTrouble(clearGoals(connection)) };
 }

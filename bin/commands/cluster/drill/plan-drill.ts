@@ -9,38 +9,38 @@ import {
 import { UsageError } from '../../../../platform/index.ts';
 import { lacksOf } from '../goal/goal-list.ts';
 import { drawGoals } from './draw-goals.ts';
-import type { Drill, DrillWish } from './drill-state.ts';
-import { leftOutText } from './wording.ts';
+import type { Drill, DrillRequest } from './drill-state.ts';
+import { formatUnavailableGoals } from './wording.ts';
 
 const minutesPerGoal = 6;
 
-/** Chooses the goals among those that need nothing of `lacking`. Throws UsageError. */
+/** Picks a drill's goals, excluding those that need anything in `lacking`. Throws UsageError. */
 export function planDrill(
-  all: readonly Goal[],
-  wish: DrillWish,
+  allGoals: readonly Goal[],
+  request: DrillRequest,
   lacking: readonly GoalNeed[],
 ): Drill {
-  const domains = findDomains(wish);
-  const asked = all
+  const domains = findDomains(request);
+  const candidates = allGoals
     .filter((goal) => domains.some((domain) => isInDomain(goal, domain)))
     .map((goal) => ({ goal, lacks: lacksOf(goal, { lacking }) }));
-  const leftOut = asked.filter(({ lacks }) => lacks.length > 0);
-  const playable = asked.filter((each) => !leftOut.includes(each)).map(({ goal }) => goal);
-  const goals = drawGoals(playable, domains, wish.goals, wish.seed);
+  const leftOut = candidates.filter(({ lacks }) => lacks.length > 0);
+  const playable = candidates.filter((each) => !leftOut.includes(each)).map(({ goal }) => goal);
+  const goals = drawGoals(playable, domains, request.goals, request.seed);
   if (goals.length === 0)
     throw new UsageError(
-      ['No goals are available for this drill.', ...leftOutText(leftOut)].join(' '),
+      ['No goals are available for this drill.', ...formatUnavailableGoals(leftOut)].join(' '),
       'Choose another domain. To list all goals, run `npx course cluster goal`.',
     );
-  const { minutes = goals.length * minutesPerGoal } = wish;
-  return { exam: domains[0].exam, domains, goals, wanted: wish.goals, minutes, leftOut };
+  const { minutes = goals.length * minutesPerGoal } = request;
+  return { exam: domains[0].exam, domains, goals, requestedCount: request.goals, minutes, leftOut };
 }
 
-function findDomains({ exam, domain }: DrillWish): [Domain, ...Domain[]] {
-  const chosen = exams.filter((each) => (exam?.toLowerCase() ?? each) === each);
-  if (chosen.length === 0)
+function findDomains({ exam, domain }: DrillRequest): [Domain, ...Domain[]] {
+  const matchingExams = exams.filter((each) => (exam?.toLowerCase() ?? each) === each);
+  if (matchingExams.length === 0)
     throw new UsageError(`Unknown exam "${exam}".`, `Choose ${exams.join(' or ')}.`);
-  for (const each of chosen) {
+  for (const each of matchingExams) {
     const [first, ...rest] = domainsOf(each).filter(
       ({ name }) => (domain?.toLowerCase() ?? name) === name,
     );

@@ -2,28 +2,34 @@ import type { Goal } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { type Look, type Pace, watchGoal } from '../goal/follow-goal.ts';
 import { hintText } from '../goal/wording.ts';
-import type { Outcome, Round, Turn } from './drill-state.ts';
+import type { Outcome, Round, RoundPosition } from './drill-state.ts';
 import type { Player } from './player.ts';
-import { clockText, roundEndText, roundText, troubleText, unknownLineText } from './wording.ts';
+import {
+  formatClock,
+  formatRoundEnd,
+  formatRoundError,
+  formatRoundStart,
+  formatUnknownInput,
+} from './wording.ts';
 
-/** A goal that is set up. */
-export interface Broken {
-  readonly look: Look;
-  /** Takes it off the cluster. */
-  leave(): Promise<void>;
+/** A goal that has been set up on the cluster. */
+export interface ActiveGoal {
+  readonly check: Look;
+  /** Removes the goal's objects from the cluster. */
+  cleanUp(): Promise<void>;
 }
 
-/** What a drill needs of the world. */
+/** The drill's dependencies, which tests replace with fakes. */
 export interface DrillPorts {
   readonly player: Player;
   readonly pace: Pace;
-  /** Throws UsageError when the cluster cannot play it. */
-  setUp(goal: Goal): Promise<Broken>;
-  /** Stores what the round adds to the progress. */
+  /** Throws UsageError if the cluster can't run the goal. */
+  setUp(goal: Goal): Promise<ActiveGoal>;
+  /** Saves a finished round to the learner's progress. */
   record(round: Round): void;
 }
 
-/** Plays the goals one after the other, until the player stops or the time is up. Gives a round for each goal. */
+/** Runs the goals in sequence until the player stops or time is up. Returns one round per goal. */
 export async function playDrill(
   goals: readonly Goal[],
   limitMs: number,
@@ -31,77 +37,79 @@ export async function playDrill(
 ): Promise<Round[]> {
   const rounds: Round[] = [];
   for (const goal of goals) {
-    const msLeft = rounds.reduce((left, { ms }) => left - ms, limitMs);
+    const msLeft = rounds.reduce((remaining, { elapsedMs }) => remaining - elapsedMs, limitMs);
     const isOver =
       msLeft <= 0 || ports.player.hasLeft() || rounds.some(({ outcome }) => outcome === 'open');
-    const turn = { number: rounds.length + 1, count: goals.length, msLeft };
-    rounds.push(isOver ? unplayed(goal, 'not-begun') : await playRound(goal, turn, ports));
+    const position = { number: rounds.length + 1, count: goals.length, msLeft };
+    rounds.push(
+      isOver ? createUnplayedRound(goal, 'not-begun') : await playRound(goal, position, ports),
+    );
   }
   return rounds;
 }
 
-/** Trouble with one goal must not cost the player the result of the others. */
-async function playRound(goal: Goal, turn: Turn, ports: DrillPorts): Promise<Round> {
-  let round = unplayed(goal, 'failed');
+/** Catches usage errors, so that a problem with one goal doesn't lose the results of the others. */
+async function playRound(goal: Goal, position: RoundPosition, ports: DrillPorts): Promise<Round> {
+  let round = createUnplayedRound(goal, 'failed');
   try {
-    const broken = await ports.setUp(goal);
+    const activeGoal = await ports.setUp(goal);
     try {
-      round = await followRound(goal, broken.look, turn, ports);
+      round = await watchRound(goal, activeGoal.check, position, ports);
       ports.record(round);
-      ports.player.tell(roundEndText(round));
+      ports.player.print(formatRoundEnd(round));
     } finally {
-      await broken.leave();
+      await activeGoal.cleanUp();
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    ports.player.tell(troubleText(goal, error));
+    ports.player.print(formatRoundError(goal, error));
   }
   return round;
 }
 
-async function followRound(
+async function watchRound(
   goal: Goal,
-  look: Look,
-  turn: Turn,
+  check: Look,
+  position: RoundPosition,
   { player, pace }: DrillPorts,
 ): Promise<Round> {
-  const begun = pace.now();
+  const startedAt = pace.now();
   let hints = 0;
   let outcome: Outcome | undefined;
-  const giveHint = () => {
+  const showHint = () => {
     hints = Math.min(hints + 1, goal.hints.length);
-    player.tell(hintText(goal, hints));
+    player.print(hintText(goal, hints));
   };
-  // The clock has a loop of its own, because a look at a broken control plane can take long.
+  // The clock runs in its own loop, because checking a broken control plane can take a long time.
   const runClock = async () => {
     for (; !outcome; await pace.pause()) {
-      const msLeft = turn.msLeft - (pace.now() - begun);
-      player.showClock(clockText({ ...turn, msLeft }));
-      outcome = msLeft > 0 ? hearPlayer(player, giveHint) : 'out-of-time';
+      const msLeft = position.msLeft - (pace.now() - startedAt);
+      player.showClock(formatClock({ ...position, msLeft }));
+      outcome = msLeft > 0 ? handleInput(player, showHint) : 'out-of-time';
       if (outcome) return;
     }
   };
-  player.tell(roundText(goal, turn));
+  player.print(formatRoundStart(goal, position));
   try {
-    await watchGoal(look, { tellMissing: player.showMissing }, runClock(), pace);
+    await watchGoal(check, { tellMissing: player.showMissing }, runClock(), pace);
   } finally {
     outcome ??= 'reached';
     player.showMissing('');
     player.showClock('');
   }
-  return { goal, outcome, ms: Math.min(pace.now() - begun, turn.msLeft), hints };
+  return { goal, outcome, elapsedMs: Math.min(pace.now() - startedAt, position.msLeft), hints };
 }
 
-/** Answers the next line that the player has typed. Gives an outcome if it ends the round. */
-function hearPlayer(player: Player, giveHint: () => void): Outcome | undefined {
-  const word = player.hasLeft() ? 'stop' : player.takeLine()?.trim().toLowerCase();
-  if (word === 'stop') return 'open';
-  if (word === 'skip') return 'skipped';
-  if (word === '' || word === 'hint') giveHint();
-  else if (word !== undefined) player.tell(unknownLineText());
+/** Handles the next line that the player typed. Returns an outcome if the line ends the round. */
+function handleInput(player: Player, showHint: () => void): Outcome | undefined {
+  const command = player.hasLeft() ? 'stop' : player.takeLine()?.trim().toLowerCase();
+  if (command === 'stop') return 'open';
+  if (command === 'skip') return 'skipped';
+  if (command === '' || command === 'hint') showHint();
+  else if (command !== undefined) player.print(formatUnknownInput());
   return undefined;
 }
 
-function unplayed(goal: Goal, outcome: Outcome): Round {
-  return { goal, outcome, ms: 0, hints: 0 };
+function createUnplayedRound(goal: Goal, outcome: Outcome): Round {
+  return { goal, outcome, elapsedMs: 0, hints: 0 };
 }

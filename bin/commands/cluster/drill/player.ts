@@ -4,25 +4,31 @@ import { formatColored, isScreenReader, printColored } from '../../../terminal.t
 import { waitForInterrupt } from '../../grade-watch.ts';
 import { missingText } from '../goal/wording.ts';
 
-/** The person at the terminal of a drill. */
+/** The drill's terminal: output to the player and input from them. */
 export interface Player {
-  /** Prints above the clock. */
-  tell(text: string): void;
-  /** Shows what is missing above the clock, in place of `before`; '' for nothing. Where it can't redraw, it prints what has changed. */
+  /** Prints text above the clock. */
+  print(text: string): void;
+  /**
+   * Shows what the goal still needs above the clock, replacing `before`. An empty string clears it.
+   * If the terminal can't redraw, prints only what changed.
+   */
   showMissing(missing: string, before?: string): void;
-  /** Shows this before what the player types; '' for nothing. */
+  /** Shows the clock as the input prompt. An empty string clears it. */
   showClock(text: string): void;
-  /** The oldest line that was typed and not taken yet. */
+  /** Removes and returns the oldest unread input line. */
   takeLine(): string | undefined;
-  /** Whether the player has pressed Ctrl+C or Ctrl+D, or has closed the terminal. */
+  /** Returns whether the player has pressed Ctrl+C or Ctrl+D, or closed the terminal. */
   hasLeft(): boolean;
 }
 
-/** Listens to this terminal until `close`. Lines from a pipe count too, but their end does not end the drill. */
+/**
+ * Reads input from this terminal until `close` is called. Piped input works too, but reaching its
+ * end doesn't end the drill.
+ */
 export function openPlayer(): Player & { close(): void } {
   const { stdin: input, stdout: output } = process;
   const terminal = Boolean(input.isTTY && output.isTTY) && process.env.TERM !== 'dumb';
-  const keys = createInterface({ input, output, terminal, prompt: '' });
+  const readline = createInterface({ input, output, terminal, prompt: '' });
   const lines: string[] = [];
   const canRedraw = terminal && !isScreenReader(process.env);
   let status = '';
@@ -31,25 +37,26 @@ export function openPlayer(): Player & { close(): void } {
   const leave = () => {
     hasLeft = true;
   };
-  const isSuspended = handleSuspend(keys, () => hasLeft);
+  const isSuspended = handleSuspend(readline, () => hasLeft);
   const drawPrompt = (text = status + clock) => {
-    keys.setPrompt(text);
-    if (terminal && !hasLeft && !isSuspended()) keys.prompt(true);
+    readline.setPrompt(text);
+    if (terminal && !hasLeft && !isSuspended()) readline.prompt(true);
   };
-  keys.on('line', (line) => {
-    // Without a clock, no goal is shown, so Enter cannot mean its hint.
+  readline.on('line', (line) => {
+    // Ignore a bare Enter while no clock is shown: there's no goal yet to show a hint for.
     if (line.trim() !== '' || clock !== '') lines.push(line);
-    // Enter would leave a copy of the status behind.
+    // Erase the status, or Enter would leave a copy of it on screen.
     if (status === '') return;
     moveCursor(output, 0, -status.split('\n').length);
     clearScreenDown(output);
   });
-  if (input.isTTY) keys.on('close', leave);
+  if (input.isTTY) readline.on('close', leave);
   waitForInterrupt().then(leave);
-  // A closed terminal can fail and hang up several times, and the goal must still be removed.
-  for (const source of [keys, input]) source.on('error', leave);
+  // A closed terminal can raise several errors and SIGHUPs, and we must survive them to clean up
+  // the goal.
+  for (const source of [readline, input]) source.on('error', leave);
   process.on('SIGHUP', leave);
-  const tell = (text: string) => {
+  const print = (text: string) => {
     // With an empty prompt, readline erases the status.
     drawPrompt('');
     if (terminal && !isSuspended() && cursorTo(output, 0)) clearLine(output, 0);
@@ -57,10 +64,10 @@ export function openPlayer(): Player & { close(): void } {
     drawPrompt();
   };
   return {
-    tell,
+    print,
     showMissing(missing, before) {
       if (canRedraw) status = missing && formatColored(missingText(missing));
-      else if (missing) tell(missingText(missing, before));
+      else if (missing) print(missingText(missing, before));
       drawPrompt();
     },
     showClock(text) {
@@ -71,6 +78,6 @@ export function openPlayer(): Player & { close(): void } {
     },
     takeLine: () => lines.shift(),
     hasLeft: () => hasLeft,
-    close: () => keys.close(),
+    close: () => readline.close(),
   };
 }

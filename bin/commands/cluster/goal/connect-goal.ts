@@ -7,7 +7,7 @@ import {
   throwawayOf,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { type ClusterOptions, findRoot, requireCluster } from '../cluster-here.ts';
+import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../cluster-here.ts';
 
 const pauseMs = 250;
 
@@ -19,7 +19,7 @@ type Reach = <T>(ask: (cluster: RunningCluster) => Promise<T>) => Promise<T>;
  * the right one. A throwaway cluster goes when this process ends. Requests throw UsageError when the cluster does not run, or stops.
  */
 export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
-  const throwaway = await throwawayOf(findRoot(options));
+  const throwaway = await throwawayOf(findWorkspaceRoot(options));
   let reach = (await throwaway.isRunning()) ? reachThrowaway(throwaway) : reachOwn(options);
   return {
     ask: (request) => reach((cluster) => cluster.request(request)),
@@ -48,7 +48,7 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
 function reachOwn(options: ClusterOptions): Reach {
   let cluster: ReturnType<typeof requireCluster> | undefined;
   return async (ask) => {
-    cluster ??= requireCluster(options, findRoot(options));
+    cluster ??= requireCluster(options, findWorkspaceRoot(options));
     return ask(await cluster).catch(() => {
       throw new UsageError(
         'Your cluster has stopped.',

@@ -25,7 +25,7 @@ import { closestId } from '../../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
-import { type ClusterOptions, findRoot } from '../cluster-here.ts';
+import { type ClusterOptions, findWorkspaceRoot } from '../cluster-here.ts';
 import { connectGoal } from './connect-goal.ts';
 import { followGoal, lookForAMoment } from './follow-goal.ts';
 import { goalList, nextText } from './goal-list.ts';
@@ -76,7 +76,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const isReached = await (options.check ? checkGoal : playGoal)(wanted, progress, options);
   if (isReached === undefined) return exitCode.success;
   const isOver = isReached || !options.check;
-  if (wanted.throwaway && isOver) await (await throwawayOf(findRoot(options))).remove();
+  if (wanted.throwaway && isOver) await (await throwawayOf(findWorkspaceRoot(options))).remove();
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, wanted.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findLacking(goals) };
@@ -132,9 +132,9 @@ async function playGoal(
   const connection = await connectGoal(options);
   const cluster = await tellTrouble(setUpGoal(wanted, rules, connection, endOnInterrupt()));
   progress.update((before) => revealGoalHint(before, wanted.name, 0));
-  const cd = formatCd(findRoot(options));
+  const cd = formatCd(findWorkspaceRoot(options));
   print(taskText(wanted, wait, cd));
-  if (!wait && wanted.throwaway) (await throwawayOf(findRoot(options))).detach();
+  if (!wait && wanted.throwaway) (await throwawayOf(findWorkspaceRoot(options))).detach();
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
     tellMissing: (missing, before) => print(missingText(missing, before)),
@@ -174,7 +174,7 @@ async function checkGoal(wanted: Goal, _: ProgressFile, options: GoalOptions): P
   const { name } = wanted;
   const { check } = await loadRules(name);
   const cluster = await openGoalCluster(name, await connectGoal(options));
-  const throwaway = await throwawayOf(findRoot(options));
+  const throwaway = await throwawayOf(findWorkspaceRoot(options));
   // The control plane of a throwaway cluster can be too broken to answer.
   const isSetUp = (await throwaway.isRunning())
     ? throwaway.goal === name

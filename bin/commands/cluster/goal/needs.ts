@@ -1,7 +1,7 @@
 import { canIsolatePods, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { isInstalled } from '../kubectl-here.ts';
-import { adviseInstall, type LessonTool } from '../lesson-tools.ts';
+import { getInstallCommand, type LessonTool } from '../lesson-tools.ts';
 
 interface Need {
   isMet(): boolean | Promise<boolean>;
@@ -22,7 +22,10 @@ const needs: Record<GoalNeed, Need> = {
 };
 
 function needTool(tool: LessonTool): Need {
-  return { isMet: () => isInstalled(tool), advice: `Install ${tool}: ${adviseInstall([tool])}` };
+  return {
+    isMet: () => isInstalled(tool),
+    advice: `Install ${tool}: ${getInstallCommand([tool])}`,
+  };
 }
 
 /** What these goals need and this computer lacks. */

@@ -3,25 +3,25 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { printText } from '../../../terminal.ts';
-import { type ClusterOptions, findRoot, requireCluster } from '../cluster-here.ts';
+import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../cluster-here.ts';
 import { clusterEnvironment } from '../environment.ts';
-import { missingKubectl } from '../kubectl-here.ts';
+import { getKubectlInstallHint } from '../kubectl-here.ts';
 import { listMissingTools } from '../lesson-tools.ts';
-import { proxyExceptions } from '../proxy-exceptions.ts';
-import { shellText } from '../wording.ts';
+import { getNoProxyVariables } from '../proxy-exceptions.ts';
+import { formatShellGreeting } from '../wording.ts';
 import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import { followDrill } from './follow-drill.ts';
 import { startShell } from './start-shell.ts';
 
 /** Opens the person's own shell, in which kubectl and etcdctl speak to the cluster. */
 export async function shell(options: ClusterOptions & { readonly drill?: boolean }): Promise<void> {
-  const root = options.drill ? findRoot(options) : undefined;
+  const root = options.drill ? findWorkspaceRoot(options) : undefined;
   const cluster = await requireCluster(options, root);
   const variables = {
     ...clusterEnvironment(cluster),
-    ...proxyExceptions(process.env, await cluster.listReachable(), cluster.services),
+    ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   };
-  printText(shellText(missingKubectl(), listMissingTools()));
+  printText(formatShellGreeting(getKubectlInstallHint(), listMissingTools()));
   const program = process.env.SHELL || '/bin/sh';
   const folder = mkdtempSync(join(tmpdir(), 'course-shell-'));
   try {
