@@ -15,7 +15,7 @@ import {
 } from '../../learner/index.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
-import { addWorkspaceFlag } from './cluster/cluster-here.ts';
+import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 
 /**
  * Returns the commands to suggest after a pass: watching the code in action, reading the guide and,

@@ -23,7 +23,7 @@ import { clusterFinding, isWindows, UsageError, windowsAdvice } from '../../plat
 import { describeSystemError } from '../describe-system-error.ts';
 import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
-import { getKubectlInstallHint } from './cluster/kubectl-here.ts';
+import { getKubectlInstallHint } from './cluster/installed-programs.ts';
 import { getInstallCommand } from './cluster/lesson-tools.ts';
 import { checkPods, checkServices } from './doctor-cluster.ts';
 import type { DoctorFinding } from './doctor-finding.ts';

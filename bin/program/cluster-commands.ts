@@ -50,7 +50,7 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     )
       .helpGroup(clusterGroups.run)
       .action(async (words, options) =>
-        (await import('../commands/cluster/switch-part.ts')).stopOrStartComponent(
+        (await import('../commands/cluster/stop-start.ts')).stopOrStartComponent(
           verb,
           words,
           options,

@@ -11,9 +11,9 @@ import {
   formatNoLearnerParts,
   formatNothingFound,
 } from './blame-wording.ts';
-import { findWorkspaceRoot } from './cluster-here.ts';
+import { findWorkspaceRoot } from './current-cluster.ts';
 import { findBlame } from './find-blame.ts';
-import { findFailingExercises } from './find-failed.ts';
+import { findFailingExercises } from './find-failing-exercises.ts';
 
 interface BlameOptions extends Omit<OwnPartsOptions, 'references'> {
   readonly json?: boolean;

@@ -14,7 +14,7 @@ import { printJson, printText } from '../../terminal.ts';
 import { clearLine } from '../class/progress-reporter.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { createCheckReport, formatCheckReport } from './check-wording.ts';
-import { findWorkspaceRoot } from './cluster-here.ts';
+import { findWorkspaceRoot } from './current-cluster.ts';
 import { findBlame } from './find-blame.ts';
 
 interface CheckOptions extends OwnPartsOptions {

@@ -5,7 +5,7 @@ import {
   type ClusterOptions,
   findThrowaway,
   findWorkspaceRoot,
-} from './cluster-here.ts';
+} from './current-cluster.ts';
 
 interface DownOptions extends ClusterOptions {
   readonly delete?: boolean;

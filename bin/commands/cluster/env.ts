@@ -1,7 +1,7 @@
 import { quoteWord } from '../../../platform/index.ts';
-import { type ClusterOptions, requireCluster } from './cluster-here.ts';
+import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { clusterEnvironment, prependPath } from './environment.ts';
-import { getNoProxyVariables } from './proxy-exceptions.ts';
+import { getNoProxyVariables } from './no-proxy.ts';
 import { wrapEtcdctl } from './wrap-etcdctl.ts';
 
 /** Prints `export` lines that connect a shell to the cluster when passed to `eval`. */

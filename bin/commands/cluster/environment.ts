@@ -1,6 +1,6 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
 import { quoteWord } from '../../../platform/index.ts';
-import { needsEtcdctlApiVariable } from './etcdctl-here.ts';
+import { needsEtcdctlApiVariable } from './etcdctl-version.ts';
 
 /**
  * Returns the environment variables that kubectl, etcdctl and curl use to find the cluster and

@@ -2,7 +2,7 @@ import { printTable, type Table } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { makeVisible } from '../../../text/index.ts';
 import { printData } from '../../terminal.ts';
-import { type ClusterOptions, requireCluster } from './cluster-here.ts';
+import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { type DiscoveredResource, findResources } from './find-resources.ts';
 
 interface GetOptions extends ClusterOptions {

@@ -1,7 +1,7 @@
 import { type Installed, installChart, type ObjectOutcome } from '../../../cluster/index.ts';
 import { printData, printText } from '../../terminal.ts';
-import { type ClusterOptions, requireCluster } from './cluster-here.ts';
-import { rethrowChartError } from './helm-usage.ts';
+import { type ClusterOptions, requireCluster } from './current-cluster.ts';
+import { rethrowChartError } from './rethrow-chart-error.ts';
 
 interface InstallOptions extends ClusterOptions {
   readonly name?: string;

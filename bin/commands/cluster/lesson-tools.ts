@@ -1,4 +1,4 @@
-import { isInstalled } from './kubectl-here.ts';
+import { isInstalled } from './installed-programs.ts';
 
 /** The tools besides kubectl that lessons and goals use, with their package names. */
 export const lessonTools = {

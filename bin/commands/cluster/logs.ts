@@ -3,7 +3,7 @@ import { type CollectedLine, findCollectedLines } from '../../../cluster/index.t
 import { UsageError } from '../../../platform/index.ts';
 import { makeVisible } from '../../../text/index.ts';
 import { printData, printText } from '../../terminal.ts';
-import { type ClusterOptions, findClusterRoot } from './cluster-here.ts';
+import { type ClusterOptions, findClusterRoot } from './current-cluster.ts';
 
 interface LogsOptions extends ClusterOptions {
   readonly namespace?: string;

@@ -7,8 +7,8 @@ import {
   type ClusterOptions,
   findWorkspaceRoot,
   requireCluster,
-} from './cluster-here.ts';
-import { isInstalled } from './kubectl-here.ts';
+} from './current-cluster.ts';
+import { isInstalled } from './installed-programs.ts';
 
 const program = 'kube-apiserver';
 /** The kube-apiserver version that the course is tested with. */

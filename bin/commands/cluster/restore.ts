@@ -9,7 +9,7 @@ import {
   findThrowaway,
   findWorkspaceRoot,
   requireCluster,
-} from './cluster-here.ts';
+} from './current-cluster.ts';
 
 interface RestoreOptions extends ClusterOptions {
   readonly yes?: boolean;

@@ -1,8 +1,8 @@
 import type { ClusterView, PauseLocation, RunningCluster } from '../../../cluster/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './cluster-here.ts';
-import { listStoppableComponents } from './switches.ts';
+import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
+import { listStoppableComponents } from './stoppable-components.ts';
 import { formatAddons } from './wording.ts';
 
 interface StatusOptions extends ClusterOptions {

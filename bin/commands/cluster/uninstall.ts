@@ -1,8 +1,8 @@
 import { uninstallRelease } from '../../../cluster/index.ts';
 import { printText } from '../../terminal.ts';
-import { type ClusterOptions, requireCluster } from './cluster-here.ts';
-import { rethrowChartError } from './helm-usage.ts';
+import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { formatObjectOutcomes } from './install.ts';
+import { rethrowChartError } from './rethrow-chart-error.ts';
 
 interface UninstallOptions extends ClusterOptions {
   readonly namespace: string;

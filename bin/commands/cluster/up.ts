@@ -7,8 +7,8 @@ import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
-import { addWorkspaceFlag, addWorkspaceFlagToError, findWorkspaceRoot } from './cluster-here.ts';
-import { getKubectlInstallHint } from './kubectl-here.ts';
+import { addWorkspaceFlag, addWorkspaceFlagToError, findWorkspaceRoot } from './current-cluster.ts';
+import { getKubectlInstallHint } from './installed-programs.ts';
 import { formatAlreadyRunning, formatClusterStarted, formatNodeCountUnchanged } from './wording.ts';
 
 interface UpOptions extends OwnPartsOptions {

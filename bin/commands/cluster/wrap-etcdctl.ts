@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { isInstalled } from './kubectl-here.ts';
+import { isInstalled } from './installed-programs.ts';
 
 /**
  * The script removes its own directory from the PATH before running etcdctl, so that even two

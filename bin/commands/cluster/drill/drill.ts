@@ -16,7 +16,7 @@ import {
 } from '../../../../learner/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printColored } from '../../../terminal.ts';
-import { addWorkspaceFlag, type ClusterOptions, requireCluster } from '../cluster-here.ts';
+import { addWorkspaceFlag, type ClusterOptions, requireCluster } from '../current-cluster.ts';
 import { connectGoal } from '../goal/connect-goal.ts';
 import { tellTrouble } from '../goal/goal.ts';
 import { findLacking } from '../goal/needs.ts';

@@ -7,7 +7,7 @@ import {
   throwawayOf,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../cluster-here.ts';
+import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../current-cluster.ts';
 
 const pauseMs = 250;
 

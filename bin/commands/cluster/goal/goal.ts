@@ -25,7 +25,7 @@ import { closestId } from '../../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
-import { type ClusterOptions, findWorkspaceRoot } from '../cluster-here.ts';
+import { type ClusterOptions, findWorkspaceRoot } from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
 import { followGoal, lookForAMoment } from './follow-goal.ts';
 import { goalList, nextText } from './goal-list.ts';

@@ -1,6 +1,6 @@
 import { canIsolatePods, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { isInstalled } from '../kubectl-here.ts';
+import { isInstalled } from '../installed-programs.ts';
 import { getInstallCommand, type LessonTool } from '../lesson-tools.ts';
 
 interface Need {

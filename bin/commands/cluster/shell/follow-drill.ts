@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type RunningCluster, throwawayOf } from '../../../../cluster/index.ts';
 import { quoteWord } from '../../../../platform/index.ts';
-import { isInstalled } from '../kubectl-here.ts';
+import { isInstalled } from '../installed-programs.ts';
 
 /**
  * What lets one shell reach the throwaway cluster while there is one, and else the workspace's own. kubectl and Helm take the

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getNoProxyVariables } from './proxy-exceptions.ts';
+import { getNoProxyVariables } from './no-proxy.ts';
 
 const mappings = [
   { target: { name: 'Service default/web', address: '127.96.7.7', port: 80 }, at: null },

@@ -1,7 +1,7 @@
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './cluster-here.ts';
-import { listStoppableComponents, type StoppableComponent } from './switches.ts';
+import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
+import { listStoppableComponents, type StoppableComponent } from './stoppable-components.ts';
 
 type Verb = 'stop' | 'start';
 
