@@ -4,21 +4,23 @@ import { normalizeId } from '../matching/normalize.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 /** Marks an attempt as late or on time if a folder or file name says so. */
-export function applyLateMark(attempt: LoadedAttempt, seat: MatchedLearner): LoadedAttempt {
+export function applyLateMark(attempt: LoadedAttempt, learner: MatchedLearner): LoadedAttempt {
   if (attempt.late !== undefined) return attempt;
-  const { relativePath: path, contents, matches, upload } = attempt;
+  const { relativePath, contents, matches, upload } = attempt;
   // A teaching assistant may leave a note such as `LATE.txt`.
   const notes = contents.notes.filter((name) => /^\p{L}+(?:\.txt)?$/u.test(name));
-  const paths = [path, contents.archivePrefix, upload, ...matches.files.values(), ...notes];
+  const paths = [relativePath, contents.archivePrefix, upload, ...matches.files.values(), ...notes];
   const names = paths.flatMap((fullPath) => fullPath.split('/'));
-  const lateName = names.find((name) => parseLateMark(stripLearnerName(name, seat)));
+  const lateName = names.find((name) => parseLateMark(stripLearnerName(name, learner)));
   if (lateName !== undefined) return { ...attempt, late: true, lateName };
   // Don't trust "on time" inside an archive or a repository, because the student chose those names.
   const [folder = ''] =
     attempt.kind === 'folder'
       ? (contents.archivePrefix + (upload || [...matches.files.values()][0])).split('/')
       : [];
-  const isOnTime = [...path.split('/'), folder].some((name) => parseLateMark(name) === false);
+  const isOnTime = [...relativePath.split('/'), folder].some(
+    (name) => parseLateMark(name) === false,
+  );
   return isOnTime ? { ...attempt, late: false } : attempt;
 }
 

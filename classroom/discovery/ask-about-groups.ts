@@ -12,18 +12,18 @@ import { formatLearner } from './format-learner.ts';
  * Guesses whether the groups are sections rather than teams: most members submit their own work,
  * and every group is too large for a team or is named like a tutorial.
  */
-export function areSections(seats: readonly MatchedLearner[]): boolean {
-  const members = seats.filter(({ person }) => person.group && person.team !== 'by-answer');
+export function areSections(learners: readonly MatchedLearner[]): boolean {
+  const members = learners.filter(({ person }) => person.group && person.team !== 'by-answer');
   if (members.some(({ person }) => person.team || mentions(person.group, 'team'))) return false;
   const groups = [...groupBy(members, ({ person }) => person.group)];
-  const countOwners = (groupSeats: MatchedLearner[]) =>
-    new Set(groupSeats.flatMap(({ ownSubmissions }) => ownSubmissions?.at(-1) ?? [])).size;
+  const countOwners = (groupMembers: MatchedLearner[]) =>
+    new Set(groupMembers.flatMap(({ ownSubmissions }) => ownSubmissions?.at(-1) ?? [])).size;
   return (
     countOwners(members) * 2 > members.length &&
-    groups.some(([, groupSeats]) => countOwners(groupSeats) > 1) &&
+    groups.some(([, groupMembers]) => countOwners(groupMembers) > 1) &&
     groups.every(
-      ([name, groupSeats]) =>
-        mentions(name, 'section') || groupSeats.length > thresholds.maxTeamSize,
+      ([name, groupMembers]) =>
+        mentions(name, 'section') || groupMembers.length > thresholds.maxTeamSize,
     )
   );
 }

@@ -134,10 +134,10 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
     });
 
     it('matches the same way with every roster format', async () => {
-      const handIns = await listSubmissions(dir);
+      const submissions = await listSubmissions(dir);
       const [first, ...others] = Object.keys(rosters).map((header) =>
-        matchLearners(handIns, createRoster(header)).map((seat) =>
-          seat.submissions.map(({ names }) => names),
+        matchLearners(submissions, createRoster(header)).map((learner) =>
+          learner.submissions.map(({ names }) => names),
         ),
       );
       expect(first!.slice(0, 60).filter((names) => names.length === 1)).toHaveLength(57);
@@ -145,10 +145,10 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
     });
 
     it('matches the same way however the roster file was saved', async () => {
-      const handIns = await listSubmissions(dir);
+      const submissions = await listSubmissions(dir);
       const matchWithRoster = (bytes: Uint8Array) =>
-        matchLearners(handIns, parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv')).map(
-          (seat) => seat.submissions.map(({ names }) => names),
+        matchLearners(submissions, parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv')).map(
+          (learner) => learner.submissions.map(({ names }) => names),
         );
       const baseline = matchWithRoster(Buffer.from(formatRoster(',')));
       for (const [variant, bytes] of Object.entries(rosterVariants))

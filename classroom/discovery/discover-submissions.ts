@@ -77,44 +77,48 @@ export async function discoverSubmissions(
   );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
-  const handIns: Submission[] = [];
+  const allSubmissions: Submission[] = [];
   for (const submission of groupSubmissions(labels)) {
-    for (const item of submission.attempts)
-      uploadsByAttempt.set(item, await readUploads(item, { ...options, answers }, exercises));
-    const works = submission.attempts.map((item) => uploadsByAttempt.get(item)!.combined.contents);
-    handIns.push({
+    for (const attempt of submission.attempts)
+      uploadsByAttempt.set(attempt, await readUploads(attempt, { ...options, answers }, exercises));
+    const allContents = submission.attempts.map(
+      (attempt) => uploadsByAttempt.get(attempt)!.combined.contents,
+    );
+    allSubmissions.push({
       ...submission,
-      signatures: [...new Set(works.flatMap(({ signatures }) => [...signatures]))],
-      files: works.flatMap(({ files }) => [...files.keys()]),
-      isDocument: submission.attempts.every((item) => uploadsByAttempt.get(item)!.isDocument),
+      signatures: [...new Set(allContents.flatMap(({ signatures }) => [...signatures]))],
+      files: allContents.flatMap(({ files }) => [...files.keys()]),
+      isDocument: submission.attempts.every((attempt) => uploadsByAttempt.get(attempt)!.isDocument),
     });
   }
-  const ownWords = [assignment.title, ...exercises].join(' ');
-  const groupedMatches = matchLearners(handIns, roster, ownWords);
+  const assignmentWords = [assignment.title, ...exercises].join(' ');
+  const groupedMatches = matchLearners(allSubmissions, roster, assignmentWords);
   const assumesSections = !groups && areSections(groupedMatches);
-  const ungroupedRoster = roster?.map((item) =>
-    item.team === 'by-answer' ? item : { ...item, group: '' },
+  const ungroupedRoster = roster?.map((person) =>
+    person.team === 'by-answer' ? person : { ...person, group: '' },
   );
   const areIndividual = (assumesSections || groups === 'sections') && ungroupedRoster;
-  const seats = attachDocuments(
-    areIndividual ? matchLearners(handIns, ungroupedRoster, ownWords) : groupedMatches,
+  const matchedLearners = attachDocuments(
+    areIndividual
+      ? matchLearners(allSubmissions, ungroupedRoster, assignmentWords)
+      : groupedMatches,
   );
   const strays = roster
-    ? listStrayEntries(seats, (item) => uploadsByAttempt.get(item)!.isNotes)
+    ? listStrayEntries(matchedLearners, (attempt) => uploadsByAttempt.get(attempt)!.isNotes)
     : [];
   const learners = shareTeamFolders(
-    seats.filter((seat) => !strays.includes(seat)),
+    matchedLearners.filter((learner) => !strays.includes(learner)),
     dir,
     ({ attempts }) =>
-      attempts.map((item) => fingerprint(uploadsByAttempt.get(item)!, exercises)).join(''),
+      attempts.map((attempt) => fingerprint(uploadsByAttempt.get(attempt)!, exercises)).join(''),
     { answers, groups: roster?.some(({ group }) => group) ? undefined : groups },
-  ).map((seat): LearnerSubmissions => {
-    const uploads = listAttempts(seat).map((item) => uploadsByAttempt.get(item)!);
-    const attempts = sortAttempts(uploads).map((item) => applyLateMark(item, seat));
-    return { ...seat, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
+  ).map((learner): LearnerSubmissions => {
+    const uploads = listAttempts(learner).map((attempt) => uploadsByAttempt.get(attempt)!);
+    const attempts = sortAttempts(uploads).map((attempt) => applyLateMark(attempt, learner));
+    return { ...learner, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
   });
   const strayNames = new Set(
-    strays.flatMap((seat) => seat.submissions.flatMap(({ names }) => names)),
+    strays.flatMap((learner) => learner.submissions.flatMap(({ names }) => names)),
   );
   const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
   const used = new Set([

@@ -13,7 +13,7 @@ export function listDividedGroups(
   return [...groups].flatMap(([group, { submissions, attempts }]) => {
     const hashesBySubmission = submissions.map((submission) => {
       const submissionAttempts = attempts.filter(({ path }) =>
-        submission.attempts.some((one) => one.path === path),
+        submission.attempts.some((candidate) => candidate.path === path),
       );
       return listWorkHashes(submissionAttempts, exercises);
     });

@@ -1,3 +1,4 @@
+// Checks that ambiguous submissions raise a question for the teacher instead of being guessed at.
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

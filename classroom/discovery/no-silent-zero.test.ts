@@ -1,3 +1,4 @@
+// Checks that work that can't be graded is always reported, and never silently scored as zero.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -67,24 +67,29 @@ export function isDocument({ parts }: LocatedAttempt, isNotes: boolean): boolean
 /**
  * Attaches each unmatched document to the student it's named after, if that student submitted work.
  */
-export function attachDocuments(seats: readonly MatchedLearner[]): MatchedLearner[] {
+export function attachDocuments(learners: readonly MatchedLearner[]): MatchedLearner[] {
   const isUnmatchedDocument = ({ inRoster, submissions }: MatchedLearner) =>
     !inRoster &&
     submissions.every((submission) => submission.isDocument && isUnlabeled(submission));
-  const findOwners = createDocumentOwnerFinder(seats.filter((seat) => !isUnmatchedDocument(seat)));
-  const ownerWarnings = listOwnerWarnings(seats);
-  const handIns = new Map(seats.map((seat) => [seat, seat.submissions]));
-  for (const document of seats.filter(isUnmatchedDocument)) {
+  const findOwners = createDocumentOwnerFinder(
+    learners.filter((learner) => !isUnmatchedDocument(learner)),
+  );
+  const ownerWarnings = listOwnerWarnings(learners);
+  const submissionsByLearner = new Map(learners.map((learner) => [learner, learner.submissions]));
+  for (const document of learners.filter(isUnmatchedDocument)) {
     const name = document.submissions[0]!.names[0]!;
     // A text file with only a first name may be the teacher's note about that student.
     const [owner, ...others] = findOwners(name, documentExtensions.test(name));
     const isAmbiguous =
       others.length > 0 || document.possibleMatches.some((warning) => ownerWarnings.has(warning));
     if (isAmbiguous || !owner?.submissions.some(({ files }) => files?.length)) continue;
-    handIns.set(owner, [...handIns.get(owner)!, ...document.submissions]);
-    handIns.delete(document);
+    submissionsByLearner.set(owner, [...submissionsByLearner.get(owner)!, ...document.submissions]);
+    submissionsByLearner.delete(document);
   }
-  return [...handIns].map(([seat, attached]) => ({ ...seat, submissions: attached }));
+  return [...submissionsByLearner].map(([learner, attached]) => ({
+    ...learner,
+    submissions: attached,
+  }));
 }
 
 /**
@@ -92,17 +97,17 @@ export function attachDocuments(seats: readonly MatchedLearner[]): MatchedLearne
  * documents, which can't be a roster student's missing work.
  */
 export function listStrayEntries(
-  seats: readonly MatchedLearner[],
+  learners: readonly MatchedLearner[],
   isNotes: (attempt: LocatedAttempt) => boolean,
 ): MatchedLearner[] {
-  const ownerWarnings = listOwnerWarnings(seats);
-  const hasEveryoneSubmitted = seats.every(({ submissions }) => submissions.length > 0);
+  const ownerWarnings = listOwnerWarnings(learners);
+  const hasEveryoneSubmitted = learners.every(({ submissions }) => submissions.length > 0);
   const isStray = (submission: Submission) =>
     isUnlabeled(submission) &&
     (submission.attempts.every(isNotes) ||
       (submission.isDocument &&
         (hasEveryoneSubmitted || handoutPattern.test(submission.names[0]!))));
-  return seats.filter(
+  return learners.filter(
     ({ inRoster, possibleMatches, submissions }) =>
       !inRoster &&
       !possibleMatches.some((warning) => ownerWarnings.has(warning)) &&
@@ -111,9 +116,9 @@ export function listStrayEntries(
 }
 
 /** Collects the warnings about entries that may belong to a student with no other submission. */
-function listOwnerWarnings(seats: readonly MatchedLearner[]): Set<string> {
+function listOwnerWarnings(learners: readonly MatchedLearner[]): Set<string> {
   return new Set(
-    seats.flatMap(({ inRoster, possibleMatches }) => (inRoster ? possibleMatches : [])),
+    learners.flatMap(({ inRoster, possibleMatches }) => (inRoster ? possibleMatches : [])),
   );
 }
 

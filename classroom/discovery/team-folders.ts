@@ -26,7 +26,7 @@ interface GroupFolder {
   readonly name: string;
   readonly kind: FolderKind | undefined;
   /** The members, plus an item for any work that is directly in the folder. */
-  readonly seats: readonly MatchedLearner[];
+  readonly owners: readonly MatchedLearner[];
   readonly members: readonly MatchedLearner[];
   /** The fingerprints of the work in the folder, skipping members who have none. */
   readonly fingerprints: readonly string[];
@@ -58,33 +58,34 @@ export function labelSharedWork(
  * none.
  */
 export function shareTeamFolders(
-  seats: readonly MatchedLearner[],
+  learners: readonly MatchedLearner[],
   rootDir: string,
   fingerprint: (submission: Submission) => string,
   { answers, groups }: { readonly answers: Answers; readonly groups: GroupMeaning | undefined },
 ): MatchedLearner[] {
-  const folders = listFolders(seats, rootDir, fingerprint);
+  const folders = listFolders(learners, rootDir, fingerprint);
   const answer =
     folders.length > 0 ? (answers.getChoice(teamFolderSubject, choices) ?? groups) : 'ignore';
   const changed = new Map<MatchedLearner, MatchedLearner[]>();
   for (const folder of folders) {
     const meaning = answer ?? inferMeaning(folder, folders);
     if (meaning === 'teams')
-      for (const seat of folder.seats)
-        changed.set(seat, folder.members.includes(seat) ? [joinTeam(seat, folder)] : []);
+      for (const learner of folder.owners)
+        changed.set(learner, folder.members.includes(learner) ? [joinTeam(learner, folder)] : []);
     if (meaning === 'unclear')
-      for (const seat of folder.seats) changed.set(seat, [{ ...seat, possibleTeam: folder.name }]);
+      for (const learner of folder.owners)
+        changed.set(learner, [{ ...learner, possibleTeam: folder.name }]);
   }
-  return seats.flatMap((seat) => changed.get(seat) ?? seat);
+  return learners.flatMap((learner) => changed.get(learner) ?? learner);
 }
 
 /** Lists the folders that could be teams. The roster's groups take precedence. */
 function listFolders(
-  seats: readonly MatchedLearner[],
+  learners: readonly MatchedLearner[],
   rootDir: string,
   fingerprint: (submission: Submission) => string,
 ): GroupFolder[] {
-  const present = seats.filter(({ submissions }) => submissions.length > 0);
+  const present = learners.filter(({ submissions }) => submissions.length > 0);
   const byFolder = groupBy(present, ({ submissions }) =>
     dirname(submissions[0]!.attempts[0]!.path),
   );
@@ -106,7 +107,7 @@ function listFolders(
       {
         name: formatFolder(rootDir, dir),
         kind: isTitle ? undefined : kind,
-        seats: group,
+        owners: group,
         members,
         fingerprints,
       },
@@ -118,7 +119,7 @@ function inferMeaning(
   folder: GroupFolder,
   folders: readonly GroupFolder[],
 ): GroupMeaning | 'unclear' {
-  const { kind, members, seats, fingerprints } = folder;
+  const { kind, members, owners, fingerprints } = folder;
   const isSmall = members.length <= thresholds.maxTeamSize;
   if (fingerprints.length === 0) return 'sections';
   if (kind === 'team') return isSmall && new Set(fingerprints).size === 1 ? 'teams' : 'unclear';
@@ -129,17 +130,21 @@ function inferMeaning(
     (peer) => peer.fingerprints.length === 1 && peer.members.length <= thresholds.maxTeamSize,
   );
   const isPattern = teamLike.length === peers.length && peers.length > 1;
-  if (kind === 'group' && teamLike.includes(folder) && (isPattern || members.length < seats.length))
+  if (
+    kind === 'group' &&
+    teamLike.includes(folder) &&
+    (isPattern || members.length < owners.length)
+  )
     return 'teams';
   return isSmall && teamLike.length >= peers.length / 2 ? 'unclear' : 'sections';
 }
 
-function joinTeam(seat: MatchedLearner, { name, seats }: GroupFolder): MatchedLearner {
+function joinTeam(learner: MatchedLearner, { name, owners }: GroupFolder): MatchedLearner {
   return {
-    ...seat,
-    person: { ...seat.person, group: name, team: 'by-answer' },
-    submissions: seats.flatMap(({ submissions }) => submissions),
-    matchReasons: [...seat.matchReasons, `shares the work in the team folder "${name}"`],
+    ...learner,
+    person: { ...learner.person, group: name, team: 'by-answer' },
+    submissions: owners.flatMap(({ submissions }) => submissions),
+    matchReasons: [...learner.matchReasons, `shares the work in the team folder "${name}"`],
   };
 }
 

@@ -123,13 +123,13 @@ it('shows the lists on the class page', async () => {
 });
 
 it("keeps the same grades without stored evidence, and notes that the source wasn't recorded", async () => {
-  const { data: book } = course.store;
-  const evidence = (await book.getMetadata('evidence'))!;
+  const { data: classData } = course.store;
+  const evidence = (await classData.getMetadata('evidence'))!;
   const { data } = await course.exportAs('json', {});
-  await book.setMetadata('evidence', '[]');
+  await classData.setMetadata('evidence', '[]');
   const { late } = await summarizePenalties();
   const withoutEvidence = await course.exportAs('json', {});
-  await book.setMetadata('evidence', evidence);
+  await classData.setMetadata('evidence', evidence);
   expect(withoutEvidence.data).toBe(data);
   expect(late[1]).toMatch(/^commit \| 3 of 10 .* 3 d late, source not recorded/);
 });

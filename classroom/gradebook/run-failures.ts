@@ -16,7 +16,7 @@ export interface RunFailure {
 }
 
 /** Lists the files whose tests couldn't run. */
-export async function listRunFailures(book: ClassData, { rows }: Gradebook): Promise<RunFailure[]> {
+export async function listRunFailures(data: ClassData, { rows }: Gradebook): Promise<RunFailure[]> {
   const causes = new Map<string, string | null>();
   const failures: RunFailure[] = [];
   for (const { learner, cells, excused } of rows)
@@ -24,7 +24,7 @@ export async function listRunFailures(book: ClassData, { rows }: Gradebook): Pro
       if (job === null || earned > 0 || held) continue;
       if (status !== 'failed' && status !== 'timed-out') continue;
       if (!causes.has(job)) {
-        const record = await book.getRecord(job);
+        const record = await data.getRecord(job);
         causes.set(job, record && describeCause(record));
       }
       const cause = causes.get(job);

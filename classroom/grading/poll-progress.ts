@@ -13,7 +13,7 @@ const minIntervalMs = 1000;
  * polling.
  */
 export function pollProgress(
-  book: Pick<ClassData, 'progress'>,
+  data: Pick<ClassData, 'progress'>,
   onProgress: (progress: ClassProgress) => void,
   role: keyof typeof maxTimeShare,
 ): () => void {
@@ -21,7 +21,7 @@ export function pollProgress(
   let isStopped = false;
   const poll = async () => {
     const started = Date.now();
-    const progress = await book.progress().catch(() => null);
+    const progress = await data.progress().catch(() => null);
     if (isStopped) return;
     if (progress) onProgress(progress);
     timer = setTimeout(poll, Math.max(minIntervalMs, (Date.now() - started) / maxTimeShare[role]));

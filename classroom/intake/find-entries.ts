@@ -103,16 +103,16 @@ function expand(
     return [
       {
         entry,
-        places: directories,
+        directories,
         learners,
-        isSure: containsSubmissions(entry, directories, context, isOnly),
+        isCertain: containsSubmissions(entry, directories, context, isOnly),
       },
     ];
   });
-  const seen = new Set(folders.flatMap(({ isSure, learners }) => (isSure ? learners : [])));
+  const seen = new Set(folders.flatMap(({ isCertain, learners }) => (isCertain ? learners : [])));
   const singles = folders.filter(
-    ({ isSure, places: directories, learners }) =>
-      !isSure &&
+    ({ isCertain, directories, learners }) =>
+      !isCertain &&
       learners.length === 1 &&
       !seen.has(learners[0]!) &&
       directories.every((folder) => folder.entries.every((entry) => findLearner(entry))),
@@ -124,21 +124,18 @@ function expand(
   const teams = context.hasRoster
     ? []
     : findTeams(
-        folders.map(({ places: directories }) => directories[0]!),
+        folders.map(({ directories }) => directories[0]!),
         context,
       );
   const opened = folders.filter(
     (folder) =>
-      folder.isSure ||
-      teams.includes(folder.places[0]!) ||
+      folder.isCertain ||
+      teams.includes(folder.directories[0]!) ||
       (openSingles && singles.includes(folder)),
   );
   const openedEntries = new Set(opened.map(({ entry }) => entry));
   const rest = entries.filter((entry) => !openedEntries.has(entry));
-  return [
-    { ...directory, entries: rest },
-    ...opened.flatMap(({ places: directories }) => directories),
-  ];
+  return [{ ...directory, entries: rest }, ...opened.flatMap(({ directories }) => directories)];
 }
 
 /**
@@ -182,7 +179,7 @@ function findTeams(siblings: readonly EntryDirectory[], context: SearchContext):
         !context.isGeneric(entry.name),
     );
   const teams = siblings.filter(
-    (one) => classifyFolder(basename(one.dir)) && listMembers(one).length > 0,
+    (sibling) => classifyFolder(basename(sibling.dir)) && listMembers(sibling).length > 0,
   );
   const names = teams.flatMap(listMembers).map(({ name }) => name);
   const hasPartner = teams

@@ -209,8 +209,8 @@ describe('archives inside a submission', () => {
   it('may use backslashes as separators, as some Windows tools do', async () => {
     await writeZip(join(dir, 'ada.zip'), { 'etcd/lease.ts': '1' });
     const archive = readFileSync(join(dir, 'ada.zip'));
-    for (let at = archive.indexOf('etcd/'); at >= 0; at = archive.indexOf('etcd/'))
-      archive.write('etcd\\', at);
+    for (let offset = archive.indexOf('etcd/'); offset >= 0; offset = archive.indexOf('etcd/'))
+      archive.write('etcd\\', offset);
     writeFileSync(join(dir, 'ada.zip'), archive);
     expect([...(await ingestOnlyAttempt()).files.keys()]).toEqual(['etcd/lease.ts']);
   });
@@ -316,8 +316,8 @@ describe('intake skips', () => {
     await writeZip(join(dir, 'ada.zip'), { ...work, 'xx/yy.ts': '' }, { 'l.ts': '/etc/passwd' });
     const archive = readFileSync(join(dir, 'ada.zip'));
     // The zip library won't write such a name, so patch the bytes.
-    for (let at = archive.indexOf('xx/yy'); at >= 0; at = archive.indexOf('xx/yy'))
-      archive.write('../yy', at);
+    for (let offset = archive.indexOf('xx/yy'); offset >= 0; offset = archive.indexOf('xx/yy'))
+      archive.write('../yy', offset);
     writeFileSync(join(dir, 'ada.zip'), archive);
     const contents = await ingestOnlyAttempt();
     expect([...contents.files.keys()]).toEqual(paths);

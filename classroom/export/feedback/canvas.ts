@@ -63,11 +63,11 @@ function createDelivery({ account, uploads, recipients }: Mailbox): Delivery[] {
   const [newest] = uploads
     .flatMap(({ file, serial }) => {
       const format = formatsByKind[getFileKind(file ?? '')];
-      return format && serial !== undefined ? [{ form: format, serial }] : [];
+      return format && serial !== undefined ? [{ format, serial }] : [];
     })
     .sort((a, b) => b.serial - a.serial);
   if (!newest) return [];
-  const { form: format, serial } = newest;
+  const { format, serial } = newest;
   const render = async (feedback: Feedback): Promise<ArchiveFile> => {
     const letters = feedback.row.learner.name.match(/\p{L}/gu) ?? [];
     const prefix = account.startsWith('anon_') ? '' : `for-${letters.slice(0, 40).join('')}_`;

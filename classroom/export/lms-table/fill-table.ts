@@ -34,11 +34,11 @@ const obstacles = {
     'Not found, possibly because some ids or names are formulas with no saved result',
     calculateAdvice,
   ],
-  unsure: [
+  ambiguous: [
     "Skipped because the id and name don't clearly identify their row",
     'Correct the id or name in the table, or add a column of ids.',
   ],
-  doubled: ['Skipped because they appear in several rows', 'Keep one row for each student.'],
+  duplicated: ['Skipped because they appear in several rows', 'Keep one row for each student.'],
   formula: [
     'Skipped because their cell contains a formula',
     'Clear the cell so that the grade can be filled in.',
@@ -169,8 +169,8 @@ function findGradeCell(
   )
     return { obstacle: 'uncalculated' };
   if (rowIndex === undefined)
-    return { obstacle: rowIndexes.length > 0 ? 'unsure' : 'missing', detail };
-  if (others.length > 0) return { obstacle: 'doubled', detail };
+    return { obstacle: rowIndexes.length > 0 ? 'ambiguous' : 'missing', detail };
+  if (others.length > 0) return { obstacle: 'duplicated', detail };
   const { isFormula, isMerged } = target.describe(rowIndex, column);
   if (isFormula || isMerged) return { obstacle: isFormula ? 'formula' : 'merged', detail };
   const [text, before] = [table.rows[rowIndex]!.cells[column]!, getCellNumber(target, rowIndex)];

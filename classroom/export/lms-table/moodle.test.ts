@@ -54,12 +54,12 @@ describe('fillMoodle', () => {
 
   it("keeps the teacher's comments and replaces generated ones", () => {
     const graded = [{ id: 'ben@x.org', percent: 100 }];
-    const kept = fill(worksheet, graded);
-    expect(importIntoMoodle(kept.data, english, 100)[8]).toEqual({
+    const filled = fill(worksheet, graded);
+    expect(importIntoMoodle(filled.data, english, 100)[8]).toEqual({
       grade: 100,
       comment: 'Well done',
     });
-    expect(kept.remarks).toContainEqual(expect.stringContaining('Your existing comments'));
+    expect(filled.remarks).toContainEqual(expect.stringContaining('Your existing comments'));
     const again = fill(
       worksheet.replace('Well done', '<p>Watch: 1 of 10 (not passed)</p>'),
       graded,

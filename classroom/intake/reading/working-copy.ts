@@ -33,7 +33,7 @@ export function recordFiles(files: FileSink): [FileSink, readonly WorkingFile[]]
       if (isStored) storedFiles.push({ name: names.get(path)!, path, content });
       return isStored;
     },
-    skip: (name, why) => files.skip(name, why),
+    skip: (name, reason) => files.skip(name, reason),
     recordBranchFile: (file) => files.recordBranchFile(file),
     recordCommit: (path, commit) => files.recordCommit(path, commit),
   };
