@@ -1,8 +1,8 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
+import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
 import type { DecodedName } from '../intake/file-name.ts';
-import type { ExerciseMatches } from '../intake/find-work/match-exercise-files.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';

@@ -15,7 +15,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
-import { getStub } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/exercise-files/stubs.ts';
 import { type Files, git, writeFiles, writeTarGz, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);

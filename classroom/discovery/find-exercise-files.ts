@@ -1,5 +1,5 @@
 import { getFileKind } from '../intake/entry.ts';
-import { normalizeFileName } from '../intake/find-work/normalize-file-name.ts';
+import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 
 /**

@@ -8,7 +8,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { getStub } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/exercise-files/stubs.ts';
 import { git, makeRepository, writeZip } from '../testing/made-archives.ts';
 import type { GroupMeaning } from './class-submissions.ts';
 

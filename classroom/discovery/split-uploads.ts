@@ -1,6 +1,6 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { getFileKind } from '../intake/entry.ts';
-import type { ExerciseMatches } from '../intake/find-work/match-exercise-files.ts';
+import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import { chooseTime, type SourcedTime } from '../intake/sourced-time.ts';
 import type { LoadedAttempt } from './class-submissions.ts';

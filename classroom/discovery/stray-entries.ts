@@ -1,6 +1,6 @@
 import type { Answers } from '../assignment/answers.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
-import { readSideFiles } from '../intake/reading/read-side-files.ts';
+import { readSideFiles } from '../intake/readers/read-side-files.ts';
 import { containsCode, type SideFile } from '../intake/side-file.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';

@@ -1,8 +1,8 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { addTo } from '../../platform/index.ts';
 import type { SubmissionEntry } from './entry.ts';
+import { getBaseName } from './exercise-files/normalize-file-name.ts';
 import { decodeName, encodePath } from './file-name.ts';
-import { getBaseName } from './find-work/normalize-file-name.ts';
 import { intakeLimits } from './intake-limits.ts';
 
 const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;

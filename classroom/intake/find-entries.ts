@@ -11,7 +11,7 @@ import {
   type SubmissionEntry,
 } from './entry.ts';
 import { classifyFolder } from './folder-names.ts';
-import { listZip } from './reading/read-zip.ts';
+import { listZip } from './readers/read-zip.ts';
 
 /** A directory that directly contains students' entries. */
 export interface EntryDirectory extends EntryListing {

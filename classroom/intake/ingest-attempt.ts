@@ -6,7 +6,7 @@ import { getFileKind } from './entry.ts';
 import { type BranchFile, FileCollector, type FileCommit } from './file-collector.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
-import { readArchive, readPart } from './reading/read-part.ts';
+import { readArchive, readPart } from './readers/read-part.ts';
 import type { SideFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 

@@ -1,5 +1,5 @@
+import { decodeText } from './exercise-files/decode-text.ts';
 import { decodeName } from './file-name.ts';
-import { decodeText } from './find-work/decode-text.ts';
 
 /**
  * A file in a download that isn't graded, but may have information about a submission: a receipt, a

@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import type { AttemptPart, LocatedAttempt } from './attempt.ts';
 import { type EntryLabel, getOwnerKey, type Owner } from './downloads/label.ts';
-import { normalizeFileName } from './find-work/normalize-file-name.ts';
+import { normalizeFileName } from './exercise-files/normalize-file-name.ts';
 
 /** Everything that one student or team submitted, as a sequence of attempts. */
 export interface Submission {

@@ -12,7 +12,7 @@ import { discoverSubmissions } from '../discovery/discover-submissions.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
 import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
-import { getStub } from '../intake/find-work/stubs.ts';
+import { getStub } from '../intake/exercise-files/stubs.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
 import { listPenalties } from './doubts.ts';

@@ -9,8 +9,8 @@ import type {
 } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { decodeText } from '../intake/find-work/decode-text.ts';
-import { getStub } from '../intake/find-work/stubs.ts';
+import { decodeText } from '../intake/exercise-files/decode-text.ts';
+import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { splitWords } from '../matching/find-mentions.ts';
 import type { NameSearch } from '../matching/name-search.ts';

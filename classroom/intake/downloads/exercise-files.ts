@@ -1,5 +1,5 @@
 import type { SubmissionEntry } from '../entry.ts';
-import { normalizeFileName } from '../find-work/normalize-file-name.ts';
+import { normalizeFileName } from '../exercise-files/normalize-file-name.ts';
 import type { EntryLabel, LabelContext } from './label.ts';
 
 /**
