@@ -21,7 +21,7 @@ import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
-import { kindOfEnding } from '../unparsed/kind-of-file.ts';
+import { toExtensionPattern } from '../unparsed/kind-of-file.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
 import type {
@@ -214,7 +214,9 @@ async function readUploads(
   exercises: readonly string[],
 ): Promise<AttemptUploads> {
   const ingested = await ingestAttempt(attempt, trees, timeZone);
-  const ungradable = ingested.ungradable.filter((name) => !isIgnored(kindOfEnding(name), answers));
+  const ungradable = ingested.ungradable.filter(
+    (name) => !isIgnored(toExtensionPattern(name), answers),
+  );
   const contents = { ...ingested, ungradable };
   const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
   const find = (paths: readonly string[]) => matchExerciseFiles(catalog, paths, readText);

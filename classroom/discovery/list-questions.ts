@@ -4,9 +4,9 @@ import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
-import { askForZones } from '../unparsed/ask-for-zones.ts';
-import { askBesideZeros } from '../unparsed/beside-zero.ts';
-import { askForPartners } from '../unparsed/partners.ts';
+import { askAboutTimeZones } from '../unparsed/ask-for-zones.ts';
+import { askAboutUngradedFiles } from '../unparsed/beside-zero.ts';
+import { askAboutPartners } from '../unparsed/partners.ts';
 import { askAboutGitHistory } from './ask-about-git-history.ts';
 import { askAboutGroups } from './ask-about-groups.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
@@ -40,9 +40,9 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
       : []),
     ...(assignment.late ? others.flatMap(askAboutLateMark) : []),
     ...askAboutGitHistory(discovered, assignment),
-    ...askForZones(discovered, assignment),
-    ...askForPartners(discovered, exercises),
-    ...askBesideZeros(discovered, exercises),
+    ...askAboutTimeZones(discovered, assignment),
+    ...askAboutPartners(discovered, exercises),
+    ...askAboutUngradedFiles(discovered, exercises),
   ];
 }
 

@@ -6,8 +6,8 @@ import { extensionEndsEarly } from '../discovery/early-extensions.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
-import { describeColumn } from './column.ts';
-import { askOnce, type Doubt, listPenalties } from './doubts.ts';
+import { profileColumn } from './column.ts';
+import { type GradeIssue, listLatePenalties, toQuestions } from './doubts.ts';
 import { describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import {
   type Candidate,
@@ -18,7 +18,7 @@ import {
 } from './rules.ts';
 import type { UnreadValue } from './unread-value.ts';
 
-const advice: Record<Concern, string> = {
+const adviceByConcern: Record<Concern, string> = {
   formula: calculateAdvice,
   struck: 'Or clear the cell if it no longer applies.',
   work: 'Or put the right work in the folder, or set points with `class override`.',
@@ -29,42 +29,47 @@ const advice: Record<Concern, string> = {
   remark: 'Or grant an extension with `class extend`, and grade again.',
 };
 
-/** A value that could change a learner's grade. */
-interface Finding {
+/** An unparsed value that could change a student's grade. */
+interface ValueFinding {
   readonly value: UnreadValue;
   readonly learner: LearnerSubmissions;
-  /** The answers that would settle it. */
+  /** The answers that would resolve it. */
   readonly offers: readonly Meaning[];
   readonly concern?: Concern | undefined;
 }
 
-/** Asks one question for each column or field whose unexplained values could change a grade. */
-export function askAboutValues(arrivals: ClassSubmissions, assignment: Assignment): Question[] {
+/**
+ * Creates one question for the teacher per column or field whose unparsed values could change a
+ * grade.
+ */
+export function askAboutValues(submissions: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const findings = dropRedundant(listFindings(arrivals, assignment), arrivals);
-  const doubts = [...groupBy(findings, ({ value }) => value.subject)].flatMap(([subject, own]) => {
-    const choices = Object.fromEntries(
-      [...new Set(own.flatMap(({ offers }) => offers)), 'ignore' as const].map((meaning) => {
-        const covered = own.filter(
-          ({ offers }) => meaning === 'ignore' || offers.includes(meaning),
-        );
-        const texts = covered.map(({ value }) => value.text);
-        return [arrivals.answers.suggest(subject, meaning, texts), meanings[meaning]];
-      }),
-    );
-    return own.map(
-      ({ value, learner, concern }): Doubt => ({
-        subject,
-        question: `How should ${describeSource(value)} be interpreted? The answer could change these grades`,
-        learner,
-        exercises,
-        evidence: describeValue(value) + (learner.attempts.length > 0 ? '' : ' and no work'),
-        choices,
-        otherwise: concern && advice[concern],
-      }),
-    );
-  });
-  return askOnce(doubts);
+  const findings = dropRedundant(listFindings(submissions, assignment), submissions);
+  const issues = [...groupBy(findings, ({ value }) => value.subject)].flatMap(
+    ([subject, group]) => {
+      const choices = Object.fromEntries(
+        [...new Set(group.flatMap(({ offers }) => offers)), 'ignore' as const].map((meaning) => {
+          const covered = group.filter(
+            ({ offers }) => meaning === 'ignore' || offers.includes(meaning),
+          );
+          const texts = covered.map(({ value }) => value.text);
+          return [submissions.answers.suggest(subject, meaning, texts), meanings[meaning]];
+        }),
+      );
+      return group.map(
+        ({ value, learner, concern }): GradeIssue => ({
+          subject,
+          question: `How should ${describeSource(value)} be interpreted? The answer could change these grades`,
+          learner,
+          exercises,
+          evidence: describeValue(value) + (learner.attempts.length > 0 ? '' : ' and no work'),
+          choices,
+          alternative: concern && adviceByConcern[concern],
+        }),
+      );
+    },
+  );
+  return toQuestions(issues);
 }
 
 function describeValue({ text, aside }: UnreadValue): string {
@@ -72,47 +77,50 @@ function describeValue({ text, aside }: UnreadValue): string {
   return `"${abbreviate(text)}"${aside?.startsWith('struck') ? ' struck through' : ''}`;
 }
 
-function listFindings(arrivals: ClassSubmissions, assignment: Assignment): Finding[] {
-  const { unparsed, answers, hasRoster } = arrivals;
-  const learners = arrivals.learners.filter(({ inRoster }) => inRoster || !hasRoster);
-  const byId = new Map(arrivals.learners.map((learner) => [learner.person.id, learner]));
+function listFindings(submissions: ClassSubmissions, assignment: Assignment): ValueFinding[] {
+  const { unparsed, answers, hasRoster } = submissions;
+  const learners = submissions.learners.filter(({ inRoster }) => inRoster || !hasRoster);
+  const byId = new Map(submissions.learners.map((learner) => [learner.person.id, learner]));
   return [...groupBy(unparsed, ({ subject }) => subject)].flatMap(([subject, values]) => {
-    const column = describeColumn(values, learners);
-    // Once the teacher has said that a column holds times, its odd values are as suspicious as under such a header.
+    const column = profileColumn(values, learners);
+    // Once the teacher has said that a column holds times, treat its unexplained values as if its
+    // header said so.
     const answer = answers.getText(subject) ?? '';
     const hint = /^(?:days|hours|until)$/.test(answer) ? 'extension' : answer;
-    const addition = hint === 'extension' || hint === 'submitted' ? ` ${hint}` : '';
+    const labelSuffix = hint === 'extension' || hint === 'submitted' ? ` ${hint}` : '';
     return values.flatMap((original) => {
       if (original.isSettled) return [];
-      const value = { ...original, label: original.label + addition };
+      const value = { ...original, label: original.label + labelSuffix };
       const candidate = { value, learner: byId.get(value.learner)!, column, assignment };
       const linked = listLinked(candidate, byId).map(([meaning, learner]) => {
         return { value, learner, offers: [meaning] };
       });
-      return [...linked, ...examine(candidate, arrivals)].filter(
+      return [...linked, ...evaluateCandidate(candidate, submissions)].filter(
         (one) => !one.learner.person.excused,
       );
     });
   });
 }
 
-/** Tries each plausible meaning of a value, and compares the grade. */
-function examine(candidate: Candidate, arrivals: ClassSubmissions): Finding[] {
+/**
+ * Tries each plausible meaning of a value and reports a finding if any of them changes the grade.
+ */
+function evaluateCandidate(candidate: Candidate, submissions: ClassSubmissions): ValueFinding[] {
   const { value, learner, assignment } = candidate;
   const changesGrade = (changed: LearnerSubmissions) => {
     const isNewExtension = changed.person.extension !== learner.person.extension;
     if (changed === learner || (isNewExtension && extensionEndsEarly(changed, assignment)))
       return false;
-    const [settled] = resolveSubmissionTimes(
-      { ...arrivals, learners: [changed] },
+    const [resolved] = resolveSubmissionTimes(
+      { ...submissions, learners: [changed] },
       assignment,
     ).learners;
-    const before = listPenalties(learner, assignment);
-    // Work can be handed in after the times in a learner's own notes, but never before them.
+    const before = listLatePenalties(learner, assignment);
+    // Work may be submitted after a time in the student's own notes, but never before it.
     const onlyLater = value.origin === 'note' && !isNewExtension;
-    const differs = (percent: number, at: number) =>
-      onlyLater ? percent > before[at]! : percent !== before[at];
-    return changed.person.excused || listPenalties(settled!, assignment).some(differs);
+    const differs = (percent: number, index: number) =>
+      onlyLater ? percent > before[index]! : percent !== before[index];
+    return changed.person.excused || listLatePenalties(resolved!, assignment).some(differs);
   };
   const plausible = listPlausibleMeanings(candidate).flatMap((meaning): Meaning[] => {
     if (meaning === 'excused') return [meaning];
@@ -131,7 +139,7 @@ function examine(candidate: Candidate, arrivals: ClassSubmissions): Finding[] {
     return { meaning, isApplicable, isDecisive: results.some(changesGrade) };
   });
   const decisive = trials.filter(({ isDecisive }) => isDecisive);
-  // The true meaning may be one that changes nothing, so those are offered too.
+  // Also offer the meanings that change nothing, since one of them may be the true one.
   const offers = trials.flatMap(({ meaning, isApplicable }) => (isApplicable ? meaning : []));
   if (decisive.some(({ isApplicable }) => isApplicable)) return [{ value, learner, offers }];
   const fallback = decisive[0]?.meaning === 'excused' ? 'excuse' : decisive[0] && 'time';
@@ -139,13 +147,16 @@ function examine(candidate: Candidate, arrivals: ClassSubmissions): Finding[] {
   return concern ? [{ value, learner, offers: [], concern }] : [];
 }
 
-/** Mere words in a file need no question if a more specific question or answer covers that learner in the same file. */
+/**
+ * Drops vague findings if a more specific question or answer already covers that student in the
+ * same file.
+ */
 function dropRedundant(
-  findings: readonly Finding[],
+  findings: readonly ValueFinding[],
   { unparsed, partners }: ClassSubmissions,
-): Finding[] {
+): ValueFinding[] {
   const key = ({ source }: UnreadValue, learner: string) => `${source}\n${learner}`;
-  const isVague = ({ value, concern, offers }: Finding) =>
+  const isVague = ({ value, concern, offers }: ValueFinding) =>
     value.origin === 'list' &&
     (concern === 'remark' || concern === 'excuse' || offers.join() === 'excused');
   const covered = new Set([
@@ -156,7 +167,7 @@ function dropRedundant(
     ...partners.map(({ subject, learner }) => `${subject.replace(/: names$/, '')}\n${learner}`),
   ]);
   return findings.filter((finding) => {
-    const own = key(finding.value, finding.learner.person.id);
-    return !isVague(finding) || (!covered.has(own) && covered.add(own));
+    const findingKey = key(finding.value, finding.learner.person.id);
+    return !isVague(finding) || (!covered.has(findingKey) && covered.add(findingKey));
   });
 }

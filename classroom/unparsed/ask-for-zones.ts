@@ -1,20 +1,23 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { askOnce, type Doubt, listPenalties } from './doubts.ts';
+import { type GradeIssue, listLatePenalties, toQuestions } from './doubts.ts';
 
-/** Asks where a time can be in several zones, and the penalty is not the same in all. */
-export function askForZones({ learners }: ClassSubmissions, assignment: Assignment): Question[] {
+/** Asks about times with an ambiguous time zone, if the late penalty depends on the answer. */
+export function askAboutTimeZones(
+  { learners }: ClassSubmissions,
+  assignment: Assignment,
+): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const doubts = learners.flatMap((learner) =>
-    learner.attempts.flatMap((attempt): Doubt[] => {
+  const issues = learners.flatMap((learner) =>
+    learner.attempts.flatMap((attempt): GradeIssue[] => {
       const { zone, time, name } = attempt;
       if (!zone || !time || learner.person.submittedMs !== null) return [];
       const attempts = [time.ms, ...zone.othersMs].map((ms) => ({
         ...attempt,
         time: { ...time, ms },
       }));
-      if (new Set(listPenalties({ ...learner, attempts }, assignment)).size === 1) return [];
+      if (new Set(listLatePenalties({ ...learner, attempts }, assignment)).size === 1) return [];
       const choices = zone.likely.map((one) => [one, 'the times are in this zone']);
       return [
         {
@@ -24,10 +27,10 @@ export function askForZones({ learners }: ClassSubmissions, assignment: Assignme
           exercises,
           evidence: `"${name}"`,
           choices: Object.fromEntries(choices),
-          otherwise: 'You can specify any other zone the same way.',
+          alternative: 'You can specify any other zone the same way.',
         },
       ];
     }),
   );
-  return askOnce(doubts);
+  return toQuestions(issues);
 }

@@ -3,34 +3,40 @@ import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exer
 import type { Question } from '../gradebook/questions.ts';
 import { containsCode, isExpectedFile, type SideFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { askOnce, type Doubt } from './doubts.ts';
-import { kindOfEnding, kindOfName } from './kind-of-file.ts';
+import { type GradeIssue, toQuestions } from './doubts.ts';
+import { toExtensionPattern, toNamePattern } from './kind-of-file.ts';
 
-/** The one answer for a kind of file that is not graded. */
-const noWork = { ignore: 'these files contain no work that counts' } as const;
+/** The only answer on offer for a kind of file that isn't graded. */
+const noWorkChoice = { ignore: 'these files contain no work that counts' } as const;
 
-/** A file that was not graded can be the work for which its owner gets a zero. */
-export function askBesideZeros(
-  arrivals: ClassSubmissions,
+/**
+ * Asks about ungraded files of students who would score zero, since such a file may be their actual
+ * work.
+ */
+export function askAboutUngradedFiles(
+  submissions: ClassSubmissions,
   exercises: readonly string[],
 ): Question[] {
-  const { learners, looseFiles, answers } = arrivals;
+  const { learners, looseFiles, answers } = submissions;
   const zeros = new Map(learners.map((learner) => [learner, listZeros(learner, exercises)]));
-  const isUsual = findUsual(learners.filter((learner) => zeros.get(learner)!.length === 0));
-  const strays = looseFiles
+  const isCommon = createCommonFileCheck(
+    learners.filter((learner) => zeros.get(learner)!.length === 0),
+  );
+  const strayFiles = looseFiles
     .filter(({ name, text }) => containsCode(text ?? '') && !name.includes('_assignfeedback_'))
     .map(({ name }) => ({ name, subject: name.split('/')[0]! }));
-  const doubts = learners.flatMap((learner) => {
-    const own = listUngraded(learner).filter(
+  const issues = learners.flatMap((learner) => {
+    const suspects = listUngradedFiles(learner).filter(
       ({ name, text }) =>
-        !(isExpectedFile(name) || isUsual(kindOfName(name, [learner]))) || containsCode(text ?? ''),
+        !(isExpectedFile(name) || isCommon(toNamePattern(name, [learner]))) ||
+        containsCode(text ?? ''),
     );
     const files = [
-      ...own.map(({ name }) => ({ name, subject: kindOfEnding(name) })),
-      ...(learner.attempts.length === 0 ? strays : []),
+      ...suspects.map(({ name }) => ({ name, subject: toExtensionPattern(name) })),
+      ...(learner.attempts.length === 0 ? strayFiles : []),
     ];
-    return files.flatMap(({ name, subject }): Doubt[] => {
-      if (answers.getChoice(subject, noWork) || zeros.get(learner)!.length === 0) return [];
+    return files.flatMap(({ name, subject }): GradeIssue[] => {
+      if (answers.getChoice(subject, noWorkChoice) || zeros.get(learner)!.length === 0) return [];
       return [
         {
           subject,
@@ -39,17 +45,17 @@ export function askBesideZeros(
           learner,
           exercises: zeros.get(learner)!,
           evidence: `no work on ${formatNameList(zeros.get(learner)!)}, but there is a file "${name}"`,
-          choices: noWork,
-          otherwise: 'Or save that work as a .ts file, or award points with `class override`.',
+          choices: noWorkChoice,
+          alternative: 'Or save that work as a .ts file, or award points with `class override`.',
         },
       ];
     });
   });
-  return askOnce(doubts);
+  return toQuestions(issues);
 }
 
-/** The files of a learner that are neither graded nor known to be harmless. */
-export function listUngraded({ attempts, sideFiles }: LearnerSubmissions): SideFile[] {
+/** Lists a student's files that aren't graded. */
+export function listUngradedFiles({ attempts, sideFiles }: LearnerSubmissions): SideFile[] {
   const names = attempts.flatMap(({ name, contents, matches }) =>
     [...contents.ungradable, ...contents.skippedFiles, ...matches.unrecognized].map(
       (path) => `${name}/${path}`,
@@ -59,7 +65,10 @@ export function listUngraded({ attempts, sideFiles }: LearnerSubmissions): SideF
   return [...new Map(files.map((file) => [file.name, file])).values()];
 }
 
-/** The exercises of which there is nothing, or only the stub. What cannot be graded is no zero. */
+/**
+ * Lists the exercises for which the student submitted nothing or only the stub. Work that can't be
+ * graded isn't a zero.
+ */
 function listZeros(
   { attempts, possibleMatches }: LearnerSubmissions,
   exercises: readonly string[],
@@ -67,8 +76,8 @@ function listZeros(
   if (possibleMatches.length > 0 || hasOnlyUnrelatedFiles(attempts, exercises)) return [];
   const files = attempts.map((attempt) => findExerciseFiles(attempt, exercises));
   return exercises.filter((id) =>
-    attempts.every((attempt, at) => {
-      const found = files[at]!.get(id)!;
+    attempts.every((attempt, index) => {
+      const found = files[index]!.get(id)!;
       return 'file' in found
         ? attempt.matches.untouched.has(id)
         : found.missing === 'not-submitted';
@@ -76,10 +85,14 @@ function listZeros(
   );
 }
 
-/** What most complete hand-ins have, such as a receipt or a report, is not there in place of an exercise. */
-function findUsual(complete: readonly LearnerSubmissions[]): (kind: string) => boolean {
+/**
+ * Returns a check for the kinds of files that most complete submissions have, such as a receipt or
+ * a report. Those aren't a substitute for an exercise.
+ */
+function createCommonFileCheck(complete: readonly LearnerSubmissions[]): (kind: string) => boolean {
   const kinds = complete.map(
-    (learner) => new Set(listUngraded(learner).map(({ name }) => kindOfName(name, [learner]))),
+    (learner) =>
+      new Set(listUngradedFiles(learner).map(({ name }) => toNamePattern(name, [learner]))),
   );
-  return (kind) => kinds.filter((own) => own.has(kind)).length > kinds.length / 2;
+  return (kind) => kinds.filter((learnerKinds) => learnerKinds.has(kind)).length > kinds.length / 2;
 }

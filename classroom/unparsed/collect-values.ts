@@ -16,16 +16,16 @@ import { getAttemptKey } from '../discovery/format-learner.ts';
 import { isExpectedFile, type SideFile } from '../intake/side-file.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import { listUngraded } from './beside-zero.ts';
-import { kindOfName } from './kind-of-file.ts';
-import { type Field, readFields, readOwnFields, rowOf } from './read-fields.ts';
+import { listUngradedFiles } from './beside-zero.ts';
+import { toNamePattern } from './kind-of-file.ts';
+import { type Field, readFields, readSubmittedFields, rowOf } from './read-fields.ts';
 import { thresholds } from './thresholds.ts';
 import { parseContent, type UnreadValue } from './unread-value.ts';
 
-/** The subject of times in the names of entries, folders and files. */
-const fileNames = 'names of files';
+/** The question subject for times in the names of entries, folders and files. */
+const fileNamesSubject = 'names of files';
 
-const asideSubjects: Record<RosterNote['kind'], string> = {
+const noteSubjects: Record<RosterNote['kind'], string> = {
   text: 'text beside the table',
   comment: 'cell comments',
   'struck-row': 'struck-through rows',
@@ -33,8 +33,8 @@ const asideSubjects: Record<RosterNote['kind'], string> = {
   uncalculated: 'formulas without a result',
 };
 
-/** These are a learner's own, however many submissions have one. */
-export const notesFile = /\.md$|^(?:readme|notes?\b|todo|package\.json)/i;
+/** Files that are always a student's own notes, no matter how many submissions have one. */
+export const notesFilePattern = /\.md$|^(?:readme|notes?\b|todo|package\.json)/i;
 
 interface Context {
   readonly byId: ReadonlyMap<string, LearnerSubmissions>;
@@ -43,7 +43,10 @@ interface Context {
   readonly answers: Answers;
 }
 
-/** Gathers the values that no reader has used: from the roster, from files beside the submissions, and from the submissions. */
+/**
+ * Collects the values that no parser consumed from the roster, the files next to the submissions,
+ * and the submissions themselves.
+ */
 export function collectValues(
   { learners, looseFiles, answers }: Pick<ClassSubmissions, 'learners' | 'looseFiles' | 'answers'>,
   search: NameSearch,
@@ -54,7 +57,7 @@ export function collectValues(
   const inSubmissions = keepLatest(learners.flatMap((one) => readSubmission(one, context)));
   return [
     ...readRoster(learners, context),
-    ...keepLatest(looseFiles.flatMap((file) => readList(file, context))),
+    ...keepLatest(looseFiles.flatMap((file) => readLooseFile(file, context))),
     ...[...groupBy(inSubmissions, ({ subject }) => subject).values()].flatMap((values) =>
       separateReceipts(values, learners),
     ),
@@ -76,53 +79,55 @@ function readRoster(
       named: search.inCell(text, mentions(column, 'group', 'team')).filter((one) => one !== id),
     })),
   );
-  const alike = groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
-  const asides = learners.flatMap(({ person }) =>
+  const byText = groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
+  const notes = learners.flatMap(({ person }) =>
     (person.rosterNotes ?? []).map(({ kind, column = '', text, isShared }) => ({
-      ...create(person.id, asideSubjects[kind], column, text),
+      ...create(person.id, noteSubjects[kind], column, text),
       aside: kind,
       isShared,
     })),
   );
-  const withPeers = [...alike.values()].flatMap((same) => {
-    const peers = same.map(({ learner }) => learner);
-    return same.map((cell) => ({ ...cell, peers }));
+  const withPeers = [...byText.values()].flatMap((group) => {
+    const peers = group.map(({ learner }) => learner);
+    return group.map((cell) => ({ ...cell, peers }));
   });
-  return [...withPeers, ...asides];
+  return [...withPeers, ...notes];
 }
 
-function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
+function readLooseFile({ name, text }: SideFile, context: Context): UnreadValue[] {
   const { byId, search } = context;
   const fields = readFields(name, text ?? '');
   const isGeneral = !isExpectedFile(name) && search.inRow([name]).length === 0;
   const named = new Set(fields.flatMap((field) => search.inRow(rowOf(field))));
-  const working = [...byId.values()].filter(hasAttempts);
-  const namedWorking = working.filter(({ person }) => named.has(person.id));
-  // A platform's list names almost everyone in full. A teacher's notes name a few, often by first name.
-  const isNotes = isGeneral && namedWorking.length <= working.length * thresholds.sparseShare;
+  const submitters = [...byId.values()].filter(hasAttempts);
+  const namedSubmitters = submitters.filter(({ person }) => named.has(person.id));
+  // A platform's list names almost everyone in full. A teacher's notes name a few, often by first
+  // name.
+  const isNotes = isGeneral && namedSubmitters.length <= submitters.length * thresholds.sparseShare;
   const inRow = (row: readonly string[]) => (isNotes ? search.inProse(row) : search.inRow(row));
 
   const values = fields.flatMap((field) => {
-    // The nearest texts that name somebody: the field's row, the records around it, or the file's name.
+    // Use the closest context that names someone: the field's row, its enclosing records, or the
+    // file name.
     const row = rowOf(field);
     const find = (texts: readonly string[]) => (texts === row ? inRow(row) : search.inRow(texts));
     const nearest = [...field.around, [name]].find((texts) => find(texts).length > 0) ?? [];
-    const people = find(nearest).map((id) => byId.get(id)!);
-    const entries = new Set(people.map(({ attempts }) => attempts[0]?.path));
-    // Outside any row, a value among many learners describes the whole list.
+    const mentioned = find(nearest).map((id) => byId.get(id)!);
+    const entries = new Set(mentioned.map(({ attempts }) => attempts[0]?.path));
+    // A value outside any row, in a list of many students, describes the list as a whole.
     if (entries.size > 1 && nearest !== row) return [];
-    const isShared = entries.size > 1 && people.length < byId.size;
+    const isShared = entries.size > 1 && mentioned.length < byId.size;
     const keepsWords = isGeneral && !isNotes && nearest === row;
-    return people.flatMap((learner) => {
-      const value = readField(name, field, learner, people, context, nearest);
+    return mentioned.flatMap((learner) => {
+      const value = readField(name, field, learner, mentioned, context, nearest);
       const isKept = value && (isRecognized(value, field.label) || keepsWords);
       return isKept ? { ...value, origin: 'list' as const, isShared } : [];
     });
   });
   if (!isGeneral) return values;
 
-  // Being listed can be the whole message, as in `late.txt` or "Cora is in hospital".
-  const source = kindOfName(name);
+  // Just being listed can be the message, as in `late.txt` or "Cora is in hospital".
+  const source = toNamePattern(name);
   const label = source.replace(/\.\w+$/, '');
   const recognized = new Set(values.filter((one) => isRecognized(one, '')).map(learnerOf));
   const content = parseContent('', label, context.assignment);
@@ -140,32 +145,32 @@ function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
 function readSubmission(learner: LearnerSubmissions, context: Context): UnreadValue[] {
   const { byId, search } = context;
   const entry = learner.attempts[0]?.path;
-  // In a team's file, each member can have their own deadline.
+  // In a team's file, each member may have their own deadline.
   const isAboutTeammate = ({ around }: Field) => {
-    const ids = around.map((texts) => search.inRow(texts)).find((some) => some.length > 0);
+    const ids = around.map((texts) => search.inRow(texts)).find((subset) => subset.length > 0);
     return ids?.every(
       (id) => id !== learner.person.id && byId.get(id)!.attempts[0]?.path === entry,
     );
   };
   const inFiles = learner.sideFiles.flatMap((file) =>
-    readOwnFields(file).flatMap((field) => {
+    readSubmittedFields(file).flatMap((field) => {
       const value = readField(file.name, field, learner, [learner], context);
       return value && isRecognized(value, field.label) && !isAboutTeammate(field) ? value : [];
     }),
   );
   const inNames = learner.attempts.flatMap((attempt) =>
-    listNames(attempt, learner).flatMap((value) => {
+    listPathSegments(attempt, learner).flatMap((value) => {
       const field = { label: '', value, around: [] };
-      const found = readField(fileNames, field, learner, [], context);
+      const found = readField(fileNamesSubject, field, learner, [], context);
       const change = { label: 'timestamp', attempt: getAttemptKey(attempt) };
       return found?.isNearDeadline ? { ...found, ...change } : [];
     }),
   );
-  // The course can't read "extension-approved.pdf", but its name says enough.
-  const documents = listUngraded(learner).flatMap(({ name }) => {
+  // We can't read "extension-approved.pdf", but its name says enough.
+  const documents = listUngradedFiles(learner).flatMap(({ name }) => {
     const field = { label: '', value: basename(name), around: [] };
-    const isLetter = mentions(field.value, 'extension') && !name.endsWith('.ts');
-    return (isLetter && readField(fileNames, field, learner, [], context)) || [];
+    const isExtensionLetter = mentions(field.value, 'extension') && !name.endsWith('.ts');
+    return (isExtensionLetter && readField(fileNamesSubject, field, learner, [], context)) || [];
   });
   return [...inFiles, ...inNames, ...documents];
 }
@@ -178,7 +183,7 @@ function readField(
   { search, assignment, answers }: Context,
   row: readonly string[] = [],
 ): UnreadValue | null {
-  const source = kindOfName(file, owners);
+  const source = toNamePattern(file, owners);
   const key = search.inCell(label).length > 0 ? '' : label;
   const subject = key ? `${source}: ${key}` : source;
   if (!answers.has(subject) && isIrrelevantField(label, text)) return null;
@@ -194,7 +199,7 @@ function readField(
   };
 }
 
-/** Whether a parser or the vocabulary finds something in the value. */
+/** Checks whether a parser or a keyword matches anything in the value. */
 function isRecognized(value: UnreadValue, label: string): boolean {
   const { text, isNearDeadline, duration, late } = value;
   if (mentions(label, 'chosenAttempt')) return true;
@@ -208,8 +213,11 @@ function isRecognized(value: UnreadValue, label: string): boolean {
   );
 }
 
-/** The parts of an attempt's paths, without the learner's ids, which can look like dates. */
-function listNames(
+/**
+ * Lists the segments of an attempt's paths, with the student's ids removed because they can look
+ * like dates.
+ */
+function listPathSegments(
   { relativePath, upload, contents, matches }: LoadedAttempt,
   { person }: LearnerSubmissions,
 ): string[] {
@@ -222,41 +230,50 @@ function listNames(
   );
 }
 
-/** The attempt that one of the texts names, or else the last. */
+/** Returns the key of the attempt that one of the texts names, or else of the last attempt. */
 function findAttempt(
   { attempts }: LearnerSubmissions,
   texts: readonly string[],
 ): string | undefined {
   const isNamed = (start: string) => texts.some((text) => `${text}/`.includes(`${start}/`));
   const inEntry = attempts.filter(({ name }) => isNamed(name));
-  const own = inEntry.findLast(({ name, upload }) => isNamed(`${name}/${upload}`));
-  const attempt = own ?? inEntry.at(-1) ?? attempts.at(-1);
+  const exactMatch = inEntry.findLast(({ name, upload }) => isNamed(`${name}/${upload}`));
+  const attempt = exactMatch ?? inEntry.at(-1) ?? attempts.at(-1);
   return attempt && getAttemptKey(attempt);
 }
 
-/** A log has several times for one attempt. The latest counts, so a learner gains nothing by adding one. */
+/**
+ * Keeps the latest of several times for one attempt, as in a log, so that a student gains nothing
+ * by adding one.
+ */
 function keepLatest(values: readonly UnreadValue[]): UnreadValue[] {
-  const size = ({ date, duration }: UnreadValue) =>
+  const magnitude = ({ date, duration }: UnreadValue) =>
     date ? date.days[0]! + (date.timeMs ?? 0) : getExtendedDueMs(0, duration?.length ?? null)!;
   const kind = (one: UnreadValue) => (one.isNearDeadline ? 'time' : one.duration ? '' : one.text);
   const key = (one: UnreadValue) => [one.subject, one.learner, one.attempt, kind(one)].join('\n');
-  const sorted = values.toSorted((a, b) => size(a) - size(b));
+  const sorted = values.toSorted((a, b) => magnitude(a) - magnitude(b));
   return [...new Map(sorted.map((value) => [key(value), value])).values()];
 }
 
-/** Finds out who wrote a kind of file, and drops what comes from a template or from the download itself. */
+/**
+ * Marks values that most submissions have as platform receipts, and drops those that come from a
+ * template or from the download itself.
+ */
 function separateReceipts(
   values: UnreadValue[],
   learners: readonly LearnerSubmissions[],
 ): UnreadValue[] {
-  const working = learners.filter(hasAttempts).length;
-  const count = (some: UnreadValue[]) => new Set(some.map(learnerOf)).size;
-  const isInMost = (some: UnreadValue[]) => count(some) > working * thresholds.sparseShare;
-  const isRepeated = (some: UnreadValue[]) =>
-    isInMost(some) && count(some) >= Math.max(2, Math.min(working, thresholds.sparseCount + 1));
-  const alike = [...groupBy(values, ({ text }) => text).values()];
-  if (notesFile.test(values[0]!.source)) return alike.filter((same) => !isRepeated(same)).flat();
-  if (alike.length === 1 && values[0]!.late === undefined && isRepeated(values)) return [];
+  const submitterCount = learners.filter(hasAttempts).length;
+  const count = (subset: UnreadValue[]) => new Set(subset.map(learnerOf)).size;
+  const isInMost = (subset: UnreadValue[]) =>
+    count(subset) > submitterCount * thresholds.sparseShare;
+  const isRepeated = (subset: UnreadValue[]) =>
+    isInMost(subset) &&
+    count(subset) >= Math.max(2, Math.min(submitterCount, thresholds.sparseCount + 1));
+  const byText = [...groupBy(values, ({ text }) => text).values()];
+  if (notesFilePattern.test(values[0]!.source))
+    return byText.filter((group) => !isRepeated(group)).flat();
+  if (byText.length === 1 && values[0]!.late === undefined && isRepeated(values)) return [];
   return isInMost(values) ? values.map((value) => ({ ...value, origin: 'receipt' })) : values;
 }
 

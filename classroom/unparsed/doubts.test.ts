@@ -4,12 +4,16 @@ import { isLate } from './doubts.ts';
 const markedLate = { person: { extension: null }, attempts: [{ late: true, time: null }] };
 const rule = { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100 };
 
-// Only who has a penalty is asked about, so a wrong "no" would be a zero in silence.
+// Only students with a penalty are asked about, so a false negative would silently give someone a
+// zero.
 it.each([
   [{}, true],
   [{ percentPerDay: 0, closesAfterDays: 0 }, true],
   [{ atMostPercent: 0 }, false],
-])('work marked late without a time has the penalty of the gradebook: %j', (changed, has) => {
-  const assignment = { dueMs: Date.UTC(2020, 10, 20), late: { ...rule, ...changed } };
-  expect(isLate(markedLate as never, assignment as never)).toBe(has);
-});
+])(
+  'agrees with the gradebook on work that is marked late without a time: %j',
+  (overrides, expected) => {
+    const assignment = { dueMs: Date.UTC(2020, 10, 20), late: { ...rule, ...overrides } };
+    expect(isLate(markedLate as never, assignment as never)).toBe(expected);
+  },
+);

@@ -8,32 +8,34 @@ import { getAttemptLateness } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 
-/** Something unread that can change one learner's grade. */
-export interface Doubt {
+/** A piece of unparsed input that could change one student's grade. */
+export interface GradeIssue {
   readonly subject: string;
-  /** The same for a subject. The learners follow it after a colon. */
+  /** The same for all issues of a subject. The affected students are appended after a colon. */
   readonly question: string;
   readonly learner: LearnerSubmissions;
   readonly exercises: readonly string[];
-  /** What was found of this learner. */
+  /** What was found for this student. */
   readonly evidence: string;
   readonly choices: Choices;
-  /** What the teacher can do where no choice is right. */
-  readonly otherwise?: string | undefined;
+  /** What the teacher can do if none of the choices is right. */
+  readonly alternative?: string | undefined;
 }
 
-/** One question for each subject, however many learners it concerns. */
-export function askOnce(doubts: readonly Doubt[]): Question[] {
-  const open = doubts.filter(({ learner }) => !learner.person.excused);
-  return [...groupBy(open, ({ subject }) => subject)].map(([subject, own]) => {
-    const found = own.map(({ learner, evidence }) => `${formatLearner(learner)} has ${evidence}`);
-    const { ignore, ...choices } = Object.assign({}, ...own.map((doubt) => doubt.choices));
+/** Merges issues into one question per subject, however many students it affects. */
+export function toQuestions(issues: readonly GradeIssue[]): Question[] {
+  const relevant = issues.filter(({ learner }) => !learner.person.excused);
+  return [...groupBy(relevant, ({ subject }) => subject)].map(([subject, group]) => {
+    const details = group.map(
+      ({ learner, evidence }) => `${formatLearner(learner)} has ${evidence}`,
+    );
+    const { ignore, ...choices } = Object.assign({}, ...group.map((issue) => issue.choices));
     const remedy = formatAnswerInstructions(subject, { ...choices, ...(ignore && { ignore }) });
     const held = new Map<string, string[]>();
     for (const {
       learner: { person },
       exercises,
-    } of own)
+    } of group)
       held.set(person.id, [...(held.get(person.id) ?? []), ...exercises]);
     return {
       about: 'unread',
@@ -41,14 +43,16 @@ export function askOnce(doubts: readonly Doubt[]): Question[] {
       learners: [...held.keys()],
       exercises: [...new Set([...held.values()].flat())],
       held: [...held],
-      text: makeVisible(`${own[0]!.question}: ${formatNameList([...new Set(found)])}.`),
-      remedy: [remedy, ...new Set(own.flatMap(({ otherwise }) => otherwise || []))].join('\n'),
+      text: makeVisible(`${group[0]!.question}: ${formatNameList([...new Set(details)])}.`),
+      remedy: [remedy, ...new Set(group.flatMap(({ alternative }) => alternative || []))].join(
+        '\n',
+      ),
     };
   });
 }
 
-/** What lateness costs in each attempt of a learner, in percent. */
-export function listPenalties(
+/** Returns the late penalty, in percent, for each of a student's attempts. */
+export function listLatePenalties(
   { person, attempts }: LearnerSubmissions,
   assignment: Assignment,
 ): number[] {
@@ -59,7 +63,7 @@ export function listPenalties(
   );
 }
 
-/** Whether the learner's last attempt has a late penalty. */
+/** Checks whether the student's last attempt has a late penalty. */
 export function isLate(learner: LearnerSubmissions, assignment: Assignment): boolean {
-  return (listPenalties(learner, assignment).at(-1) ?? 0) > 0;
+  return (listLatePenalties(learner, assignment).at(-1) ?? 0) > 0;
 }

@@ -15,8 +15,8 @@ import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
-import { listPenalties } from './doubts.ts';
-import { readOwnFields } from './read-fields.ts';
+import { listLatePenalties } from './doubts.ts';
+import { readSubmittedFields } from './read-fields.ts';
 
 const catalog = readCatalog(courseRoot);
 const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;
@@ -28,11 +28,19 @@ const roster = parseRoster(
   'roster.csv',
 );
 const berlin = { due: '2020-12-13T23:59:59', timeZone: 'Europe/Berlin' };
-const two = { 'aabel/lease.ts': 'a', 'bberg/lease.ts': 'b' };
-const all = { ...two, 'ccruz/lease.ts': 'c' };
+const withoutCora = { 'aabel/lease.ts': 'a', 'bberg/lease.ts': 'b' };
+const allSubmitted = { ...withoutCora, 'ccruz/lease.ts': 'c' };
 
-/** What counts for Ada, Ben and Cora: `asked`, `excused`, `nothing`, or the file with its penalty. Files have a time before the deadline. */
-async function takeIn(files: Record<string, string>, given = {}, rules: object = berlin, zip = '') {
+/**
+ * Imports a class and returns an outcome each for Ada, Ben and Cora: `asked`, `excused`, `nothing`,
+ * or the graded file and its penalty. All files are dated before the deadline.
+ */
+async function importClass(
+  files: Record<string, string>,
+  answers = {},
+  rules: object = berlin,
+  zip = '',
+) {
   const [dir, trees] = [mkdtempSync(join(root, 'in')), join(root, 'trees')];
   writeFiles(dir, files);
   if (zip) copyFileSync(zip, join(dir, basename(zip)));
@@ -42,10 +50,13 @@ async function takeIn(files: Record<string, string>, given = {}, rules: object =
   const json = { exercises: ['etcd/lease'], late: { percentPerDay: 10 }, ...rules };
   const assignment = parseAssignment(JSON.stringify(json), 'a.json', catalog);
   const input = { dir, trees, roster, catalog, timeZone: assignment.clockZone };
-  const read = await discoverSubmissions({ ...input, answers: new Answers(given) }, assignment);
-  const arrivals = resolveSubmissionTimes(read, assignment);
-  const findings = listFindings(arrivals, assignment);
-  const counts = arrivals.learners.map((learner) => {
+  const discovered = await discoverSubmissions(
+    { ...input, answers: new Answers(answers) },
+    assignment,
+  );
+  const submissions = resolveSubmissionTimes(discovered, assignment);
+  const findings = listFindings(submissions, assignment);
+  const counts = submissions.learners.map((learner) => {
     const last = learner.attempts.at(-1);
     if (findings.questions.some(({ learners }) => learners.includes(learner.person.id)))
       return 'asked';
@@ -55,32 +66,35 @@ async function takeIn(files: Record<string, string>, given = {}, rules: object =
     const text = [...Object.entries(files)].findLast(
       ([path]) => path.endsWith(found.file) && path.includes(last.name),
     )?.[1];
-    const off = listPenalties(learner, assignment).at(-1);
-    return `${text === stub ? 'stub' : String(text).at(-1)}${off ? ` -${off}` : ''}`;
+    const percentOff = listLatePenalties(learner, assignment).at(-1);
+    return `${text === stub ? 'stub' : String(text).at(-1)}${percentOff ? ` -${percentOff}` : ''}`;
   });
   const asked = findings.questions.map(({ text, remedy }) => `${text}\n${remedy}`).join('\n');
   return { counts, asked, notes: findings.notes.join('\n') };
 }
 
-/** Cora is two days late, and the others are in time. */
+/** Cora is two days late, and the others are on time. */
 const times = ['2020-12-11 10:00:00', '2020-12-12 10:00:00', '2020-12-15 10:00:00'];
 const ids = roster.map(({ id }) => id);
-type Make<T> = (id: string, time: string, learner: { name: string }) => T;
-const mapAll = <T>(make: Make<T>) => roster.map((one, at) => make(one.id, times[at]!, one));
-const forEach = (make: Make<[string, string]>) => Object.fromEntries(mapAll(make));
-const lines = (head: string, make: Make<string>) => [head, ...mapAll(make)].join('\n');
+type PerLearner<T> = (id: string, time: string, learner: { name: string }) => T;
+const mapRoster = <T>(build: PerLearner<T>) =>
+  roster.map((one, at) => build(one.id, times[at]!, one));
+const filesPerLearner = (build: PerLearner<[string, string]>) =>
+  Object.fromEntries(mapRoster(build));
+const lines = (header: string, build: PerLearner<string>) =>
+  [header, ...mapRoster(build)].join('\n');
 const epoch = (time: string) => Date.parse(`${time.replace(' ', 'T')}+01:00`) / 1000;
 
-describe('a time that no reader has used', () => {
+describe('an unparsed time', () => {
   it.each([
-    ['.stamp=submitted', forEach((id, time) => [`${id}/.stamp`, `${time}+0100`])],
+    ['.stamp=submitted', filesPerLearner((id, time) => [`${id}/.stamp`, `${time}+0100`])],
     [
       'info.json: wann=submitted',
-      forEach((id, time) => [`${id}/.meta/info.json`, `{"wann":${epoch(time)}}`]),
+      filesPerLearner((id, time) => [`${id}/.meta/info.json`, `{"wann":${epoch(time)}}`]),
     ],
     [
       '*.txt: Received=submitted',
-      forEach((id, time) => [`${id}.txt`, `Course: 7\nReceived: ${time}`]),
+      filesPerLearner((id, time) => [`${id}.txt`, `Course: 7\nReceived: ${time}`]),
     ],
     [
       'list.csv: Zeit=submitted',
@@ -112,77 +126,82 @@ describe('a time that no reader has used', () => {
       { 'list.csv': 'id,Lateness (H:M:S)\naabel,00:00:00\nccruz,34:00:01' },
     ],
     ['info.yml: late_days=late', { 'ccruz/info.yml': 'late_days: 2' }],
-  ])('is asked about, and counts after the answer %s', async (answer, sides) => {
-    const before = await takeIn({ ...all, ...sides });
+  ])('raises a question and applies after the answer %s', async (answer, sideFiles) => {
+    const before = await importClass({ ...allSubmitted, ...sideFiles });
     expect(before.counts).toEqual(['a', 'b', 'asked']);
     expect(before.asked).toContain(answer);
     const [subject, meaning] = answer.split('=') as [string, string];
-    const answered = await takeIn({ ...all, ...sides }, { [subject]: meaning });
+    const answered = await importClass({ ...allSubmitted, ...sideFiles }, { [subject]: meaning });
     expect(answered.counts).toEqual(['a', 'b', 'c -20']);
-    const ignored = await takeIn({ ...all, ...sides }, { [subject]: 'ignore' });
+    const ignored = await importClass({ ...allSubmitted, ...sideFiles }, { [subject]: 'ignore' });
     expect(ignored.counts).toEqual(['a', 'b', 'c']);
   });
 
   it.each(['_2020-12-15-10-00-00', ' 20201215_1000', '-1608022800', ' 15.12.2020 10.00'])(
-    'can stand in a name: %s',
-    async (end) => {
-      const files = { ...two, [`ccruz${end}/lease.ts`]: 'c' };
-      expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
-      expect((await takeIn(files, { 'names of files': 'submitted' })).counts[2]).toBe('c -20');
+    'is found in a folder name: %s',
+    async (suffix) => {
+      const files = { ...withoutCora, [`ccruz${suffix}/lease.ts`]: 'c' };
+      expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+      expect((await importClass(files, { 'names of files': 'submitted' })).counts[2]).toBe('c -20');
     },
   );
 
-  const late = { ...all, 'ccruz/timestamp.txt': '2020-12-15T09:00:00Z' };
-  it("can be a learner's own deadline", async () => {
+  const late = { ...allSubmitted, 'ccruz/timestamp.txt': '2020-12-15T09:00:00Z' };
+  it("can be a student's own deadline", async () => {
     const files = {
       ...late,
       'ccruz/meta.json': '{"users":[{"assignment":{"due_date":"2020-12-14T23:59:00+01:00"}}]}',
     };
-    expect((await takeIn(files)).counts[2]).toBe('asked');
-    expect((await takeIn(files, { 'meta.json: due_date': 'extension' })).counts[2]).toBe('c -10');
+    expect((await importClass(files)).counts[2]).toBe('asked');
+    expect((await importClass(files, { 'meta.json: due_date': 'extension' })).counts[2]).toBe(
+      'c -10',
+    );
   });
 
   it.each(['I got an extension until Wednesday.', 'Extension granted: 2 days'])(
-    'can be an extension in words: %s',
+    'can be an extension described in words: %s',
     async (text) => {
-      expect((await takeIn({ ...late, 'ccruz/note.txt': text })).counts[2]).toBe('asked');
-      expect((await takeIn({ ...all, 'ccruz/note.txt': text })).counts[2]).toBe('c');
+      expect((await importClass({ ...late, 'ccruz/note.txt': text })).counts[2]).toBe('asked');
+      expect((await importClass({ ...allSubmitted, 'ccruz/note.txt': text })).counts[2]).toBe('c');
     },
   );
 
-  it('can be an extension in a document that only its name describes', async () => {
+  it("can be an extension that only a document's name reveals", async () => {
     const files = { ...late, 'ccruz/extension-approved.pdf': '%PDF\0' };
-    expect((await takeIn(files)).counts[2]).toBe('asked');
+    expect((await importClass(files)).counts[2]).toBe('asked');
   });
 
-  it('is not applied where it does not tell the hour', async () => {
-    const files = { ...all, 'list.csv': 'id,Submitted\naabel,2020-12-11\nccruz,2020-12-15' };
-    expect((await takeIn(files, { 'list.csv: Submitted': 'submitted' })).counts).toEqual([
+  it("isn't applied if it has no time of day", async () => {
+    const files = {
+      ...allSubmitted,
+      'list.csv': 'id,Submitted\naabel,2020-12-11\nccruz,2020-12-15',
+    };
+    expect((await importClass(files, { 'list.csv: Submitted': 'submitted' })).counts).toEqual([
       'a',
       'b',
       'asked',
     ]);
   });
 
-  it('counts after an answer, even if its label looks harmless', async () => {
-    const files = { ...all, 'list.csv': `id,Exam\nccruz,${times[2]}` };
-    expect((await takeIn(files, { 'list.csv: Exam': 'submitted' })).counts[2]).toBe('c -20');
+  it('applies after an answer, even if its label looks irrelevant', async () => {
+    const files = { ...allSubmitted, 'list.csv': `id,Exam\nccruz,${times[2]}` };
+    expect((await importClass(files, { 'list.csv: Exam': 'submitted' })).counts[2]).toBe('c -20');
   });
 
-  it('is ignored for a script that says so', async () => {
-    const files = { ...all, 'ccruz/.stamp': times[2]! };
-    expect((await takeIn(files, { '*': 'ignore' })).counts).toEqual(['a', 'b', 'c']);
+  it('is ignored when the answer for "*" is "ignore"', async () => {
+    const files = { ...allSubmitted, 'ccruz/.stamp': times[2]! };
+    expect((await importClass(files, { '*': 'ignore' })).counts).toEqual(['a', 'b', 'c']);
   });
 
-  it('takes no answer that was not offered', async () => {
-    const files = { ...all, 'ccruz/.stamp': times[2]! };
-    await expect(takeIn(files, { '.stamp': 'sumbitted' })).rejects.toThrow(
+  it("rejects an answer that isn't one of the choices", async () => {
+    const files = { ...allSubmitted, 'ccruz/.stamp': times[2]! };
+    await expect(importClass(files, { '.stamp': 'sumbitted' })).rejects.toThrow(
       '"sumbitted" isn\'t a valid answer',
     );
   });
 });
 
-describe('the letters of a time zone', () => {
+describe('a time zone abbreviation', () => {
   const receipt = (zone: string) => ({
     'W_ccruz_attempt_2020-12-13-20-00-00_lease.ts': 'c',
     'W_ccruz_attempt_2020-12-13-20-00-00.txt': `Name: Cora Cruz (ccruz)\nDate Submitted: Sunday, December 13, 2020 8:00:00 PM ${zone}`,
@@ -196,13 +215,13 @@ describe('the letters of a time zone', () => {
     ['PST', 'America/Halifax', 'asked'],
     ['CST', 'Europe/Berlin', 'asked'],
   ])('%s for a class in %s: %s', async (zone, timeZone, counts) => {
-    expect((await takeIn(receipt(zone), {}, { ...berlin, timeZone })).counts[2]).toBe(counts);
+    expect((await importClass(receipt(zone), {}, { ...berlin, timeZone })).counts[2]).toBe(counts);
   });
 
-  it('mean what the teacher answers', async () => {
-    expect((await takeIn(receipt('CST'), { CST: '+08:00' })).counts[2]).toBe('c');
-    expect((await takeIn(receipt('CST'), { CST: 'America/Chicago' })).counts[2]).toBe('c -10');
-    await expect(takeIn(receipt('CST'), { CST: 'China' })).rejects.toThrow(
+  it("is resolved by the teacher's answer", async () => {
+    expect((await importClass(receipt('CST'), { CST: '+08:00' })).counts[2]).toBe('c');
+    expect((await importClass(receipt('CST'), { CST: 'America/Chicago' })).counts[2]).toBe('c -10');
+    await expect(importClass(receipt('CST'), { CST: 'China' })).rejects.toThrow(
       '"China" isn\'t a known time zone',
     );
   });
@@ -226,27 +245,34 @@ describe('a zero', () => {
           '[{"team":"red","members":["aabel","ccruz"]},{"team":"blue","members":["bberg"]}]',
       },
     ],
-  ])('waits where the learner is named with another: %s, %o', async (subject, sides) => {
-    const files = { ...two, ...sides };
-    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
-    expect((await takeIn(files, { [subject]: 'partner' })).counts).toEqual(['a', 'b', 'a']);
-    expect((await takeIn(files, { [subject]: 'ignore' })).counts).toEqual(['a', 'b', 'nothing']);
-  });
+  ])(
+    'is held when the student is named together with another: %s, %o',
+    async (subject, sideFiles) => {
+      const files = { ...withoutCora, ...sideFiles };
+      expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+      expect((await importClass(files, { [subject]: 'partner' })).counts).toEqual(['a', 'b', 'a']);
+      expect((await importClass(files, { [subject]: 'ignore' })).counts).toEqual([
+        'a',
+        'b',
+        'nothing',
+      ]);
+    },
+  );
 
   it.each([
     ['*.docx', { 'ccruz/My solution.docx': 'PK\0' }],
     ['*.md', { 'ccruz/README.md': '```ts\nexport class Lessor {}\n```' }],
     ['*.txt', { 'ccruz/link.txt': 'https://example.org/my-work' }],
     ['*.ts', { 'ccruz/try.ts': 'const mine = 1;' }],
-  ])('for a stub waits beside %s', async (subject, sides) => {
-    const files = { ...two, 'ccruz/lease.ts': stub, ...sides };
-    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
-    expect((await takeIn(files, { [subject]: 'ignore' })).counts).toEqual(['a', 'b', 'stub']);
+  ])('for a stub is held when there is also a %s file', async (subject, sideFiles) => {
+    const files = { ...withoutCora, 'ccruz/lease.ts': stub, ...sideFiles };
+    expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await importClass(files, { [subject]: 'ignore' })).counts).toEqual(['a', 'b', 'stub']);
   });
 
-  it("waits beside a text that was typed into Moodle's form", async () => {
-    const { counts } = await takeIn({
-      ...two,
+  it("is held when text was typed into Moodle's online form", async () => {
+    const { counts } = await importClass({
+      ...withoutCora,
       'Cora Cruz_7_assignsubmission_file/lease.ts': stub,
       'Cora Cruz_7_assignsubmission_onlinetext/onlinetext.html': '<p>export class Lessor {}</p>',
     });
@@ -256,15 +282,19 @@ describe('a zero', () => {
   it.each([
     ['withdrawn', 'excused', 'excused'],
     ['Submitted for grading', 'ignore', 'nothing'],
-  ])('waits beside the status "%s"', async (status, meaning, counts) => {
-    const files = { ...two, 'list.csv': `id,Stand\nccruz,${status}` };
-    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
-    expect((await takeIn(files, { 'list.csv: Stand': meaning })).counts[2]).toBe(counts);
+  ])('is held when a list has the status "%s"', async (status, meaning, counts) => {
+    const files = { ...withoutCora, 'list.csv': `id,Stand\nccruz,${status}` };
+    expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await importClass(files, { 'list.csv: Stand': meaning })).counts[2]).toBe(counts);
   });
 
-  it('stands beside what all learners hand in', async () => {
-    const reports = forEach((id) => [`${id}/report-${id}.pdf`, '%PDF\0']);
-    const { counts, notes } = await takeIn({ ...all, 'ccruz/lease.ts': stub, ...reports });
+  it('stands when the only other file is one that everyone submits', async () => {
+    const reports = filesPerLearner((id) => [`${id}/report-${id}.pdf`, '%PDF\0']);
+    const { counts, notes } = await importClass({
+      ...allSubmitted,
+      'ccruz/lease.ts': stub,
+      ...reports,
+    });
     expect(counts).toEqual(['a', 'b', 'stub']);
     expect(notes).toContain('Unused in the submissions: report-*.pdf (3).');
   });
@@ -273,10 +303,13 @@ describe('a zero', () => {
 it.each([
   [{ 'ccruz_9_lease.ts': 'x', 'ccruz_10_lease.ts': 'c' }],
   [{ 'ccruz/9/lease.ts': 'x', 'ccruz/10/lease.ts': 'c' }],
-])('one answer settles numbered uploads: %o', async (uploads) => {
-  const { counts, asked } = await takeIn({ ...two, ...uploads });
+])('one answer resolves numbered uploads: %o', async (uploads) => {
+  const { counts, asked } = await importClass({ ...withoutCora, ...uploads });
   expect([counts[2], asked]).toEqual(['asked', expect.stringMatching(/1 is "\D*9.*2 is "\D*10/)]);
-  const answered = await takeIn({ ...two, ...uploads }, { 'numbers in names': 'attempts' });
+  const answered = await importClass(
+    { ...withoutCora, ...uploads },
+    { 'numbers in names': 'attempts' },
+  );
   expect(answered.counts[2]).toBe('c');
 });
 
@@ -284,22 +317,29 @@ it.each([
   [2, 'c'],
   [1, 'asked'],
   [0, 'asked'],
-])('a platform can say that upload %i of two counts: %s', async (number, counts) => {
-  const uploads = { 'ccruz/1/lease.ts': 'x', 'ccruz/2/lease.ts': 'c' };
-  const files = { ...two, ...uploads, 'ccruz/settings.json': `{"active_version":${number}}` };
-  expect((await takeIn(files, { 'numbers in names': 'attempts' })).counts[2]).toBe(counts);
-});
+])(
+  'when a platform marks upload %i of two as active, the outcome is %s',
+  async (number, counts) => {
+    const uploads = { 'ccruz/1/lease.ts': 'x', 'ccruz/2/lease.ts': 'c' };
+    const files = {
+      ...withoutCora,
+      ...uploads,
+      'ccruz/settings.json': `{"active_version":${number}}`,
+    };
+    expect((await importClass(files, { 'numbers in names': 'attempts' })).counts[2]).toBe(counts);
+  },
+);
 
 it.each([
-  ['late.txt', 'ccruz', all, 'late', 'c -10'],
-  ['excused.txt', 'Cora Cruz', all, 'excused', 'excused'],
-  ['office.txt', 'Cora Cruz is in hospital', two, 'excused', 'excused'],
+  ['late.txt', 'ccruz', allSubmitted, 'late', 'c -10'],
+  ['excused.txt', 'Cora Cruz', allSubmitted, 'excused', 'excused'],
+  ['office.txt', 'Cora Cruz is in hospital', withoutCora, 'excused', 'excused'],
 ])(
-  'the list %s holds the grade of the one whom it names',
+  'the list %s holds the grade of the student it names',
   async (name, text, work, meaning, counts) => {
     const files = { ...work, [name]: text };
-    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
-    expect((await takeIn(files, { [name]: meaning })).counts).toEqual(['a', 'b', counts]);
+    expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await importClass(files, { [name]: meaning })).counts).toEqual(['a', 'b', counts]);
   },
 );
 
@@ -309,10 +349,10 @@ it.each([
   ['c', 'answers.md', '2. The update is delayed.\nRetry delay: 5 seconds'],
   ['asked', 'README.txt', 'Submitted: 2020-12-20 10:00'],
   ['asked', 'note.txt', 'Received 2020-12-20 10:00'],
-])("a note in a learner's own archive gives %s: %s", async (counts, name, text) => {
+])("the outcome is %s when a student's archive contains %s", async (counts, name, text) => {
   const zip = join(mkdtempSync(join(root, 'zip')), 'ccruz.zip');
   await writeZip(zip, { 'lease.ts': 'c', [name]: text }, {}, new Date(2020, 11, 10));
-  const { asked } = await takeIn(two, {}, berlin, zip);
+  const { asked } = await importClass(withoutCora, {}, berlin, zip);
   expect(asked.includes(name)).toBe(counts === 'asked');
 });
 
@@ -321,25 +361,32 @@ it.each([
   ['a.csv', `a,b\n${'1,2\n'.repeat(60_000)}`],
   ['a.json', JSON.stringify(Array(60_000).fill(1))],
   ['a.yml', 'a: &a\n  b: *a\n  c: 1'],
-])("only so much of a learner's %s is searched", (name, text) => {
-  const fields = readOwnFields({ name, text });
+])("searches only a limited part of a student's %s", (name, text) => {
+  const fields = readSubmittedFields({ name, text });
   expect(fields.length).toBe(name === 'a.yml' ? 1 : 170);
 });
 
-it('the list of extensions holds a late grade, in any words', async () => {
+it('a list of extensions holds a late grade, whatever its wording', async () => {
   const late = { 'ccruz/at.txt': times[2]!, 'extensions.txt': 'Cora Cruz: until Friday' };
-  const { counts, asked } = await takeIn({ ...all, ...late }, { 'at.txt': 'submitted' });
+  const { counts, asked } = await importClass(
+    { ...allSubmitted, ...late },
+    { 'at.txt': 'submitted' },
+  );
   expect([counts[2], asked]).toEqual(['asked', expect.stringContaining('class extend')]);
 });
 
-it('a list of days can be an extension', async () => {
+it('a list of days can grant an extension', async () => {
   const late = { 'ccruz/at.txt': times[2]!, 'more.csv': 'id,days\nccruz,1' };
   const answers = { 'at.txt': 'submitted', 'more.csv: days': 'extension' };
-  expect((await takeIn({ ...all, ...late }, answers)).counts).toEqual(['a', 'b', 'c -10']);
+  expect((await importClass({ ...allSubmitted, ...late }, answers)).counts).toEqual([
+    'a',
+    'b',
+    'c -10',
+  ]);
 });
 
-describe("a teacher's notes beside the submissions", () => {
-  const late = { ...all, 'ccruz/timestamp.txt': '2020-12-15T09:00:00Z' };
+describe("a teacher's notes next to the submissions", () => {
+  const late = { ...allSubmitted, 'ccruz/timestamp.txt': '2020-12-15T09:00:00Z' };
 
   it.each([
     'Cora has an extension until 16 December.',
@@ -347,13 +394,13 @@ describe("a teacher's notes beside the submissions", () => {
     'Extension for Cruz until 2020-12-16 12:00',
   ])('can grant an extension without a full name: %j', async (text) => {
     const files = { ...late, 'todo.txt': text };
-    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
-    expect((await takeIn(files, { 'todo.txt': 'extension' })).counts).toEqual(['a', 'b', 'c']);
+    expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await importClass(files, { 'todo.txt': 'extension' })).counts).toEqual(['a', 'b', 'c']);
   });
 
-  it('are not applied where one sentence is about several learners', async () => {
+  it("aren't applied when one sentence is about several students", async () => {
     const files = { ...late, 'todo.txt': 'Ben gets 3 more days, and Cora one' };
-    const { counts, asked } = await takeIn(files, { 'todo.txt': 'extension' });
+    const { counts, asked } = await importClass(files, { 'todo.txt': 'extension' });
     expect([counts[2], asked]).toEqual(['asked', expect.stringContaining('class extend')]);
   });
 
@@ -365,12 +412,12 @@ describe("a teacher's notes beside the submissions", () => {
       'notes.xml': '<comments><comment ref="A4"><t>Extension: 2 days</t></comment></comments>',
     };
     writeFileSync(path, buildWorkbook({ A: worksheet(rows) }, parts));
-    expect((await takeIn(late, {}, berlin, path)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await importClass(late, {}, berlin, path)).counts).toEqual(['a', 'b', 'asked']);
   });
 
-  it('can be a remark in a list of all learners', async () => {
+  it('can be a remark in a list of all students', async () => {
     const list = 'id,Remark\naabel,\nbberg,\nccruz,in hospital';
-    expect((await takeIn({ ...late, 'list.csv': list })).counts).toEqual(['a', 'b', 'asked']);
+    expect((await importClass({ ...late, 'list.csv': list })).counts).toEqual(['a', 'b', 'asked']);
   });
 });
 
@@ -379,18 +426,18 @@ it.each([
   ['plan.txt', 'Exam on 2021-02-10 10:00'],
   ['plan.txt', 'Dentist: 2020-12-22'],
   ['ideas.md', '2021-01-11 14:00'],
-])("a learner's %s can say %j without a question", async (name, text) => {
-  const everyone = forEach((id) => [
+])("a student's %s can contain %j without raising a question", async (name, text) => {
+  const everyone = filesPerLearner((id) => [
     `${id}/NOTES.md`,
     `${id} wants to finish by 2021-01-0${id.length}`,
   ]);
-  const { counts } = await takeIn({ ...all, ...everyone, [`ccruz/${name}`]: text });
+  const { counts } = await importClass({ ...allSubmitted, ...everyone, [`ccruz/${name}`]: text });
   expect(counts).toEqual(['a', 'b', 'c']);
 });
 
-it("a teacher's files are told, and are no learners", async () => {
-  const { counts, notes } = await takeIn({
-    ...all,
+it("reports a teacher's files as unused instead of treating them as students", async () => {
+  const { counts, notes } = await importClass({
+    ...allSubmitted,
     'Report.txt': 'Three files were packed.',
     'solutions/lease.ts': 'export class Lessor {}',
     'ccruz/Feedback Attachment(s)/lease.ts': 'c',
@@ -400,9 +447,9 @@ it("a teacher's files are told, and are no learners", async () => {
   expect(notes).toMatch(/Unused next to the submissions: .*Report\.txt, solutions\/lease\.ts/);
 });
 
-describe('unknown files in a right class', () => {
+describe('unknown files in an otherwise valid class', () => {
   const word = fc.stringMatching(/^[bdfgkpvz][aiou][bdfgkpvz]{2}[aiou]$/);
-  const forms: Record<string, (id: string, key: string, value: string) => string> = {
+  const formats: Record<string, (id: string, key: string, value: string) => string> = {
     csv: (id, key, value) => `id,${key}\n${id},"${value}"`,
     json: (id, key, value) => JSON.stringify([{ who: id, [key]: value }]),
     yml: (id, key, value) => `${id}:\n  ${key}: "${value}"`,
@@ -411,15 +458,15 @@ describe('unknown files in a right class', () => {
   };
   const fileWith = (values: fc.Arbitrary<string>) =>
     fc
-      .tuple(word, word, fc.constantFrom(...Object.keys(forms)), fc.nat(2), fc.boolean(), values)
-      .map(([stem, key, form, at, isInside, value]) => {
-        const name = `${stem}.${form}`;
+      .tuple(word, word, fc.constantFrom(...Object.keys(formats)), fc.nat(2), fc.boolean(), values)
+      .map(([stem, key, format, at, isInside, value]) => {
+        const name = `${stem}.${format}`;
         const path = isInside ? `${ids[at]}/${name}` : name;
-        return { at, name, files: { [path]: forms[form]!(ids[at]!, key, value) } };
+        return { at, name, files: { [path]: formats[format]!(ids[at]!, key, value) } };
       });
   const runs = { seed: 1, numRuns: 100 };
 
-  it('change no total, and each is named', () =>
+  it("don't change any total and are each reported", () =>
     fc.assert(
       fc.asyncProperty(
         fileWith(
@@ -430,7 +477,7 @@ describe('unknown files in a right class', () => {
           ),
         ),
         async ({ name, files }) => {
-          const { counts, notes } = await takeIn({ ...all, ...files });
+          const { counts, notes } = await importClass({ ...allSubmitted, ...files });
           expect([counts, notes]).toEqual([['a', 'b', 'c'], expect.stringContaining(name)]);
         },
       ),
@@ -454,9 +501,9 @@ describe('unknown files in a right class', () => {
           date.toUTCString().replace(/(\w+), (\d+) (\w+) (\d+) (\S+) GMT/, '$1 $3 $2 $5 CET $4'),
       ),
     )
-    .map(([date, write]) => write(date));
+    .map(([date, formatDate]) => formatDate(date));
 
-  it('hold the grade of the one whom they can make late, and no other', () =>
+  it('hold only the grade of the student they could make late', () =>
     fc.assert(
       fc.asyncProperty(
         fileWith(
@@ -466,7 +513,7 @@ describe('unknown files in a right class', () => {
           ),
         ),
         async ({ at, name, files }) => {
-          const { counts, asked } = await takeIn({ ...all, ...files });
+          const { counts, asked } = await importClass({ ...allSubmitted, ...files });
           expect(counts).toEqual(['a', 'b', 'c'].with(at, 'asked'));
           expect(asked).toContain(name);
         },

@@ -7,10 +7,13 @@ import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { isExpectedFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { listUngraded } from './beside-zero.ts';
-import { kindOfName } from './kind-of-file.ts';
+import { listUngradedFiles } from './beside-zero.ts';
+import { toNamePattern } from './kind-of-file.ts';
 
-/** Lists the columns and kinds of files that were neither used nor known to be harmless, unless the teacher has answered for them. */
+/**
+ * Lists the columns and kinds of files that were neither used nor expected, unless a question or
+ * answer already covers them.
+ */
 export function listUnused(
   { learners, looseFiles, unparsed }: ClassSubmissions,
   exercises: readonly string[],
@@ -25,7 +28,7 @@ export function listUnused(
   const countKinds = (files: Iterable<readonly [name: string, kind: string]>) => {
     const unused = [...new Map(files)].filter(
       ([name, kind]) =>
-        !isExpectedFile(name) && !settled.has(kind) && !settled.has(kindOfName(name)),
+        !isExpectedFile(name) && !settled.has(kind) && !settled.has(toNamePattern(name)),
     );
     return [...groupBy(unused, ([, kind]) => kind)].map(([kind, { length }]) =>
       length > 1 ? `${kind} (${length})` : kind,
@@ -44,7 +47,9 @@ export function listUnused(
     'next to the submissions': countKinds(looseFiles.map(({ name }) => [name, name])),
     'in the submissions': countKinds(
       graded.flatMap((learner) =>
-        listUngraded(learner).map(({ name }) => [name, kindOfName(name, [learner])] as const),
+        listUngradedFiles(learner).map(
+          ({ name }) => [name, toNamePattern(name, [learner])] as const,
+        ),
       ),
     ),
   };

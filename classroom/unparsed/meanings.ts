@@ -28,8 +28,9 @@ export type Meaning = keyof typeof meanings;
 const endOfDayMs = 86_400_000 - 1000;
 
 /**
- * Returns the learner as they would be if the value had this meaning. The list is empty if the meaning doesn't explain the value.
- * It has several entries if the value is ambiguous, such as a date without a time.
+ * Returns the student as they would be if the value had this meaning. The array is empty if the
+ * meaning doesn't explain the value, and has several entries if the value is ambiguous, such as a
+ * date without a time.
  */
 export function interpret(
   meaning: Meaning,
@@ -78,7 +79,10 @@ export function interpret(
   }
 }
 
-/** A value's own words outrank an answer for its column: "2 days late" is no extension, and "extension until 3 May" no upload. */
+/**
+ * A value's own words override the answer for its column: "2 days late" isn't an extension, and
+ * "extension until 3 May" isn't a submission time.
+ */
 function contradicts({ text, late }: UnreadValue, meaning: Meaning): boolean {
   const isExtension = mentions(text, 'extension', 'deadline');
   const isSubmission = late !== undefined || mentions(text, 'submitted');
@@ -90,7 +94,7 @@ export function excuse(learner: LearnerSubmissions, value: UnreadValue): Learner
   return withPerson(learner, value, { excused: true });
 }
 
-/** Names the column or file, as in `the roster's "Status" column`. */
+/** Describes the value's column or file, as in `the roster's "Status" column`. */
 export function describeSource({ subject, origin, aside }: UnreadValue): string {
   if (origin !== 'roster') return `the values in "${subject}"`;
   return aside ? `the roster's ${subject}` : `the roster's "${subject}" column`;
@@ -104,7 +108,10 @@ function withPerson(
   return { ...learner, person: withSource(learner.person, describeSource(value), change) };
 }
 
-/** In a roster column, any value counts. A file lists other learners too, so there the value must be a reason. */
+/**
+ * In a roster column, any value counts as an excuse. A file also lists other students, so there the
+ * value must state a reason.
+ */
 function isExcuse(
   { origin, label, text, subject, source }: UnreadValue,
   learner: LearnerSubmissions,
@@ -114,7 +121,10 @@ function isExcuse(
   return mentions(text, 'excused', 'noGrade') || (subject === source && !learner.attempts.length);
 }
 
-/** Every moment that the value can mean. `defaults` are the times of day to try if it has none. */
+/**
+ * Returns every timestamp that the value could mean. `defaults` are the times of day to try if it
+ * has none.
+ */
 export function listTimes(
   { date }: UnreadValue,
   defaults: readonly number[],
@@ -129,7 +139,7 @@ export function listTimes(
     .flatMap(({ ms, zone }) => [ms, ...(zone?.othersMs ?? [])]);
 }
 
-/** An extension never shortens one that the learner already has. */
+/** Applies an extension, unless it would shorten one that the student already has. */
 function withExtension(
   learner: LearnerSubmissions,
   value: UnreadValue,

@@ -16,9 +16,9 @@ import { splitWords } from '../matching/find-mentions.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
-import { askOnce, type Doubt } from './doubts.ts';
-import { kindOfName } from './kind-of-file.ts';
-import { keepEnds, readFields } from './read-fields.ts';
+import { type GradeIssue, toQuestions } from './doubts.ts';
+import { toNamePattern } from './kind-of-file.ts';
+import { readFields, truncateMiddle } from './read-fields.ts';
 import { thresholds } from './thresholds.ts';
 
 const choices = {
@@ -26,7 +26,10 @@ const choices = {
   ignore: 'each student gets points only for their own submission',
 } as const;
 
-/** Searches signatures, comments in the code, and side files. `trees` holds the learners' files. */
+/**
+ * Finds students without work who are named together with a submitter in signatures, code comments
+ * or other files. `trees` is the folder that holds the students' files.
+ */
 export function findPartners(
   { learners, looseFiles }: Pick<ClassSubmissions, 'learners' | 'looseFiles'>,
   search: NameSearch,
@@ -38,19 +41,20 @@ export function findPartners(
   );
   if (absent.length === 0) return [];
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
-  // To search all lines of a large class for all learners would take minutes.
+  // Prefilter by word, because searching every line of a large class for every student would take
+  // minutes.
   const words = new Set(absent.flatMap(listWords));
   const mayNameAbsent = (texts: readonly string[]) =>
     splitWords(texts.join(' ')).some(({ text }) => words.has(text));
-  // A teacher's list may have first names only.
+  // A teacher's list may only have first names.
   const findInList = (row: readonly string[]) =>
     search.inRow(row).length > 0 ? search.inRow(row) : search.inProse(row);
   const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
-    const working = team.filter(({ attempts }) => attempts.length > 0);
-    const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.contents.tree));
-    if (works.size !== 1 || team.length > thresholds.maxTeamSize) return [];
-    const submitter = working[0]!.person.id;
+    const submitters = team.filter(({ attempts }) => attempts.length > 0);
+    const distinctTrees = new Set(submitters.map(({ attempts }) => attempts.at(-1)!.contents.tree));
+    if (distinctTrees.size !== 1 || team.length > thresholds.maxTeamSize) return [];
+    const submitter = submitters[0]!.person.id;
     const others = team.filter((one) => absent.includes(one));
     return others.map(({ person }) => ({
       subject,
@@ -59,7 +63,7 @@ export function findPartners(
       text: text.trim(),
     }));
   };
-  const inHandIns = learners.flatMap((learner) => {
+  const inSubmissions = learners.flatMap((learner) => {
     const { person, attempts, sideFiles } = learner;
     const lines = [
       ...attempts.flatMap(({ contents, matches }) => [
@@ -67,7 +71,10 @@ export function findPartners(
         ...`${contents.archivePrefix}${[...matches.files.values()].join('/')}`.split('/'),
       ]),
       ...listComments(learner, assignment, trees),
-      ...sideFiles.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),
+      ...sideFiles.flatMap(({ name, text }) => [
+        basename(name),
+        ...truncateMiddle(text).split('\n'),
+      ]),
     ];
     return [...new Set(lines)].flatMap((line) => {
       const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
@@ -80,17 +87,17 @@ export function findPartners(
   const inLists = looseFiles.flatMap((file) =>
     listTeams(file).flatMap((rows) =>
       pair(
-        `${kindOfName(file.name)}: names`,
+        `${toNamePattern(file.name)}: names`,
         rows.flat().join(', '),
         rows.some(mayNameAbsent) ? rows.flatMap(findInList) : [],
       ),
     ),
   );
-  const all = [...inHandIns, ...inLists];
+  const all = [...inSubmissions, ...inLists];
   return [...new Map(all.map((one) => [`${one.learner}\n${one.submitter}`, one])).values()];
 }
 
-/** The lines of comments that a learner has added to the stubs. */
+/** Returns the comment lines that a student added to the stubs. */
 function listComments(
   { attempts }: LearnerSubmissions,
   { exercises }: Assignment,
@@ -112,11 +119,14 @@ function listWords({ person: { id, name, email, logins = [] } }: LearnerSubmissi
   return splitWords(text.replace(/@\S+/g, '')).map((word) => word.text);
 }
 
-/** What can be a team in a list: a row, or all rows with one value in a column of groups. */
+/**
+ * Lists the possible teams in a file: each row, and each set of rows with the same value in a group
+ * column.
+ */
 function listTeams({ name, text }: SideFile): (readonly string[])[][] {
   const teams = new Map<unknown, (readonly string[])[]>();
   for (const { label, value, around } of readFields(name, text ?? '')) {
-    // In JSON, the key and the object's own values come first.
+    // In JSON, the first two contexts are the key and the object's own values.
     const row = around[around.length > 2 ? 2 : 0] ?? [];
     if (row.length < 50) teams.set(row, [row]);
     if (getColumnKind(label) === 'group') addTo(teams, value, row);
@@ -124,30 +134,38 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
   return [...teams.values()];
 }
 
-/** Gives partners the work of the other, where the teacher has said so. Who is named by two hand-ins gets neither. */
-export function sharePartnersWork(arrivals: ClassSubmissions): ClassSubmissions {
-  const { learners, partners, answers } = arrivals;
-  const agreed = partners.filter(
+/**
+ * Gives partners the submitter's work if the teacher has confirmed it. A student named in two
+ * submissions gets neither.
+ */
+export function sharePartnersWork(submissions: ClassSubmissions): ClassSubmissions {
+  const { learners, partners, answers } = submissions;
+  const confirmed = partners.filter(
     ({ subject }) => answers.getChoice(subject, choices) === 'partner',
   );
   const share = (learner: LearnerSubmissions): LearnerSubmissions => {
-    const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
-    if (!only || more.length > 0) return learner;
-    const other = learners.find(({ person }) => person.id === only.submitter)!;
-    const matchReasons = [`the partner of ${formatLearner(other)}: "${only.text}"`];
-    return { ...learner, matchReasons, attempts: other.attempts, sideFiles: other.sideFiles };
+    const [only, ...others] = confirmed.filter((one) => one.learner === learner.person.id);
+    if (!only || others.length > 0) return learner;
+    const submitter = learners.find(({ person }) => person.id === only.submitter)!;
+    const matchReasons = [`the partner of ${formatLearner(submitter)}: "${only.text}"`];
+    return {
+      ...learner,
+      matchReasons,
+      attempts: submitter.attempts,
+      sideFiles: submitter.sideFiles,
+    };
   };
-  return { ...arrivals, learners: learners.map(share) };
+  return { ...submissions, learners: learners.map(share) };
 }
 
-/** Asks for those partners who still have nothing. */
-export function askForPartners(
-  arrivals: ClassSubmissions,
+/** Asks about possible partners who still have no work. */
+export function askAboutPartners(
+  submissions: ClassSubmissions,
   exercises: readonly string[],
 ): Question[] {
-  const { learners, partners, answers } = arrivals;
+  const { learners, partners, answers } = submissions;
   const find = (id: string) => learners.find(({ person }) => person.id === id)!;
-  const doubts = partners.flatMap(({ subject, learner, submitter, text }): Doubt[] => {
+  const issues = partners.flatMap(({ subject, learner, submitter, text }): GradeIssue[] => {
     const answer = answers.getChoice(subject, choices);
     if (answer === 'ignore' || find(learner).attempts.length > 0) return [];
     return [
@@ -158,9 +176,9 @@ export function askForPartners(
         exercises,
         evidence: `no work, but is named with ${formatLearner(find(submitter))} in "${text.slice(0, 80)}"`,
         choices: answer ? { ignore: choices.ignore } : choices,
-        otherwise: 'Or enter the teams in the roster\'s "team" column.',
+        alternative: 'Or enter the teams in the roster\'s "team" column.',
       },
     ];
   });
-  return askOnce(doubts);
+  return toQuestions(issues);
 }

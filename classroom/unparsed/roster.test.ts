@@ -14,7 +14,7 @@ import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/made-archives.ts';
-import { listPenalties } from './doubts.ts';
+import { listLatePenalties } from './doubts.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {
@@ -61,7 +61,7 @@ async function grade(text: string, given = {}, changed = {}, annotations: CellAn
     const { person } = learner;
     if (questions.some(({ learners }) => learners.includes(person.id))) return '?';
     if (person.excused) return '-';
-    return 10 - (listPenalties(learner, assignment).at(-1) ?? 100) / 10;
+    return 10 - (listLatePenalties(learner, assignment).at(-1) ?? 100) / 10;
   });
   return { totals: totals.join(' '), questions, notes };
 }

@@ -4,8 +4,8 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import { hasAttempts, type LearnerSubmissions } from '../discovery/class-submissions.ts';
-import { notesFile } from './collect-values.ts';
-import type { Column } from './column.ts';
+import { notesFilePattern } from './collect-values.ts';
+import type { ColumnProfile } from './column.ts';
 import { isLate } from './doubts.ts';
 import { listTimes, type Meaning } from './meanings.ts';
 import { thresholds } from './thresholds.ts';
@@ -15,7 +15,7 @@ import type { UnreadValue } from './unread-value.ts';
 export interface Candidate {
   readonly value: UnreadValue;
   readonly learner: LearnerSubmissions;
-  readonly column: Column;
+  readonly column: ColumnProfile;
   readonly assignment: Assignment;
 }
 
@@ -88,7 +88,12 @@ function meaningsOfNote({ value, learner, assignment }: Candidate): Meaning[] {
   const isStamp =
     date?.timeMs != null &&
     learner.attempts.some(({ kind }) => kind === 'folder') &&
-    !(isSentence || notesFile.test(source) || mentions(text, 'irrelevant') || saysExtension(value));
+    !(
+      isSentence ||
+      notesFilePattern.test(source) ||
+      mentions(text, 'irrelevant') ||
+      saysExtension(value)
+    );
   return select({
     submitted: (named.includes('submitted') || isStamp) && !isFuture,
     extension: saysExtension(value),
@@ -102,10 +107,10 @@ function explainsAbsence({ value, column }: Candidate): boolean {
   if (saysExcused(value) || mentions(text, 'noGrade')) return true;
   if (mentions(`${label} ${text}`, 'noWork') || mentions(text, 'team', 'hasWork')) return false;
   if (!value.isShared && (column.valuesWithWork.has(text) || column.isConstant)) return false;
-  if (isBlankValue(text) && isBlankValue(column.usual ?? '')) return false;
+  if (isBlankValue(text) && isBlankValue(column.typicalValue ?? '')) return false;
   if (origin === 'roster' && mentions(label, 'status')) return true;
   if (origin === 'roster' && !aside && (isOtherTopic(label) || saysExtension(value))) return false;
-  const hasNorm = column.isSparse || (origin === 'roster' && column.usual !== undefined);
+  const hasNorm = column.isSparse || (origin === 'roster' && column.typicalValue !== undefined);
   return hasNorm && (hasWords(text) || column.hasFlags || mentions(label, 'noGrade'));
 }
 
