@@ -21,7 +21,7 @@ import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
-import { toExtensionPattern } from '../unparsed/kind-of-file.ts';
+import { toExtensionPattern } from '../unparsed/file-patterns.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
 import type {

@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { isLate } from '../unparsed/doubts.ts';
+import { isLate } from '../unparsed/grade-issues.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';

@@ -6,8 +6,8 @@ import { extensionEndsEarly } from '../discovery/early-extensions.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
-import { profileColumn } from './column.ts';
-import { type GradeIssue, listLatePenalties, toQuestions } from './doubts.ts';
+import { profileColumn } from './column-profile.ts';
+import { type GradeIssue, listLatePenalties, toQuestions } from './grade-issues.ts';
 import { describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import {
   type Candidate,

@@ -15,7 +15,7 @@ import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
-import { listLatePenalties } from './doubts.ts';
+import { listLatePenalties } from './grade-issues.ts';
 import { readSubmittedFields } from './read-fields.ts';
 
 const catalog = readCatalog(courseRoot);

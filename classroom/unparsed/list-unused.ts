@@ -7,8 +7,8 @@ import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { isExpectedFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { listUngradedFiles } from './beside-zero.ts';
-import { toNamePattern } from './kind-of-file.ts';
+import { listUngradedFiles } from './ask-about-ungraded-files.ts';
+import { toNamePattern } from './file-patterns.ts';
 
 /**
  * Lists the columns and kinds of files that were neither used nor expected, unless a question or

@@ -16,8 +16,8 @@ import { splitWords } from '../matching/find-mentions.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
-import { type GradeIssue, toQuestions } from './doubts.ts';
-import { toNamePattern } from './kind-of-file.ts';
+import { toNamePattern } from './file-patterns.ts';
+import { type GradeIssue, toQuestions } from './grade-issues.ts';
 import { readFields, truncateMiddle } from './read-fields.ts';
 import { thresholds } from './thresholds.ts';
 

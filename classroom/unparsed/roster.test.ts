@@ -14,7 +14,7 @@ import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/made-archives.ts';
-import { listLatePenalties } from './doubts.ts';
+import { listLatePenalties } from './grade-issues.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isLate } from './doubts.ts';
+import { isLate } from './grade-issues.ts';
 
 const markedLate = { person: { extension: null }, attempts: [{ late: true, time: null }] };
 const rule = { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100 };

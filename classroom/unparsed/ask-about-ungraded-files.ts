@@ -3,8 +3,8 @@ import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exer
 import type { Question } from '../gradebook/questions.ts';
 import { containsCode, isExpectedFile, type SideFile } from '../intake/side-file.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { type GradeIssue, toQuestions } from './doubts.ts';
-import { toExtensionPattern, toNamePattern } from './kind-of-file.ts';
+import { toExtensionPattern, toNamePattern } from './file-patterns.ts';
+import { type GradeIssue, toQuestions } from './grade-issues.ts';
 
 /** The only answer on offer for a kind of file that isn't graded. */
 const noWorkChoice = { ignore: 'these files contain no work that counts' } as const;

@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { type GradeIssue, listLatePenalties, toQuestions } from './doubts.ts';
+import { type GradeIssue, listLatePenalties, toQuestions } from './grade-issues.ts';
 
 /** Asks about times with an ambiguous time zone, if the late penalty depends on the answer. */
 export function askAboutTimeZones(
