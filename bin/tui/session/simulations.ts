@@ -74,7 +74,7 @@ export class Simulations {
     if (known?.simulation === simulation && known.learnerParts.length === 0 && own.length === 0)
       return known;
     this.closePlayer();
-    const opened = { simulation, own, player: this.ports.simulator.open(simulation, own) };
+    const opened = { simulation, learnerParts: own, player: this.ports.simulator.open(simulation, own) };
     this.opened = opened;
     return opened;
   }

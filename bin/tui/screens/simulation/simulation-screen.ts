@@ -18,7 +18,7 @@ export const simulationScreen: Screen<SimulationState, SimulationKeyContext> = {
   ],
   tick: tickSimulation,
   // Ignore late responses from an earlier run.
-  acceptsAction: ({ runId }, action) => 'run' in action && action.runId === runId,
+  acceptsAction: ({ runId }, action) => 'runId' in action && action.runId === runId,
   reducers: simulationReducers,
   cluster: (state) => markedCluster(getCurrentMoment(state), state.learnerParts),
   foreground: () => ({ runsSimulation: true }),

@@ -58,7 +58,7 @@ const stepped = [1, 2, 3].reduce(
 
 describe('simulation state', () => {
   it('has no moment until the run has started', () => {
-    expect(createSimulationState('etcd/raft')).toMatchObject({ beginning: true, seed: 1, at: 0 });
+    expect(createSimulationState('etcd/raft')).toMatchObject({ isStarting: true, seed: 1, position: 0 });
     expect(getCurrentMoment(createSimulationState('etcd/raft'))).toBeNull();
     expect(countPending(createSimulationState('etcd/raft'))).toBe(1);
     expect(countPending(started)).toBe(0);
@@ -80,7 +80,7 @@ describe('simulation state', () => {
 
   it('forks a new run when an input is sent after rewinding', () => {
     const forked = apply(stepped, { type: 'go-to', position: 1 }, { type: 'give', input: kill });
-    expect(forked).toMatchObject({ inputs: [step, kill], at: 2, beginning: true });
+    expect(forked).toMatchObject({ inputs: [step, kill], position: 2, isStarting: true });
     expect(getCurrentMoment(forked)?.sentences).toEqual(['Step 1.']);
     expect(forked.runId).toBe(stepped.runId + 1);
     const outcome = apply(
@@ -95,22 +95,22 @@ describe('simulation state', () => {
     const queued = apply(started, { type: 'give', input: step }, { type: 'give', input: kill });
     expect(countPending(queued)).toBe(2);
     const first = apply(queued, receiveMoments(moment('Step 1.')));
-    expect(first).toMatchObject({ inputs: [step, kill], at: 1 });
+    expect(first).toMatchObject({ inputs: [step, kill], position: 1 });
     expect(countPending(first)).toBe(1);
   });
 
   it('starts over with a new seed, but keeps the position when only the parts change', () => {
     const reseeded = apply(stepped, { type: 'play-anew', seed: 2, learnerParts: [] });
-    expect(reseeded).toMatchObject({ seed: 2, inputs: [], at: 0, run: stepped.runId + 1 });
+    expect(reseeded).toMatchObject({ seed: 2, inputs: [], position: 0, runId: stepped.runId + 1 });
     const withLearnerParts = apply(stepped, {
       type: 'play-anew',
       seed: 1,
       learnerParts: ['etcd/raft'],
     });
     expect(withLearnerParts).toMatchObject({
-      own: ['etcd/raft'],
+      learnerParts: ['etcd/raft'],
       inputs: [step, step, step],
-      at: 3,
+      position: 3,
     });
   });
 
@@ -122,7 +122,7 @@ describe('simulation state', () => {
       { ...stepped, position: 3 },
       receiveRun(moment('It begins.'), moment('The end.', 'Your code threw.')),
     );
-    expect(cut).toMatchObject({ inputs: [step], at: 1 });
+    expect(cut).toMatchObject({ inputs: [step], position: 1 });
   });
 
   it('ends when the run is over or reaches the length limit', () => {
