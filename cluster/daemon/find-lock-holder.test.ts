@@ -59,7 +59,7 @@ it('finds a daemon whose sockets were deleted, and makes it recreate them', asyn
     listen(socket);
   };
   rmSync(lock.runFolder, { recursive: true });
-  expect(await findLockHolder(folder)).toMatchObject({ hears: true });
+  expect(await findLockHolder(folder)).toMatchObject({ isReachable: true });
 });
 
 it('finds no holder for a copied workspace, but still finds the holder of a moved one', async () => {
@@ -70,7 +70,7 @@ it('finds no holder for a copied workspace, but still finds the holder of a move
   expect(await findLockHolder(copy)).toBeUndefined();
   renameSync(join(root, 'w'), join(root, 'moved'));
   expect(await findLockHolder(new ClusterFolder(join(root, 'moved')))).toMatchObject({
-    hears: true,
+    isReachable: true,
   });
 });
 
@@ -106,8 +106,8 @@ it.skipIf(process.platform !== 'linux')(
     }
     const holder = await findLockHolder(folder);
     expect(holder).toMatchObject({
-      hears: false,
-      outOfReach: expect.stringContaining(staleRunFolder),
+      isReachable: false,
+      unreachableReason: expect.stringContaining(staleRunFolder),
     });
     expect(await findLockHolder(copy)).toBeUndefined();
     await holder!.stop();
@@ -129,6 +129,6 @@ it.skipIf(process.platform !== 'linux')(
     writeFileSync(folder.claim, staleRunFolder);
     writeFileSync(folder.running, JSON.stringify({ pid: process.pid, runFolder: staleRunFolder }));
     const holder = await findLockHolder(folder).finally(() => closeSync(log));
-    expect(holder).toMatchObject({ hears: false });
+    expect(holder).toMatchObject({ isReachable: false });
   },
 );
