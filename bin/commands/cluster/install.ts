@@ -39,5 +39,7 @@ export function formatInstallResult({ name, revision, outcomes, notes }: Install
 
 /** Formats what happened to each object, one per line. */
 export function formatObjectOutcomes(outcomes: readonly ObjectOutcome[]): string {
-  return outcomes.map(({ did, kind, name }) => `  ${did.padEnd(9)}  ${kind} ${name}`).join('\n');
+  return outcomes
+    .map(({ action, kind, name }) => `  ${action.padEnd(9)}  ${kind} ${name}`)
+    .join('\n');
 }

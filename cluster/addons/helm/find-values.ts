@@ -1,7 +1,7 @@
 import type { Chart, JsonObject } from 'course/kit';
 import type { HelmResponses } from '../../kubernetes/components/helm/request.ts';
 import type { LoadedChart } from './charts/loaded-chart.ts';
-import { readTable } from './charts/read-chart.ts';
+import { readYamlMap } from './charts/read-chart.ts';
 import type { ClusterApi } from './cluster/cluster-api.ts';
 import { HelmError } from './helm-error.ts';
 
@@ -35,7 +35,7 @@ export async function findValues(
 
 function readValues(file: string): JsonObject {
   try {
-    return readTable(file);
+    return readYamlMap(file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     throw new HelmError(`Can't read ${file}.`, 'Pass a YAML file to --values.');

@@ -6,10 +6,15 @@ import { KnownKinds } from './cluster/known-kinds.ts';
 import { findChart } from './find-chart.ts';
 import { findValues, type GivenValues } from './find-values.ts';
 import { HelmError } from './helm-error.ts';
-import { type ObjectOutcome, PlanWorker } from './releases/carry-out.ts';
-import { placeObject, readInstalled, sortObjects, writeManifest } from './releases/manifest.ts';
-import { checkName, type ReleaseName } from './releases/ownership.ts';
-import { makeRelease, type Release } from './releases/release.ts';
+import { type ObjectOutcome, PlanExecutor } from './releases/carry-out.ts';
+import {
+  formatManifest,
+  listInstalledObjects,
+  sortByInstallOrder,
+  withDefaultNamespace,
+} from './releases/manifest.ts';
+import { type ReleaseName, validateReleaseName } from './releases/ownership.ts';
+import { createRelease, type Release } from './releases/release.ts';
 import { ReleaseStore } from './releases/release-store.ts';
 
 /** What somebody wants to install. */
@@ -41,7 +46,7 @@ export async function installChart(
 ): Promise<Installed> {
   const chart = readChart(findChart(request.chart));
   const { namespace, name = chart.name, resetValues, dryRun } = request;
-  checkName(name);
+  validateReleaseName(name);
   const api = new ClusterApi(connection);
   const kinds = await KnownKinds.ask(api);
   const store = new ReleaseStore(api, namespace);
@@ -62,12 +67,12 @@ export async function installChart(
     Capabilities: await findCapabilities(api, kinds),
   });
   const objects = findObjects(rendered, kinds);
-  const result = { name, revision, manifest: writeManifest(objects), notes: rendered.notes };
+  const result = { name, revision, manifest: formatManifest(objects), notes: rendered.notes };
   if (dryRun) return { ...result, outcomes: [] };
-  const worker = new PlanWorker(api, kinds, { name, namespace });
+  const worker = new PlanExecutor(api, kinds, { name, namespace });
   const facts = { ...result, namespace, chart, config: given, first: before[0]?.info };
   await bring(api, kinds, worker, { before, objects, namespace }, (problem) =>
-    store.add(makeRelease(facts, problem), before),
+    store.add(createRelease(facts, problem), before),
   );
   return { ...result, outcomes: worker.outcomes };
 }
@@ -81,19 +86,19 @@ interface Change extends Pick<ReleaseName, 'namespace'> {
 async function bring(
   api: ClusterApi,
   kinds: KnownKinds,
-  worker: PlanWorker,
+  worker: PlanExecutor,
   { before, objects, namespace }: Change,
   record: (problem?: string) => Promise<void>,
 ): Promise<void> {
   await checkNamespace(api, namespace);
   const plan = await api.ask({
     about: 'upgrade',
-    installed: readInstalled(before, kinds),
-    wanted: objects.map(({ object }) => placeObject(object, kinds, namespace)),
+    installed: listInstalledObjects(before, kinds),
+    wanted: objects.map(({ object }) => withDefaultNamespace(object, kinds, namespace)),
   });
-  await worker.check(plan);
+  await worker.checkOwnership(plan);
   try {
-    await worker.carryOut(plan);
+    await worker.execute(plan);
   } catch (error) {
     await record((error as Error).message);
     throw addOutcomes(error, worker.outcomes);
@@ -103,9 +108,9 @@ async function bring(
 
 /** Also says what was done before the mistake. */
 function addOutcomes(error: unknown, outcomes: readonly ObjectOutcome[]): unknown {
-  const done = outcomes.filter(({ did }) => did !== 'unchanged');
+  const done = outcomes.filter(({ action }) => action !== 'unchanged');
   if (!(error instanceof HelmError) || done.length === 0) return error;
-  const list = done.map(({ did, kind, name }) => `${did} ${kind} ${name}`).join(', ');
+  const list = done.map(({ action, kind, name }) => `${action} ${kind} ${name}`).join(', ');
   return new HelmError(error.message, `${error.fix}\nCompleted before the error: ${list}.`);
 }
 
@@ -122,7 +127,7 @@ async function findCapabilities(api: ClusterApi, { names }: KnownKinds): Promise
 function findObjects({ objects }: RenderedChart, kinds: KnownKinds): RenderedObject[] {
   const own = objects.filter(({ object }) => !object.metadata.annotations?.['helm.sh/hook']);
   const unknown = own.find(({ object }) => !kinds.has(object));
-  if (!unknown) return sortObjects(own);
+  if (!unknown) return sortByInstallOrder(own);
   const { apiVersion, kind } = unknown.object;
   throw new HelmError(
     `${unknown.source} uses the kind ${kind} (${apiVersion}), which the cluster doesn't have.`,

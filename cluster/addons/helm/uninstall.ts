@@ -2,12 +2,12 @@ import type { ReleaseObject } from 'course/kit';
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { KnownKinds } from './cluster/known-kinds.ts';
 import { HelmError } from './helm-error.ts';
-import { type ObjectOutcome, PlanWorker } from './releases/carry-out.ts';
-import { readInstalled } from './releases/manifest.ts';
+import { type ObjectOutcome, PlanExecutor } from './releases/carry-out.ts';
+import { listInstalledObjects } from './releases/manifest.ts';
 import type { ReleaseName } from './releases/ownership.ts';
 import { ReleaseStore } from './releases/release-store.ts';
 
-/** Deletes the objects of a release, and what Helm knows of it. Rejects with HelmError. */
+/** Deletes a release's objects and its stored revisions. Rejects with HelmError. */
 export async function uninstallRelease(
   connection: ClusterConnection,
   release: ReleaseName,
@@ -22,19 +22,22 @@ export async function uninstallRelease(
       'To list all releases, run: npx course cluster get secrets -A -l owner=helm',
     );
   const kinds = await KnownKinds.ask(api);
-  const installed = readInstalled(revisions, kinds);
+  const installed = listInstalledObjects(revisions, kinds);
   const plan = await api.ask({ about: 'upgrade', installed, wanted: [] });
-  const worker = new PlanWorker(api, kinds, release);
-  // What was created last is deleted first.
-  await worker.carryOut({ ...plan, deleted: plan.deleted.toReversed() });
+  const executor = new PlanExecutor(api, kinds, release);
+  // Delete in reverse order of creation.
+  await executor.execute({ ...plan, deleted: plan.deleted.toReversed() });
   await store.delete(revisions);
-  const isIn = (objects: readonly ReleaseObject[], { kind, metadata }: ReleaseObject) =>
+  const includesObject = (objects: readonly ReleaseObject[], { kind, metadata }: ReleaseObject) =>
     objects.some((each) => each.kind === kind && each.metadata.name === metadata.name);
-  const kept = installed.filter((object) => !isIn(plan.deleted, object));
-  const tell = ({ kind = '', metadata: { name: own = '' } }: ReleaseObject): ObjectOutcome => ({
-    did: 'kept',
+  const kept = installed.filter((object) => !includesObject(plan.deleted, object));
+  const toKeptOutcome = ({
+    kind = '',
+    metadata: { name: objectName = '' },
+  }: ReleaseObject): ObjectOutcome => ({
+    action: 'kept',
     kind,
-    name: own,
+    name: objectName,
   });
-  return [...worker.outcomes, ...kept.map(tell)];
+  return [...executor.outcomes, ...kept.map(toKeptOutcome)];
 }

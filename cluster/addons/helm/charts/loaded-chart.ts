@@ -1,13 +1,15 @@
 import type { JsonObject } from 'course/kit';
 
-/** A chart with all its files. */
+/** A Helm chart with all its files read into memory. */
 export interface LoadedChart {
   readonly name: string;
   readonly version: string;
-  /** Chart.yaml. */
+  /** The contents of Chart.yaml. */
   readonly metadata: JsonObject;
   readonly values: JsonObject;
-  /** The files of `templates/`, by their paths in the chart: `templates/service.yaml`. */
+  /**
+   * The files in `templates/`, keyed by their path in the chart, such as `templates/service.yaml`.
+   */
   readonly templates: ReadonlyMap<string, string>;
   readonly subcharts: readonly LoadedChart[];
 }

@@ -5,23 +5,23 @@ import { starterChart } from '../testing/starter-chart.ts';
 import type { LoadedChart } from './loaded-chart.ts';
 import { renderChart } from './render-chart.ts';
 
-const facts = (version = 'v1.32.0') => ({
+const createBuiltins = (version = 'v1.32.0') => ({
   Release: { Name: 'my', Namespace: 'default', Service: 'Helm', Revision: 1 },
   Capabilities: { KubeVersion: { GitVersion: version }, APIVersions: { Has: () => true } },
 });
 const render = (settings: string, version?: string) =>
-  renderChart(starterChart, applySettings(starterChart.values, settings), facts(version));
+  renderChart(starterChart, applySettings(starterChart.values, settings), createBuiltins(version));
 const kindsOf = ({ objects }: ReturnType<typeof render>) =>
   objects.map(({ object }) => object.kind);
 
-it('the chart that `helm create` makes becomes objects', () => {
+it('renders the chart that `helm create` generates', () => {
   const rendered = render('');
   expect(kindsOf(rendered)).toEqual(['Deployment', 'Service', 'ServiceAccount', 'Pod']);
   const labels = {
     'app.kubernetes.io/name': 'starter',
     'app.kubernetes.io/instance': 'my',
   };
-  const all = {
+  const allLabels = {
     ...labels,
     'helm.sh/chart': 'starter-0.1.0',
     'app.kubernetes.io/version': '1.16.0',
@@ -32,12 +32,12 @@ it('the chart that `helm create` makes becomes objects', () => {
     object: {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
-      metadata: { name: 'my-starter', labels: all },
+      metadata: { name: 'my-starter', labels: allLabels },
       spec: {
         replicas: 1,
         selector: { matchLabels: labels },
         template: {
-          metadata: { labels: all },
+          metadata: { labels: allLabels },
           spec: {
             serviceAccountName: 'my-starter',
             containers: [
@@ -64,7 +64,7 @@ it('the chart that `helm create` makes becomes objects', () => {
   );
 });
 
-it('its Ingress and its notes follow the values', () => {
+it('renders the Ingress and the notes according to the values', () => {
   const settings = 'ingress.enabled=true,ingress.tls[0].hosts={a,b},ingress.tls[0].secretName=s';
   const rendered = render(settings);
   expect(kindsOf(rendered)).toContain('Ingress');
@@ -82,25 +82,25 @@ it('its Ingress and its notes follow the values', () => {
   );
 });
 
-const chart = (name: string, more: Partial<LoadedChart>): LoadedChart => ({
+const chart = (name: string, overrides: Partial<LoadedChart>): LoadedChart => ({
   name,
   version: '1',
   metadata: { name },
   values: {},
   templates: new Map(),
   subcharts: [],
-  ...more,
+  ...overrides,
 });
-const map = (name: string, data: string) =>
-  `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: {x: "${data}"}}`;
+const configMapYaml = (name: string, renderData: string) =>
+  `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: {x: "${renderData}"}}`;
 
-it('a subchart sees its own values, can be switched off, and its definitions are replaced', () => {
+it('a subchart gets its own values, can be disabled, and has its named templates overridden', () => {
   const db = chart('db', {
     templates: new Map([
       ['templates/_x.tpl', '{{ define "who" }}db{{ end }}'],
       [
         'templates/db.yaml',
-        map('db', '{{ .Values.size }} {{ .Chart.Name }} {{ include "who" . }}'),
+        configMapYaml('db', '{{ .Values.size }} {{ .Chart.Name }} {{ include "who" . }}'),
       ],
     ]),
   });
@@ -109,20 +109,27 @@ it('a subchart sees its own values, can be switched off, and its definitions are
     templates: new Map([['templates/_x.tpl', '{{ define "who" }}shop{{ end }}']]),
     subcharts: [db],
   });
-  const data = (values: JsonObject) =>
-    renderChart(shop, values, facts()).objects.map(({ source, object }) => [source, object.data]);
-  expect(data({ db: { size: 5 } })).toEqual([
+  const renderData = (values: JsonObject) =>
+    renderChart(shop, values, createBuiltins()).objects.map(({ source, object }) => [
+      source,
+      object.data,
+    ]);
+  expect(renderData({ db: { size: 5 } })).toEqual([
     ['shop/charts/db/templates/db.yaml', { x: '5 db shop' }],
   ]);
-  expect(data({ db: { enabled: false } })).toEqual([]);
+  expect(renderData({ db: { enabled: false } })).toEqual([]);
 });
 
-it('what is no object is refused, with its template', () => {
-  const refused = (text: string) => () =>
-    renderChart(chart('shop', { templates: new Map([['templates/a.yaml', text]]) }), {}, facts());
-  expect(refused('just text')).toThrow(
+it("rejects output that isn't a Kubernetes object and names the template", () => {
+  const renderLater = (text: string) => () =>
+    renderChart(
+      chart('shop', { templates: new Map([['templates/a.yaml', text]]) }),
+      {},
+      createBuiltins(),
+    );
+  expect(renderLater('just text')).toThrow(
     'shop/templates/a.yaml renders an invalid Kubernetes object',
   );
-  expect(refused('kind: Pod')).toThrow('invalid Kubernetes object');
-  expect(refused('a: 1\nb: {{ "x: [" }}')).toThrow('shop/templates/a.yaml (filled), line 2');
+  expect(renderLater('kind: Pod')).toThrow('invalid Kubernetes object');
+  expect(renderLater('a: 1\nb: {{ "x: [" }}')).toThrow('shop/templates/a.yaml (filled), line 2');
 });

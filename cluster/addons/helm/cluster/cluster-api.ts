@@ -4,7 +4,7 @@ import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import type { NewRequest } from '../../../supervisor/request-queue.ts';
 import { HelmError } from '../helm-error.ts';
 
-/** How a cluster is asked for something, as its admin. */
+/** Sends requests to a cluster as its admin. */
 export interface ClusterConnection {
   ask(request: NewRequest): Promise<CoreResponse>;
 }
@@ -14,12 +14,17 @@ export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly url: string;
   readonly body?: object;
-  /** For a patch: `strategic-merge-patch+json` */
+  /**
+   * The media type without `application/`, such as `strategic-merge-patch+json`. Defaults to
+   * `json`.
+   */
   readonly type?: string;
   readonly accept?: string;
 }
 
-/** The apiserver and the exercise's part, as an installation needs them. */
+/**
+ * The client that Helm uses to reach the apiserver and the code of the addons/helm-values exercise.
+ */
 export class ClusterApi {
   readonly #connection: ClusterConnection;
 
@@ -27,38 +32,44 @@ export class ClusterApi {
     this.#connection = connection;
   }
 
-  /** The answer's JSON; undefined if there is no such thing. Rejects with HelmError and the apiserver's words if it refuses. */
+  /**
+   * Returns the parsed response, or undefined if the object doesn't exist. Rejects with a HelmError
+   * that contains the apiserver's message if the request fails.
+   */
   async request<T = ReleaseObject>(request: ApiRequest): Promise<T | undefined> {
     const { method, url, body, type = 'json', accept = 'application/json' } = request;
     const headers = { accept: [accept], 'content-type': [`application/${type}`] };
     const text = body ? Buffer.from(JSON.stringify(body)).toString('latin1') : '';
-    const answer = await this.#connection.ask({ web: { method, url, headers, body: text } });
-    if (!('web' in answer)) throw failure(answer);
-    const { status } = answer.web;
+    const response = await this.#connection.ask({ web: { method, url, headers, body: text } });
+    if (!('web' in response)) throw toHelmError(response);
+    const { status } = response.web;
     if (status === 404 && method !== 'POST') return undefined;
-    const value = JSON.parse(answer.web.body);
+    const value = JSON.parse(response.web.body);
     if (status < 400) return value;
     throw new HelmError(
-      `The apiserver rejected ${method} ${url.split('?')[0]}: ${shorten(value.message)}.`,
+      `The apiserver rejected ${method} ${url.split('?')[0]}: ${stripEchoedPatch(value.message)}.`,
       'Fix the chart or its values, then install it again.',
     );
   }
 
-  /** Asks the file of the exercise addons/helm-values. */
-  async ask<Q extends HelmRequest>(question: Q): Promise<HelmResponses[Q['about']]> {
-    const answer = await this.#connection.ask({ question: { to: 'helm', about: question } });
-    if ('told' in answer) return answer.told as HelmResponses[Q['about']];
-    throw failure(answer);
+  /** Calls the cluster's implementation of the addons/helm-values exercise. */
+  async ask<Q extends HelmRequest>(query: Q): Promise<HelmResponses[Q['about']]> {
+    const response = await this.#connection.ask({ question: { to: 'helm', about: query } });
+    if ('told' in response) return response.told as HelmResponses[Q['about']];
+    throw toHelmError(response);
   }
 }
 
-/** If the apiserver cannot read an object after a patch, it repeats the whole object before it says why. */
-function shorten(message: string): string {
+/**
+ * Strips the copy of the whole object that the apiserver puts before the reason when it can't
+ * decode a patched object.
+ */
+function stripEchoedPatch(message: string): string {
   return message.replace(/^ *"" is invalid: patch: Invalid value: "(?:[^"\\]|\\.)*": /, '');
 }
 
-function failure(answer: CoreResponse): HelmError {
-  const reason = 'failed' in answer ? answer.failed : 'no response';
+function toHelmError(response: CoreResponse): HelmError {
+  const reason = 'failed' in response ? response.failed : 'no response';
   return new HelmError(
     `The cluster couldn't handle the request: ${reason}.`,
     'To see which component failed, run: npx course cluster status',

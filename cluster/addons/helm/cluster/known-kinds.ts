@@ -1,15 +1,15 @@
 import { groupOf, type ReleaseObject } from 'course/kit';
 import type { ClusterApi } from './cluster-api.ts';
 
-/** A kind of objects, as the cluster's discovery tells it. */
-interface Kind {
-  /** `/apis/apps/v1` */
-  readonly root: string;
+/** A kind's REST endpoint, as reported by API discovery. */
+interface KindEndpoint {
+  /** For example, `/apis/apps/v1`. */
+  readonly basePath: string;
   readonly resource: string;
   readonly namespaced: boolean;
 }
 
-interface Groups {
+interface APIGroupDiscoveryList {
   readonly items: readonly {
     readonly metadata: { readonly name?: string };
     readonly versions: readonly {
@@ -26,21 +26,22 @@ interface Groups {
 const accept =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
 
-/** The kinds that the cluster has. */
+/** The kinds that the cluster serves, according to API discovery. */
 export class KnownKinds {
-  readonly #kinds: ReadonlyMap<string, Kind>;
-  /** `apps/v1`, `apps/v1/Deployment` */
+  readonly #kinds: ReadonlyMap<string, KindEndpoint>;
+  /** All API versions and kinds, such as `apps/v1` and `apps/v1/Deployment`. */
   readonly names: ReadonlySet<string>;
 
-  private constructor(kinds: ReadonlyMap<string, Kind>) {
+  private constructor(kinds: ReadonlyMap<string, KindEndpoint>) {
     this.#kinds = kinds;
     const versionOf = (name: string) => name.slice(0, name.lastIndexOf('/'));
     this.names = new Set([...kinds.keys()].flatMap((name) => [name, versionOf(name)]));
   }
 
   static async ask(api: ClusterApi): Promise<KnownKinds> {
-    const ask = (url: string) => api.request<Groups>({ method: 'GET', url, accept });
-    const lists = await Promise.all([ask('/api'), ask('/apis')]);
+    const fetchGroups = (url: string) =>
+      api.request<APIGroupDiscoveryList>({ method: 'GET', url, accept });
+    const lists = await Promise.all([fetchGroups('/api'), fetchGroups('/apis')]);
     const kinds = lists.flatMap((list) => list?.items ?? []).flatMap(listKinds);
     return new KnownKinds(new Map(kinds));
   }
@@ -53,27 +54,30 @@ export class KnownKinds {
     return this.#find(object)?.namespaced ?? true;
   }
 
-  /** The URL of an object, or with `all` that of its list. */
-  urlOf(object: ReleaseObject, all: 'one' | 'all' = 'one'): string {
-    const { root, resource, namespaced } = this.#find(object)!;
+  /** Returns the URL of an object, or the URL of its collection if `target` is `all`. */
+  urlOf(object: ReleaseObject, target: 'one' | 'all' = 'one'): string {
+    const { basePath, resource, namespaced } = this.#find(object)!;
     const { namespace, name } = object.metadata;
-    const place = namespaced ? `/namespaces/${namespace}` : '';
-    return `${root}${place}/${resource}${all === 'one' ? `/${name}` : ''}`;
+    const namespacePath = namespaced ? `/namespaces/${namespace}` : '';
+    return `${basePath}${namespacePath}/${resource}${target === 'one' ? `/${name}` : ''}`;
   }
 
-  #find({ apiVersion, kind }: ReleaseObject): Kind | undefined {
+  #find({ apiVersion, kind }: ReleaseObject): KindEndpoint | undefined {
     return this.#kinds.get(`${apiVersion}/${kind}`);
   }
 }
 
-function listKinds({ metadata, versions }: Groups['items'][number]): [string, Kind][] {
+function listKinds({
+  metadata,
+  versions,
+}: APIGroupDiscoveryList['items'][number]): [string, KindEndpoint][] {
   return versions.flatMap(({ version, resources = [] }) =>
-    resources.map(({ resource, scope, responseKind }): [string, Kind] => {
+    resources.map(({ resource, scope, responseKind }): [string, KindEndpoint] => {
       const apiVersion = metadata.name ? `${metadata.name}/${version}` : version;
-      const root = groupOf({ apiVersion }) ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
+      const basePath = groupOf({ apiVersion }) ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
       return [
         `${apiVersion}/${responseKind.kind}`,
-        { root, resource, namespaced: scope === 'Namespaced' },
+        { basePath, resource, namespaced: scope === 'Namespaced' },
       ];
     }),
   );

@@ -1,11 +1,11 @@
 import { groupOf, type ReleaseObject } from 'course/kit';
 import type { RenderedObject } from '../charts/render-chart.ts';
 import type { KnownKinds } from '../cluster/known-kinds.ts';
-import { readYaml, writeYaml } from '../yaml/yaml.ts';
+import { formatYaml, parseYamlDocuments } from '../yaml/yaml.ts';
 import type { Release } from './release.ts';
 
-/** What others need comes first. Upstream: helm pkg/release/v1/util/kind_sorter.go. */
-const order = [
+/** Kinds that others depend on come first. Upstream: helm pkg/release/v1/util/kind_sorter.go. */
+const installOrder = [
   'PriorityClass',
   'Namespace',
   'NetworkPolicy',
@@ -38,37 +38,43 @@ const order = [
   'APIService',
 ];
 
-/** Brings objects into the order in which they are created. */
-export function sortObjects(objects: readonly RenderedObject[]): RenderedObject[] {
-  const placeOf = ({ object: { kind = '' } }: RenderedObject) =>
-    order.includes(kind) ? order.indexOf(kind) : order.length;
-  return objects.toSorted((a, b) => placeOf(a) - placeOf(b));
+/** Sorts objects into the order in which they are created. */
+export function sortByInstallOrder(objects: readonly RenderedObject[]): RenderedObject[] {
+  const rankOf = ({ object: { kind = '' } }: RenderedObject) =>
+    installOrder.includes(kind) ? installOrder.indexOf(kind) : installOrder.length;
+  return objects.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** Objects as Helm shows and stores them. */
-export function writeManifest(objects: readonly RenderedObject[]): string {
+/** Formats objects as the multi-document YAML that Helm prints and stores. */
+export function formatManifest(objects: readonly RenderedObject[]): string {
   return objects
-    .map(({ source, object }) => `---\n# Source: ${source}\n${writeYaml(object)}\n`)
+    .map(({ source, object }) => `---\n# Source: ${source}\n${formatYaml(object)}\n`)
     .join('');
 }
 
-/** All objects that a release can have in the cluster: those of the revision that works, and of later ones that have failed. */
-export function readInstalled(revisions: readonly Release[], kinds: KnownKinds): ReleaseObject[] {
-  const place = revisions.findIndex(({ info }) => info.status === 'deployed');
-  const later = place < 0 ? revisions : revisions.slice(0, place + 1);
+/**
+ * Lists every object that a release may have in the cluster: those of the deployed revision and of
+ * any failed revisions after it.
+ */
+export function listInstalledObjects(
+  revisions: readonly Release[],
+  kinds: KnownKinds,
+): ReleaseObject[] {
+  const deployedIndex = revisions.findIndex(({ info }) => info.status === 'deployed');
+  const sinceDeployed = deployedIndex < 0 ? revisions : revisions.slice(0, deployedIndex + 1);
   const objects = new Map<string, ReleaseObject>();
-  // The newest first, so that in the end the revision that works counts.
-  for (const { manifest, namespace } of later)
-    for (const each of readYaml('the last release', manifest) as ReleaseObject[]) {
-      const object = placeObject(each, kinds, namespace);
+  // Revisions are sorted newest first, so the deployed revision comes last and wins.
+  for (const { manifest, namespace } of sinceDeployed)
+    for (const document of parseYamlDocuments('the last release', manifest) as ReleaseObject[]) {
+      const object = withDefaultNamespace(document, kinds, namespace);
       const { metadata, kind } = object;
       objects.set(`${groupOf(object)}/${kind}/${metadata.namespace}/${metadata.name}`, object);
     }
   return [...objects.values()];
 }
 
-/** With the namespace of its release, if its kind has namespaces and it names no other one. */
-export function placeObject(
+/** Sets the release's namespace on a namespaced object that doesn't specify one. */
+export function withDefaultNamespace(
   object: ReleaseObject,
   kinds: KnownKinds,
   namespace: string,

@@ -1,7 +1,7 @@
 import type { JsonObject } from 'course/kit';
 import type { LoadedChart } from '../charts/loaded-chart.ts';
 
-/** A release as Helm stores it, one for each revision. Times are as in RFC 3339. */
+/** One revision of a release, in Helm's storage format. Timestamps use RFC 3339. */
 export interface Release {
   readonly name: string;
   readonly namespace: string;
@@ -14,34 +14,38 @@ export interface Release {
     readonly status: ReleaseStatus;
     readonly notes: string;
   };
-  /** Helm also stores the templates; the course does not need them again. */
+  /** Helm also stores the templates, but we never need them again. */
   readonly chart: {
     readonly metadata: JsonObject;
     readonly values: JsonObject;
     readonly templates: readonly [];
   };
-  /** The user's own values. */
+  /** The values supplied by the user. */
   readonly config: JsonObject;
-  /** All objects as YAML. */
+  /** All rendered objects as YAML. */
   readonly manifest: string;
 }
 
-/** `superseded`: a newer revision took its place. */
+/** `superseded` means that a newer revision has replaced this one. */
 type ReleaseStatus = 'deployed' | 'superseded' | 'failed';
 
-/** What a new revision is made of. */
-export interface ReleaseFacts extends Pick<Release, 'name' | 'namespace' | 'config' | 'manifest'> {
+/** The inputs for a new revision. */
+export interface ReleaseOptions
+  extends Pick<Release, 'name' | 'namespace' | 'config' | 'manifest'> {
   readonly revision: number;
   readonly notes: string;
   readonly chart: Pick<LoadedChart, 'metadata' | 'values'>;
-  /** Of an earlier revision, if there is one. */
+  /** The `info` of an earlier revision, if there is one. */
   readonly first: Release['info'] | undefined;
 }
 
-/** A revision that was just installed, or with a problem one that failed. */
-export function makeRelease(
-  { revision, notes, chart, first, name, namespace, config, manifest }: ReleaseFacts,
-  problem?: string,
+/**
+ * Creates the record of a revision that was just installed. With `errorMessage`, the revision is
+ * marked as failed.
+ */
+export function createRelease(
+  { revision, notes, chart, first, name, namespace, config, manifest }: ReleaseOptions,
+  errorMessage?: string,
 ): Release {
   const now = new Date().toISOString();
   return {
@@ -54,8 +58,8 @@ export function makeRelease(
       first_deployed: first?.first_deployed ?? now,
       last_deployed: now,
       deleted: '',
-      description: problem ?? (first ? 'Upgrade complete' : 'Install complete'),
-      status: problem === undefined ? 'deployed' : 'failed',
+      description: errorMessage ?? (first ? 'Upgrade complete' : 'Install complete'),
+      status: errorMessage === undefined ? 'deployed' : 'failed',
       notes,
     },
     chart: { metadata: chart.metadata, values: chart.values, templates: [] },

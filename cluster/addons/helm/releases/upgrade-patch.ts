@@ -1,38 +1,46 @@
 import { isObject, type JsonObject, type PatchSchema } from 'course/kit';
 
 /**
- * The patch that brings an object from one release to the next. It names all that the new release says, and deletes what only the
- * old one said. So whatever others have added to the object in the meantime stays.
+ * Creates the patch that upgrades an object from one release to the next. The patch sets every
+ * field in the new release and deletes those that only the old release had, so fields that others
+ * have added in the meantime are preserved.
  *
- * Upstream: apimachinery pkg/util/strategicpatch/patch.go, CreateThreeWayMergePatch. Without a schema it is a JSON merge patch.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, CreateThreeWayMergePatch. Without a
+ * schema, the result is a JSON merge patch.
  */
-export function upgradePatch(from: JsonObject, to: JsonObject, schema?: PatchSchema): JsonObject {
+export function createUpgradePatch(
+  from: JsonObject,
+  to: JsonObject,
+  schema?: PatchSchema,
+): JsonObject {
   const patch = new Map(Object.entries(to));
-  for (const [name, old] of Object.entries(from)) {
-    const now = patch.get(name);
+  for (const [name, oldValue] of Object.entries(from)) {
+    const newValue = patch.get(name);
     const field = schema?.get(name);
-    if (now === undefined) patch.set(name, null);
-    else if (isObject(old) && isObject(now)) patch.set(name, upgradePatch(old, now, field?.fields));
-    else if (Array.isArray(old) && Array.isArray(now) && field?.strategy === 'merge') {
-      const gone = old.filter((value) => !now.includes(value));
-      if (field.mergeKey) patch.set(name, patchEntries(old, now, field.mergeKey, field.fields));
-      else if (gone.length > 0) patch.set(`$deleteFromPrimitiveList/${name}`, gone);
+    if (newValue === undefined) patch.set(name, null);
+    else if (isObject(oldValue) && isObject(newValue))
+      patch.set(name, createUpgradePatch(oldValue, newValue, field?.fields));
+    else if (Array.isArray(oldValue) && Array.isArray(newValue) && field?.strategy === 'merge') {
+      const removed = oldValue.filter((value) => !newValue.includes(value));
+      if (field.mergeKey)
+        patch.set(name, createListPatch(oldValue, newValue, field.mergeKey, field.fields));
+      else if (removed.length > 0) patch.set(`$deleteFromPrimitiveList/${name}`, removed);
     }
   }
   return Object.fromEntries(patch);
 }
 
-function patchEntries(
-  old: readonly JsonObject[],
-  now: readonly JsonObject[],
-  key: string,
+function createListPatch(
+  oldEntries: readonly JsonObject[],
+  newEntries: readonly JsonObject[],
+  mergeKey: string,
   schema: PatchSchema | undefined,
 ): JsonObject[] {
   const find = (entries: readonly JsonObject[], entry: JsonObject) =>
-    entries.find((each) => each[key] === entry[key]);
-  const gone = old.filter((entry) => !find(now, entry));
+    entries.find((each) => each[mergeKey] === entry[mergeKey]);
+  const removed = oldEntries.filter((entry) => !find(newEntries, entry));
   return [
-    ...now.map((entry) => upgradePatch(find(old, entry) ?? {}, entry, schema)),
-    ...gone.map((entry) => ({ [key]: entry[key], $patch: 'delete' })),
+    ...newEntries.map((entry) => createUpgradePatch(find(oldEntries, entry) ?? {}, entry, schema)),
+    ...removed.map((entry) => ({ [mergeKey]: entry[mergeKey], $patch: 'delete' })),
   ];
 }

@@ -1,20 +1,20 @@
 import { isObject } from 'course/kit';
-import { functions } from './functions/functions.ts';
-import type { Command, Operand, Pipe } from './nodes.ts';
-import { type Place, TemplateError } from './template-error.ts';
-import { isEmpty, printValue } from './values.ts';
+import { templateFunctions } from './functions/functions.ts';
+import type { Command, Operand, Pipeline } from './nodes.ts';
+import { type SourcePosition, TemplateError } from './template-error.ts';
+import { formatTemplateValue, isEmpty } from './values.ts';
 import type { Variables } from './variables.ts';
 
-/** What a template sees: `.`, and its variables. */
+/** The data visible to a template: the current value (`.`) and the variables. */
 export interface Scope {
   readonly dot: unknown;
   readonly variables: Variables;
 }
 
-/** Fills another template. */
-type Include = (name: string, dot: unknown, at: Place) => string;
+/** Renders another template. */
+type Include = (name: string, dot: unknown, at: SourcePosition) => string;
 
-/** Finds the values that actions mean. */
+/** Evaluates the pipelines in template actions (`{{ ... }}`). */
 export class Evaluator {
   readonly #include: Include;
 
@@ -22,96 +22,123 @@ export class Evaluator {
     this.#include = include;
   }
 
-  /** Throws TemplateError. */
-  evaluate({ variables: names, isNew, commands, at }: Pipe, scope: Scope): unknown {
-    const [first, ...others] = commands;
-    let value = this.#run(first!, [], scope, at);
-    for (const command of others) value = this.#run(command, [value], scope, at);
+  /**
+   * Returns the pipeline's value and assigns it to the pipeline's variables. Throws TemplateError.
+   */
+  evaluate({ variables: names, isDeclaration, commands, at }: Pipeline, scope: Scope): unknown {
+    const [first, ...laterCommands] = commands;
+    let value = this.#evalCommand(first!, [], scope, at);
+    for (const command of laterCommands) value = this.#evalCommand(command, [value], scope, at);
     for (const name of names)
-      if (isNew) scope.variables.declare(name, value);
-      else if (!scope.variables.assign(name, value)) throw noVariable(name, at);
+      if (isDeclaration) scope.variables.declare(name, value);
+      else if (!scope.variables.assign(name, value)) throw undefinedVariableError(name, at);
     return value;
   }
 
-  /** `piped` is the result of the command before it: the last argument. */
-  #run([first, ...rest]: Command, piped: unknown[], scope: Scope, at: Place): unknown {
-    if (first!.kind === 'function') return this.#call(first!.name, rest, piped, scope, at);
-    const value = this.#find(first!, scope, at);
-    const isCalled = rest.length + piped.length > 0;
-    if (!isCalled) return value;
+  /** `piped` holds the previous command's result, which becomes the last argument. */
+  #evalCommand(
+    [first, ...rest]: Command,
+    piped: unknown[],
+    scope: Scope,
+    at: SourcePosition,
+  ): unknown {
+    if (first!.kind === 'function') return this.#evalCall(first!.name, rest, piped, scope, at);
+    const value = this.#evalOperand(first!, scope, at);
+    const hasArguments = rest.length + piped.length > 0;
+    if (!hasArguments) return value;
     if (typeof value !== 'function') throw new TemplateError(at, 'only functions take arguments');
-    return value(...rest.map((each) => this.#find(each, scope, at)), ...piped);
+    return value(...rest.map((each) => this.#evalOperand(each, scope, at)), ...piped);
   }
 
-  #call(name: string, operands: Command, piped: unknown[], scope: Scope, at: Place): unknown {
-    if (name === 'and' || name === 'or') return this.#decide(name, operands, piped, scope, at);
-    const given = [...operands.map((each) => this.#find(each, scope, at)), ...piped];
-    if (name === 'include') return this.#include(printValue(given[0]), given[1], at);
-    const run = functions.get(name);
-    if (!run) throw new TemplateError(at, `the course doesn't support the function "${name}"`);
-    if (given.length < run.length)
+  #evalCall(
+    name: string,
+    operands: Command,
+    piped: unknown[],
+    scope: Scope,
+    at: SourcePosition,
+  ): unknown {
+    if (name === 'and' || name === 'or')
+      return this.#evalShortCircuit(name, operands, piped, scope, at);
+    const args = [...operands.map((each) => this.#evalOperand(each, scope, at)), ...piped];
+    if (name === 'include') return this.#include(formatTemplateValue(args[0]), args[1], at);
+    const fn = templateFunctions.get(name);
+    if (!fn) throw new TemplateError(at, `the course doesn't support the function "${name}"`);
+    if (args.length < fn.length)
       throw new TemplateError(
         at,
-        `"${name}" expects ${run.length} arguments, but got ${given.length}`,
+        `"${name}" expects ${fn.length} arguments, but got ${args.length}`,
       );
     try {
-      return run(...given);
+      return fn(...args);
     } catch (error) {
       throw new TemplateError(at, (error as Error).message);
     }
   }
 
-  /** They look at no more values than they need. */
-  #decide(name: string, operands: Command, piped: unknown[], scope: Scope, at: Place): unknown {
+  /** Evaluates `and` or `or`, stopping as soon as the result is known. */
+  #evalShortCircuit(
+    name: string,
+    operands: Command,
+    piped: unknown[],
+    scope: Scope,
+    at: SourcePosition,
+  ): unknown {
     let value: unknown;
     for (const operand of operands) {
-      value = this.#find(operand, scope, at);
+      value = this.#evalOperand(operand, scope, at);
       if (isEmpty(value) === (name === 'and')) return value;
     }
     return piped.length > 0 ? piped[0] : value;
   }
 
-  #find(operand: Operand, scope: Scope, at: Place): unknown {
+  #evalOperand(operand: Operand, scope: Scope, at: SourcePosition): unknown {
     switch (operand.kind) {
       case 'value':
         return operand.value;
       case 'dot':
         return scope.dot;
       case 'variable':
-        if (!scope.variables.has(operand.name)) throw noVariable(operand.name, at);
+        if (!scope.variables.has(operand.name)) throw undefinedVariableError(operand.name, at);
         return scope.variables.get(operand.name);
       case 'pipe':
         return this.evaluate(operand.pipe, scope);
       case 'function':
-        return this.#call(operand.name, [], [], scope, at);
+        return this.#evalCall(operand.name, [], [], scope, at);
       case 'fields':
-        return findField(this.#find(operand.of, scope, at), operand, at);
+        return resolveFields(this.#evalOperand(operand.of, scope, at), operand, at);
     }
   }
 }
 
-/** A missing field is nothing, but nothing has no fields. */
-function findField(start: unknown, operand: Operand & { kind: 'fields' }, at: Place): unknown {
+/**
+ * Resolves a field chain such as `.a.b`. A missing field is undefined, but reading a field of
+ * anything other than a map is an error.
+ */
+function resolveFields(
+  start: unknown,
+  operand: Operand & { kind: 'fields' },
+  at: SourcePosition,
+): unknown {
   let value = start;
   for (const [index, name] of operand.names.entries()) {
     if (!isObject(value)) {
-      const before = `${nameOf(operand.of)}${operand.names
+      const path = `${formatOperand(operand.of)}${operand.names
         .slice(0, index)
         .map((each) => `.${each}`)
         .join('')}`;
-      const found = value === undefined || value === null ? "isn't set" : "isn't a map";
-      throw new TemplateError(at, `${before || '.'} ${found}, so it has no field "${name}"`);
+      const problem = value === undefined || value === null ? "isn't set" : "isn't a map";
+      throw new TemplateError(at, `${path || '.'} ${problem}, so it has no field "${name}"`);
     }
     value = Object.hasOwn(value, name) ? value[name] : undefined;
   }
   return value;
 }
 
-function nameOf(operand: Operand): string {
+function formatOperand(operand: Operand): string {
   if (operand.kind === 'variable') return operand.name;
   return operand.kind === 'pipe' ? '(...)' : '';
 }
 
-function noVariable(name: string, at: Place): TemplateError {
+function undefinedVariableError(name: string, at: SourcePosition): TemplateError {
   return new TemplateError(at, `the variable ${name} isn't defined`);
 }

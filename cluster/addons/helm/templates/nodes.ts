@@ -1,35 +1,40 @@
-import type { Place } from './template-error.ts';
+import type { SourcePosition } from './template-error.ts';
 
-/** A piece of a template that has been read. */
+/** A node in the syntax tree of a Go template. */
 export type Node =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'print'; readonly pipe: Pipe }
-  | { readonly kind: 'if' | 'with' | 'range'; readonly choices: readonly Choice[] }
-  | { readonly kind: 'template'; readonly name: string; readonly pipe?: Pipe; readonly at: Place };
+  | { readonly kind: 'print'; readonly pipe: Pipeline }
+  | { readonly kind: 'if' | 'with' | 'range'; readonly branches: readonly Branch[] }
+  | {
+      readonly kind: 'template';
+      readonly name: string;
+      readonly pipe?: Pipeline;
+      readonly at: SourcePosition;
+    };
 
-/** A body, and when it has its turn. Without a pipe it is the `else`. */
-export interface Choice {
-  readonly pipe?: Pipe;
+/** One branch of an `if`, `with` or `range`. The `else` branch has no `pipe`. */
+export interface Branch {
+  readonly pipe?: Pipeline;
   readonly body: readonly Node[];
 }
 
-/** `$x := .Values.name | default "web" | quote` */
-export interface Pipe {
-  /** Which variables get the value. */
+/** A pipeline such as `$x := .Values.name | default "web" | quote`. */
+export interface Pipeline {
+  /** The variables that receive the result. */
   readonly variables: readonly string[];
-  /** `:=` makes new variables, `=` changes old ones. */
-  readonly isNew: boolean;
+  /** True for `:=`, which declares variables, and false for `=`, which assigns to existing ones. */
+  readonly isDeclaration: boolean;
   readonly commands: readonly Command[];
-  readonly at: Place;
+  readonly at: SourcePosition;
 }
 
-/** A value, or a function with its arguments. */
+/** A value, or a function followed by its arguments. */
 export type Command = readonly Operand[];
 
-/** What stands between two blanks. */
+/** One of the space-separated elements of a command. */
 export type Operand =
   | { readonly kind: 'value'; readonly value: unknown }
   | { readonly kind: 'dot' }
   | { readonly kind: 'variable' | 'function'; readonly name: string }
-  | { readonly kind: 'pipe'; readonly pipe: Pipe }
+  | { readonly kind: 'pipe'; readonly pipe: Pipeline }
   | { readonly kind: 'fields'; readonly of: Operand; readonly names: readonly string[] };

@@ -1,6 +1,6 @@
-import { isFunction } from './functions/functions.ts';
-import type { Command, Operand, Pipe } from './nodes.ts';
-import { type Place, TemplateError } from './template-error.ts';
+import { isTemplateFunction } from './functions/functions.ts';
+import type { Command, Operand, Pipeline } from './nodes.ts';
+import { type SourcePosition, TemplateError } from './template-error.ts';
 import type { Token } from './tokens.ts';
 
 const constants = new Map<string, unknown>([
@@ -9,13 +9,13 @@ const constants = new Map<string, unknown>([
   ['nil', null],
 ]);
 
-/** Reads the tokens of an action as values and functions. */
-export class PipeReader {
+/** Parses the tokens of a template action into a pipeline. */
+export class PipelineParser {
   readonly #tokens: readonly Token[];
-  readonly #at: Place;
+  readonly #at: SourcePosition;
   #next = 0;
 
-  constructor(tokens: readonly Token[], at: Place) {
+  constructor(tokens: readonly Token[], at: SourcePosition) {
     this.#tokens = tokens;
     this.#at = at;
   }
@@ -24,75 +24,75 @@ export class PipeReader {
     return this.#next >= this.#tokens.length;
   }
 
-  /** The whole rest is one pipe. */
-  readAll(): Pipe {
-    const pipe = this.#readPipe();
-    if (!this.isAtEnd) throw this.#unexpected();
+  /** Parses all remaining tokens as one pipeline. */
+  parseAll(): Pipeline {
+    const pipe = this.#parsePipeline();
+    if (!this.isAtEnd) throw this.#unexpectedTokenError();
     return pipe;
   }
 
-  /** A text in quotes. */
-  readName(): string {
+  /** Parses a quoted template name. */
+  parseName(): string {
     const token = this.#tokens[this.#next++];
     if (token?.kind === 'text') return token.text;
     throw new TemplateError(this.#at, 'expected a quoted name');
   }
 
-  /** Takes the next word if it is this one. */
-  takeWord(word: string): boolean {
+  /** Consumes the next token if it is `word`, and returns whether it did. */
+  acceptWord(word: string): boolean {
     const token = this.#tokens[this.#next];
-    const isIt = token?.kind === 'word' && token.text === word;
-    if (isIt) this.#next++;
-    return isIt;
+    const matches = token?.kind === 'word' && token.text === word;
+    if (matches) this.#next++;
+    return matches;
   }
 
-  #readPipe(): Pipe {
+  #parsePipeline(): Pipeline {
     const at = this.#tokens[this.#next]?.at ?? this.#at;
-    const { variables, isNew } = this.#readVariables();
-    const commands: Command[] = [this.#readCommand()];
-    while (this.#take('|')) commands.push(this.#readCommand());
-    return { variables, isNew, commands, at };
+    const { variables, isDeclaration } = this.#parseVariables();
+    const commands: Command[] = [this.#parseCommand()];
+    while (this.#acceptSymbol('|')) commands.push(this.#parseCommand());
+    return { variables, isDeclaration, commands, at };
   }
 
-  /** `$x :=`, `$key, $value :=`, `$x =` */
-  #readVariables(): Pick<Pipe, 'variables' | 'isNew'> {
+  /** Parses a leading `$x :=`, `$key, $value :=` or `$x =`. */
+  #parseVariables(): Pick<Pipeline, 'variables' | 'isDeclaration'> {
     const start = this.#next;
     const variables: string[] = [];
     do {
       const token = this.#tokens[this.#next++];
       if (token?.kind !== 'variable') break;
       variables.push(token.text);
-    } while (this.#take(','));
+    } while (this.#acceptSymbol(','));
     if (variables.length > 0) {
-      if (this.#take(':=')) return { variables, isNew: true };
-      if (this.#take('=')) return { variables, isNew: false };
+      if (this.#acceptSymbol(':=')) return { variables, isDeclaration: true };
+      if (this.#acceptSymbol('=')) return { variables, isDeclaration: false };
     }
     this.#next = start;
-    return { variables: [], isNew: true };
+    return { variables: [], isDeclaration: true };
   }
 
-  #readCommand(): Command {
+  #parseCommand(): Command {
     const operands: Operand[] = [];
     for (;;) {
       const token = this.#tokens[this.#next];
       if (!token || (token.kind === 'sign' && !'(.'.includes(token.text))) break;
-      operands.push(this.#readOperand());
+      operands.push(this.#parseOperand());
     }
-    if (operands.length === 0) throw this.#unexpected();
+    if (operands.length === 0) throw this.#unexpectedTokenError();
     return operands;
   }
 
-  #readOperand(): Operand {
-    let operand = this.#readPlain(this.#tokens[this.#next++]!);
+  #parseOperand(): Operand {
+    let operand = this.#parseTerm(this.#tokens[this.#next++]!);
     for (;;) {
       const token = this.#tokens[this.#next];
-      if (token?.kind !== 'fields' || !token.isGlued || operand.kind === 'value') return operand;
+      if (token?.kind !== 'fields' || !token.isAdjacent || operand.kind === 'value') return operand;
       this.#next++;
       operand = { kind: 'fields', of: operand, names: token.text.slice(1).split('.') };
     }
   }
 
-  #readPlain({ kind, text }: Token): Operand {
+  #parseTerm({ kind, text }: Token): Operand {
     if (kind === 'text') return { kind: 'value', value: text };
     if (kind === 'number') return { kind: 'value', value: Number(text) };
     if (kind === 'variable') return { kind, name: text };
@@ -102,22 +102,22 @@ export class PipeReader {
         ? { kind: 'value', value: constants.get(text) }
         : { kind: 'function', name: text };
     if (text === '.') return { kind: 'dot' };
-    const pipe = this.#readPipe();
-    if (!this.#take(')')) throw this.#unexpected();
+    const pipe = this.#parsePipeline();
+    if (!this.#acceptSymbol(')')) throw this.#unexpectedTokenError();
     return { kind: 'pipe', pipe };
   }
 
-  #take(sign: string): boolean {
+  #acceptSymbol(symbol: string): boolean {
     const token = this.#tokens[this.#next];
-    const isIt = token?.kind === 'sign' && token.text === sign;
-    if (isIt) this.#next++;
-    return isIt;
+    const matches = token?.kind === 'sign' && token.text === symbol;
+    if (matches) this.#next++;
+    return matches;
   }
 
-  #unexpected(): TemplateError {
+  #unexpectedTokenError(): TemplateError {
     const [first] = this.#tokens;
-    // A typing error such as `rnage $x := ...` is a function for the reader.
-    if (first?.kind === 'word' && !constants.has(first.text) && !isFunction(first.text))
+    // A misspelled keyword, as in `rnage $x := ...`, parses as a function call.
+    if (first?.kind === 'word' && !constants.has(first.text) && !isTemplateFunction(first.text))
       return new TemplateError(first.at, `the course doesn't support the function "${first.text}"`);
     const token = this.#tokens[this.#next];
     if (token) return new TemplateError(token.at, `unexpected ${token.text}`);

@@ -1,91 +1,100 @@
-import type { Choice, Node } from './nodes.ts';
-import { PipeReader } from './read-pipe.ts';
-import { type Piece, splitTemplate } from './split-template.ts';
-import { type Place, TemplateError } from './template-error.ts';
+import type { Branch, Node } from './nodes.ts';
+import { PipelineParser } from './read-pipe.ts';
+import { type Segment, splitTemplate } from './split-template.ts';
+import { type SourcePosition, TemplateError } from './template-error.ts';
 
-/** The bodies that a file defines, by their names. The file itself has its own name. */
-export type Definitions = ReadonlyMap<string, readonly Node[]>;
+/** Parsed templates by name. A file's top-level content is stored under the file's name. */
+export type NamedTemplates = ReadonlyMap<string, readonly Node[]>;
 
-/** Reads a file of `templates/`. Throws TemplateError with the place of what it does not know. */
-export function readTemplate(file: string, template: string): Definitions {
-  return new TemplateReader(file, splitTemplate(file, template)).read();
+/**
+ * Parses a file from `templates/`. Throws a TemplateError with the position of any invalid or
+ * unsupported syntax.
+ */
+export function parseTemplate(file: string, template: string): NamedTemplates {
+  return new TemplateParser(file, splitTemplate(file, template)).parse();
 }
 
-/** An action that begins or ends something. */
-interface Mark {
-  readonly word: 'else' | 'end';
-  readonly reader: PipeReader;
-  readonly at: Place;
+/** The `else` or `end` action that terminates a body. */
+interface Terminator {
+  readonly keyword: 'else' | 'end';
+  readonly parser: PipelineParser;
+  readonly at: SourcePosition;
 }
 
-class TemplateReader {
+class TemplateParser {
   readonly #file: string;
-  readonly #pieces: readonly Piece[];
+  readonly #segments: readonly Segment[];
   readonly #definitions = new Map<string, readonly Node[]>();
   #next = 0;
 
-  constructor(file: string, pieces: readonly Piece[]) {
+  constructor(file: string, segments: readonly Segment[]) {
     this.#file = file;
-    this.#pieces = pieces;
+    this.#segments = segments;
   }
 
-  read(): Definitions {
-    const { body, mark } = this.#readBody();
-    if (mark) throw new TemplateError(mark.at, `this "${mark.word}" doesn't belong to any block`);
+  parse(): NamedTemplates {
+    const { body, terminator } = this.#parseBody();
+    if (terminator)
+      throw new TemplateError(
+        terminator.at,
+        `this "${terminator.keyword}" doesn't belong to any block`,
+      );
     return this.#definitions.set(this.#file, body);
   }
 
-  /** Reads up to an `else` or `end`, or to the end of the file. */
-  #readBody(): { body: Node[]; mark?: Mark } {
+  /** Parses up to the next `else` or `end`, or to the end of the file. */
+  #parseBody(): { body: Node[]; terminator?: Terminator } {
     const body: Node[] = [];
-    while (this.#next < this.#pieces.length) {
-      const piece = this.#pieces[this.#next++]!;
-      if ('text' in piece) {
-        body.push({ kind: 'text', text: piece.text });
+    while (this.#next < this.#segments.length) {
+      const segment = this.#segments[this.#next++]!;
+      if ('text' in segment) {
+        body.push({ kind: 'text', text: segment.text });
         continue;
       }
-      const { tokens, at } = piece;
+      const { tokens, at } = segment;
       const [first] = tokens;
-      const word = first?.kind === 'word' ? first.text : '';
-      const rest = new PipeReader(tokens.slice(1), at);
-      if (word === 'end' || word === 'else') return { body, mark: { word, reader: rest, at } };
-      if (word === 'if' || word === 'with' || word === 'range')
-        body.push({ kind: word, choices: this.#readChoices(word, rest, at) });
-      else if (word === 'define') this.#define(rest.readName(), at);
-      else if (word === 'template') body.push(readCall(rest, at));
-      else if (['block', 'break', 'continue'].includes(word))
-        throw new TemplateError(at, `the course doesn't support "${word}"`);
-      else body.push({ kind: 'print', pipe: new PipeReader(tokens, at).readAll() });
+      const keyword = first?.kind === 'word' ? first.text : '';
+      const rest = new PipelineParser(tokens.slice(1), at);
+      if (keyword === 'end' || keyword === 'else')
+        return { body, terminator: { keyword, parser: rest, at } };
+      if (keyword === 'if' || keyword === 'with' || keyword === 'range')
+        body.push({ kind: keyword, branches: this.#parseBranches(keyword, rest, at) });
+      else if (keyword === 'define') this.#parseDefine(rest.parseName(), at);
+      else if (keyword === 'template') body.push(parseTemplateCall(rest, at));
+      else if (['block', 'break', 'continue'].includes(keyword))
+        throw new TemplateError(at, `the course doesn't support "${keyword}"`);
+      else body.push({ kind: 'print', pipe: new PipelineParser(tokens, at).parseAll() });
     }
     return { body };
   }
 
-  #readChoices(word: string, reader: PipeReader, at: Place): Choice[] {
-    const pipe = reader.readAll();
-    const { body, mark } = this.#readBody();
-    if (!mark) throw new TemplateError(at, `this "${word}" has no "end"`);
-    const choice = { pipe, body };
-    if (mark.word === 'end') return [choice];
-    if (!mark.reader.isAtEnd) return [choice, ...this.#readElseIf(word, mark)];
-    const last = this.#readBody();
-    if (last.mark?.word !== 'end') throw new TemplateError(at, `this "${word}" has no "end"`);
-    return [choice, { body: last.body }];
+  #parseBranches(keyword: string, parser: PipelineParser, at: SourcePosition): Branch[] {
+    const pipe = parser.parseAll();
+    const { body, terminator } = this.#parseBody();
+    if (!terminator) throw new TemplateError(at, `this "${keyword}" has no "end"`);
+    const branch = { pipe, body };
+    if (terminator.keyword === 'end') return [branch];
+    if (!terminator.parser.isAtEnd) return [branch, ...this.#parseElseIf(keyword, terminator)];
+    const elseBranch = this.#parseBody();
+    if (elseBranch.terminator?.keyword !== 'end')
+      throw new TemplateError(at, `this "${keyword}" has no "end"`);
+    return [branch, { body: elseBranch.body }];
   }
 
-  #readElseIf(word: string, { reader, at }: Mark): Choice[] {
-    if (word === 'range' || !reader.takeWord(word))
-      throw new TemplateError(at, `only "${word}" can follow "else", and never in a "range"`);
-    return this.#readChoices(word, reader, at);
+  #parseElseIf(keyword: string, { parser, at }: Terminator): Branch[] {
+    if (keyword === 'range' || !parser.acceptWord(keyword))
+      throw new TemplateError(at, `only "${keyword}" can follow "else", and never in a "range"`);
+    return this.#parseBranches(keyword, parser, at);
   }
 
-  #define(name: string, at: Place): void {
-    const { body, mark } = this.#readBody();
-    if (mark?.word !== 'end') throw new TemplateError(at, `this "define" has no "end"`);
+  #parseDefine(name: string, at: SourcePosition): void {
+    const { body, terminator } = this.#parseBody();
+    if (terminator?.keyword !== 'end') throw new TemplateError(at, `this "define" has no "end"`);
     this.#definitions.set(name, body);
   }
 }
 
-function readCall(reader: PipeReader, at: Place): Node {
-  const name = reader.readName();
-  return { kind: 'template', name, at, ...(!reader.isAtEnd && { pipe: reader.readAll() }) };
+function parseTemplateCall(parser: PipelineParser, at: SourcePosition): Node {
+  const name = parser.parseName();
+  return { kind: 'template', name, at, ...(!parser.isAtEnd && { pipe: parser.parseAll() }) };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readTemplate } from './read-template.ts';
+import { parseTemplate } from './read-template.ts';
 import { TemplateRenderer } from './render-template.ts';
 
 const dot = {
@@ -16,10 +16,10 @@ const dot = {
   },
   Api: { Has: (name: string) => name === 'apps/v1' },
 };
-const fill = (template: string) =>
-  new TemplateRenderer(readTemplate('t.yaml', template)).render('t.yaml', dot);
+const render = (template: string) =>
+  new TemplateRenderer(parseTemplate('t.yaml', template)).render('t.yaml', dot);
 
-describe('a template', () => {
+describe('template rendering', () => {
   it.each([
     ['plain { text }', 'plain { text }'],
     ['a {{ .Values.name }} b', 'a web b'],
@@ -52,8 +52,8 @@ describe('a template', () => {
     ['{{ (index .Values.list 1) }}{{ (.Values.deep).er.est }}', 'bfound'],
     ['{{ .Api.Has "apps/v1" }}{{ .Api.Has "x" }}', 'truefalse'],
     ['{{ and 1 0 (fail "no") }}{{ or "" "x" (fail "no") }}', '0x'],
-  ])('%j gives %j', (template, text) => {
-    expect(fill(template)).toBe(text);
+  ])('renders %j as %j', (template, text) => {
+    expect(render(template)).toBe(text);
   });
 
   it.each([
@@ -84,12 +84,12 @@ describe('a template', () => {
     ['{{ required "name it" .Values.nothing }}', 't.yaml, line 1: name it'],
     ['{{ nindent 4 }}', '"nindent" expects 2 arguments, but got 1'],
     ['{{ 1 2 }}', 'only functions take arguments'],
-  ])('%j is refused', (template, problem) => {
-    expect(() => fill(template)).toThrow(problem);
+  ])('rejects %j', (template, problem) => {
+    expect(() => render(template)).toThrow(problem);
   });
 });
 
-describe('a function', () => {
+describe('template functions', () => {
   it.each([
     ['default "x" .Values.empty', 'x'],
     ['.Values.name | default "x"', 'web'],
@@ -122,7 +122,7 @@ describe('a function', () => {
     ['semverCompare "<1.9" "1.10"', 'false'],
     ['sha256sum "a" | trunc 8', 'ca978112'],
     ['add 1 2 | mul 3', '9'],
-  ])('%s gives %j', (action, text) => {
-    expect(fill(`{{ ${action} }}`)).toBe(text);
+  ])('%s returns %j', (action, text) => {
+    expect(render(`{{ ${action} }}`)).toBe(text);
   });
 });

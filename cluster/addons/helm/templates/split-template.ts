@@ -1,46 +1,49 @@
-import { type Place, TemplateError } from './template-error.ts';
-import { readTokens, type Token } from './tokens.ts';
+import { type SourcePosition, TemplateError } from './template-error.ts';
+import { type Token, tokenizeAction } from './tokens.ts';
 
-/** A template is text with actions in it. */
-export type Piece =
+/** A run of literal text, or the tokens of one action. */
+export type Segment =
   | { readonly text: string }
-  | { readonly tokens: readonly Token[]; readonly at: Place };
+  | { readonly tokens: readonly Token[]; readonly at: SourcePosition };
 
-/** Finds the actions, `{{ ... }}`. A `-` at their ends takes away the blanks and line ends next to it; comments are left out. */
-export function splitTemplate(file: string, template: string): Piece[] {
-  const pieces: Piece[] = [];
-  let place = 0;
+/**
+ * Splits a template into text and actions (`{{ ... }}`) and drops comments. A `-` at either end of
+ * an action trims the whitespace on that side.
+ */
+export function splitTemplate(file: string, template: string): Segment[] {
+  const segments: Segment[] = [];
+  let offset = 0;
   let trimsNext = false;
   const addText = (end: number, trimsEnd: boolean) => {
-    let text = template.slice(place, end);
+    let text = template.slice(offset, end);
     if (trimsNext) text = text.trimStart();
     if (trimsEnd) text = text.trimEnd();
-    if (text) pieces.push({ text });
+    if (text) segments.push({ text });
   };
   for (;;) {
-    const start = template.indexOf('{{', place);
+    const start = template.indexOf('{{', offset);
     if (start < 0) break;
     const at = { file, line: lineOf(template, start) };
     const trimsBefore = /^-\s/.test(template.slice(start + 2, start + 4));
     addText(start, trimsBefore);
-    const inside = start + (trimsBefore ? 3 : 2);
-    const comment = /^\s*\/\*[\s\S]*?\*\/\s*?(\s-)?\}\}/.exec(template.slice(inside));
+    const contentStart = start + (trimsBefore ? 3 : 2);
+    const comment = /^\s*\/\*[\s\S]*?\*\/\s*?(\s-)?\}\}/.exec(template.slice(contentStart));
     if (comment) {
       trimsNext = comment[1] !== undefined;
-      place = inside + comment[0].length;
+      offset = contentStart + comment[0].length;
       continue;
     }
-    const { tokens, end, trims } = readTokens(template, inside, (index) => ({
+    const { tokens, end, trims } = tokenizeAction(template, contentStart, (index) => ({
       file,
       line: lineOf(template, index),
     }));
     if (tokens.length === 0) throw new TemplateError(at, 'there is nothing between {{ and }}');
-    pieces.push({ tokens, at });
+    segments.push({ tokens, at });
     trimsNext = trims;
-    place = end;
+    offset = end;
   }
   addText(template.length, false);
-  return pieces;
+  return segments;
 }
 
 function lineOf(template: string, index: number): number {

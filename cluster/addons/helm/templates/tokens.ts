@@ -1,13 +1,16 @@
-import { type Place, TemplateError } from './template-error.ts';
+import { type SourcePosition, TemplateError } from './template-error.ts';
 
-/** A word or sign of an action. */
+/**
+ * A token in a template action. The kind `text` is a string literal, and `sign` is an operator or
+ * punctuation.
+ */
 export interface Token {
   readonly kind: 'text' | 'number' | 'word' | 'variable' | 'fields' | 'sign';
-  /** As it is meant: a text without its quotes, fields as `.a.b`. */
+  /** The token's value. Strings are unquoted, and fields look like `.a.b`. */
   readonly text: string;
-  /** Whether it follows the token before it without a blank: `(...).name`. */
-  readonly isGlued: boolean;
-  readonly at: Place;
+  /** True if no whitespace separates this token from the previous one, as in `(...).name`. */
+  readonly isAdjacent: boolean;
+  readonly at: SourcePosition;
 }
 
 const patterns: readonly (readonly [Token['kind'], RegExp])[] = [
@@ -19,43 +22,45 @@ const patterns: readonly (readonly [Token['kind'], RegExp])[] = [
   ['sign', /:=|[=|(),.]/y],
 ];
 
-/** Reads an action from `start` to its `}}`. `trims` says whether a `-` stands before it. */
-export function readTokens(
+/**
+ * Tokenizes an action from `start` up to its `}}`. `trims` is true if the action ends with `-}}`.
+ */
+export function tokenizeAction(
   template: string,
   start: number,
-  placeOf: (index: number) => Place,
+  positionOf: (index: number) => SourcePosition,
 ): { tokens: Token[]; end: number; trims: boolean } {
   const tokens: Token[] = [];
-  const blank = /\s*/y;
+  const whitespace = /\s*/y;
   let index = start;
   for (;;) {
-    blank.lastIndex = index;
-    const blanks = blank.exec(template)![0].length;
-    index += blanks;
+    whitespace.lastIndex = index;
+    const whitespaceLength = whitespace.exec(template)![0].length;
+    index += whitespaceLength;
     if (template.startsWith('}}', index)) return { tokens, end: index + 2, trims: false };
-    if (blanks > 0 && template.startsWith('-}}', index))
+    if (whitespaceLength > 0 && template.startsWith('-}}', index))
       return { tokens, end: index + 3, trims: true };
-    const found = findToken(template, index);
-    if (!found) {
-      if (isOpen(template, index))
-        throw new TemplateError(placeOf(start), 'this {{ has no closing }}');
+    const match = matchToken(template, index);
+    if (!match) {
+      if (isUnclosed(template, index))
+        throw new TemplateError(positionOf(start), 'this {{ has no closing }}');
       const rest = template.slice(index).split('\n')[0]!.slice(0, 20);
-      throw new TemplateError(placeOf(index), `can't parse ${rest}`);
+      throw new TemplateError(positionOf(index), `can't parse ${rest}`);
     }
-    const [kind, text] = found;
-    const meant = kind === 'text' ? readText(text) : text;
-    tokens.push({ kind, text: meant, isGlued: blanks === 0, at: placeOf(index) });
+    const [kind, text] = match;
+    const value = kind === 'text' ? unquote(text) : text;
+    tokens.push({ kind, text: value, isAdjacent: whitespaceLength === 0, at: positionOf(index) });
     index += text.length;
   }
 }
 
-/** Whether the next action begins before this one ends. */
-function isOpen(template: string, index: number): boolean {
-  const [end, next] = ['}}', '{{'].map((sign) => template.indexOf(sign, index));
+/** Checks whether the action lacks a `}}` before the next `{{` or the end of the file. */
+function isUnclosed(template: string, index: number): boolean {
+  const [end, next] = ['}}', '{{'].map((delimiter) => template.indexOf(delimiter, index));
   return end! < 0 || (next! >= 0 && next! < end!);
 }
 
-function findToken(template: string, index: number): readonly [Token['kind'], string] | undefined {
+function matchToken(template: string, index: number): readonly [Token['kind'], string] | undefined {
   for (const [kind, pattern] of patterns) {
     pattern.lastIndex = index;
     const match = pattern.exec(template);
@@ -70,8 +75,8 @@ const escapes = new Map([
   ['r', '\r'],
 ]);
 
-function readText(text: string): string {
-  const inside = text.slice(1, -1);
-  if (text.startsWith('`')) return inside;
-  return inside.replace(/\\(.)/g, (_, sign: string) => escapes.get(sign) ?? sign);
+function unquote(text: string): string {
+  const content = text.slice(1, -1);
+  if (text.startsWith('`')) return content;
+  return content.replace(/\\(.)/g, (_, char: string) => escapes.get(char) ?? char);
 }

@@ -1,33 +1,42 @@
 import { isObject } from 'course/kit';
 
-/** Whether `if` and `default` take a value for nothing: false, 0, null, and whatever is empty. */
+/**
+ * Checks whether `if` and `default` treat a value as empty: false, 0, null, or an empty string,
+ * list or map.
+ */
 export function isEmpty(value: unknown): boolean {
   if (Array.isArray(value)) return value.length === 0;
   return isObject(value) ? Object.keys(value).length === 0 : !value;
 }
 
-/** A value as an action prints it. */
-export function printValue(value: unknown): string {
+/** Formats a value the way a template action prints it. */
+export function formatTemplateValue(value: unknown): string {
   if (value === undefined || value === null) return '';
-  if (Array.isArray(value)) return `[${value.map(printValue).join(' ')}]`;
+  if (Array.isArray(value)) return `[${value.map(formatTemplateValue).join(' ')}]`;
   if (!isObject(value)) return String(value);
-  return `map[${sortFields(value)
-    .map(([name, each]) => `${name}:${printValue(each)}`)
+  return `map[${sortedEntries(value)
+    .map(([name, field]) => `${name}:${formatTemplateValue(field)}`)
     .join(' ')}]`;
 }
 
-/** The fields of a table as `range` visits them. */
-export function sortFields(table: object): [string, unknown][] {
-  return Object.entries(table).sort(([a], [b]) => (a < b ? -1 : 1));
+/** Returns a map's entries sorted by key, which is the order that `range` uses. */
+export function sortedEntries(map: object): [string, unknown][] {
+  return Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** What `range` visits, with its place or name; undefined if it can visit nothing there. A number means so many turns. */
-export function listEntries(value: unknown): (readonly [unknown, unknown])[] | undefined {
+/**
+ * Returns the key-value pairs that `range` iterates over, or undefined if the value isn't iterable.
+ * A number n yields n iterations.
+ */
+export function getRangeEntries(value: unknown): (readonly [unknown, unknown])[] | undefined {
   if (Array.isArray(value)) return [...value.entries()];
   if (typeof value === 'number') return Array.from({ length: value }, (_, index) => [index, index]);
-  return isObject(value) ? sortFields(value) : undefined;
+  return isObject(value) ? sortedEntries(value) : undefined;
 }
 
-/** A function of templates. Its last argument can come through a pipe. An error that it throws is told with its place. */
+/**
+ * A function that templates can call. Its last argument may be piped in. Errors that it throws are
+ * reported with the position of the call.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: templates have no types
 export type TemplateFunction = (...values: any[]) => unknown;

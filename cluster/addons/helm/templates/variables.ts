@@ -1,14 +1,14 @@
-/** The variables of a body, and those around it. */
+/** The template variables of one block, with access to those of the enclosing blocks. */
 export class Variables {
   readonly #values = new Map<string, unknown>();
-  readonly #outer: Variables | undefined;
+  readonly #parent: Variables | undefined;
 
-  constructor(outer?: Variables) {
-    this.#outer = outer;
+  constructor(parent?: Variables) {
+    this.#parent = parent;
   }
 
-  /** For a body inside: what it declares ends with it. */
-  inner(): Variables {
+  /** Creates the scope for a nested block. Variables declared there aren't visible outside it. */
+  createChild(): Variables {
     return new Variables(this);
   }
 
@@ -17,24 +17,24 @@ export class Variables {
     return this;
   }
 
-  /** False if there is no such variable. */
+  /** Updates an existing variable. Returns false if it hasn't been declared. */
   assign(name: string, value: unknown): boolean {
-    const owner = this.#find(name);
+    const owner = this.#findOwner(name);
     owner?.declare(name, value);
     return owner !== undefined;
   }
 
   has(name: string): boolean {
-    return this.#find(name) !== undefined;
+    return this.#findOwner(name) !== undefined;
   }
 
   get(name: string): unknown {
-    const owner = this.#find(name);
+    const owner = this.#findOwner(name);
     return owner ? owner.#values.get(name) : undefined;
   }
 
-  #find(name: string): Variables | undefined {
+  #findOwner(name: string): Variables | undefined {
     if (this.#values.has(name)) return this;
-    return this.#outer === undefined ? undefined : this.#outer.#find(name);
+    return this.#parent === undefined ? undefined : this.#parent.#findOwner(name);
   }
 }

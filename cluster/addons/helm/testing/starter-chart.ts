@@ -1,5 +1,5 @@
 import type { LoadedChart } from '../charts/loaded-chart.ts';
-import { readYaml } from '../yaml/yaml.ts';
+import { parseYamlDocuments } from '../yaml/yaml.ts';
 
 // A chart with everything that `helm create` uses, from Helm 3.0 to 4.2, in words of ours.
 
@@ -237,7 +237,7 @@ export const starterChart: LoadedChart = {
   name: 'starter',
   version: '0.1.0',
   metadata: { apiVersion: 'v2', name: 'starter', version: '0.1.0', appVersion: '1.16.0' },
-  values: readYaml('values.yaml', values)[0] as LoadedChart['values'],
+  values: parseYamlDocuments('values.yaml', values)[0] as LoadedChart['values'],
   templates: new Map([
     ['templates/NOTES.txt', notes],
     ['templates/_helpers.tpl', helpers],

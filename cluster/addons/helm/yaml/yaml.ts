@@ -3,14 +3,20 @@ import { goYamlOptions } from '../../../kubernetes/yaml/go-yaml-options.ts';
 import { normalizeLineEndings } from '../../../kubernetes/yaml/line-endings.ts';
 import { HelmError } from '../helm-error.ts';
 
-/** A YAML text that makes no sense. The message names file and line. */
+/** A YAML syntax error. The message includes the file and line. */
 export class YamlError extends HelmError {
   override readonly name = 'YamlError';
 }
 
-/** All documents of a file, without empty ones. Throws YamlError, with this `fix`. */
-export function readYaml(file: string, written: string, fix = 'Fix that line.'): unknown[] {
-  const text = normalizeLineEndings(written);
+/**
+ * Parses all documents in a file and drops the empty ones. Throws a YamlError that suggests `fix`.
+ */
+export function parseYamlDocuments(
+  file: string,
+  source: string,
+  fix = 'Fix that line.',
+): unknown[] {
+  const text = normalizeLineEndings(source);
   return parseAllDocuments(text, goYamlOptions).flatMap((document) => {
     const [error] = document.errors;
     if (error) {
@@ -26,8 +32,8 @@ export function readYaml(file: string, written: string, fix = 'Fix that line.'):
   });
 }
 
-/** A value as `toYaml` writes it: fields in the order of the alphabet, no line end behind it. */
-export function writeYaml(value: unknown): string {
+/** Formats a value as Helm's `toYaml` does, with sorted keys and no trailing newline. */
+export function formatYaml(value: unknown): string {
   const layout = {
     lineWidth: 0,
     indentSeq: false,

@@ -1,15 +1,18 @@
 import type { TemplateFunction } from '../values.ts';
 import { listFunctions } from './lists.ts';
 import { logicFunctions } from './logic.ts';
-import { textFunctions } from './texts.ts';
+import { stringFunctions } from './texts.ts';
 import { yamlFunctions } from './yaml.ts';
 
-/** All that the course knows, besides `include`, `and` and `or`, which need the template around them. */
-export const functions: ReadonlyMap<string, TemplateFunction> = new Map(
-  Object.entries({ ...textFunctions, ...logicFunctions, ...listFunctions, ...yamlFunctions }),
+/**
+ * All supported template functions except `include`, `and` and `or`, which the evaluator implements
+ * because they need the template's context.
+ */
+export const templateFunctions: ReadonlyMap<string, TemplateFunction> = new Map(
+  Object.entries({ ...stringFunctions, ...logicFunctions, ...listFunctions, ...yamlFunctions }),
 );
 
-/** Whether templates can call this name. */
-export function isFunction(name: string): boolean {
-  return functions.has(name) || ['include', 'and', 'or'].includes(name);
+/** Checks whether templates can call a function with this name. */
+export function isTemplateFunction(name: string): boolean {
+  return templateFunctions.has(name) || ['include', 'and', 'or'].includes(name);
 }

@@ -1,50 +1,50 @@
 import { isObject } from 'course/kit';
-import { printValue, sortFields, type TemplateFunction } from '../values.ts';
+import { formatTemplateValue, sortedEntries, type TemplateFunction } from '../values.ts';
 
 const sizeOf = (value: unknown) => {
   if (typeof value === 'string' || Array.isArray(value)) return value.length;
   return isObject(value) ? Object.keys(value).length : 0;
 };
-const list = (value: unknown): unknown[] => {
+const requireList = (value: unknown): unknown[] => {
   if (Array.isArray(value)) return value;
-  throw new Error(`expected a list, but got ${printValue(value) || 'nothing'}`);
+  throw new Error(`expected a list, but got ${formatTemplateValue(value) || 'nothing'}`);
 };
-const table = (value: unknown): Record<string, unknown> => {
+const requireMap = (value: unknown): Record<string, unknown> => {
   if (isObject(value)) return value as Record<string, unknown>;
-  throw new Error(`expected a map, but got ${printValue(value) || 'nothing'}`);
+  throw new Error(`expected a map, but got ${formatTemplateValue(value) || 'nothing'}`);
 };
-const find = (place: unknown, name: unknown): unknown => {
-  if (Array.isArray(place)) return place[Number(name)];
-  const fields = table(place);
-  return Object.hasOwn(fields, String(name)) ? fields[String(name)] : undefined;
+const getElement = (collection: unknown, key: unknown): unknown => {
+  if (Array.isArray(collection)) return collection[Number(key)];
+  const fields = requireMap(collection);
+  return Object.hasOwn(fields, String(key)) ? fields[String(key)] : undefined;
 };
-const pairs = (values: readonly unknown[]) =>
+const toPairs = (values: readonly unknown[]) =>
   Array.from({ length: Math.ceil(values.length / 2) }, (_, index) => [
-    printValue(values[2 * index]),
+    formatTemplateValue(values[2 * index]),
     values[2 * index + 1] ?? '',
   ]);
 
-/** Functions for lists and tables. */
+/** Template functions for lists and maps. */
 export const listFunctions: Readonly<Record<string, TemplateFunction>> = {
-  dict: (...values) => Object.fromEntries(pairs(values)),
-  first: (value) => list(value)[0],
-  get: (place, name) => find(table(place), name) ?? '',
-  has: (value, place) => list(place).includes(value),
-  hasKey: (place, name) => Object.hasOwn(table(place), printValue(name)),
-  index: (place, ...names) => names.reduce(find, place),
-  join: (sign, value) =>
+  dict: (...values) => Object.fromEntries(toPairs(values)),
+  first: (value) => requireList(value)[0],
+  get: (collection, key) => getElement(requireMap(collection), key) ?? '',
+  has: (value, collection) => requireList(collection).includes(value),
+  hasKey: (collection, key) => Object.hasOwn(requireMap(collection), formatTemplateValue(key)),
+  index: (collection, ...keys) => keys.reduce(getElement, collection),
+  join: (separator, value) =>
     [value ?? []]
       .flat()
       .filter((each) => each !== null && each !== undefined)
-      .map(printValue)
-      .join(printValue(sign)),
-  keys: (value) => sortFields(table(value)).map(([name]) => name),
-  last: (value) => list(value).at(-1),
+      .map(formatTemplateValue)
+      .join(formatTemplateValue(separator)),
+  keys: (value) => sortedEntries(requireMap(value)).map(([key]) => key),
+  last: (value) => requireList(value).at(-1),
   len: (value) => sizeOf(value),
   list: (...values) => values,
-  set: (place, name, value) => {
-    const fields = { value, enumerable: true, configurable: true, writable: true };
-    return Object.defineProperty(table(place), printValue(name), fields);
+  set: (collection, key, value) => {
+    const descriptor = { value, enumerable: true, configurable: true, writable: true };
+    return Object.defineProperty(requireMap(collection), formatTemplateValue(key), descriptor);
   },
-  splitList: (sign, value) => printValue(value).split(printValue(sign)),
+  splitList: (separator, value) => formatTemplateValue(value).split(formatTemplateValue(separator)),
 };

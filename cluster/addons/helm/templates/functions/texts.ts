@@ -1,41 +1,44 @@
-import { printValue, type TemplateFunction } from '../values.ts';
-import { formatText } from './format-text.ts';
+import { formatTemplateValue, type TemplateFunction } from '../values.ts';
+import { sprintf } from './format-text.ts';
 
-const text = printValue;
-const quoted = (values: unknown[], quote: (value: string) => string) =>
+const toText = formatTemplateValue;
+const quoteAll = (values: unknown[], quote: (value: string) => string) =>
   values
     .filter((value) => value !== undefined && value !== null)
-    .map((value) => quote(text(value)))
+    .map((value) => quote(toText(value)))
     .join(' ');
-const indent = (blanks: number, value: unknown) => {
-  const margin = ' '.repeat(blanks);
-  return margin + text(value).replaceAll('\n', `\n${margin}`);
+const indent = (width: number, value: unknown) => {
+  const padding = ' '.repeat(width);
+  return padding + toText(value).replaceAll('\n', `\n${padding}`);
 };
 
-/** Functions that make texts. */
-export const textFunctions: Readonly<Record<string, TemplateFunction>> = {
-  b64dec: (value) => Buffer.from(text(value), 'base64').toString(),
-  b64enc: (value) => Buffer.from(text(value)).toString('base64'),
-  contains: (part, value) => text(value).includes(text(part)),
-  hasPrefix: (start, value) => text(value).startsWith(text(start)),
-  hasSuffix: (end, value) => text(value).endsWith(text(end)),
+/** Template functions for strings. */
+export const stringFunctions: Readonly<Record<string, TemplateFunction>> = {
+  b64dec: (value) => Buffer.from(toText(value), 'base64').toString(),
+  b64enc: (value) => Buffer.from(toText(value)).toString('base64'),
+  contains: (substring, value) => toText(value).includes(toText(substring)),
+  hasPrefix: (prefix, value) => toText(value).startsWith(toText(prefix)),
+  hasSuffix: (suffix, value) => toText(value).endsWith(toText(suffix)),
   indent,
-  lower: (value) => text(value).toLowerCase(),
-  nindent: (blanks: number, value: unknown) => `\n${indent(blanks, value)}`,
-  print: (...values) => values.map(text).join(''),
-  printf: (format, ...values) => formatText(text(format), values),
-  quote: (...values) => quoted(values, (value) => JSON.stringify(value)),
-  replace: (old, by, value) => text(value).replaceAll(text(old), () => text(by)),
-  squote: (...values) => quoted(values, (value) => `'${value}'`),
-  toString: (value: unknown) => text(value),
-  trim: (value) => text(value).trim(),
-  trimPrefix: (start, value) =>
-    text(value).startsWith(text(start)) ? text(value).slice(text(start).length) : text(value),
-  trimSuffix: (end, value) =>
-    text(value).endsWith(text(end))
-      ? text(value).slice(0, text(value).length - text(end).length)
-      : text(value),
+  lower: (value) => toText(value).toLowerCase(),
+  nindent: (width: number, value: unknown) => `\n${indent(width, value)}`,
+  print: (...values) => values.map(toText).join(''),
+  printf: (format, ...values) => sprintf(toText(format), values),
+  quote: (...values) => quoteAll(values, (value) => JSON.stringify(value)),
+  replace: (old, replacement, value) =>
+    toText(value).replaceAll(toText(old), () => toText(replacement)),
+  squote: (...values) => quoteAll(values, (value) => `'${value}'`),
+  toString: (value: unknown) => toText(value),
+  trim: (value) => toText(value).trim(),
+  trimPrefix: (prefix, value) =>
+    toText(value).startsWith(toText(prefix))
+      ? toText(value).slice(toText(prefix).length)
+      : toText(value),
+  trimSuffix: (suffix, value) =>
+    toText(value).endsWith(toText(suffix))
+      ? toText(value).slice(0, toText(value).length - toText(suffix).length)
+      : toText(value),
   trunc: (length: number, value) =>
-    length < 0 ? text(value).slice(length) : text(value).slice(0, length),
-  upper: (value) => text(value).toUpperCase(),
+    length < 0 ? toText(value).slice(length) : toText(value).slice(0, length),
+  upper: (value) => toText(value).toUpperCase(),
 };

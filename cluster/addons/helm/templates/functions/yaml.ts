@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { writeYaml } from '../../yaml/yaml.ts';
-import { printValue, type TemplateFunction } from '../values.ts';
+import { formatYaml } from '../../yaml/yaml.ts';
+import { formatTemplateValue, type TemplateFunction } from '../values.ts';
 
-/** Functions that write values as a whole. */
+/** Template functions that serialize or hash a value. */
 export const yamlFunctions: Readonly<Record<string, TemplateFunction>> = {
-  sha256sum: (value) => createHash('sha256').update(printValue(value)).digest('hex'),
+  sha256sum: (value) => createHash('sha256').update(formatTemplateValue(value)).digest('hex'),
   toJson: (value) => JSON.stringify(value ?? null),
-  toYaml: (value) => writeYaml(value),
+  toYaml: (value) => formatYaml(value),
 };
