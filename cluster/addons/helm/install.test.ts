@@ -8,7 +8,7 @@ import type { GoalRequest } from '../../goals/engine/goal-cluster.ts';
 import { Village } from '../../goals/engine/testing/village.ts';
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { type InstallRequest, installChart } from './install.ts';
-import type { ObjectOutcome } from './releases/carry-out.ts';
+import type { ObjectOutcome } from './releases/plan-executor.ts';
 import { starterChart } from './testing/starter-chart.ts';
 import { uninstallRelease } from './uninstall.ts';
 

@@ -6,7 +6,6 @@ import { KnownKinds } from './cluster/known-kinds.ts';
 import { findChart } from './find-chart.ts';
 import { findValues, type GivenValues } from './find-values.ts';
 import { HelmError } from './helm-error.ts';
-import { type ObjectOutcome, PlanExecutor } from './releases/carry-out.ts';
 import {
   formatManifest,
   listInstalledObjects,
@@ -14,6 +13,7 @@ import {
   withDefaultNamespace,
 } from './releases/manifest.ts';
 import { type ReleaseName, validateReleaseName } from './releases/ownership.ts';
+import { type ObjectOutcome, PlanExecutor } from './releases/plan-executor.ts';
 import { createRelease, type Release } from './releases/release.ts';
 import { ReleaseStore } from './releases/release-store.ts';
 

@@ -2,9 +2,9 @@ import type { ReleaseObject } from 'course/kit';
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { KnownKinds } from './cluster/known-kinds.ts';
 import { HelmError } from './helm-error.ts';
-import { type ObjectOutcome, PlanExecutor } from './releases/carry-out.ts';
 import { listInstalledObjects } from './releases/manifest.ts';
 import type { ReleaseName } from './releases/ownership.ts';
+import { type ObjectOutcome, PlanExecutor } from './releases/plan-executor.ts';
 import { ReleaseStore } from './releases/release-store.ts';
 
 /** Deletes a release's objects and its stored revisions. Rejects with HelmError. */

@@ -1,6 +1,6 @@
 import { isObject, type JsonObject, type ReleaseObject } from 'course/kit';
 import { HelmError } from '../helm-error.ts';
-import { type NamedTemplates, parseTemplate } from '../templates/read-template.ts';
+import { type NamedTemplates, parseTemplate } from '../templates/parse-template.ts';
 import { TemplateRenderer } from '../templates/render-template.ts';
 import { parseYamlDocuments } from '../yaml/yaml.ts';
 import type { LoadedChart } from './loaded-chart.ts';

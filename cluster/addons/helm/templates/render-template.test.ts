@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseTemplate } from './read-template.ts';
+import { parseTemplate } from './parse-template.ts';
 import { TemplateRenderer } from './render-template.ts';
 
 const dot = {

@@ -1,6 +1,6 @@
 import { Evaluator, type Scope } from './evaluate.ts';
 import type { Branch, Node } from './nodes.ts';
-import type { NamedTemplates } from './read-template.ts';
+import type { NamedTemplates } from './parse-template.ts';
 import { type SourcePosition, TemplateError } from './template-error.ts';
 import { formatTemplateValue, getRangeEntries, isEmpty } from './values.ts';
 import { Variables } from './variables.ts';

@@ -1,7 +1,7 @@
 import type { TemplateFunction } from '../values.ts';
 import { listFunctions } from './lists.ts';
 import { logicFunctions } from './logic.ts';
-import { stringFunctions } from './texts.ts';
+import { stringFunctions } from './strings.ts';
 import { yamlFunctions } from './yaml.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatTemplateValue, isEmpty, type TemplateFunction } from '../values.ts';
-import { satisfiesRange } from './fits-version.ts';
+import { satisfiesRange } from './satisfies-range.ts';
 
 const createComparison =
   (predicate: (a: number, b: number) => boolean) => (a: unknown, b: unknown) => {

@@ -1,5 +1,5 @@
 import { formatTemplateValue, type TemplateFunction } from '../values.ts';
-import { sprintf } from './format-text.ts';
+import { sprintf } from './sprintf.ts';
 
 const toText = formatTemplateValue;
 const quoteAll = (values: unknown[], quote: (value: string) => string) =>

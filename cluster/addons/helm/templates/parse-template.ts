@@ -1,5 +1,5 @@
 import type { Branch, Node } from './nodes.ts';
-import { PipelineParser } from './read-pipe.ts';
+import { PipelineParser } from './pipeline-parser.ts';
 import { type Segment, splitTemplate } from './split-template.ts';
 import { type SourcePosition, TemplateError } from './template-error.ts';
 
