@@ -3,7 +3,7 @@ import { findObject } from '#small-cluster';
 import { unlessRefused } from '../unless-refused.ts';
 import { systemAddresses } from './system-addresses.ts';
 
-/** The same interval as upstream. Checking rarely keeps an idle cluster cheap. */
+/** The same interval as upstream. Infrequent checks keep an idle cluster cheap. */
 const reconcileIntervalMs = 10_000;
 
 /**

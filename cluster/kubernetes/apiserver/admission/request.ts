@@ -6,7 +6,7 @@ import type { ServedResource, Subresource } from '../catalog/served-resource.ts'
  * passes them through unchanged.
  */
 export interface DetailedRequest extends AdmissionRequest {
-  /** The resource version that the client requested. Defaults to `resource`. */
+  /** The resource in the API version that the client requested. Defaults to `resource`. */
   readonly requested?: ApiResource;
   /** The kind of the objects if it differs from the resource's, such as `Scale`. */
   readonly kind?: Subresource['type'];

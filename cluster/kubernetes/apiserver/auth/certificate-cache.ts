@@ -2,7 +2,7 @@ import type { Authenticator, User } from 'course/kit';
 
 /** Matches how long the real apiserver caches a token's user. */
 const cacheTtlMs = 10_000;
-/** More than ever connect at once. The cache is cleared when it reaches this size. */
+/** The cache is cleared at this size, which normal use doesn't reach. */
 const maxCachedCertificates = 100;
 
 /**

@@ -85,9 +85,9 @@ class Parser {
 
   expect(text: string): void {
     if (this.#take(text)) return;
-    const { text: found, at } = this.#peek();
+    const { text: actual, at } = this.#peek();
     const expected = text ? `'${text}'` : '<EOF>';
-    if (!found) throw new CompileError(at, `Syntax error: missing ${expected} at '<EOF>'`);
+    if (!actual) throw new CompileError(at, `Syntax error: missing ${expected} at '<EOF>'`);
     throw this.#mismatch(
       expected,
       this.#tokens[this.#next + 1]?.text === text ? 'extraneous' : 'mismatched',
@@ -222,8 +222,8 @@ class Parser {
 
   #mismatch(expected: string, problem = 'mismatched'): CompileError {
     const { text, at } = this.#peek();
-    const found = text || '<EOF>';
-    return new CompileError(at, `Syntax error: ${problem} input '${found}' expecting ${expected}`);
+    const actual = text || '<EOF>';
+    return new CompileError(at, `Syntax error: ${problem} input '${actual}' expecting ${expected}`);
   }
 }
 

@@ -3,10 +3,10 @@ import { pruneFields, withStandardFields } from './prune-fields.ts';
 import type { Schema } from './schema.ts';
 
 function prune(object: object, schema: Schema) {
-  const found: string[] = [];
+  const pruned: string[] = [];
   return {
-    object: pruneFields(object, withStandardFields(schema), (path) => found.push(path)),
-    found,
+    object: pruneFields(object, withStandardFields(schema), (path) => pruned.push(path)),
+    pruned,
   };
 }
 
@@ -15,7 +15,7 @@ it('prunes and reports unknown fields, including those in lists', () => {
   const schema = { properties: { spec: { properties: { sizes: { items: size } } } } };
   expect(prune({ spec: { sizes: [{ cpu: 1, gpu: 2 }] }, more: 1 }, schema)).toEqual({
     object: { spec: { sizes: [{ cpu: 1 }] } },
-    found: ['spec.sizes[0].gpu', 'more'],
+    pruned: ['spec.sizes[0].gpu', 'more'],
   });
 });
 
@@ -25,5 +25,5 @@ it('keeps owner references, managed fields, and lists that preserve unknown fiel
     spec: { any: [[{ a: 1 }]] },
   };
   const schema = { properties: { spec: { 'x-kubernetes-preserve-unknown-fields': true } } };
-  expect(prune(object, schema)).toEqual({ object, found: [] });
+  expect(prune(object, schema)).toEqual({ object, pruned: [] });
 });

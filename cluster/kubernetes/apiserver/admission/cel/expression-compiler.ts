@@ -1,7 +1,7 @@
 import type { CelEngine, Expression, VariableTypes } from '../../cel/cel.ts';
 import type { Schema } from '../../crd/schema.ts';
 
-/** More than are ever in use at once. The cache is cleared when it reaches this size. */
+/** The cache is cleared at this size, which normal use doesn't reach. */
 const maxCachedExpressions = 1000;
 
 /** The variables that an expression can use, and the types that it may return. */

@@ -3,7 +3,7 @@ import type { DetailedRequest } from '../request.ts';
 import { type MatchContext, type MatchCriteria, matchWebhook } from '../webhooks/match-webhook.ts';
 
 /**
- * Returns the resource version in which a policy or binding matches a request, or undefined if it
+ * Returns the API version in which a policy or binding matches a request, or undefined if it
  * doesn't match. A binding without rules matches everything that its policy does.
  * Upstream: apiserver pkg/admission/plugin/policy/matching/matching.go.
  */

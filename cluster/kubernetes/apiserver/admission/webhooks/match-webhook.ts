@@ -23,7 +23,7 @@ export interface MatchContext extends Pick<ConversionContext, 'catalog'> {
 }
 
 /**
- * Returns the resource version in which a webhook matches a request, or undefined if it doesn't
+ * Returns the API version in which a webhook matches a request, or undefined if it doesn't
  * match. Requests for webhook configurations never match; otherwise, a broken webhook could block
  * its own removal.
  * Upstream: apiserver pkg/admission/plugin/webhook/generic/webhook.go, ShouldCallHook, and

@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js';
 
-/** More than are ever in use at once. The cache is cleared when it reaches this size. */
+/** The cache is cleared at this size, which normal use doesn't reach. */
 const maxCachedPatterns = 1000;
 /** Maps each pattern to its compiled form, or to its error message if it's invalid. */
 const cache = new Map<string, RE2JS | string>();

@@ -191,7 +191,7 @@ function validateVerbs(path: string, list: readonly string[] = []): FieldError[]
   ];
 }
 
-const urlRules: readonly (readonly [broken: RegExp, why: string])[] = [
+const urlRules: readonly (readonly [invalidPattern: RegExp, message: string])[] = [
   [/^$/, 'must not be empty'],
   [/^[^/]/, 'must start with slash'],
   [/ /, 'must not contain white-space'],

@@ -74,7 +74,7 @@ export const notIpAddress: TextFormat = (text) =>
  * Ranges that endpoints may not use. Upstream rejects all of 127.0.0.0/8, but our Pods, nodes and
  * Services use that range, so only 127.0.0.1 is rejected.
  */
-const forbiddenRanges: readonly (readonly [networks: readonly string[], why: string])[] = [
+const forbiddenRanges: readonly (readonly [networks: readonly string[], message: string])[] = [
   [['127.0.0.1/32', '::1/128'], 'may not be in the loopback range (127.0.0.0/8, ::1/128)'],
   [
     ['169.254.0.0/16', 'fe80::/10'],

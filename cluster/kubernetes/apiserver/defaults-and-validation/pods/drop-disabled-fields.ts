@@ -34,10 +34,10 @@ export function dropDisabledFields(
   object: Unstructured,
   old?: Unstructured,
 ): Unstructured {
-  const found = findTemplate(resource, object);
-  if (!found) return object;
+  const podTemplate = findTemplate(resource, object);
+  if (!podTemplate) return object;
   return disabledFields.reduce((result, [specPath, replace]) => {
-    const path = `${found.prefix}spec.${specPath}`.split('.');
+    const path = `${podTemplate.prefix}spec.${specPath}`.split('.');
     return hasPath(old, path) ? result : (replaceAt(result, path, replace) as Unstructured);
   }, object);
 }

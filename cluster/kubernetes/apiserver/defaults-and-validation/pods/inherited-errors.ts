@@ -24,11 +24,14 @@ export function dropInheritedErrors(
   const resource = `${kind.toLowerCase()}s` as ResourceName;
   if (errors.length === 0 || !hasPodSpec(resource)) return errors;
   const owner = findObject(registries(), resource, object.metadata?.namespace ?? '', name);
-  const found =
+  const ownerTemplate =
     owner && owner.metadata.uid === uid && findTemplate(resource, owner as Unstructured);
-  if (!found || validatePodTemplateSpec(found.template, { moreVolumes: true }).length === 0)
+  if (
+    !ownerTemplate ||
+    validatePodTemplateSpec(ownerTemplate.template, { moreVolumes: true }).length === 0
+  )
     return errors;
-  const templateErrors = new Set(validatePodTemplateSpec(found.template).map(toComparable));
+  const templateErrors = new Set(validatePodTemplateSpec(ownerTemplate.template).map(toComparable));
   return errors.filter((error) => !templateErrors.has(toComparable(error)));
 }
 

@@ -39,7 +39,7 @@ export function parseAppArmorAnnotation(value = ''): AppArmorProfile | undefined
 export function listContainersWithPaths(
   path: string,
   spec: PodSpec,
-): [at: string, container: Container][] {
+): [path: string, container: Container][] {
   return (['initContainers', 'containers', 'ephemeralContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).map((container, i): [string, Container] => [
       `${path}.${list}[${i}]`,
