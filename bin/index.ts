@@ -41,6 +41,6 @@ export {
 export { type Destination, findDestination, listDestinations } from './tui/session/addresses.ts';
 export { Session } from './tui/session/session.ts';
 export type { ScreenContext } from './tui/session/world.ts';
-export { SpokenWriter } from './tui/terminal/spoken-writer.ts';
+export { ScreenReaderWriter } from './tui/terminal/spoken-writer.ts';
 export { rememberLast } from './tui/text/remember-last.ts';
 export { markWords } from './tui/text/search.ts';

@@ -10,7 +10,7 @@ import { tooSmallState } from './screens/too-small/too-small-screen.ts';
 import { getScreen } from './screens.ts';
 import { type Destination, findDestination } from './session/addresses.ts';
 import type { Effect } from './session/effect.ts';
-import { goTo, resumePlace } from './session/navigation.ts';
+import { navigate, restoreScreens } from './session/navigation.ts';
 import type { Outcome } from './session/outcome.ts';
 import type { ScreenContext } from './session/world.ts';
 
@@ -37,7 +37,9 @@ export interface Step {
 
 /** The first state: where the learner left, or the first start. */
 export function firstState(world: ScreenContext, hasWorkspace: boolean): Step {
-  const way = hasWorkspace ? resumePlace(world) : { screens: [initialFirstRunState], effects: [] };
+  const way = hasWorkspace
+    ? restoreScreens(world)
+    : { screens: [initialFirstRunState], effects: [] };
   const state = {
     world,
     screens: way.screens,
@@ -137,6 +139,6 @@ export function takeOutcome(state: AppState, outcome: Outcome<ScreenState>): Ste
   const after = { ...state, world, screens, says: message };
   if (!navigation) return { state: after, effects };
   if (navigation.to === 'help') return { state: { ...after, help: { top: 0 } }, effects };
-  const way = goTo(screens, navigation, world);
+  const way = navigate(screens, navigation, world);
   return { state: { ...after, screens: way.screens }, effects: [...effects, ...way.effects] };
 }

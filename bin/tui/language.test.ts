@@ -36,7 +36,7 @@ beforeEach(async () => {
   const content = contentPort(workspace);
   await content.prepare();
   const ports = { ...fixturePorts({}), content, language: languagePort(workspace, content) };
-  const terminal = { lend: async () => {}, suspend: async () => {}, quit: () => {} };
+  const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
   const size = { columns: 80, rows: 24 };
   session = new Session(ports, terminal, {
     size,
@@ -110,7 +110,7 @@ it("pressing A switches the open lesson's language, keeps the quiz answers and s
 it.each(['墓碑', 'tombstone'])(
   'searching for %s finds the glossary term and a lesson that uses it',
   (query) => {
-    const [first] = searchDocuments(session.current().world.texts(), query);
+    const [first] = searchDocuments(session.current().world.documents(), query);
     expect(first).toMatchObject({ doc: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
   },
 );
@@ -119,7 +119,7 @@ it('opens a multi-word term at the spelling that the lesson uses', () => {
   const state = { ...initialFindState, query: 'Pod 反亲和性' };
   const enter = findKeys.find(({ keys }) => keys.includes('enter'))!;
   expect(enter.press(state, session.current().world, 'enter')).toMatchObject({
-    navigation: { seek: expect.stringMatching(/^pod (反亲和性|anti-affinity)$/i) },
+    navigation: { scrollTo: expect.stringMatching(/^pod (反亲和性|anti-affinity)$/i) },
   });
 });
 
@@ -130,5 +130,5 @@ it("restores a cloned workspace's language from its progress", async () => {
 });
 
 it('finds words typed without a space between them', () => {
-  expect(searchDocuments(session.current().world.texts(), '墓碑压缩')).not.toEqual([]);
+  expect(searchDocuments(session.current().world.documents(), '墓碑压缩')).not.toEqual([]);
 });

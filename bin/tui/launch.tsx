@@ -5,8 +5,8 @@ import type { Ports, ResultRecord } from './ports.ts';
 import type { Destination } from './session/addresses.ts';
 import { Session } from './session/session.ts';
 import { sendConsoleToLog } from './terminal/console-to-log.ts';
-import { LastWill } from './terminal/last-will.ts';
-import { Stage } from './terminal/stage.tsx';
+import { TerminalWatchdog } from './terminal/last-will.ts';
+import { TerminalHost } from './terminal/stage.tsx';
 import { detectTheme } from './theme.ts';
 
 /** Describes how the UI exited. The terminal has been restored, so the caller can print to it. */
@@ -47,31 +47,37 @@ export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise
     ports.log.write(error.stack ?? String(error));
     exit.resolve({ crash: error });
   };
-  const lastWill = spoken || isWindows ? null : new LastWill(process.stdout.fd);
-  const stage = new Stage({ stdin, stdout, theme, spoken, mouse, lastWill }, crash);
+  const watchdog = spoken || isWindows ? null : new TerminalWatchdog(process.stdout.fd);
+  const terminal = new TerminalHost({ stdin, stdout, theme, spoken, mouse, watchdog }, crash);
   const session: Session = new Session(
     ports,
     {
-      lend: (use) => stage.lend(session, use),
-      suspend: () => stage.suspend(session),
+      handOver: (use) => terminal.handOver(session, use),
+      suspend: () => terminal.suspend(session),
       quit: () => exit.resolve('quit'),
     },
-    { size: stage.size(), ticks: theme.name === 'plain' || spoken, spoken, reducedMotion, mouse },
+    {
+      size: terminal.size(),
+      ticks: theme.name === 'plain' || spoken,
+      spoken,
+      reducedMotion,
+      mouse,
+    },
     host?.start,
   );
   const restoreConsole = sendConsoleToLog((text) => ports.log.write(text));
   const removeListeners = addProcessListeners(
-    stage,
+    terminal,
     session,
     (reason) => exit.resolve(reason),
     crash,
   );
-  stage.openInForeground(session).catch(crash);
+  terminal.openInForeground(session).catch(crash);
   session.start();
   host?.onSessionStart(session);
   const reason = await exit.reason;
   session.close();
-  stage.close();
+  terminal.close();
   removeListeners();
   restoreConsole();
   stdin.pause();
@@ -88,18 +94,18 @@ class ExitLatch {
 
 /** Handles resizes, signals and uncaught errors. Returns a function that removes the listeners. */
 function addProcessListeners(
-  stage: Stage,
+  terminal: TerminalHost,
   session: Session,
   onExit: (reason: ExitSummary['reason']) => void,
   crash: (error: Error) => void,
 ): () => void {
   const handleResize = () => {
-    stage.redraw();
-    session.dispatch({ type: 'resized', size: stage.size() });
+    terminal.redraw();
+    session.dispatch({ type: 'resized', size: terminal.size() });
   };
   const handleSignal = (_: NodeJS.Signals, signal: number) => onExit({ signal });
   const handleResume = () => {
-    stage.retake(session).catch(crash);
+    terminal.reclaim(session).catch(crash);
     handleResize();
   };
   // Once the terminal is closed, its streams report an error or end.

@@ -7,7 +7,7 @@ import {
   findNextStep,
   frontScreen,
   getScreenReaderLines,
-  SpokenWriter,
+  ScreenReaderWriter,
 } from '../../bin/index.ts';
 import { lessonAddress } from '../frame/addresses.ts';
 import { say } from '../frame/say.ts';
@@ -19,7 +19,7 @@ const stillMs = 250;
 
 /** Follows a session until the signal comes. */
 export function surroundScreens(session: Session, focus: () => void, signal: AbortSignal): void {
-  const news = new SpokenWriter((text) => {
+  const news = new ScreenReaderWriter((text) => {
     if (element('terminal').contains(document.activeElement)) element('news').textContent = text;
   });
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -68,8 +68,8 @@ function setText(shown: HTMLElement, text: string): void {
   if (shown.textContent !== text) shown.textContent = text;
 }
 
-function speak(lines: readonly string[], news: SpokenWriter): void {
-  for (const writer of [news, new SpokenWriter(showText)]) {
+function speak(lines: readonly string[], news: ScreenReaderWriter): void {
+  for (const writer of [news, new ScreenReaderWriter(showText)]) {
     writer.put(0, lines);
     writer.flush(lines.length);
   }

@@ -6,7 +6,12 @@ import { initialFindState } from '../screens/find/find-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import { openCompletionSummary } from '../screens/summary/completion.ts';
 import type { Navigation, Outcome } from '../session/outcome.ts';
-import { hasPassed, lookUpExercise, neighborOf, type ScreenContext } from '../session/world.ts';
+import {
+  getAdjacentItem,
+  hasPassed,
+  lookUpExercise,
+  type ScreenContext,
+} from '../session/world.ts';
 import { ifFirstStep, ifLastStep, ifNoSimulation } from './disabled-reasons.ts';
 import type { KeyBinding, SharedKeyBinding } from './key-binding.ts';
 import type { PlayKeyContext, StepKeyContext } from './key-context.ts';
@@ -102,7 +107,7 @@ function showMapAfterWarmUp<State extends ItemRef>(
   const isWarmUp = lookUpExercise(context.outline, state.id)?.component === warmUp;
   if (!isWarmUp || !hasPassed(context.progress, state.id)) return null;
   const message = 'This is the map of your cluster. Press ] to continue, or Esc to return here.';
-  return { state, navigation: { to: 'map', item: neighborOf(context, state, 1)! }, message };
+  return { state, navigation: { to: 'map', item: getAdjacentItem(context, state, 1)! }, message };
 }
 
 /** Binds `[` to go to the previous lesson or exercise. */
@@ -122,7 +127,7 @@ function navigateToAdjacent(
   context: ScreenContext,
   direction: 1 | -1,
 ): Navigation {
-  return { to: 'item', item: neighborOf(context, current, direction)!, closes: 'all' };
+  return { to: 'item', item: getAdjacentItem(context, current, direction)!, closes: 'all' };
 }
 
 /** Returns whether `[` and `]` have anywhere to go. */
@@ -131,7 +136,7 @@ export function getAdjacentSteps(
   context: ScreenContext,
 ): Pick<StepKeyContext, 'hasPrevious' | 'hasNext'> {
   return {
-    hasPrevious: neighborOf(context, current, -1) !== undefined,
-    hasNext: context.completed !== null || neighborOf(context, current, 1) !== undefined,
+    hasPrevious: getAdjacentItem(context, current, -1) !== undefined,
+    hasNext: context.completed !== null || getAdjacentItem(context, current, 1) !== undefined,
   };
 }

@@ -93,6 +93,6 @@ export type Action =
       readonly status: GoalStatus;
       readonly detail: string | null;
     }
-  | { readonly type: 'news'; readonly news: readonly string[] }
+  | { readonly type: 'news'; readonly notices: readonly string[] }
   | { readonly type: 'not-created'; readonly error: string }
   | { readonly type: 'said'; readonly message: string };

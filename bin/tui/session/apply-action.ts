@@ -37,7 +37,7 @@ function contextReducer(context: ScreenContext, action: Action): ScreenContext {
     case 'highlighter-loaded':
       return { ...context, highlight: action.highlight };
     case 'news':
-      return { ...context, news: action.news };
+      return { ...context, notices: action.notices };
     default:
       return context;
   }
@@ -54,7 +54,7 @@ function isPass(action: Action): boolean {
 
 function getMessage(action: Action): string | null {
   if (action.type === 'said') return action.message;
-  return action.type === 'news' ? action.news.join(' ') : null;
+  return action.type === 'news' ? action.notices.join(' ') : null;
 }
 
 /**

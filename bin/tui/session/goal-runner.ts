@@ -2,8 +2,8 @@ import type { Goal, GoalChecker, Ports, ProgressPort } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
-import type { Keeping } from './keeping.ts';
-import { tellRefusal, troubleText } from './trouble.ts';
+import type { ProgressSaver } from './keeping.ts';
+import { catchDiskErrors, logAndDescribeError } from './trouble.ts';
 
 const pollIntervalMs = 500;
 
@@ -21,7 +21,7 @@ export class GoalRunner {
 
   constructor(
     private readonly ports: Pick<Ports, 'goals' | 'clock' | 'log'>,
-    private readonly keeping: Keeping,
+    private readonly saver: ProgressSaver,
     private readonly dispatch: (action: Action) => void,
   ) {}
 
@@ -62,7 +62,7 @@ export class GoalRunner {
     } catch (error) {
       if (this.followed === goal) this.stop();
       else this.dispatch({ type: 'said', message: messages.failed(goal) });
-      this.reportStatus(goal, 'absent', troubleText(error as Error, this.ports.log));
+      this.reportStatus(goal, 'absent', logAndDescribeError(error as Error, this.ports.log));
     }
   }
 
@@ -90,7 +90,7 @@ export class GoalRunner {
       this.cancelTimer = this.ports.clock.after(pollIntervalMs, pollAgain);
     } catch (error) {
       if (generation === this.generation)
-        this.reportStatus(goal, 'absent', troubleText(error as Error, this.ports.log));
+        this.reportStatus(goal, 'absent', logAndDescribeError(error as Error, this.ports.log));
     }
   }
 
@@ -101,7 +101,7 @@ export class GoalRunner {
 
   /** Saves progress. A disk error is reported, but doesn't end the goal. */
   private save(write: (progress: ProgressPort) => void): void {
-    tellRefusal(() => this.keeping.keepNow(write), this.dispatch);
+    catchDiskErrors(() => this.saver.save(write), this.dispatch);
   }
 
   private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {

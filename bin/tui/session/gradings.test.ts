@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../platform/usage-error.ts';
 import type { Ports, ResultRecord, WatchListener } from '../ports.ts';
 import type { Action } from './action.ts';
-import { Gradings } from './gradings.ts';
+import { GradingRunner } from './gradings.ts';
 
 const record = { exercise: 'etcd/watch', status: 'failed' } as ResultRecord;
 
-/** Gradings of an exercise whose file is untouched, or not, when it is opened. */
-function startGradings(untouched: boolean, keepVerdict = () => {}) {
+/** Starts watching an exercise whose file is initially untouched or not. */
+function startRunner(untouched: boolean, keepVerdict = () => {}) {
   const actions: Action[] = [];
   const file = { untouched };
   let events: WatchListener | undefined;
   const ports = {
     grader: {
-      watch: (_: string, given: WatchListener) => {
-        events = given;
+      watch: (_: string, listener: WatchListener) => {
+        events = listener;
         return () => {};
       },
     },
@@ -23,23 +23,19 @@ function startGradings(untouched: boolean, keepVerdict = () => {}) {
     clock: { after: () => () => {} },
     log: { write: () => {} },
   } as unknown as Ports;
-  new Gradings(ports, (action) => actions.push(action)).watch('etcd/watch');
+  new GradingRunner(ports, (action) => actions.push(action)).watch('etcd/watch');
   const verdict = () => {
     events!.started();
     events!.graded(record);
     return actions.filter(({ type }) => type === 'graded' || type === 'not-begun').at(-1);
   };
-  return { file, verdict, told: actions, events: events! };
+  return { file, verdict, actions, events: events! };
 }
 
-it('a test that runs out of time is shown at once, and only the whole verdict is kept', () => {
-  let kept = 0;
-  const {
-    verdict,
-    told: actions,
-    events,
-  } = startGradings(false, () => {
-    kept += 1;
+it('shows a timed-out test immediately, but only saves the final verdict', () => {
+  let saveCount = 0;
+  const { verdict, actions, events } = startRunner(false, () => {
+    saveCount += 1;
   });
   verdict();
   const early = { ...record, status: 'timed-out' } as const;
@@ -49,16 +45,16 @@ it('a test that runs out of time is shown at once, and only the whole verdict is
     record: early,
     focusVerdict: true,
   });
-  expect([actions.at(-1)?.type, kept]).toEqual(['grading-took-long', 1]);
+  expect([actions.at(-1)?.type, saveCount]).toEqual(['grading-took-long', 1]);
   events.graded(record);
-  expect([actions.at(-1), kept]).toMatchObject([
+  expect([actions.at(-1), saveCount]).toMatchObject([
     { type: 'graded', record, focusVerdict: false },
     2,
   ]);
 });
 
-it('a verdict that cannot be kept is told, and then why it was not kept', () => {
-  const { verdict, told: actions } = startGradings(false, () => {
+it("shows a verdict that can't be saved, followed by the error", () => {
+  const { verdict, actions } = startRunner(false, () => {
     throw new UsageError(
       '/home/ada/my cluster/.course/progress.json: cannot be written to (EACCES).',
       'Do this.',
@@ -71,20 +67,20 @@ it('a verdict that cannot be kept is told, and then why it was not kept', () => 
   });
 });
 
-describe('the verdict comes to the front', () => {
-  it('after a save, not when the exercise is opened', () => {
-    const { verdict } = startGradings(false);
+describe('focusing the verdict', () => {
+  it('happens after a save, but not when the exercise opens', () => {
+    const { verdict } = startRunner(false);
     expect(verdict()).toMatchObject({ type: 'graded', focusVerdict: false });
     expect(verdict()).toMatchObject({ type: 'graded', focusVerdict: true });
   });
 
-  it('also when the save came before the first grading had read the file', () => {
-    const { file, verdict } = startGradings(true);
+  it('happens even if the save came before the first grading read the file', () => {
+    const { file, verdict } = startRunner(true);
     file.untouched = false;
     expect(verdict()).toMatchObject({ type: 'graded', focusVerdict: true });
   });
 
-  it('not while there is only the stub', () => {
-    expect(startGradings(true).verdict()).toMatchObject({ type: 'not-begun' });
+  it("doesn't happen while the file is still the stub", () => {
+    expect(startRunner(true).verdict()).toMatchObject({ type: 'not-begun' });
   });
 });

@@ -1,115 +1,130 @@
 import type { Ports, ResultRecord } from '../ports.ts';
 import type { Action } from './action.ts';
-import { tellRefusal, troubleText } from './trouble.ts';
+import { catchDiskErrors, logAndDescribeError } from './trouble.ts';
 
-/** After this long a grading is seen to be under way. */
-const slowMs = 200;
+/** How long a grading may run before the progress indicator appears. */
+const slowGradingMs = 200;
 
-/** Gradings of the exercise in front: one after each save, and those that are asked for. */
-export class Gradings {
+/**
+ * Runs the gradings of the open exercise: one after every save, and any that the learner requests.
+ */
+export class GradingRunner {
   private exercise: string | null = null;
   private stopWatching: () => void = () => {};
-  private running = new AbortController();
-  private cancelSlow: () => void = () => {};
-  /** Is a verdict awaited? */
-  private pending = false;
-  /** Has this grading shown a test that ran out of time? Then its verdict turns no page. */
-  private isShown = false;
+  private manualGrading = new AbortController();
+  private cancelSlowTimer: () => void = () => {};
+  /** Whether a verdict is still expected. */
+  private isPending = false;
+  /**
+   * Whether this grading has already shown a partial result. If so, its final verdict doesn't
+   * switch panes.
+   */
+  private hasShownPartial = false;
 
   constructor(
     private readonly ports: Pick<Ports, 'grader' | 'progress' | 'workspace' | 'clock' | 'log'>,
     private readonly dispatch: (action: Action) => void,
   ) {}
 
-  /** Watches this exercise and no other; null watches none. Its verdict at the beginning turns no page. */
+  /**
+   * Watches this exercise and stops watching any other. Null just stops. The initial grading
+   * doesn't switch to the verdict pane.
+   */
   watch(exercise: string | null): void {
     if (exercise === this.exercise) return;
     this.stop();
     this.exercise = exercise;
     if (exercise === null) return;
     const isTouched = () => !this.ports.workspace.isUntouched(exercise);
-    // A save may come before the first grading has read the file.
-    const begun = isTouched();
-    let count = 0;
-    const turns = () => count > 1 || (!begun && isTouched());
+    // A save may happen before the first grading has read the file.
+    const wasTouched = isTouched();
+    let gradingCount = 0;
+    const shouldFocusVerdict = () => gradingCount > 1 || (!wasTouched && isTouched());
     this.stopWatching = this.ports.grader.watch(exercise, {
       started: () => {
-        count += 1;
-        this.tellStarted(exercise);
+        gradingCount += 1;
+        this.handleStarted(exercise);
       },
-      earlyFailure: (early) => this.tellEarly(early, turns()),
+      earlyFailure: (record) => this.handleEarlyFailure(record, shouldFocusVerdict()),
       graded: (record, isQuiet) =>
-        this.tellVerdict(record, { focusVerdict: turns() && !isQuiet, asked: false }),
-      failed: (error) => this.tellFailure(exercise, error),
+        this.handleVerdict(record, {
+          focusVerdict: shouldFocusVerdict() && !isQuiet,
+          requested: false,
+        }),
+      failed: (error) => this.handleError(exercise, error),
     });
   }
 
-  /** Grades at once; a grading that was asked for before is given up. */
+  /** Grades immediately, canceling any earlier manual grading. */
   gradeNow(exercise: string): void {
-    this.running.abort();
-    const own = new AbortController();
-    this.running = own;
-    this.tellStarted(exercise);
-    const onEarly = (early: ResultRecord) => this.tellEarly(early, true);
-    this.ports.grader.gradeNow(exercise, own.signal, onEarly).then(
+    this.manualGrading.abort();
+    const controller = new AbortController();
+    this.manualGrading = controller;
+    this.handleStarted(exercise);
+    const onEarly = (record: ResultRecord) => this.handleEarlyFailure(record, true);
+    this.ports.grader.gradeNow(exercise, controller.signal, onEarly).then(
       (record) =>
-        own.signal.aborted || this.tellVerdict(record, { focusVerdict: true, asked: true }),
-      (error: Error) => own.signal.aborted || this.tellFailure(exercise, error),
+        controller.signal.aborted ||
+        this.handleVerdict(record, { focusVerdict: true, requested: true }),
+      (error: Error) => controller.signal.aborted || this.handleError(exercise, error),
     );
   }
 
   stop(): void {
-    this.cancelSlow();
-    this.running.abort();
+    this.cancelSlowTimer();
+    this.manualGrading.abort();
     this.stopWatching();
     this.stopWatching = () => {};
     this.exercise = null;
   }
 
-  private tellStarted(exercise: string): void {
-    this.pending = true;
-    this.isShown = false;
+  private handleStarted(exercise: string): void {
+    this.isPending = true;
+    this.hasShownPartial = false;
     this.dispatch({ type: 'grading-started', exercise });
-    this.cancelSlow();
-    this.cancelSlow = this.ports.clock.after(slowMs, () =>
+    this.cancelSlowTimer();
+    this.cancelSlowTimer = this.ports.clock.after(slowGradingMs, () =>
       this.dispatch({ type: 'grading-took-long', exercise }),
     );
   }
 
-  /** It is shown and not kept, and the grading is still seen to be under way. */
-  private tellEarly(record: ResultRecord, focusVerdict: boolean): void {
+  /** Shows a partial result without saving it, and keeps the progress indicator on. */
+  private handleEarlyFailure(record: ResultRecord, focusVerdict: boolean): void {
     const { exercise } = record;
-    this.isShown = true;
+    this.hasShownPartial = true;
     this.dispatch({ type: 'graded', exercise, record, focusVerdict });
     this.dispatch({ type: 'grading-started', exercise });
     this.dispatch({ type: 'grading-took-long', exercise });
   }
 
-  /** A verdict may come a second time, completed by type errors: that is no other grading. */
-  private tellVerdict(
+  /**
+   * Saves and shows a verdict. It may arrive a second time with type errors added, which doesn't
+   * count as another grading.
+   */
+  private handleVerdict(
     record: ResultRecord,
-    { focusVerdict, asked }: { readonly focusVerdict: boolean; readonly asked: boolean },
+    { focusVerdict, requested }: { readonly focusVerdict: boolean; readonly requested: boolean },
   ): void {
-    this.cancelSlow();
-    // What could not be kept is told last, because a verdict takes the last line for itself.
-    const refusals: Action[] = [];
-    if (this.pending)
-      tellRefusal(
-        () => this.keepVerdict(record, asked),
-        (refusal) => refusals.push(refusal),
+    this.cancelSlowTimer();
+    // Dispatch save errors last, because a verdict can clear the status line.
+    const errorActions: Action[] = [];
+    if (this.isPending)
+      catchDiskErrors(
+        () => this.saveVerdict(record, requested),
+        (action) => errorActions.push(action),
       );
-    this.dispatch(this.actionOf(record, focusVerdict));
-    for (const refusal of refusals) this.dispatch(refusal);
-    this.pending = false;
+    this.dispatch(this.toAction(record, focusVerdict));
+    for (const action of errorActions) this.dispatch(action);
+    this.isPending = false;
   }
 
-  private keepVerdict(record: ResultRecord, asked: boolean): void {
-    this.ports.progress.keepVerdict(record, asked);
+  private saveVerdict(record: ResultRecord, requested: boolean): void {
+    this.ports.progress.keepVerdict(record, requested);
     this.dispatch({ type: 'progress-changed', progress: this.ports.progress.read() });
   }
 
-  /** Nobody needs to hear that the stub does not pass. */
-  private actionOf(record: ResultRecord, focusVerdict: boolean): Action {
+  /** Returns the action for a verdict. An untouched stub that fails is reported as not started. */
+  private toAction(record: ResultRecord, focusVerdict: boolean): Action {
     const { exercise, status } = record;
     if (status === 'failed' && this.ports.workspace.isUntouched(exercise))
       return { type: 'not-begun', exercise };
@@ -117,13 +132,13 @@ export class Gradings {
       type: 'graded',
       exercise,
       record,
-      focusVerdict: focusVerdict && this.pending && !this.isShown,
+      focusVerdict: focusVerdict && this.isPending && !this.hasShownPartial,
     };
   }
 
-  private tellFailure(exercise: string, error: Error): void {
-    this.cancelSlow();
-    const trouble = troubleText(error, this.ports.log);
-    this.dispatch({ type: 'grading-failed', exercise, error: trouble });
+  private handleError(exercise: string, error: Error): void {
+    this.cancelSlowTimer();
+    const message = logAndDescribeError(error, this.ports.log);
+    this.dispatch({ type: 'grading-failed', exercise, error: message });
   }
 }

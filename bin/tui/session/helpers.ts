@@ -2,35 +2,35 @@ import type { Ports } from '../ports.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Action } from './action.ts';
 import type { GoalRunner } from './goal-runner.ts';
-import type { Gradings } from './gradings.ts';
-import type { Keeping } from './keeping.ts';
-import type { LiveView } from './live-view.ts';
-import type { Scenes } from './scenes.ts';
-import type { Simulations } from './simulations.ts';
+import type { GradingRunner } from './gradings.ts';
+import type { ProgressSaver } from './keeping.ts';
+import type { ClusterWatcher } from './live-view.ts';
+import type { ScenePlayer } from './scenes.ts';
+import type { SimulationRunner } from './simulations.ts';
 
-/** What a session needs of the terminal. */
+/** The terminal operations that a session needs. */
 export interface SessionTerminal {
-  /** Gives the terminal to a program and takes it back afterwards. */
-  lend(use: () => Promise<void>): Promise<void>;
-  /** Sleeps until the shell wakes it. */
+  /** Hands the terminal over to another program for the duration of `use`. */
+  handOver(use: () => Promise<void>): Promise<void>;
+  /** Suspends the process until the shell resumes it. */
   suspend(): Promise<void>;
   quit(): void;
 }
 
-/** What answers need. */
-export interface Helpers {
+/** The services that effect handlers use. */
+export interface EffectContext {
   readonly ports: Ports;
   readonly terminal: SessionTerminal;
-  readonly gradings: Gradings;
-  readonly keeping: Keeping;
-  readonly simulations: Simulations;
-  readonly scenes: Scenes;
-  readonly live: LiveView;
+  readonly gradings: GradingRunner;
+  readonly saver: ProgressSaver;
+  readonly simulations: SimulationRunner;
+  readonly scenes: ScenePlayer;
+  readonly clusterWatcher: ClusterWatcher;
   readonly goals: GoalRunner;
   readonly dispatch: (action: Action) => void;
-  /** Begins the course, once there is a workspace. */
-  readonly begin: () => void;
-  /** Leaves the screen in front, because it cannot be shown. */
-  readonly giveUp: () => void;
+  /** Opens the first screen once the workspace exists. */
+  readonly openFirstScreen: () => void;
+  /** Closes the top screen because its content failed to load. */
+  readonly closeFailedScreen: () => void;
   readonly screens: () => readonly ScreenState[];
 }

@@ -1,13 +1,13 @@
 import type { Ports, ProgressPort } from '../ports.ts';
 import type { Action } from './action.ts';
 
-/** A reader who scrolls is remembered once the page stands still. */
-const stillMs = 400;
+/** The reading position is saved once scrolling has stopped for this long. */
+const debounceMs = 400;
 
-/** Keeps progress on disk and tells the screens what it is now. */
-export class Keeping {
-  private waiting: ((progress: ProgressPort) => void) | null = null;
-  private cancel: () => void = () => {};
+/** Writes progress to disk and dispatches the result to the screens. */
+export class ProgressSaver {
+  private pendingWrite: ((progress: ProgressPort) => void) | null = null;
+  private cancelTimer: () => void = () => {};
   private unwatch: (() => void) | undefined;
 
   constructor(
@@ -15,9 +15,9 @@ export class Keeping {
     private readonly dispatch: (action: Action) => void,
   ) {}
 
-  /** Follows what others add to the progress. */
+  /** Starts watching for changes that other processes make to the progress. */
   watch(): void {
-    this.unwatch = this.ports.progress.watch?.(() => this.keepNow(() => {}));
+    this.unwatch = this.ports.progress.watch?.(() => this.save(() => {}));
   }
 
   close(): void {
@@ -25,25 +25,25 @@ export class Keeping {
     this.flush();
   }
 
-  /** Keeps something now, what waits before it. */
-  keepNow(keep: (progress: ProgressPort) => void): void {
+  /** Saves immediately, after any debounced write. */
+  save(write: (progress: ProgressPort) => void): void {
     this.flush();
-    keep(this.ports.progress);
+    write(this.ports.progress);
     this.dispatch({ type: 'progress-changed', progress: this.ports.progress.read() });
   }
 
-  /** Keeps something in a moment, unless the next one of its kind comes first. */
-  keepSoon(keep: (progress: ProgressPort) => void): void {
-    this.cancel();
-    this.waiting = keep;
-    this.cancel = this.ports.clock.after(stillMs, () => this.flush());
+  /** Saves after a short delay, replacing any write that is still waiting. */
+  saveDebounced(write: (progress: ProgressPort) => void): void {
+    this.cancelTimer();
+    this.pendingWrite = write;
+    this.cancelTimer = this.ports.clock.after(debounceMs, () => this.flush());
   }
 
-  /** Keeps what waits. */
+  /** Performs the debounced write now, if there is one. */
   flush(): void {
-    this.cancel();
-    const keep = this.waiting;
-    this.waiting = null;
-    if (keep) this.keepNow(keep);
+    this.cancelTimer();
+    const write = this.pendingWrite;
+    this.pendingWrite = null;
+    if (write) this.save(write);
   }
 }

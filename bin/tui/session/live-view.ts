@@ -1,93 +1,101 @@
 import type { Goal, LiveCluster, MachineAction, Ports } from '../ports.ts';
 import type { Action } from './action.ts';
-import { troubleText } from './trouble.ts';
+import { logAndDescribeError } from './trouble.ts';
 
-/** How long until it is looked again whether a cluster runs, which is cheap. */
-const lookEveryMs = 2000;
+/** How often to check whether a cluster is running. The check is cheap. */
+const pollIntervalMs = 2000;
 
-/** The running cluster, as long as its screen is in front. One that starts or ends meanwhile is noticed. */
-export class LiveView {
+/**
+ * Streams the live cluster to the screen that shows it, and notices when a cluster starts or stops.
+ */
+export class ClusterWatcher {
   private cluster: LiveCluster | undefined;
-  /** Counts the visits: what an earlier one still finds comes too late. */
-  private visit = 0;
-  private follows = false;
+  /** Incremented on every disconnect, so that late results can be ignored. */
+  private generation = 0;
+  private isFollowing = false;
   private goal: Goal | undefined;
   private starting: Promise<void> | undefined;
-  private stop: () => void = () => {};
+  private cleanUp: () => void = () => {};
 
   constructor(
     private readonly ports: Pick<Ports, 'cluster' | 'clock' | 'log'>,
     private readonly dispatch: (action: Action) => void,
   ) {}
 
-  /** Shows the cluster that runs, or the next one that does. A goal can have a cluster of its own. */
+  /**
+   * Connects to the running cluster, or to the next one that starts. A goal may have its own
+   * cluster.
+   */
   follow(goal?: Goal): void {
-    // A screen that has just opened has no picture yet, so it is looked again if a goal is about.
-    if (this.follows && !goal && !this.goal) return;
+    // Reconnect if a goal is involved, because a newly opened screen has no snapshot yet.
+    if (this.isFollowing && !goal && !this.goal) return;
     this.goal = goal;
-    this.follows = true;
-    void this.look(true);
+    this.isFollowing = true;
+    void this.connect(true);
   }
 
   leave(): void {
-    this.follows = false;
-    this.letGo();
+    this.isFollowing = false;
+    this.disconnect();
   }
 
-  /** Starts a cluster, which is shown then. */
+  /** Starts a cluster and connects to it. */
   async start(): Promise<void> {
     try {
-      // Whoever leaves while it starts, and comes back, starts no second one.
+      // Leaving the screen and coming back during startup must not start a second cluster.
       this.starting ??= this.ports.cluster.start();
       await this.starting;
     } catch (error) {
-      const trouble = troubleText(error as Error, this.ports.log);
-      this.dispatch({ type: 'cluster-absent', error: trouble });
+      const message = logAndDescribeError(error as Error, this.ports.log);
+      this.dispatch({ type: 'cluster-absent', error: message });
       return;
     } finally {
       this.starting = undefined;
     }
-    if (this.follows && !this.cluster) await this.look(true);
+    if (this.isFollowing && !this.cluster) await this.connect(true);
   }
 
-  async interfere(deed: MachineAction, note: string): Promise<void> {
-    await this.cluster?.interfere(deed);
+  async interfere(action: MachineAction, note: string): Promise<void> {
+    await this.cluster?.interfere(action);
     this.dispatch({ type: 'interfered', note });
   }
 
-  /** Tells only the first time that there is none: as long as nothing happens, nothing is drawn. */
-  private async look(isFirst: boolean): Promise<void> {
-    this.letGo();
-    const { visit } = this;
+  /**
+   * Tries to connect, and keeps polling until it can. Only the first failure is dispatched, so that
+   * an idle screen isn't redrawn.
+   */
+  private async connect(isFirst: boolean): Promise<void> {
+    this.disconnect();
+    const { generation } = this;
     const cluster = await this.ports.cluster.connect(this.goal).catch((error: Error) => {
-      if (isFirst) troubleText(error, this.ports.log);
+      if (isFirst) logAndDescribeError(error, this.ports.log);
       return undefined;
     });
-    if (visit !== this.visit) return cluster?.close();
-    if (cluster) return this.show(cluster);
+    if (generation !== this.generation) return cluster?.close();
+    if (cluster) return this.subscribe(cluster);
     if (isFirst) this.dispatch({ type: 'cluster-absent', error: null });
-    this.stop = this.ports.clock.after(lookEveryMs, () => void this.look(false));
+    this.cleanUp = this.ports.clock.after(pollIntervalMs, () => void this.connect(false));
   }
 
-  private show(cluster: LiveCluster): void {
-    const { visit } = this;
+  private subscribe(cluster: LiveCluster): void {
+    const { generation } = this;
     this.cluster = cluster;
-    const unfollow = cluster.follow((view) => this.dispatch({ type: 'cluster-seen', view }));
-    this.stop = () => {
-      unfollow();
+    const unsubscribe = cluster.follow((view) => this.dispatch({ type: 'cluster-seen', view }));
+    this.cleanUp = () => {
+      unsubscribe();
       cluster.close();
     };
-    const lookAgain = () => {
-      if (visit === this.visit) void this.look(true);
+    const reconnect = () => {
+      if (generation === this.generation) void this.connect(true);
     };
-    cluster.ended.then(lookAgain, lookAgain);
+    cluster.ended.then(reconnect, reconnect);
   }
 
-  /** Lets go of the cluster that is shown, and of the wait for the next. */
-  private letGo(): void {
-    this.visit += 1;
-    this.stop();
-    this.stop = () => {};
+  /** Disconnects from the cluster and stops polling. */
+  private disconnect(): void {
+    this.generation += 1;
+    this.cleanUp();
+    this.cleanUp = () => {};
     this.cluster = undefined;
   }
 }

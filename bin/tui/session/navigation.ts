@@ -7,25 +7,29 @@ import type { ScreenState } from '../screens/screen-state.ts';
 import { createSummaryState } from '../screens/summary/summary-state.ts';
 import { getScreen } from '../screens.ts';
 import type { Effect } from './effect.ts';
-import type { Closes, Navigation } from './outcome.ts';
+import type { CloseMode, Navigation } from './outcome.ts';
 import { findItem, nextItem, type ScreenContext } from './world.ts';
 
-/** The open screens, the outermost first, and what is to be done outside. */
-export interface Way {
+/** The new screen stack, bottom first, and the effects to run. */
+export interface NavigationResult {
   readonly screens: readonly ScreenState[];
   readonly effects: readonly Effect[];
 }
 
-/** Home, and what was open above it when the learner left, or what comes next if that was finished. At the first start the first exercise opens at once. */
-export function resumePlace(context: ScreenContext): Way {
+/**
+ * Restores the screens of the previous session, or opens the next item if the last one was
+ * finished. The first launch opens the first exercise directly.
+ */
+export function restoreScreens(context: ScreenContext): NavigationResult {
   const { place } = context.progress;
   const { screen, id } = place;
   const next = nextItem(context.outline, context.progress);
   if (isNew(context.progress) && next) return openItem([createHomeState(next)], next, context);
-  const selected = findOnHome(place, context) ?? next ?? null;
-  if (screen === 'home' || id === null) return showFront([createHomeState(selected)], context);
+  const selected = findSavedSelection(place, context) ?? next ?? null;
+  if (screen === 'home' || id === null)
+    return activateTopScreen([createHomeState(selected)], context);
   const item = findItem(context.outline, { kind: screen, id });
-  if (!item) return showFront([createHomeState(selected)], context);
+  if (!item) return activateTopScreen([createHomeState(selected)], context);
   if (context.completed && isJustFinished(item, context.progress))
     return openScreen([createHomeState(next ?? item)], createSummaryState(null), context);
   if (next && isJustFinished(item, context.progress))
@@ -33,79 +37,93 @@ export function resumePlace(context: ScreenContext): Way {
   return openItem([createHomeState(item)], item, context, place);
 }
 
-/** The item that was selected. An older course has kept its id alone. */
-function findOnHome({ id, kind }: Place, { outline }: ScreenContext): ItemRef | undefined {
+/** Returns the item that was selected on the home screen. Older versions only saved its id. */
+function findSavedSelection({ id, kind }: Place, { outline }: ScreenContext): ItemRef | undefined {
   if (id === null) return undefined;
   const kinds = kind ? [kind] : (['lesson', 'exercise'] as const);
   return kinds.map((each) => findItem(outline, { kind: each, id })).find(Boolean);
 }
 
-/** The screens after going somewhere. */
-export function goTo(
+/** Applies a navigation to the screen stack. */
+export function navigate(
   screens: readonly ScreenState[],
-  go: Exclude<Navigation, { readonly to: 'help' }>,
+  navigation: Exclude<Navigation, { readonly to: 'help' }>,
   context: ScreenContext,
-): Way {
-  if (go.to === 'back') return showFront(screens.slice(0, -1), context);
-  if (go.to === 'map')
-    return showFront(go.item ? [createHomeState(go.item)] : screens.slice(0, 1), context);
-  const below = closeScreens(screens, go.closes);
-  if (go.to === 'screen')
-    return openScreen(
-      below.filter(({ kind }) => kind !== go.screen.kind),
-      go.screen,
+): NavigationResult {
+  if (navigation.to === 'back') return activateTopScreen(screens.slice(0, -1), context);
+  if (navigation.to === 'map')
+    return activateTopScreen(
+      navigation.item ? [createHomeState(navigation.item)] : screens.slice(0, 1),
       context,
     );
-  const way = openItem(below, go.item, context);
-  return go.seek ? { ...way, screens: seekInFront(way.screens, go.seek, context) } : way;
+  const below = closeScreens(screens, navigation.closes);
+  if (navigation.to === 'screen')
+    return openScreen(
+      below.filter(({ kind }) => kind !== navigation.screen.kind),
+      navigation.screen,
+      context,
+    );
+  const result = openItem(below, navigation.item, context);
+  return navigation.scrollTo
+    ? { ...result, screens: scrollTopScreenTo(result.screens, navigation.scrollTo, context) }
+    : result;
 }
 
-function closeScreens(screens: readonly ScreenState[], closes?: Closes): readonly ScreenState[] {
+function closeScreens(screens: readonly ScreenState[], closes?: CloseMode): readonly ScreenState[] {
   if (closes === 'all') return screens.slice(0, 1);
   return closes === 'front' ? screens.slice(0, -1) : screens;
 }
 
-/** The lesson or the brief in front opens at these words. */
-function seekInFront(
+/** Scrolls the top screen's lesson or brief to the given text. */
+function scrollTopScreenTo(
   screens: readonly ScreenState[],
-  words: string,
+  text: string,
   context: ScreenContext,
 ): readonly ScreenState[] {
-  const front = screens.at(-1)!;
-  return [...screens.slice(0, -1), getScreen(front).scrollToText?.(front, words, context) ?? front];
+  const top = screens.at(-1)!;
+  return [...screens.slice(0, -1), getScreen(top).scrollToText?.(top, text, context) ?? top];
 }
 
-/** Opens an item above the others; one that is open already comes to the front instead. */
+/** Opens an item on top of the stack. If it's already open, closes the screens above it instead. */
 function openItem(
   screens: readonly ScreenState[],
   item: ItemRef,
   context: ScreenContext,
   place?: Place,
-): Way {
-  const at = screens.findIndex(({ kind, id }) => kind === item.kind && id === item.id);
-  if (at >= 0) return showFront(screens.slice(0, at + 1), context);
+): NavigationResult {
+  const index = screens.findIndex(({ kind, id }) => kind === item.kind && id === item.id);
+  if (index >= 0) return activateTopScreen(screens.slice(0, index + 1), context);
   return openScreen(screens, getScreen(item).open!(item.id, context, place), context);
 }
 
-/** Screens between home and the one in front. The oldest gives way, so that three times Esc always lead to the map. */
-const mostBetween = 2;
+/**
+ * The maximum number of screens between home and the top one. The oldest is dropped, so that
+ * pressing Esc three times always reaches home.
+ */
+const maxIntermediateScreens = 2;
 
 function openScreen(
   screens: readonly ScreenState[],
   screen: ScreenState,
   context: ScreenContext,
-): Way {
-  const between = screens.slice(1).slice(-mostBetween);
-  const way = showFront([...screens.slice(0, 1), ...between, screen], context);
+): NavigationResult {
+  const between = screens.slice(1).slice(-maxIntermediateScreens);
+  const result = activateTopScreen([...screens.slice(0, 1), ...between, screen], context);
   return {
-    ...way,
-    effects: [...(getScreen(screen).initialEffects?.(screen, context) ?? []), ...way.effects],
+    ...result,
+    effects: [...(getScreen(screen).initialEffects?.(screen, context) ?? []), ...result.effects],
   };
 }
 
-/** What another screen in front needs: to be remembered, its file watched or no file any more. */
-function showFront(screens: readonly ScreenState[], context: ScreenContext): Way {
-  const front = screens.at(-1)!;
+/**
+ * Returns the effects for a new top screen: saving it as the place to resume, and starting or
+ * stopping its background work.
+ */
+function activateTopScreen(
+  screens: readonly ScreenState[],
+  context: ScreenContext,
+): NavigationResult {
+  const top = screens.at(-1)!;
   const {
     watchedExercise = null,
     runsSimulation,
@@ -113,11 +131,11 @@ function showFront(screens: readonly ScreenState[], context: ScreenContext): Way
     showsLiveCluster,
     goal,
     checksGoal,
-  } = inFrontOf(front);
+  } = getForegroundOptions(top);
   return {
     screens: selectOnHome(screens, context),
     effects: [
-      ...placeOf(front),
+      ...savePlaceEffects(top),
       { effect: 'watch', exercise: watchedExercise },
       ...(runsSimulation ? [] : [{ effect: 'end-simulation' } as const]),
       ...(playsScene ? [] : [{ effect: 'stop-scene' } as const]),
@@ -127,23 +145,26 @@ function showFront(screens: readonly ScreenState[], context: ScreenContext): Way
   };
 }
 
-function inFrontOf(screen: ScreenState): ForegroundOptions {
+function getForegroundOptions(screen: ScreenState): ForegroundOptions {
   return getScreen(screen).foreground?.(screen) ?? {};
 }
 
-/** The effect that remembers which screen is open; of one that has no place, the one below stays remembered. */
-export function placeOf(screen: ScreenState): Effect[] {
-  const { place } = inFrontOf(screen);
+/**
+ * Returns the effect that saves this screen as the place to resume. Screens without a place leave
+ * the saved one unchanged.
+ */
+export function savePlaceEffects(screen: ScreenState): Effect[] {
+  const { place } = getForegroundOptions(screen);
   return place ? [{ effect: 'keep-place', place }] : [];
 }
 
-/** Home's selection goes along with what is open, so that it is there on the way back. */
+/** Selects the open item on the home screen, so that it's selected when the learner returns. */
 function selectOnHome(
   screens: readonly ScreenState[],
   context: ScreenContext,
 ): readonly ScreenState[] {
   const [home, ...above] = screens;
-  const { item } = inFrontOf(screens.at(-1)!);
+  const { item } = getForegroundOptions(screens.at(-1)!);
   if (!isHome(home) || !item) return screens;
   return [revealSelection({ ...home, selected: item }, context), ...above];
 }

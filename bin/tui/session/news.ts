@@ -1,7 +1,7 @@
 import type { WorkspacePort } from '../ports.ts';
 
-/** What the learner should know of the workspace when a sitting begins, the most important first. */
-export function newsOf(workspace: WorkspacePort): string[] {
+/** Returns the notices about the workspace to show at startup, most important first. */
+export function getWorkspaceNotices(workspace: WorkspacePort): string[] {
   const [notice, added, outdated] = [workspace.notice(), workspace.added(), workspace.outdated()];
   return [
     ...(notice === null ? [] : [notice]),

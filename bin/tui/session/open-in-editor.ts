@@ -1,7 +1,7 @@
 import type { EditorPosition, WorkspacePort } from '../ports.ts';
 import type { Effect } from './effect.ts';
-import type { Helpers } from './helpers.ts';
-import { troubleText } from './trouble.ts';
+import type { EffectContext } from './helpers.ts';
+import { logAndDescribeError } from './trouble.ts';
 
 /**
  * Opens the learner's file in their editor. A terminal editor takes over the terminal while it
@@ -9,17 +9,17 @@ import { troubleText } from './trouble.ts';
  */
 export async function openInEditor(
   { exercise, place }: Extract<Effect, { effect: 'edit' }>,
-  { ports, terminal, dispatch }: Helpers,
+  { ports, terminal, dispatch }: EffectContext,
 ): Promise<void> {
   const { editor, workspace, log } = ports;
   try {
     const { path, at } = resolveTarget(exercise, place, workspace);
     const open = () => editor.open(path, at);
-    await (editor.inTerminal ? terminal.lend(open) : open());
+    await (editor.inTerminal ? terminal.handOver(open) : open());
     if (!editor.inTerminal && !editor.isEmbedded)
       dispatch({ type: 'said', message: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
-    const reason = troubleText(error as Error, log);
+    const reason = logAndDescribeError(error as Error, log);
     dispatch({ type: 'said', message: `Couldn't open ${editor.name}: ${reason}` });
   }
 }

@@ -3,34 +3,36 @@ import type { ScreenState } from '../screens/screen-state.ts';
 import type { Effect } from './effect.ts';
 import type { ScreenContext } from './world.ts';
 
-/** Where to go. */
+/** A request to change the screen stack. */
 export type Navigation =
   | { readonly to: 'back' }
-  /** The map, with this item selected, or as it was left. */
+  /** Goes to the home screen, optionally selecting an item. */
   | { readonly to: 'map'; readonly item?: ItemRef }
-  /** The help lies over the screen in front. */
+  /** Opens the help on top of the current screen. */
   | { readonly to: 'help' }
-  /** A lesson or an exercise; one that is open already comes to the front. */
+  /** Opens a lesson or exercise, or returns to it if it's already open. */
   | {
       readonly to: 'item';
       readonly item: ItemRef;
-      /** Words that it is opened at. */
-      readonly seek?: string;
-      readonly closes?: Closes;
+      /** Text to scroll to. */
+      readonly scrollTo?: string;
+      readonly closes?: CloseMode;
     }
-  /** A fresh screen; an open one of its kind is closed. */
-  | { readonly to: 'screen'; readonly screen: ScreenState; readonly closes?: Closes };
+  /** Opens a new screen, closing any other of the same kind. */
+  | { readonly to: 'screen'; readonly screen: ScreenState; readonly closes?: CloseMode };
 
-/** What is closed on the way: the screen in front, or all but home. */
-export type Closes = 'front' | 'all';
+/** Which screens to close first: the top one, or all except home. */
+export type CloseMode = 'front' | 'all';
 
-/** What a key led to: a new state of the screen, things to do outside, a place to go. */
+/**
+ * The result of handling input on a screen: its new state, plus optional effects and navigation.
+ */
 export interface Outcome<State> {
   readonly state: State;
   readonly effects?: readonly Effect[];
   readonly navigation?: Navigation;
-  /** One line to the learner. */
+  /** A one-line message for the status line. */
   readonly message?: string;
-  /** What changes for all screens. */
+  /** Changes to the context that all screens share. */
   readonly context?: Partial<Pick<ScreenContext, 'completed' | 'savedRuns'>>;
 }

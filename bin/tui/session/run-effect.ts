@@ -4,32 +4,32 @@ import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
 import { messages as goalMessages } from '../screens/goal/wording.ts';
 import type { Effect } from './effect.ts';
-import type { Helpers } from './helpers.ts';
+import type { EffectContext } from './helpers.ts';
 import { openInEditor } from './open-in-editor.ts';
-import { troubleText } from './trouble.ts';
+import { logAndDescribeError } from './trouble.ts';
 
 /** Runs an effect. Errors are shown to the learner and written to the log. */
-export function runEffect(effect: Effect, helpers: Helpers): void {
-  const handleError = (error: unknown) => reportEffectError(effect, error as Error, helpers);
+export function runEffect(effect: Effect, services: EffectContext): void {
+  const handleError = (error: unknown) => reportEffectError(effect, error as Error, services);
   try {
-    const pending = effectHandlers[effect.effect](effect as never, helpers);
+    const pending = effectHandlers[effect.effect](effect as never, services);
     if (pending) pending.catch(handleError);
   } catch (error) {
     handleError(error);
   }
 }
 
-function reportEffectError({ effect }: Effect, error: Error, helpers: Helpers): void {
-  const message = troubleText(error, helpers.ports.log);
-  if (effect === 'read-lesson' || effect === 'read-exercise') helpers.giveUp();
-  if (effect === 'create-workspace') helpers.dispatch({ type: 'not-created', error: message });
-  else helpers.dispatch({ type: 'said', message });
+function reportEffectError({ effect }: Effect, error: Error, services: EffectContext): void {
+  const message = logAndDescribeError(error, services.ports.log);
+  if (effect === 'read-lesson' || effect === 'read-exercise') services.closeFailedScreen();
+  if (effect === 'create-workspace') services.dispatch({ type: 'not-created', error: message });
+  else services.dispatch({ type: 'said', message });
 }
 
 type EffectHandlers = {
   readonly [Kind in Effect['effect']]: (
     effect: Extract<Effect, { effect: Kind }>,
-    helpers: Helpers,
+    services: EffectContext,
   ) => Promise<void> | void;
 };
 
@@ -49,22 +49,22 @@ const effectHandlers: EffectHandlers = {
     dispatch({ type: 'exercise-read', exercise: id, text, record, canUndo });
     loadHighlighter({ ports, dispatch });
   },
-  'turn-language': (_, helpers) => switchLanguage(helpers),
+  'turn-language': (_, services) => switchLanguage(services),
   watch: ({ exercise }, { gradings }) => gradings.watch(exercise),
   grade: ({ exercise }, { gradings }) => gradings.gradeNow(exercise),
-  edit: (effect, helpers) => void openInEditor(effect, helpers),
+  edit: (effect, services) => void openInEditor(effect, services),
   diff: ({ exercise, against }, { ports, dispatch }) => {
     const lines = ports.workspace.diff(exercise, against);
     dispatch({ type: 'diff-made', exercise, against, lines });
   },
-  solution: ({ exercise }, { ports, keeping, dispatch }) => {
+  solution: ({ exercise }, { ports, saver, dispatch }) => {
     const text = ports.workspace.solution(exercise);
-    keeping.keepNow((progress) => progress.keepSolutionSeen(exercise));
+    saver.save((progress) => progress.keepSolutionSeen(exercise));
     dispatch({ type: 'solution-read', exercise, text });
   },
-  trace: (effect, helpers) => void replayTest(effect, helpers),
+  trace: (effect, services) => void replayTest(effect, services),
   debug: ({ exercise, test }, { ports, terminal }) =>
-    terminal.lend(() => ports.debugger.run(exercise, test)),
+    terminal.handOver(() => ports.debugger.run(exercise, test)),
   reset: ({ exercise }, { ports, dispatch }) => {
     ports.workspace.reset(exercise);
     dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
@@ -75,24 +75,21 @@ const effectHandlers: EffectHandlers = {
     dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
     dispatch({ type: 'said', message: undone ? messages.wasUndone : messages.nothingToUndo });
   },
-  'keep-brief': ({ exercise, position }, { keeping }) =>
-    keeping.keepSoon((progress) => progress.keepBrief(exercise, position)),
-  'keep-hint': ({ exercise, group, revealed }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepHint(exercise, group, revealed)),
-  'keep-answer': ({ lesson, question, choice }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepAnswer(lesson, question, choice)),
-  'keep-read': ({ lesson }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepRead(lesson)),
-  'keep-shows-all': ({ showsAll }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepShowsAll(showsAll)),
-  'keep-seen-end': ({ end }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepSeenEnd(end)),
-  'keep-place': ({ place }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepPlace(place)),
-  'keep-position': ({ lesson, position }, { keeping }) =>
-    keeping.keepSoon((progress) => progress.keepPosition(lesson, position)),
+  'keep-brief': ({ exercise, position }, { saver }) =>
+    saver.saveDebounced((progress) => progress.keepBrief(exercise, position)),
+  'keep-hint': ({ exercise, group, revealed }, { saver }) =>
+    saver.save((progress) => progress.keepHint(exercise, group, revealed)),
+  'keep-answer': ({ lesson, question, choice }, { saver }) =>
+    saver.save((progress) => progress.keepAnswer(lesson, question, choice)),
+  'keep-read': ({ lesson }, { saver }) => saver.save((progress) => progress.keepRead(lesson)),
+  'keep-shows-all': ({ showsAll }, { saver }) =>
+    saver.save((progress) => progress.keepShowsAll(showsAll)),
+  'keep-seen-end': ({ end }, { saver }) => saver.save((progress) => progress.keepSeenEnd(end)),
+  'keep-place': ({ place }, { saver }) => saver.save((progress) => progress.keepPlace(place)),
+  'keep-position': ({ lesson, position }, { saver }) =>
+    saver.saveDebounced((progress) => progress.keepPosition(lesson, position)),
   play: (effect, { simulations }) => void simulations.play(effect),
-  'play-on': ({ runId, inputs }, { simulations }) => void simulations.playOn(runId, inputs),
+  'play-on': ({ runId, inputs }, { simulations }) => void simulations.sendInputs(runId, inputs),
   'run-simulation': ({ everyMs }, { simulations }) => simulations.runEvery(everyMs),
   'end-simulation': (_, { simulations }) => simulations.end(),
   'play-scene': ({ scene, paced }, { scenes }) => scenes.play(scene, paced),
@@ -102,45 +99,46 @@ const effectHandlers: EffectHandlers = {
     dispatch({ type: 'built-measured', stats: ports.workspace.measureBuilt() }),
   'save-built': (_, { ports, dispatch }) =>
     dispatch({ type: 'said', message: builtWords.savedInWorkspace(ports.workspace.saveBuilt()) }),
-  'follow-cluster': ({ goal }, { live }) => live.follow(goal),
-  'leave-cluster': (_, { live }) => live.leave(),
-  'start-cluster': (_, { live }) => live.start(),
-  interfere: ({ action, note }, { live }) => live.interfere(action, note),
+  'follow-cluster': ({ goal }, { clusterWatcher }) => clusterWatcher.follow(goal),
+  'leave-cluster': (_, { clusterWatcher }) => clusterWatcher.leave(),
+  'start-cluster': (_, { clusterWatcher }) => clusterWatcher.start(),
+  interfere: ({ action, note }, { clusterWatcher }) => clusterWatcher.interfere(action, note),
   'follow-goal': ({ goal }, { goals }) => goals.follow(goal),
   'set-up-goal': ({ goal }, { goals }) => goals.setUp(goal),
   'leave-goal': ({ goal }, { goals }) => goals.leave(goal),
-  'open-shell': ({ goal }, { ports, terminal }) => terminal.lend(() => ports.goals.runShell(goal)),
+  'open-shell': ({ goal }, { ports, terminal }) =>
+    terminal.handOver(() => ports.goals.runShell(goal)),
   'open-pane': async (_, { ports, dispatch }) => {
     await ports.goals.openPane();
     dispatch({ type: 'said', message: goalMessages.paneOpened });
   },
-  'keep-goal-hint': ({ goal, hints }, { keeping }) =>
-    keeping.keepNow((progress) => progress.keepGoalHint(goal, hints)),
-  'create-workspace': (_, { ports, dispatch, begin }) => {
+  'keep-goal-hint': ({ goal, hints }, { saver }) =>
+    saver.save((progress) => progress.keepGoalHint(goal, hints)),
+  'create-workspace': (_, { ports, dispatch, openFirstScreen }) => {
     ports.workspace.create();
     dispatch({ type: 'progress-changed', progress: ports.progress.read() });
-    begin();
+    openFirstScreen();
     dispatch({
       type: 'said',
       message: `Your code is in ${ports.workspace.storageName ?? ports.workspace.path}.`,
     });
   },
-  suspend: (_, { terminal, keeping }) => {
-    keeping.flush();
+  suspend: (_, { terminal, saver }) => {
+    saver.flush();
     return terminal.suspend();
   },
   quit: (_, { terminal }) => terminal.quit(),
 };
 
 /** Switches the language and reloads the open screens, which stay at the same paragraph. */
-async function switchLanguage(helpers: Helpers): Promise<void> {
-  const { ports, dispatch, screens } = helpers;
+async function switchLanguage(services: EffectContext): Promise<void> {
+  const { ports, dispatch, screens } = services;
   if (!ports.language)
     return dispatch({ type: 'said', message: "Use the page's language setting instead." });
   const message = await ports.language.switchToNext();
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
   for (const { kind, id } of screens()) {
-    if (id && kind === 'lesson') runEffect({ effect: 'read-lesson', id }, helpers);
+    if (id && kind === 'lesson') runEffect({ effect: 'read-lesson', id }, services);
     if (id && kind === 'exercise')
       dispatch({ type: 'text-read', exercise: id, text: ports.content.exercise(id) });
   }
@@ -150,14 +148,14 @@ async function switchLanguage(helpers: Helpers): Promise<void> {
 /** Replays a failing test. The verdict stays on screen in the meantime. */
 async function replayTest(
   { exercise, test }: Extract<Effect, { effect: 'trace' }>,
-  { ports, dispatch }: Helpers,
+  { ports, dispatch }: EffectContext,
 ): Promise<void> {
   try {
     const trace = await ports.grader.trace(exercise, test);
     if (trace) dispatch({ type: 'trace-made', exercise, trace });
     else dispatch({ type: 'said', message: messages.noLongerFails });
   } catch (error) {
-    dispatch({ type: 'said', message: troubleText(error as Error, ports.log) });
+    dispatch({ type: 'said', message: logAndDescribeError(error as Error, ports.log) });
   }
 }
 
@@ -165,9 +163,9 @@ async function replayTest(
  * Loads the highlighter lazily, when the first text opens, because it's large. Until then, code is
  * uncolored.
  */
-function loadHighlighter({ ports, dispatch }: Pick<Helpers, 'ports' | 'dispatch'>): void {
+function loadHighlighter({ ports, dispatch }: Pick<EffectContext, 'ports' | 'dispatch'>): void {
   importHighlighter().then(
     ({ highlight }) => dispatch({ type: 'highlighter-loaded', highlight }),
-    (error: Error) => void troubleText(error, ports.log),
+    (error: Error) => void logAndDescribeError(error, ports.log),
   );
 }

@@ -6,17 +6,17 @@ import { failedRecord, passedRecord } from '../fixture/records.ts';
 import { Session } from './session.ts';
 import { hasPassed } from './world.ts';
 
-function open(facts: FixtureFacts = {}) {
-  const ports = fixturePorts({ progress: begunProgress, ...facts });
-  const quits: string[] = [];
+function open(options: FixtureFacts = {}) {
+  const ports = fixturePorts({ progress: begunProgress, ...options });
+  const terminalCalls: string[] = [];
   const terminal = {
-    lend: async (use: () => Promise<void>) => {
-      quits.push('lent');
+    handOver: async (use: () => Promise<void>) => {
+      terminalCalls.push('lent');
       await use();
-      quits.push('taken back');
+      terminalCalls.push('taken back');
     },
-    suspend: async () => void quits.push('suspended'),
-    quit: () => void quits.push('quit'),
+    suspend: async () => void terminalCalls.push('suspended'),
+    quit: () => void terminalCalls.push('quit'),
   };
   const settings = {
     size: { columns: 80, rows: 24 },
@@ -29,111 +29,111 @@ function open(facts: FixtureFacts = {}) {
   const press = (...keys: string[]) => {
     for (const key of keys) session.press(key);
   };
-  const front = () => {
+  const topScreen = () => {
     const screen = frontScreen(session.current());
     return 'id' in screen ? `${screen.kind} ${screen.id}` : screen.kind;
   };
-  return { ports, session, press, front, quits };
+  return { ports, session, press, topScreen, terminalCalls };
 }
 
-const at = (screen: 'lesson' | 'exercise', id: string) => ({
+const resumeAt = (screen: 'lesson' | 'exercise', id: string) => ({
   progress: { ...begunProgress, place: { screen, id } },
 });
 
-it('the course opens where it was left', () => {
-  expect(open(at('exercise', 'etcd/watch')).front()).toBe('exercise etcd/watch');
-  expect(open(at('lesson', 'etcd/leases')).front()).toBe('lesson etcd/leases');
+it('resumes on the screen that was last open', () => {
+  expect(open(resumeAt('exercise', 'etcd/watch')).topScreen()).toBe('exercise etcd/watch');
+  expect(open(resumeAt('lesson', 'etcd/leases')).topScreen()).toBe('lesson etcd/leases');
 });
 
-it('who has finished what was at hand begins the next day with what comes next', () => {
+it('resumes at the next item if the current one was finished', () => {
   const { current } = begunProgress;
   expect(current).toEqual({ kind: 'exercise', id: 'etcd/mvcc-store' });
-  expect(open(at('exercise', 'etcd/mvcc-store')).front()).toBe('lesson etcd/watching');
-  expect(open(at('exercise', 'scheduler/node-affinity')).front()).toBe(
+  expect(open(resumeAt('exercise', 'etcd/mvcc-store')).topScreen()).toBe('lesson etcd/watching');
+  expect(open(resumeAt('exercise', 'scheduler/node-affinity')).topScreen()).toBe(
     'exercise scheduler/node-affinity',
   );
 });
 
-it('stubs that are newer in the course are told of at the start, once', () => {
+it('announces newer stubs once at startup', () => {
   const { session, press } = open({ outdated: ['etcd/watch', 'etcd/lease'] });
   expect(session.current().says).toMatch(/^2 newer stubs are available\. Run npx course update/);
   press('j');
   expect(session.current().says).toBeNull();
-  expect(session.current().world.news).toHaveLength(1);
+  expect(session.current().world.notices).toHaveLength(1);
   expect(open().session.current().says).toBeNull();
 });
 
-it('a place that is no longer in the course is home, where the next step is selected', () => {
-  const { front, session } = open(at('exercise', 'etcd/gone'));
-  expect(front()).toBe('home');
+it('falls back to home, with the next item selected, if the saved place no longer exists', () => {
+  const { topScreen, session } = open(resumeAt('exercise', 'etcd/gone'));
+  expect(topScreen()).toBe('home');
   expect(frontScreen(session.current())).toMatchObject({ selected: { id: 'etcd/watching' } });
 });
 
-it('from home over the lesson to the exercise and back with Esc', () => {
-  const { press, front } = open();
+it('navigates from home to a lesson to its exercise, and back with Esc', () => {
+  const { press, topScreen } = open();
   press('g', 'j', 'j', 'enter', 'x');
-  expect(front()).toBe('exercise etcd/mvcc-store');
+  expect(topScreen()).toBe('exercise etcd/mvcc-store');
   press('esc');
-  expect(front()).toBe('lesson etcd/revisions');
+  expect(topScreen()).toBe('lesson etcd/revisions');
   press('esc', 'esc', 'esc');
-  expect(front()).toBe('home');
+  expect(topScreen()).toBe('home');
 });
 
-it('] and [ walk along the core path', () => {
-  const { press, front } = open(at('lesson', 'etcd/revisions'));
+it('] and [ move along the core path', () => {
+  const { press, topScreen } = open(resumeAt('lesson', 'etcd/revisions'));
   press(']');
-  expect(front()).toBe('exercise etcd/mvcc-store');
+  expect(topScreen()).toBe('exercise etcd/mvcc-store');
   press(']', ']');
-  expect(front()).toBe('exercise etcd/watch');
+  expect(topScreen()).toBe('exercise etcd/watch');
   press(']');
-  expect(front()).toBe('lesson apiserver/optimistic-concurrency');
+  expect(topScreen()).toBe('lesson apiserver/optimistic-concurrency');
   press('[', '[', '[', '[', '[');
-  expect(front()).toBe('lesson course/the-whole-picture');
+  expect(topScreen()).toBe('lesson course/the-whole-picture');
 });
 
-it('the rest follows the core path, in the order of the course', () => {
-  const { press, front } = open(at('exercise', 'proxy/service-proxy'));
+it('continues with the remaining items in course order after the core path', () => {
+  const { press, topScreen } = open(resumeAt('exercise', 'proxy/service-proxy'));
   press(']');
-  expect(front()).toBe('lesson etcd/what-etcd-is-for');
+  expect(topScreen()).toBe('lesson etcd/what-etcd-is-for');
   press(']', ']');
-  expect(front()).toBe('exercise etcd/transactions');
+  expect(topScreen()).toBe('exercise etcd/transactions');
 });
 
-it('the first start opens the warm-up, and its pass leads over the map to the first lesson', () => {
-  const { press, ports, session, front } = open({ hasWorkspace: false, progress: noProgress });
+it('opens the warm-up on the first launch, and goes through the map to the first lesson after it passes', () => {
+  const { press, ports, session, topScreen } = open({ hasWorkspace: false, progress: noProgress });
   press('enter');
-  expect(front()).toBe('exercise start/warm-up');
+  expect(topScreen()).toBe('exercise start/warm-up');
   ports.save();
   ports.verdict({ ...passedRecord, exercise: 'start/warm-up' });
   expect(session.current().world.completed).toBeNull();
   press(']');
-  expect(front()).toBe('home');
+  expect(topScreen()).toBe('home');
   press(']');
-  expect(front()).toBe('lesson course/the-whole-picture');
+  expect(topScreen()).toBe('lesson course/the-whole-picture');
   press('esc');
-  expect(front()).toBe('home');
+  expect(topScreen()).toBe('home');
 });
 
-it('looking something up changes neither what is next nor what a command without a name means', () => {
-  const { press, ports, session, front } = open({ untouched: true });
+it("browsing doesn't change the next item or the default exercise for commands", () => {
+  const { press, ports, session, topScreen } = open({ untouched: true });
   const before = session.current().world.progress.current;
   press('f', ...'tombstone', 'enter');
-  expect(front()).toBe('lesson etcd/revisions');
+  expect(topScreen()).toBe('lesson etcd/revisions');
   press('esc', 'esc', 'a', '/', ...'dns', 'enter', 'enter');
-  expect(front()).toBe('exercise addons/cluster-dns');
+  expect(topScreen()).toBe('exercise addons/cluster-dns');
   ports.start();
   ports.verdict({ ...failedRecord, exercise: 'addons/cluster-dns' });
   press('esc');
   expect(session.current().world.progress.current).toBe(before);
   press('c');
-  expect(front()).toBe('lesson etcd/watching');
+  expect(topScreen()).toBe('lesson etcd/watching');
 });
 
-it('only the exercise in front is watched', () => {
-  const { press, ports } = open(at('exercise', 'etcd/watch'));
+it('only watches the exercise on the top screen', () => {
+  const { press, ports } = open(resumeAt('exercise', 'etcd/watch'));
   press('L', 'x', 'esc', 'esc');
   expect(
-    ports.done.filter((words) => words.includes('watch '.trim()) && !words.startsWith('keep')),
+    ports.done.filter((entry) => entry.includes('watch '.trim()) && !entry.startsWith('keep')),
   ).toEqual([
     'watch etcd/watch',
     'stop watching etcd/watch',
@@ -142,61 +142,64 @@ it('only the exercise in front is watched', () => {
   ]);
 });
 
-it('a verdict is kept before it is shown, and never moves the learner on', () => {
-  const { ports, session, front } = open(at('exercise', 'etcd/watch'));
+it('saves a verdict before showing it, and stays on the exercise', () => {
+  const { ports, session, topScreen } = open(resumeAt('exercise', 'etcd/watch'));
   ports.save();
   ports.verdict({ ...passedRecord, exercise: 'etcd/watch' });
   expect(ports.done.at(-1)).toBe('keep verdict passed');
   expect(hasPassed(session.current().world.progress, 'etcd/watch')).toBe(true);
-  expect(front()).toBe('exercise etcd/watch');
+  expect(topScreen()).toBe('exercise etcd/watch');
   expect(session.current().lastVerdict?.status).toBe('passed');
 });
 
-it('a key is heard once by those who draw', () => {
+it('notifies subscribers once per key press', () => {
   const { session, press } = open();
-  const heard: string[] = [];
-  session.subscribe(() => void heard.push('changed'));
+  const notifications: string[] = [];
+  session.subscribe(() => void notifications.push('changed'));
   press('enter');
-  expect(heard).toEqual(['changed']);
+  expect(notifications).toEqual(['changed']);
 });
 
-it('an editor of the terminal borrows the terminal', async () => {
-  const { press, ports, quits } = open(at('exercise', 'etcd/watch'));
+it('hands the terminal over to a terminal editor', async () => {
+  const { press, ports, terminalCalls } = open(resumeAt('exercise', 'etcd/watch'));
   ports.verdict({ ...failedRecord, exercise: 'etcd/watch' });
   press('e');
   await new Promise((resolve) => setImmediate(resolve));
-  expect(quits).toEqual(['lent', 'taken back']);
+  expect(terminalCalls).toEqual(['lent', 'taken back']);
   expect(ports.done.at(-1)).toMatch('edit /home/ada/my-cluster/etcd/watch.ts');
 });
 
-it('a lesson that cannot be read says why, and the screen below stays', () => {
-  const { press, ports, session, front } = open();
+it("shows the error and stays on the previous screen when a lesson can't be read", () => {
+  const { press, ports, session, topScreen } = open();
   ports.content.lesson = () => {
     throw new Error('lessons/etcd/01-revisions/en.md: is missing.');
   };
   press('g', 'j', 'j', 'enter');
-  expect(front()).toBe('home');
+  expect(topScreen()).toBe('home');
   expect(session.current().says).toBe('lessons/etcd/01-revisions/en.md: is missing.');
   expect(ports.done).toContain('log Error: lessons/etcd/01-revisions/en.md: is missing.');
 });
 
-it('a part of the course that was replaced while it was open says what to do', async () => {
-  const { press, ports, session, front } = open();
-  const gone = Object.assign(new Error("Cannot find module '/c/dist/chunks/lessons-X.js'"), {
-    code: 'ERR_MODULE_NOT_FOUND',
-  });
-  ports.content.lesson = () => Promise.reject(gone);
+it('asks for a restart when the course was updated while it was running', async () => {
+  const { press, ports, session, topScreen } = open();
+  const moduleNotFound = Object.assign(
+    new Error("Cannot find module '/c/dist/chunks/lessons-X.js'"),
+    {
+      code: 'ERR_MODULE_NOT_FOUND',
+    },
+  );
+  ports.content.lesson = () => Promise.reject(moduleNotFound);
   press('g', 'j', 'j', 'enter');
   await new Promise((resolve) => setImmediate(resolve));
-  expect(front()).toBe('home');
+  expect(topScreen()).toBe('home');
   expect(session.current().says).toBe(
     'The course was updated. Press q and launch it again. Your work is safe.',
   );
   expect(ports.done.join()).toContain('log Error: Cannot find module');
 });
 
-it('a workspace that cannot be made says why, and can be tried again', () => {
-  const { press, ports, session, front } = open({ hasWorkspace: false });
+it("shows the error when the workspace can't be created, and allows a retry", () => {
+  const { press, ports, session, topScreen } = open({ hasWorkspace: false });
   const create = ports.workspace.create;
   ports.workspace.create = () => {
     throw new Error('/home/ada is read-only');
@@ -205,11 +208,11 @@ it('a workspace that cannot be made says why, and can be tried again', () => {
   expect(frontScreen(session.current())).toMatchObject({ error: '/home/ada is read-only' });
   ports.workspace.create = create;
   press('enter');
-  expect(front()).toBe('home');
+  expect(topScreen()).toBe('home');
 });
 
-it('a grading that fails on our side is said, and the verdict before stays', () => {
-  const { ports, session } = open(at('exercise', 'etcd/watch'));
+it('shows an internal grading error and keeps the previous verdict', () => {
+  const { ports, session } = open(resumeAt('exercise', 'etcd/watch'));
   ports.verdict({ ...failedRecord, exercise: 'etcd/watch' });
   ports.fail(new Error('the box could not be started'));
   expect(frontScreen(session.current())).toMatchObject({
@@ -218,16 +221,16 @@ it('a grading that fails on our side is said, and the verdict before stays', () 
   });
 });
 
-it('quitting keeps the place in the text, and asks nothing', () => {
-  const { press, session, ports, quits } = open(at('lesson', 'etcd/revisions'));
+it('saves the reading position on quit, without asking for confirmation', () => {
+  const { press, session, ports, terminalCalls } = open(resumeAt('lesson', 'etcd/revisions'));
   press('space', 'q');
-  expect(quits).toEqual(['quit']);
+  expect(terminalCalls).toEqual(['quit']);
   session.close();
-  expect(ports.done.some((words) => words.startsWith('keep position'))).toBe(true);
+  expect(ports.done.some((entry) => entry.startsWith('keep position'))).toBe(true);
   expect(ports.done.at(-1)).toBe('keep place lesson etcd/revisions');
 });
 
-it('after the end nothing is heard any more', () => {
+it("ignores keys and actions after it's closed", () => {
   const { session, press } = open();
   session.close();
   const state = session.current();

@@ -17,25 +17,28 @@ import type { Destination } from './addresses.ts';
 import { applyAction } from './apply-action.ts';
 import type { Effect } from './effect.ts';
 import { GoalRunner } from './goal-runner.ts';
-import { Gradings } from './gradings.ts';
-import type { Helpers, SessionTerminal } from './helpers.ts';
-import { Keeping } from './keeping.ts';
-import { LiveView } from './live-view.ts';
-import { goTo, placeOf } from './navigation.ts';
-import { newsOf } from './news.ts';
-import { Pictures } from './pictures.ts';
+import { GradingRunner } from './gradings.ts';
+import type { EffectContext, SessionTerminal } from './helpers.ts';
+import { ProgressSaver } from './keeping.ts';
+import { ClusterWatcher } from './live-view.ts';
+import { navigate, savePlaceEffects } from './navigation.ts';
+import { getWorkspaceNotices } from './news.ts';
+import { PreviewRenderer } from './pictures.ts';
 import { runEffect } from './run-effect.ts';
-import { Scenes } from './scenes.ts';
-import { Simulations } from './simulations.ts';
+import { ScenePlayer } from './scenes.ts';
+import { SimulationRunner } from './simulations.ts';
 import { Store } from './store.ts';
-import { tellRefusal } from './trouble.ts';
-import { type SessionSettings, worldOf } from './world-of.ts';
+import { catchDiskErrors } from './trouble.ts';
+import { createScreenContext, type SessionSettings } from './world-of.ts';
 
-/** Joins the pure state and the ports: keys and events come in, effects go out. */
+/**
+ * Connects the pure UI state to the ports. It feeds input and actions to the reducers and runs the
+ * resulting effects.
+ */
 export class Session {
   private readonly store: Store<AppState>;
-  private readonly helpers: Helpers;
-  private readonly later: Effect[];
+  private readonly services: EffectContext;
+  private readonly deferredEffects: Effect[];
   private stopped = false;
 
   constructor(
@@ -45,50 +48,55 @@ export class Session {
     start?: Destination,
   ) {
     const dispatch = (action: Action) => this.dispatch(action);
-    const pictures = new Pictures(ports, dispatch);
-    const tellWithPicture = (action: Action) => {
+    const previews = new PreviewRenderer(ports, dispatch);
+    const dispatchGradingAction = (action: Action) => {
       dispatch(action);
       if (action.type === 'graded' || action.type === 'not-begun')
-        void pictures.draw(action.exercise);
-      this.helpers.scenes.hear(action);
+        void previews.render(action.exercise);
+      this.services.scenes.handleAction(action);
     };
-    const keeping = new Keeping(ports, dispatch);
-    this.helpers = {
+    const saver = new ProgressSaver(ports, dispatch);
+    this.services = {
       ports,
       terminal,
       dispatch,
-      gradings: new Gradings(ports, tellWithPicture),
-      keeping,
-      goals: new GoalRunner(ports, keeping, dispatch),
-      simulations: new Simulations(ports, dispatch, () => this.take(tickClock(this.current()))),
-      scenes: new Scenes(ports, dispatch),
-      live: new LiveView(ports, dispatch),
-      begin: () => this.take(firstState(this.current().world, true)),
-      giveUp: () => this.leaveScreen(),
+      gradings: new GradingRunner(ports, dispatchGradingAction),
+      saver,
+      goals: new GoalRunner(ports, saver, dispatch),
+      simulations: new SimulationRunner(ports, dispatch, () =>
+        this.applyStep(tickClock(this.current())),
+      ),
+      scenes: new ScenePlayer(ports, dispatch),
+      clusterWatcher: new ClusterWatcher(ports, dispatch),
+      openFirstScreen: () => this.applyStep(firstState(this.current().world, true)),
+      closeFailedScreen: () => this.leaveScreen(),
       screens: () => this.current().screens,
     };
-    const context = worldOf(ports, settings);
-    const first = start
+    const context = createScreenContext(ports, settings);
+    const initial = start
       ? firstStateAt(context, start)
       : firstState(context, ports.workspace.exists());
-    this.store = new Store(first.state);
+    this.store = new Store(initial.state);
     this.store.subscribe(() => {
-      const front = frontScreen(this.current());
-      ports.picture?.show(getScreen(front).cluster?.(front));
+      const screen = frontScreen(this.current());
+      ports.picture?.show(getScreen(screen).cluster?.(screen));
     });
-    this.take({ state: first.state, effects: first.effects.filter(isReading) });
-    this.later = [
-      ...first.effects.filter((effect) => !isReading(effect)),
+    this.applyStep({ state: initial.state, effects: initial.effects.filter(loadsContent) });
+    this.deferredEffects = [
+      ...initial.effects.filter((effect) => !loadsContent(effect)),
       { effect: 'read-goals' },
     ];
   }
 
-  /** Starts what the first picture does not wait for: the watch on the learner's file, what is to be kept. */
+  /**
+   * Runs the effects that the first frame doesn't wait for, such as watching the learner's file and
+   * saving progress.
+   */
   start(): void {
-    this.take({ state: this.current(), effects: this.later.splice(0) });
-    this.helpers.keeping.watch();
-    const news = newsOf(this.helpers.ports.workspace);
-    if (news.length > 0) this.dispatch({ type: 'news', news });
+    this.applyStep({ state: this.current(), effects: this.deferredEffects.splice(0) });
+    this.services.saver.watch();
+    const notices = getWorkspaceNotices(this.services.ports.workspace);
+    if (notices.length > 0) this.dispatch({ type: 'news', notices });
   }
 
   readonly current = (): AppState => this.store.current();
@@ -96,54 +104,54 @@ export class Session {
   readonly subscribe = (listener: () => void): (() => void) => this.store.subscribe(listener);
 
   press(key: string): void {
-    if (!this.stopped) this.take(pressKey(this.current(), key));
+    if (!this.stopped) this.applyStep(pressKey(this.current(), key));
   }
 
   gesture(gesture: Gesture): void {
-    if (!this.stopped) this.take(takeGesture(this.current(), gesture));
+    if (!this.stopped) this.applyStep(takeGesture(this.current(), gesture));
   }
 
   open(destination: Destination): void {
-    if (!this.stopped) this.take(openDestination(this.current(), destination));
+    if (!this.stopped) this.applyStep(openDestination(this.current(), destination));
   }
 
-  /** Something came from outside. */
   dispatch(action: Action): void {
     if (!this.stopped) this.store.set(applyAction(this.current(), action));
   }
 
-  /** Ends what is under way; what waits to be kept is kept first. */
+  /** Saves any pending progress and stops all background work. */
   close(): void {
     if (this.stopped) return;
-    for (const effect of placeOf(frontScreen(this.current()))) runEffect(effect, this.helpers);
-    this.helpers.keeping.close();
-    this.helpers.gradings.stop();
-    this.helpers.simulations.end();
-    this.helpers.scenes.stop();
-    this.helpers.live.leave();
-    this.helpers.goals.follow(null);
-    this.helpers.ports.picture?.show(undefined);
+    for (const effect of savePlaceEffects(frontScreen(this.current())))
+      runEffect(effect, this.services);
+    this.services.saver.close();
+    this.services.gradings.stop();
+    this.services.simulations.end();
+    this.services.scenes.stop();
+    this.services.clusterWatcher.leave();
+    this.services.goals.follow(null);
+    this.services.ports.picture?.show(undefined);
     this.stopped = true;
   }
 
-  private take(step: Step): void {
-    this.store.together(() => {
+  private applyStep(step: Step): void {
+    this.store.batch(() => {
       this.store.set(step.state);
       for (const effect of step.effects)
-        tellRefusal(() => runEffect(effect, this.helpers), this.helpers.dispatch);
+        catchDiskErrors(() => runEffect(effect, this.services), this.services.dispatch);
     });
   }
 
-  /** Back to the screen below, when the one in front cannot be shown. */
+  /** Returns to the previous screen when the top one can't be shown. */
   private leaveScreen(): void {
     const state = this.current();
     if (state.screens.length < 2) return;
-    const way = goTo(state.screens, { to: 'back' }, state.world);
-    this.take({ state: { ...state, screens: way.screens }, effects: way.effects });
+    const result = navigate(state.screens, { to: 'back' }, state.world);
+    this.applyStep({ state: { ...state, screens: result.screens }, effects: result.effects });
   }
 }
 
-/** Texts are part of the first picture. */
-function isReading({ effect }: Effect): boolean {
+/** Content must be loaded before the first frame. */
+function loadsContent({ effect }: Effect): boolean {
   return effect === 'read-lesson' || effect === 'read-exercise';
 }

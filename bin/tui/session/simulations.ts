@@ -1,20 +1,20 @@
 import type { Ports, SimulationInput, SimulationPlayer } from '../ports.ts';
 import type { Action } from './action.ts';
 import type { Effect } from './effect.ts';
-import { troubleText } from './trouble.ts';
+import { logAndDescribeError } from './trouble.ts';
 
-type Play = Extract<Effect, { effect: 'play' }>;
+type PlayEffect = Extract<Effect, { effect: 'play' }>;
 
-/** A player under way; what an earlier one still answers is not heard. */
-interface Opened {
+/** An open player. Results from an earlier one are ignored. */
+interface OpenPlayer {
   readonly simulation: string;
   readonly learnerParts: readonly string[];
   readonly player: Promise<SimulationPlayer>;
 }
 
-/** The simulation in front: its player, and the clock by which it runs. */
-export class Simulations {
-  private opened: Opened | null = null;
+/** Runs the open simulation, and owns its player and its autoplay timer. */
+export class SimulationRunner {
+  private opened: OpenPlayer | null = null;
   private runId = 0;
   private stopClock: () => void = () => {};
 
@@ -24,34 +24,34 @@ export class Simulations {
     private readonly tick: () => void,
   ) {}
 
-  /** Begins a run and gives it the inputs. */
-  async play({ simulation, learnerParts, seed, runId, inputs }: Play): Promise<void> {
+  /** Starts a run with the given inputs. */
+  async play({ simulation, learnerParts, seed, runId, inputs }: PlayEffect): Promise<void> {
     this.runId = runId;
     const opened = this.openPlayer(simulation, learnerParts);
-    await this.catchTrouble(opened, runId, async () => {
+    await this.withErrorHandling(opened, runId, async () => {
       const player = await opened.player;
       const { title, about: intro } = player;
-      this.tellIfCurrent(opened, runId, {
+      this.dispatchIfCurrent(opened, runId, {
         type: 'simulation-ready',
         runId,
         info: { title, intro },
       });
       const moments = await player.begin(seed, inputs);
-      this.tellIfCurrent(opened, runId, { type: 'simulation-begun', runId, moments });
+      this.dispatchIfCurrent(opened, runId, { type: 'simulation-begun', runId, moments });
     });
   }
 
-  /** Gives inputs to the run. */
-  async playOn(runId: number, inputs: readonly SimulationInput[]): Promise<void> {
+  /** Sends more inputs to the current run. */
+  async sendInputs(runId: number, inputs: readonly SimulationInput[]): Promise<void> {
     const { opened } = this;
     if (!opened) return;
-    await this.catchTrouble(opened, runId, async () => {
+    await this.withErrorHandling(opened, runId, async () => {
       const moments = await (await opened.player).give(inputs);
-      this.tellIfCurrent(opened, runId, { type: 'simulation-gone-on', runId, moments });
+      this.dispatchIfCurrent(opened, runId, { type: 'simulation-gone-on', runId, moments });
     });
   }
 
-  /** Ticks every so many milliseconds; null stops. */
+  /** Ticks every `ms` milliseconds. Null stops the timer. */
   runEvery(ms: number | null): void {
     this.stopClock();
     this.stopClock = () => {};
@@ -62,19 +62,30 @@ export class Simulations {
     });
   }
 
-  /** Ends what is played. */
+  /** Stops the timer and closes the player. */
   end(): void {
     this.runEvery(null);
     this.closePlayer();
   }
 
-  /** References do not change; a learner's file is read anew for each run, so that an edit is seen. */
-  private openPlayer(simulation: string, own: readonly string[]): Opened {
-    const known = this.opened;
-    if (known?.simulation === simulation && known.learnerParts.length === 0 && own.length === 0)
-      return known;
+  /**
+   * Reuses the player if it only runs reference solutions. Learner files are reloaded for every
+   * run, to pick up edits.
+   */
+  private openPlayer(simulation: string, learnerParts: readonly string[]): OpenPlayer {
+    const current = this.opened;
+    if (
+      current?.simulation === simulation &&
+      current.learnerParts.length === 0 &&
+      learnerParts.length === 0
+    )
+      return current;
     this.closePlayer();
-    const opened = { simulation, learnerParts: own, player: this.ports.simulator.open(simulation, own) };
+    const opened = {
+      simulation,
+      learnerParts,
+      player: this.ports.simulator.open(simulation, learnerParts),
+    };
     this.opened = opened;
     return opened;
   }
@@ -88,12 +99,12 @@ export class Simulations {
     );
   }
 
-  private tellIfCurrent(opened: Opened, run: number, action: Action): void {
-    if (opened === this.opened && run === this.runId) this.dispatch(action);
+  private dispatchIfCurrent(opened: OpenPlayer, runId: number, action: Action): void {
+    if (opened === this.opened && runId === this.runId) this.dispatch(action);
   }
 
-  private async catchTrouble(
-    opened: Opened,
+  private async withErrorHandling(
+    opened: OpenPlayer,
     runId: number,
     work: () => Promise<void>,
   ): Promise<void> {
@@ -101,8 +112,8 @@ export class Simulations {
       await work();
     } catch (error) {
       if (opened !== this.opened || runId !== this.runId) return;
-      const trouble = troubleText(error as Error, this.ports.log);
-      this.dispatch({ type: 'simulation-failed', runId, error: trouble });
+      const message = logAndDescribeError(error as Error, this.ports.log);
+      this.dispatch({ type: 'simulation-failed', runId, error: message });
       this.closePlayer();
     }
   }

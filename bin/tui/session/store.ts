@@ -1,4 +1,4 @@
-/** A value and those who want to hear when it changes. Knows no React. */
+/** A minimal observable store that doesn't depend on React. */
 export class Store<T> {
   private readonly listeners = new Set<() => void>();
   private depth = 0;
@@ -14,17 +14,17 @@ export class Store<T> {
   };
 
   set(value: T): void {
-    this.together(() => {
+    this.batch(() => {
       this.changed ||= value !== this.value;
       this.value = value;
     });
   }
 
-  /** Listeners hear once of all that happens inside `act`. */
-  together(act: () => void): void {
+  /** Runs `update` and notifies listeners once at the end, however many changes it makes. */
+  batch(update: () => void): void {
     this.depth += 1;
     try {
-      act();
+      update();
     } finally {
       this.depth -= 1;
     }

@@ -2,39 +2,39 @@ import { isEndingDue } from '../../built/built.ts';
 import type { Ports } from '../ports.ts';
 import type { ScreenContext, Size } from './world.ts';
 
-/** How the screens are shown. */
+/** The display settings of a session. */
 export interface SessionSettings {
   readonly size: Size;
-  /** Inline code keeps its backticks, because no color tells it. */
+  /** Whether inline code keeps its backticks, because no color sets it apart. */
   readonly ticks: boolean;
-  /** A screen reader reads. */
+  /** Whether a screen reader is in use. */
   readonly spoken: boolean;
-  /** Nothing moves by itself. */
+  /** Whether animation and autoplay are disabled. */
   readonly reducedMotion: boolean;
-  /** Does the terminal report the mouse? */
+  /** Whether the terminal reports mouse events. */
   readonly mouse?: boolean;
 }
 
-/** The world as it is at the start. */
-export function worldOf(ports: Ports, settings: SessionSettings): ScreenContext {
+/** Creates the initial context for the screens. */
+export function createScreenContext(ports: Ports, settings: SessionSettings): ScreenContext {
   const { cluster, content, progress, simulator, workspace, editor } = ports;
   const outline = content.outline();
-  const now = progress.read();
+  const initialProgress = progress.read();
   return {
     ...settings,
     outline,
     goals: [],
-    progress: now,
+    progress: initialProgress,
     verdictOf: (exercise) => progress.lastVerdict(exercise),
     savedRuns: {},
-    completed: isEndingDue(outline, now) ? { component: null } : null,
-    news: [],
+    completed: isEndingDue(outline, initialProgress) ? { component: null } : null,
+    notices: [],
     conformanceScore: cluster.score(),
     workspace: workspace.path,
     cd: workspace.cd,
     storageName: workspace.storageName,
     noShell: ports.noShell,
-    goalShell: () => ports.goals.shellCommand(),
+    goalShellCommand: () => ports.goals.shellCommand(),
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,
     isEditorEmbedded: editor.isEmbedded,
@@ -42,7 +42,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): ScreenContext 
     highlight: null,
     definition: (term) => content.definition(term),
     partsOf: (simulation) => simulator.parts(simulation),
-    texts: () => content.texts(),
+    documents: () => content.texts(),
     kitTypes: () => content.kitTypes(),
     kitImports: (exercise) => content.kitImports(exercise),
     pathOf: (file) => workspace.pathOf(file),

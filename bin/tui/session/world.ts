@@ -34,92 +34,101 @@ import type {
 import type { SavedRun } from '../screens/simulation/simulation-state.ts';
 import type { Completed } from './find-completed.ts';
 
-/** The terminal's size; a screen draws one row less. */
+/** The size of the terminal. Screens leave the last row empty. */
 export interface Size {
   readonly columns: number;
   readonly rows: number;
 }
 
-/** What every screen may look at: the course, the learner, the terminal. */
+/**
+ * The data that all screens share: the course, the learner's progress and the terminal. Screens
+ * also spread it into the typesetter's options, so the fields that both have must keep the same
+ * names.
+ */
 export interface ScreenContext {
   readonly size: Size;
   readonly outline: Outline;
-  /** None until the first picture stands. */
+  /** Empty until after the first frame. */
   readonly goals: readonly Goal[];
   readonly progress: Progress;
   readonly verdictOf: VerdictOf;
-  /** Simulations that were left, by id, as long as the course is open. */
+  /** The simulation runs that the learner left in this session, by simulation id. */
   readonly savedRuns: Readonly<Record<string, SavedRun>>;
-  /** What a pass of this sitting completed, until it is seen. */
+  /** What a pass in this session completed, until its summary has been seen. */
   readonly completed: Completed | null;
-  /** What the learner should know of the workspace, a sentence each. */
-  readonly news: readonly string[];
-  /** How many official tests the learner's cluster did right last. */
+  /** Notices about the workspace, one sentence each. */
+  readonly notices: readonly string[];
+  /** The cluster's latest conformance test score. */
   readonly conformanceScore: ConformanceScore | undefined;
-  /** The learner's folder, absolute. */
+  /** The absolute path of the workspace. */
   readonly workspace: string;
-  /** What keeps it, where it is no folder that the learner can see or choose. */
+  /** Where the workspace is stored if it isn't a directory that the learner can see or choose. */
   readonly storageName?: string;
-  /** Where there is no shell: what a key that needs one answers. */
+  /** Set when there is no shell. Keys that need one show this message. */
   readonly noShell?: string;
-  /** The command that takes a second terminal there. */
+  /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd: () => string;
-  /** The command that opens a shell for a goal in a second terminal. */
-  readonly goalShell: () => string;
-  /** Can a shell open in a pane beside the screen? */
+  /** Returns the command that opens a goal's shell in a second terminal. */
+  readonly goalShellCommand: () => string;
+  /** Whether a shell can open in a tmux pane. */
   readonly hasPanes: boolean;
-  /** Name of the editor, looked for when it is first asked; null when none was found. */
+  /** Returns the editor's name, or null if none was found. The lookup happens on the first call. */
   readonly editor: () => string | null;
-  /** It is always beside the screens, and there is no other. */
+  /** Whether the editor is always visible next to the UI and is the only one available. */
   readonly isEditorEmbedded?: boolean;
-  /** Is the picture of a scene drawn beside the screens? */
+  /** Returns whether a scene's picture is drawn next to the UI instead of inside it. */
   readonly isPictureVisible?: () => boolean;
-  /** That editor has the keyboard, so a key would land in the file. */
+  /** Whether the embedded editor has focus, so that keys would be typed into the file. */
   readonly isTyping?: boolean;
-  /** Colors code, once it is loaded. */
+  /** The syntax highlighter, once it has loaded. */
   readonly highlight: Setting['highlight'];
-  /** No color tells anything: inline code keeps its backticks. */
+  /** Whether inline code keeps its backticks, because no color sets it apart. */
   readonly ticks: boolean;
-  /** A screen reader reads: words instead of drawings, one column. */
+  /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */
   readonly spoken: boolean;
-  /** Nothing moves by itself: a simulation is stepped, never run. */
+  /** Whether animation and autoplay are disabled. */
   readonly reducedMotion: boolean;
-  /** Does the terminal report the mouse? */
+  /** Whether the terminal reports mouse events. */
   readonly mouse?: boolean;
   readonly definition: (term: string) => string | undefined;
-  /** Exercises whose parts a simulation is played with, its own first. */
+  /** Returns the exercises whose code a simulation runs, starting with its own. */
   readonly partsOf: (simulation: string) => readonly string[];
-  /** All that can be searched; read when it is first asked for. */
-  readonly texts: () => readonly SearchDocument[];
-  /** What `course/kit` exports; read when it is first asked for. */
+  /** Returns all searchable documents, loading them on the first call. */
+  readonly documents: () => readonly SearchDocument[];
+  /** Returns the exports of `course/kit`, loading them on the first call. */
   readonly kitTypes: () => KitTypes;
   readonly kitImports: (exercise: string) => readonly string[];
-  /** A file of the workspace, absolute. */
+  /** Resolves a workspace file to an absolute path. */
   readonly pathOf: (file: string) => string;
 }
 
-/** How far an item is. */
+/** The learner's progress on an item. `open` means not started. */
 export type ItemStatus = 'done' | 'begun' | 'open';
 
-/** The item with this kind and id. */
 export function findItem(outline: Outline, { kind, id }: ItemRef): OutlineItem | undefined {
   return itemsOf(outline).find((item) => item.kind === kind && item.id === id);
 }
 
-/** The exercise with this id. */
 export function lookUpExercise(outline: Outline, id: string): ExerciseItem['exercise'] | undefined {
   const item = findItem(outline, { kind: 'exercise', id });
   return item?.kind === 'exercise' ? item.exercise : undefined;
 }
 
-/** The item before this one on the way through the course, or the one that is called "Next" behind it. */
-export function neighborOf({ outline, progress }: ScreenContext, here: ItemRef, by: 1 | -1) {
-  if (by === 1) return itemAfter(outline, progress, here);
+/** Returns the previous item in course order, or the item that is offered as "Next". */
+export function getAdjacentItem(
+  { outline, progress }: ScreenContext,
+  current: ItemRef,
+  direction: 1 | -1,
+) {
+  if (direction === 1) return itemAfter(outline, progress, current);
   const items = wayThrough(outline);
-  return items[items.findIndex(({ kind, id }) => kind === here.kind && id === here.id) - 1];
+  return items[items.findIndex(({ kind, id }) => kind === current.kind && id === current.id) - 1];
 }
 
-/** Exercises that a lesson prepares. The warm-up comes before its lesson. */
+/**
+ * Returns the exercises that a lesson prepares for. The warm-up is excluded because it comes before
+ * its lesson.
+ */
 export function exercisesOf(outline: Outline, lesson: string): ExerciseItem['exercise'][] {
   return itemsOf(outline).flatMap((item) =>
     item.kind === 'exercise' &&
@@ -130,7 +139,7 @@ export function exercisesOf(outline: Outline, lesson: string): ExerciseItem['exe
   );
 }
 
-/** Does the cluster run the code of this exercise? Nearly all are parts of it. */
+/** Returns whether the cluster runs this exercise's code, as it does for almost all exercises. */
 export function isClusterPart(
   exercise: string,
   { partsOf }: Pick<ScreenContext, 'partsOf'>,
@@ -138,8 +147,7 @@ export function isClusterPart(
   return partsOf(storyId).includes(exercise);
 }
 
-/** How far the learner is with an item. */
-export function standingOf(item: OutlineItem, progress: Progress): ItemStatus {
+export function getItemStatus(item: OutlineItem, progress: Progress): ItemStatus {
   if (isDone(item, progress)) return 'done';
   const begun =
     item.kind === 'lesson'
@@ -148,15 +156,15 @@ export function standingOf(item: OutlineItem, progress: Progress): ItemStatus {
   return begun ? 'begun' : 'open';
 }
 
-/** The component that an item belongs to. */
+/** Returns the component that an item belongs to. */
 export function componentOf(outline: Outline, { kind, id }: ItemRef) {
   return outline.components.find(({ items }) =>
     items.some((item) => item.kind === kind && item.id === id),
   );
 }
 
-/** Exercises and points of some items, reached and in all. */
-export function totals(items: readonly OutlineItem[], progress: Progress) {
+/** Counts the passed and total exercises, and the earned and possible points. */
+export function getTotals(items: readonly OutlineItem[], progress: Progress) {
   const exercises = items.filter((item) => item.kind === 'exercise');
   return {
     passed: exercises.filter((item) => isDone(item, progress)).length,
@@ -166,21 +174,27 @@ export function totals(items: readonly OutlineItem[], progress: Progress) {
   };
 }
 
-/** How many steps of an exercise have worked, and how many it has. */
+/** Counts an exercise's steps, and those that have passed at some point. */
 export function countSteps(exercise: ExerciseItem['exercise'], progress: Progress) {
   const steps = getExerciseSteps(exercise);
   const worked = workedSteps(progress, exercise.id, steps);
   return { worked: steps.filter(({ title }) => worked.includes(title)).length, all: steps.length };
 }
 
-/** How far an exercise is that was begun: in steps as long as it is not passed, and as soon as one works. */
-export function standingText(exercise: ExerciseItem['exercise'], progress: Progress): string {
+/**
+ * Formats the progress on a started exercise: in steps if some pass but the exercise doesn't, and
+ * in points otherwise.
+ */
+export function formatExerciseProgress(
+  exercise: ExerciseItem['exercise'],
+  progress: Progress,
+): string {
   const { worked, all } = countSteps(exercise, progress);
   if (worked > 0 && !hasPassed(progress, exercise.id)) return `${worked} of ${all} steps`;
   return `${exerciseProgress(progress, exercise.id).bestPoints} of ${maxPoints(exercise)} points`;
 }
 
-/** What the rest of the course knows about progress and order, for the screens. */
+/** Progress and ordering queries, re-exported for the screens. */
 export {
   clusterItems,
   durationText,

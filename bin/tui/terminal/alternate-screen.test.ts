@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { AlternateScreen } from './alternate-screen.ts';
 
-it('the cursor and the first screen come back once, however often the end is reached', () => {
+it('enters and leaves only once when called repeatedly', () => {
   const written: string[] = [];
   const screen = new AlternateScreen((text) => written.push(text), true);
   screen.enter();
@@ -14,7 +14,7 @@ it('the cursor and the first screen come back once, however often the end is rea
   expect(written[1]?.endsWith('\u001b[?1049l')).toBe(true);
 });
 
-it('a process that dies gives the terminal back', () => {
+it('restores the terminal when the process exits', () => {
   const written: string[] = [];
   const before = process.listenerCount('exit');
   const screen = new AlternateScreen((text) => written.push(text), true);

@@ -1,15 +1,19 @@
-/** Buttons and wheel, in the form that has room for any column; and the focus, to know the click that only gave it. */
+/**
+ * Enables button and wheel reports (1000) in SGR encoding (1006), which works for any column, and
+ * focus reports (1004), to recognize a click that only focused the window.
+ */
 const mouseModes = [1000, 1006, 1004];
 const pasteMode = 2004;
 
-/** After this, the terminal sends only keys again. */
-export const stopReports = setModes([...mouseModes, pasteMode], 'l');
+/** Turns off mouse, focus and paste reports, so that the terminal only sends keys. */
+export const disableReports = setModes([...mouseModes, pasteMode], 'l');
 
-const enter = '\u001b[?1049h\u001b[?25l\u001b[H';
-// Cleared first: after a resize tmux would bring rows of it back to the first screen.
-const leave = '\u001b[2J\u001b[H\u001b[?25h\u001b[0m\u001b[?1049l';
+const enterSequence = '\u001b[?1049h\u001b[?25l\u001b[H';
+// Clears the screen first, because after a resize tmux would copy some of its rows to the main
+// screen.
+const leaveSequence = '\u001b[2J\u001b[H\u001b[?25h\u001b[0m\u001b[?1049l';
 
-/** The terminal's second screen: what stood on the first one is there again afterwards. */
+/** The terminal's alternate screen buffer. Leaving it restores the main screen's content. */
 export class AlternateScreen {
   private entered = false;
   private readonly leaveAtExit = () => this.leave();
@@ -23,15 +27,18 @@ export class AlternateScreen {
     if (this.entered) return;
     this.entered = true;
     process.on('exit', this.leaveAtExit);
-    this.write(enter + setModes([pasteMode, ...(this.mouse ? mouseModes : [])], 'h'));
+    this.write(enterSequence + setModes([pasteMode, ...(this.mouse ? mouseModes : [])], 'h'));
   }
 
-  /** Gives cursor, mouse and first screen back. Can be called at any time, also twice, also while the process dies. */
+  /**
+   * Restores the cursor, the mouse and the main screen. Safe to call repeatedly, and while the
+   * process is exiting.
+   */
   leave(): void {
     if (!this.entered) return;
     this.entered = false;
     process.off('exit', this.leaveAtExit);
-    this.write(stopReports + leave);
+    this.write(disableReports + leaveSequence);
   }
 }
 

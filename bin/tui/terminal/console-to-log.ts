@@ -2,11 +2,14 @@ import { format } from 'node:util';
 
 const methods = ['log', 'info', 'warn', 'error', 'debug'] as const;
 
-/** What anything prints while the app is open goes to the log instead of over the picture; the answer ends that. */
+/**
+ * Redirects console output to the log, so that it can't corrupt the frame. Returns a function that
+ * restores the console.
+ */
 export function sendConsoleToLog(write: (text: string) => void): () => void {
-  const own = methods.map((name) => [name, console[name]] as const);
+  const originals = methods.map((name) => [name, console[name]] as const);
   for (const name of methods) console[name] = (...values: unknown[]) => write(format(...values));
   return () => {
-    for (const [name, method] of own) console[name] = method;
+    for (const [name, method] of originals) console[name] = method;
   };
 }

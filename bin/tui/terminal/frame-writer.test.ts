@@ -13,39 +13,39 @@ function draw(...lines: string[]) {
   writer.flush(lines.length);
 }
 
-const only = (text: string) => `\u001b[?2026h${text}\u001b[?2026l`;
+const synchronized = (text: string) => `\u001b[?2026h${text}\u001b[?2026l`;
 
-it('the first picture is written whole on a cleared screen', () => {
+it('clears the screen and writes the first frame in full', () => {
   draw('a', 'b');
-  expect(written).toEqual([only('\u001b[2J\u001b[1;1H\u001b[Ka\u001b[2;1H\u001b[Kb')]);
+  expect(written).toEqual([synchronized('\u001b[2J\u001b[1;1H\u001b[Ka\u001b[2;1H\u001b[Kb')]);
 });
 
-it('only lines that changed are written', () => {
+it('only writes the lines that changed', () => {
   draw('a', 'b', 'c');
   draw('a', 'x', 'c');
-  expect(written[1]).toBe(only('\u001b[2;1H\u001b[Kx'));
+  expect(written[1]).toBe(synchronized('\u001b[2;1H\u001b[Kx'));
 });
 
-it('the same picture writes nothing', () => {
+it('writes nothing for an identical frame', () => {
   draw('a');
   draw('a  ');
   expect(written).toHaveLength(1);
 });
 
-it('lines that are gone are erased', () => {
+it('erases lines that were removed', () => {
   draw('a', 'b');
   draw('a');
-  expect(written[1]).toBe(only('\u001b[2;1H\u001b[K'));
+  expect(written[1]).toBe(synchronized('\u001b[2;1H\u001b[K'));
 });
 
-it('parts may come in any order', () => {
+it('accepts rows in any order', () => {
   writer.put(1, ['b']);
   writer.put(0, ['a']);
   writer.flush(2);
   expect(written[0]).toContain('\u001b[1;1H\u001b[Ka\u001b[2;1H\u001b[Kb');
 });
 
-it('after somebody else used the terminal everything is written again', () => {
+it('redraws everything after being invalidated', () => {
   draw('a');
   writer.invalidate();
   draw('a');

@@ -1,13 +1,14 @@
 /**
- * Stops reading the keyboard, so that another program gets every key. Ink takes its listener off, but Node goes on
- * reading and would swallow what is typed; a pause counts only after the stream has noticed that nobody listens.
+ * Stops reading stdin, so that another program gets every key. Ink removes its listener, but Node
+ * keeps reading and would swallow input. Pausing only works once the stream has noticed that it has
+ * no listeners.
  */
-export async function quietInput(stdin: NodeJS.ReadStream): Promise<void> {
-  await nextTurn();
+export async function pauseStdin(stdin: NodeJS.ReadStream): Promise<void> {
+  await nextEventLoopTurn();
   stdin.pause();
-  await nextTurn();
+  await nextEventLoopTurn();
 }
 
-function nextTurn(): Promise<void> {
+function nextEventLoopTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,48 +1,48 @@
 import { expect, it } from 'vitest';
-import { SpokenWriter } from './spoken-writer.ts';
+import { ScreenReaderWriter } from './spoken-writer.ts';
 
-/** What is said for each picture in turn. */
-function listenTo(...pictures: readonly string[][]): string[] {
-  const heard: string[] = [];
-  let now = '';
-  const writer = new SpokenWriter((text) => {
-    now += text;
+/** Returns the output for each frame. */
+function announce(...frames: readonly string[][]): string[] {
+  const outputs: string[] = [];
+  let output = '';
+  const writer = new ScreenReaderWriter((text) => {
+    output += text;
   });
-  for (const lines of pictures) {
-    now = '';
+  for (const lines of frames) {
+    output = '';
     writer.put(0, [...lines, ...Array.from({ length: 6 - lines.length }, () => '')]);
     writer.flush(6);
-    heard.push(now);
+    outputs.push(output);
   }
-  return heard;
+  return outputs;
 }
 
-it('the first picture is said whole, without looks, links and empty lines', () => {
+it('announces the first frame in full, without styles, links or blank lines', () => {
   expect(
-    listenTo(['\u001b[1mmy-cluster\u001b[0m', '', '\u001b]8;;file:///a\u0007a.ts\u001b]8;;\u0007']),
+    announce(['\u001b[1mmy-cluster\u001b[0m', '', '\u001b]8;;file:///a\u0007a.ts\u001b]8;;\u0007']),
   ).toEqual(['my-cluster\na.ts\n']);
 });
 
-it('a movement says the line that is selected now, not the one that was', () => {
-  expect(listenTo(['▸ one', '  two', '  three'], ['  one', '▸ two', '  three'])[1]).toBe(
+it('announces the newly selected line, not the previous one', () => {
+  expect(announce(['▸ one', '  two', '  three'], ['  one', '▸ two', '  three'])[1]).toBe(
     'Selected: two\n',
   );
 });
 
-it('a page that scrolls says the lines that came', () => {
-  expect(listenTo(['10 %', 'a', 'b', 'c'], ['25 %', 'b', 'c', 'd'])[1]).toBe('d\n');
+it('announces the lines that scroll into view', () => {
+  expect(announce(['10 %', 'a', 'b', 'c'], ['25 %', 'b', 'c', 'd'])[1]).toBe('d\n');
 });
 
-it('bars and rules are not said, and a choice behind a bar is said as selected', () => {
-  expect(listenTo(['The problem', '───────────', '┃', '┃ ▸ 1. Yes.', '┃   2. No.'])).toEqual([
+it('skips borders and rules, and recognizes a selection after a border', () => {
+  expect(announce(['The problem', '───────────', '┃', '┃ ▸ 1. Yes.', '┃   2. No.'])).toEqual([
     'The problem\nSelected: 1. Yes.\n2. No.\n',
   ]);
 });
 
-it('a picture that is the same says nothing, and one that comes again is said again', () => {
-  expect(listenTo(['a'], ['a'], ['b'], ['a'])).toEqual(['a\n', '', 'b\n', 'a\n']);
+it('stays silent for an identical frame, but announces one that comes back', () => {
+  expect(announce(['a'], ['a'], ['b'], ['a'])).toEqual(['a\n', '', 'b\n', 'a\n']);
 });
 
-it('a line that stands there once more is news', () => {
-  expect(listenTo(['✓ Passed'], ['✓ Passed', '✓ Passed'])[1]).toBe('✓ Passed\n');
+it('announces an additional copy of a line', () => {
+  expect(announce(['✓ Passed'], ['✓ Passed', '✓ Passed'])[1]).toBe('✓ Passed\n');
 });

@@ -1,62 +1,68 @@
 import type { FrameBuffer } from '../components/frame-buffer.ts';
 
 /**
- * Paper for people who listen: of each picture only what is new is said, line by line below what was said before, so
- * that a key is answered with a sentence and not with the whole view. Nothing is ever said twice, and nothing moves.
+ * A frame buffer for screen readers. It appends only the lines that are new in each frame and never
+ * moves the cursor, so a key press is announced with a sentence instead of the whole screen.
  */
-export class SpokenWriter implements FrameBuffer {
-  private readonly drawn: string[] = [];
-  private said: readonly string[] = [];
+export class ScreenReaderWriter implements FrameBuffer {
+  private readonly pending: string[] = [];
+  private announced: readonly string[] = [];
 
   constructor(private readonly write: (text: string) => void) {}
 
   put(top: number, lines: readonly string[]): void {
     lines.forEach((text, index) => {
-      this.drawn[top + index] = text;
+      this.pending[top + index] = text;
     });
   }
 
   flush(rows: number): void {
-    const lines = Array.from({ length: rows }, (_, row) => speakLine(this.drawn[row] ?? ''));
-    const news = newLines(this.said, lines);
-    this.said = lines;
-    // A picture of words is often shorter than the one before; every picture puts all of its lines.
-    this.drawn.length = 0;
-    if (news.length > 0) this.write(`${news.join('\n')}\n`);
+    const lines = Array.from({ length: rows }, (_, row) =>
+      toSpeakableText(this.pending[row] ?? ''),
+    );
+    const added = findNewLines(this.announced, lines);
+    this.announced = lines;
+    // Every frame writes all of its lines, and is often shorter than the previous one.
+    this.pending.length = 0;
+    if (added.length > 0) this.write(`${added.join('\n')}\n`);
   }
 
-  /** The next picture is said whole. */
+  /** Makes the next frame be announced in full. */
   invalidate(): void {
-    this.said = [];
-    this.drawn.length = 0;
+    this.announced = [];
+    this.pending.length = 0;
   }
 }
 
-/** Without looks, links and bars; the sign of the selection as a word. */
-function speakLine(line: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: escape codes are what is taken out
-  const letters = line.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '');
-  const words = letters.replace(/^[\s┃│]+/, '').replace(/^▸ /, selected);
-  return onlyDrawn.test(words) ? '' : words.trim();
+/** Strips styles, links and borders, and spells out the selection marker. */
+function toSpeakableText(line: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern strips escape codes
+  const unstyled = line.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '');
+  const text = unstyled.replace(/^[\s┃│]+/, '').replace(/^▸ /, selectedPrefix);
+  return decorationOnly.test(text) ? '' : text.trim();
 }
 
-/** Bars and rules below headings. */
-const onlyDrawn = /^[\s─━═┃│┼]*$/;
+/** Matches lines that only contain borders or rules. */
+const decorationOnly = /^[\s─━═┃│┼]*$/;
 
-const selected = 'Selected: ';
+const selectedPrefix = 'Selected: ';
 
-/** Lines that the picture before did not have; how far a text is read is said only with something else. */
-function newLines(before: readonly string[], after: readonly string[]): string[] {
-  const known = new Map<string, number>();
-  for (const line of before) known.set(keyOf(line), (known.get(keyOf(line)) ?? 0) + 1);
+/**
+ * Returns the lines that the previous frame didn't have. A change in the reading percentage alone
+ * doesn't count.
+ */
+function findNewLines(before: readonly string[], after: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const line of before)
+    counts.set(comparisonKey(line), (counts.get(comparisonKey(line)) ?? 0) + 1);
   return after.filter((line) => {
-    const count = known.get(keyOf(line)) ?? 0;
-    known.set(keyOf(line), count - 1);
-    const nowSelected = line.startsWith(selected) && !before.includes(line);
+    const count = counts.get(comparisonKey(line)) ?? 0;
+    counts.set(comparisonKey(line), count - 1);
+    const nowSelected = line.startsWith(selectedPrefix) && !before.includes(line);
     return line !== '' && (count <= 0 || nowSelected);
   });
 }
 
-function keyOf(line: string): string {
-  return line.replace(selected, '').replace(/\d+ %/, '%');
+function comparisonKey(line: string): string {
+  return line.replace(selectedPrefix, '').replace(/\d+ %/, '%');
 }

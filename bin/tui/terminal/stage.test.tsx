@@ -4,38 +4,38 @@ import type { AppSource } from '../app.tsx';
 import { begunProgress, fixturePorts } from '../fixture/ports.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
-import { Stage } from './stage.tsx';
+import { TerminalHost } from './stage.tsx';
 
 const enter = '\u001b[?1049h';
 const leave = '\u001b[?1049l';
 
 let written: string[];
-let raw: boolean[];
+let rawModeCalls: boolean[];
 let errors: Error[];
 let session: Session;
-let stage: Stage;
+let host: TerminalHost;
 
 beforeEach(() => {
   written = [];
-  raw = [];
+  rawModeCalls = [];
   errors = [];
-  stage = new Stage(
+  host = new TerminalHost(
     {
-      stdin: keyboard(),
-      stdout: screen(),
+      stdin: fakeStdin(),
+      stdout: fakeStdout(),
       theme: detectTheme({ NO_COLOR: '1' }),
       spoken: false,
       mouse: true,
-      lastWill: null,
+      watchdog: null,
     },
     (error) => errors.push(error),
   );
-  const terminal = { lend: () => Promise.resolve(), suspend: async () => {}, quit: () => {} };
-  const settings = { size: stage.size(), ticks: false, spoken: false, reducedMotion: false };
+  const terminal = { handOver: () => Promise.resolve(), suspend: async () => {}, quit: () => {} };
+  const settings = { size: host.size(), ticks: false, spoken: false, reducedMotion: false };
   session = new Session(fixturePorts({ progress: begunProgress }), terminal, settings);
 });
 
-function screen() {
+function fakeStdout() {
   return Object.assign(new EventEmitter(), {
     columns: 80,
     rows: 24,
@@ -44,10 +44,10 @@ function screen() {
   }) as unknown as NodeJS.WriteStream;
 }
 
-function keyboard() {
+function fakeStdin() {
   return Object.assign(new EventEmitter(), {
     isTTY: true,
-    setRawMode: (on: boolean) => raw.push(on),
+    setRawMode: (on: boolean) => rawModeCalls.push(on),
     setEncoding: () => {},
     ref: () => {},
     unref: () => {},
@@ -56,17 +56,17 @@ function keyboard() {
   }) as unknown as typeof process.stdin;
 }
 
-it('the course is played on the second screen, and the first one comes back', () => {
-  stage.open(session);
+it('runs on the alternate screen and restores the main one', () => {
+  host.open(session);
   expect(written[0]).toContain(enter);
   expect(written.join('')).toContain('my-cluster');
-  stage.close();
+  host.close();
   expect(written.at(-1)).toContain(leave);
-  expect(raw).toEqual([true, false]);
+  expect(rawModeCalls).toEqual([true, false]);
 });
 
-it('a key writes only the lines that it changes', async () => {
-  stage.open(session);
+it('only writes the lines that a key press changes', async () => {
+  host.open(session);
   const before = written.length;
   session.press('j');
   await new Promise((resolve) => setImmediate(resolve));
@@ -74,37 +74,37 @@ it('a key writes only the lines that it changes', async () => {
   expect(written.at(-1)?.length).toBeLessThan(written[1]!.length / 2);
 });
 
-it('an editor gets the first screen and the keyboard; afterwards the whole picture is drawn again', async () => {
-  stage.open(session);
-  await stage.lend(session, async () => {
+it('gives an editor the main screen and the keyboard, and redraws in full afterwards', async () => {
+  host.open(session);
+  await host.handOver(session, async () => {
     expect(written.at(-1)).toContain(leave);
-    expect(raw.at(-1)).toBe(false);
+    expect(rawModeCalls.at(-1)).toBe(false);
     written.push('EDITOR');
   });
   const after = written.slice(written.indexOf('EDITOR') + 1).join('');
   expect(after).toContain(enter);
   expect(after).toContain('my-cluster');
-  expect(raw.at(-1)).toBe(true);
-  stage.close();
+  expect(rawModeCalls.at(-1)).toBe(true);
+  host.close();
 });
 
-it('an editor that fails leaves the course open', async () => {
-  stage.open(session);
-  const failing = stage.lend(session, () => Promise.reject(new Error('no vim')));
+it('reopens the UI after the editor fails', async () => {
+  host.open(session);
+  const failing = host.handOver(session, () => Promise.reject(new Error('no vim')));
   await expect(failing).rejects.toThrow('no vim');
   expect(written.join('').lastIndexOf(enter)).toBeGreaterThan(written.join('').lastIndexOf(leave));
-  stage.close();
+  host.close();
 });
 
-it('a mistake of ours while drawing is told, not shown', async () => {
-  const nothing = {} as never;
+it('reports a rendering error to the callback instead of displaying it', async () => {
+  const invalidState = {} as never;
   const broken: AppSource = {
     subscribe: () => () => {},
-    current: () => nothing,
+    current: () => invalidState,
     press: () => {},
     gesture: () => {},
   };
-  stage.open(broken);
+  host.open(broken);
   await new Promise((resolve) => setImmediate(resolve));
   await new Promise((resolve) => setImmediate(resolve));
   expect(errors).toHaveLength(1);

@@ -8,111 +8,118 @@ import type { Size } from '../session/world.ts';
 import type { Theme } from '../theme.ts';
 import { AlternateScreen } from './alternate-screen.ts';
 import { FrameWriter } from './frame-writer.ts';
-import { joinKeys } from './join-keys.ts';
-import type { LastWill } from './last-will.ts';
-import { quietInput } from './quiet-input.ts';
-import { SpokenWriter } from './spoken-writer.ts';
+import { bufferEscapeSequences } from './join-keys.ts';
+import type { TerminalWatchdog } from './last-will.ts';
+import { pauseStdin } from './quiet-input.ts';
+import { ScreenReaderWriter } from './spoken-writer.ts';
 
-export interface StageFacts {
+export interface TerminalHostOptions {
   readonly stdin: NodeJS.ReadStream & { readonly fd: number };
   readonly stdout: NodeJS.WriteStream;
   readonly theme: Theme;
-  /** A screen reader reads: no second screen, and only what is new is written. */
+  /** With a screen reader, the alternate screen isn't used and only new lines are written. */
   readonly spoken: boolean;
   readonly mouse: boolean;
-  /** Gives the terminal back when this process cannot; null where nothing has to be given back. */
-  readonly lastWill: LastWill | null;
+  /** Restores the terminal if this process is killed. Null if nothing would need restoring. */
+  readonly watchdog: TerminalWatchdog | null;
 }
 
-/** SIGTTIN is left out: with a handler, a read from the background would be retried forever instead of stopping the job. */
+/**
+ * SIGTTIN is left out: with a handler, a read from the background would be retried forever instead
+ * of stopping the job.
+ */
 const stopSignals = isWindows ? [] : (['SIGTSTP', 'SIGTTOU'] as const);
 
-/** Where the app is played: the terminal is taken, lent, and given back as it was. */
-export class Stage {
+/**
+ * Mounts the app in the terminal, hands the terminal over to other programs, and restores it on
+ * exit.
+ */
+export class TerminalHost {
   private readonly screen: AlternateScreen;
-  private readonly paper: FrameBuffer;
+  private readonly frameBuffer: FrameBuffer;
   private instance: Instance | null = null;
-  /** Is the terminal somebody else's for a while? */
-  private lent = false;
+  /** Whether another program currently has the terminal. */
+  private isHandedOver = false;
   private isClosed = false;
-  /** Counts the SIGCONT signals. */
-  private resumes = 0;
+  /** The number of SIGCONT signals received. */
+  private resumeCount = 0;
   private onStop = () => {};
 
   constructor(
-    private readonly facts: StageFacts,
-    private readonly failed: (error: Error) => void,
+    private readonly options: TerminalHostOptions,
+    private readonly onError: (error: Error) => void,
   ) {
-    const write = (text: string) => void facts.stdout.write(text);
-    this.screen = new AlternateScreen(write, facts.mouse);
-    this.paper = facts.spoken ? new SpokenWriter(write) : new FrameWriter(write);
+    const write = (text: string) => void options.stdout.write(text);
+    this.screen = new AlternateScreen(write, options.mouse);
+    this.frameBuffer = options.spoken ? new ScreenReaderWriter(write) : new FrameWriter(write);
   }
 
-  /** The terminal's size now. */
+  /** Returns the terminal's current size. */
   size(): Size {
-    const [columns, rows] = this.facts.stdout.getWindowSize?.() ?? [];
+    const [columns, rows] = this.options.stdout.getWindowSize?.() ?? [];
     return { columns: columns || 80, rows: rows || 24 };
   }
 
   open(source: AppSource): void {
-    const { stdin, stdout, theme, spoken } = this.facts;
+    const { stdin, stdout, theme, spoken } = this.options;
     this.onStop = () => void this.suspend(source);
     for (const signal of stopSignals) process.on(signal, this.onStop);
     if (!spoken) this.screen.enter();
-    this.paper.invalidate();
-    this.instance = render(<App source={source} theme={theme} paper={this.paper} />, {
-      stdin: joinKeys(stdin, source),
-      stdout: blankPaper(stdout),
-      // Without delay: what is to be seen is written when React is done with it.
+    this.frameBuffer.invalidate();
+    this.instance = render(<App source={source} theme={theme} paper={this.frameBuffer} />, {
+      stdin: bufferEscapeSequences(stdin, source),
+      stdout: createNullStdout(stdout),
+      // Debug mode disables Ink's throttling, so each frame is written as soon as React commits it.
       debug: true,
       exitOnCtrlC: false,
       patchConsole: false,
     });
-    this.facts.lastWill?.make();
-    this.instance.waitUntilExit().catch((error: Error) => this.failed(error));
+    this.options.watchdog?.start();
+    this.instance.waitUntilExit().catch((error: Error) => this.onError(error));
   }
 
-  /** The terminal has another size, or somebody wrote on it. */
+  /** Forces a full redraw, after a resize or after another program wrote to the terminal. */
   redraw(): void {
-    this.paper.invalidate();
+    this.frameBuffer.invalidate();
   }
 
-  /** Gives the terminal back as it was. */
+  /** Unmounts the app and restores the terminal. */
   close(): void {
     this.isClosed = true;
     this.release();
   }
 
-  /** Opens as soon as this job is in the foreground. Until then, it writes nothing. */
+  /** Mounts the app once this job is in the foreground. Writes nothing until then. */
   async openInForeground(source: AppSource): Promise<void> {
-    const { fd } = this.facts.stdin;
-    this.lent = true;
+    const { fd } = this.options.stdin;
+    this.isHandedOver = true;
     if (isInBackground(fd)) await waitForForeground(fd, () => this.isClosed);
-    this.lent = false;
+    this.isHandedOver = false;
     if (!this.isClosed) this.open(source);
   }
 
-  /** Takes the terminal again after somebody stopped this process and the shell had it meanwhile. */
-  async retake(source: AppSource): Promise<void> {
-    this.resumes += 1;
-    if (!this.lent) await this.lend(source, async () => {});
+  /** Takes the terminal back after this process was stopped from outside and the shell used it. */
+  async reclaim(source: AppSource): Promise<void> {
+    this.resumeCount += 1;
+    if (!this.isHandedOver) await this.handOver(source, async () => {});
   }
 
-  /** Goes to sleep as Ctrl+Z effects, until the shell's `fg`. Windows has no such sleep. */
+  /** Suspends the job, as Ctrl+Z does, until the shell's `fg`. Does nothing on Windows. */
   async suspend(source: AppSource): Promise<void> {
-    if (isWindows || this.lent) return;
-    const { resumes } = this;
-    await this.lend(source, async () => {
-      // If `npx` stopped first, the shell has the terminal, and leaving raw mode has already stopped us until `fg`.
-      if (this.resumes === resumes) await stopJob('SIGTSTP');
+    if (isWindows || this.isHandedOver) return;
+    const { resumeCount } = this;
+    await this.handOver(source, async () => {
+      // If `npx` stopped first, the shell has the terminal, and leaving raw mode has already
+      // stopped this process until `fg`.
+      if (this.resumeCount === resumeCount) await stopJob('SIGTSTP');
     });
   }
 
-  /** Gives the terminal to a program; afterwards the app goes on where it was. */
-  async lend(source: AppSource, use: () => Promise<void>): Promise<void> {
-    this.lent = true;
+  /** Hands the terminal over to another program, and remounts the app afterwards. */
+  async handOver(source: AppSource, use: () => Promise<void>): Promise<void> {
+    this.isHandedOver = true;
     this.release();
-    await quietInput(this.facts.stdin);
+    await pauseStdin(this.options.stdin);
     try {
       await use();
     } finally {
@@ -122,16 +129,19 @@ export class Stage {
 
   private release(): void {
     for (const signal of stopSignals) process.off(signal, this.onStop);
-    // The screen comes first, because leaving raw mode stops a job that is in the background.
+    // Leave the alternate screen first, because leaving raw mode stops a background job.
     this.screen.leave();
     this.instance?.unmount();
     this.instance = null;
-    this.facts.lastWill?.tearUp();
+    this.options.watchdog?.stop();
   }
 }
 
-/** What Ink takes for the terminal where it only lays out and listens: it may ask for the width. */
-function blankPaper(stdout: NodeJS.WriteStream): NodeJS.WriteStream {
+/**
+ * Creates a stdout for Ink that reports the terminal's size but discards output, since frames go
+ * through the frame buffer.
+ */
+function createNullStdout(stdout: NodeJS.WriteStream): NodeJS.WriteStream {
   return Object.defineProperties(new EventEmitter(), {
     columns: { get: () => stdout.columns },
     rows: { get: () => stdout.rows },

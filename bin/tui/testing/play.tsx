@@ -38,7 +38,7 @@ export function renderApp(
   const ports = fixturePorts(facts);
   const quits: string[] = [];
   const terminal = {
-    lend: (use: () => Promise<void>) => use(),
+    handOver: (use: () => Promise<void>) => use(),
     suspend: async () => void quits.push('suspend'),
     quit: () => void quits.push('quit'),
   };

@@ -22,10 +22,10 @@ it.each([
   [['a p od'], 'ｐｏｄ', ['']],
   [['a (b) c'], '(B', ['(b']],
   [['修订', '', '版本'], '修订版本', ['', '', '']],
-])('marks in %j the word %s', (rows, query, parts) => {
+])('in %j, highlights %s', (rows, query, parts) => {
   expect(marked(rows, query)).toEqual(parts);
 });
 
-it('counts a broken word once, in its first row', () => {
+it('counts a wrapped word once, in its first row', () => {
   expect(matchesIn([line('一'), line('修订'), line('版本')], '修订版本')).toEqual([1]);
 });

@@ -1,59 +1,70 @@
 import { foldWidth, hasWide, type Line, plainText } from '../../../text/index.ts';
 
-/** Some letters of one row. */
-export interface Stretch {
+/** A range of characters in one row. */
+export interface TextRange {
   readonly row: number;
   readonly from: number;
   readonly to: number;
 }
 
-/** Where a query stands in wrapped lines, ignoring case and width. A word of wide characters can go on in the next row. */
-export function findPlaces(lines: readonly Line[], query: string): Stretch[][] {
+/**
+ * Finds a query in wrapped lines, ignoring case and character width. Returns each match's ranges,
+ * since a word in a wide script such as Chinese can continue on the next row.
+ */
+export function findMatchRanges(lines: readonly Line[], query: string): TextRange[][] {
   if (!query) return [];
-  const pattern = patternOf(query);
+  const pattern = toSearchPattern(query);
   const rows = lines.map((each) => foldWidth(plainText(each)));
-  const canBeBroken = hasWideScript(query);
+  const canWrap = hasWideScript(query);
   return rows.flatMap((text, row) => [
-    ...Array.from(text.matchAll(pattern), ({ index, 0: found }) => [
-      { row, from: index, to: index + found.length },
+    ...Array.from(text.matchAll(pattern), ({ index, 0: match }) => [
+      { row, from: index, to: index + match.length },
     ]),
-    ...(canBeBroken ? findBroken(rows, row, pattern) : []),
+    ...(canWrap ? findWrappedMatches(rows, row, pattern) : []),
   ]);
 }
 
-/** Beside a wide character, people do not type the blank or the backtick that the text has there. */
-function patternOf(query: string): RegExp {
-  const letters = [...query];
-  const source = letters.map((letter, index) => {
-    const isLoose =
-      hasWideScript(letter + (letters[index + 1] ?? '')) && index < letters.length - 1;
-    return foldWidth(letter).replace(/[\\^$.*+?()[\]{}|]/, '\\$&') + (isLoose ? '[ `]*' : '');
+/**
+ * Builds the search pattern. Spaces and backticks next to a wide character are optional, because
+ * users don't type them.
+ */
+function toSearchPattern(query: string): RegExp {
+  const characters = [...query];
+  const source = characters.map((character, index) => {
+    const allowsGap =
+      hasWideScript(character + (characters[index + 1] ?? '')) && index < characters.length - 1;
+    return foldWidth(character).replace(/[\\^$.*+?()[\]{}|]/, '\\$&') + (allowsGap ? '[ `]*' : '');
   });
   return new RegExp(source.join(''), 'giu');
 }
 
-/** Full-width letters, digits and spaces only stand for the ASCII ones. */
+/**
+ * Full-width letters, digits and spaces don't count, since they only stand for their ASCII forms.
+ */
 function hasWideScript(text: string): boolean {
   return hasWide(text.replace(/[０-９Ａ-Ｚａ-ｚ\u3000]/g, ''));
 }
 
-function findBroken(rows: readonly string[], row: number, pattern: RegExp): Stretch[][] {
-  const below = cellsOf(rows[row + 1] ?? '');
-  return cellsOf(rows[row]!).flatMap((upper, column) => {
+function findWrappedMatches(rows: readonly string[], row: number, pattern: RegExp): TextRange[][] {
+  const below = splitCells(rows[row + 1] ?? '');
+  return splitCells(rows[row]!).flatMap((upper, column) => {
     const lower = below[column];
     if (!lower) return [];
     const end = upper.text.length + 1;
     return [...`${upper.text} ${lower.text}`.matchAll(pattern)]
-      .filter(({ index, 0: found }) => index < end - 1 && index + found.length > end)
-      .map(({ index, 0: found }) => [
+      .filter(({ index, 0: match }) => index < end - 1 && index + match.length > end)
+      .map(({ index, 0: match }) => [
         { row, from: upper.at + index, to: upper.at + upper.text.length },
-        { row: row + 1, from: lower.at, to: lower.at + index + found.length - end },
+        { row: row + 1, from: lower.at, to: lower.at + index + match.length - end },
       ]);
   });
 }
 
-/** The texts between the bars of a table, a callout or a question, each with where it begins. */
-function cellsOf(row: string): { readonly text: string; readonly at: number }[] {
+/**
+ * Splits a row at the borders of tables, callouts and questions, and returns each cell's text and
+ * offset.
+ */
+function splitCells(row: string): { readonly text: string; readonly at: number }[] {
   let next = 0;
   return row.split(/[│┃]/).map((cell) => {
     const at = next + cell.length - cell.trimStart().length;

@@ -9,11 +9,11 @@ import {
   turnToMatch,
 } from './search.ts';
 
-/** Where a reader stands in a long text, and what is searched in it. */
-export interface Reading {
+/** The scroll position and search state of a long text. */
+export interface ReadingState {
   readonly position: Position;
   readonly search: Search | null;
-  /** Where the reader was when the search began. */
+  /** The position when the search started. */
   readonly searchedFrom: Position;
 }
 
@@ -25,13 +25,17 @@ export type SearchAction =
   | { readonly type: 'forget-search' }
   | { readonly type: 'go-to-match'; readonly by: 1 | -1 };
 
-/** A text that nobody has searched, read from here on. */
-export function startReading(position: Position): Reading {
+/** Creates the state for a text at this position, with no search. */
+export function createReadingState(position: Position): ReadingState {
   return { position, search: null, searchedFrom: position };
 }
 
-/** The text after an action of its search. */
-export function updateSearch<R extends Reading>(reading: R, action: SearchAction, page: Page): R {
+/** Applies a search action to a text. */
+export function searchReducer<R extends ReadingState>(
+  reading: R,
+  action: SearchAction,
+  page: Page,
+): R {
   switch (action.type) {
     case 'start-search':
       return { ...reading, search: emptySearch, searchedFrom: reading.position };
@@ -48,34 +52,42 @@ export function updateSearch<R extends Reading>(reading: R, action: SearchAction
   }
 }
 
-/** Shows words that are known to be in the text: all of them in one line, or else the first that is there. */
-export function seekWords<R extends Reading>(reading: R, words: string, page: Page): R {
-  const query = [words.trim(), ...words.trim().split(/\s+/)].find(
-    (each) => matchesIn(page.lines, each).length > 0,
+/**
+ * Scrolls to the first line that contains the whole phrase, or else to the first of its words that
+ * occurs.
+ */
+export function scrollToPhrase<R extends ReadingState>(reading: R, phrase: string, page: Page): R {
+  const query = [phrase.trim(), ...phrase.trim().split(/\s+/)].find(
+    (candidate) => matchesIn(page.lines, candidate).length > 0,
   );
   if (!query) return reading;
-  const position = withAir(matchesIn(page.lines, query)[0]!, page);
+  const position = positionWithContext(matchesIn(page.lines, query)[0]!, page);
   return { ...reading, position, search: { query, typing: false, match: 0, isBrought: true } };
 }
 
-/** While letters are typed the page shows the first match from where the search began. */
-function typeQuery<R extends Reading>(reading: R, query: string, page: Page): R {
+/**
+ * While the query is being typed, shows the first match after the position where the search
+ * started.
+ */
+function typeQuery<R extends ReadingState>(reading: R, query: string, page: Page): R {
   const matches = matchesIn(page.lines, query);
   const search = changeQuery(query, matches, topOf(reading.searchedFrom, page));
   const match = matches[search.match];
-  const position = match === undefined ? reading.searchedFrom : withAir(match, page);
+  const position = match === undefined ? reading.searchedFrom : positionWithContext(match, page);
   return { ...reading, search, position };
 }
 
-function goToMatch<R extends Reading>(reading: R, by: 1 | -1, page: Page): R {
+function goToMatch<R extends ReadingState>(reading: R, by: 1 | -1, page: Page): R {
   if (!reading.search) return reading;
   const matches = matchesIn(page.lines, reading.search.query);
   const search = turnToMatch(reading.search, matches.length, by);
   const match = matches[search.match];
-  return match === undefined ? reading : { ...reading, search, position: withAir(match, page) };
+  return match === undefined
+    ? reading
+    : { ...reading, search, position: positionWithContext(match, page) };
 }
 
-/** A match stands a few lines below the top, so that what leads to it is seen as well. */
-function withAir(line: number, page: Page): Position {
+/** Returns a position a few lines above a match, so that its context is visible too. */
+function positionWithContext(line: number, page: Page): Position {
   return positionAt(line - 3, page);
 }

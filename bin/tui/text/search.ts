@@ -1,5 +1,5 @@
 import type { Line, Span } from '../../../text/index.ts';
-import { findPlaces } from './find-places.ts';
+import { findMatchRanges } from './find-places.ts';
 
 /** A search in progress or done. */
 export interface Search {
@@ -17,7 +17,7 @@ export const emptySearch: Search = { query: '', typing: true, match: 0 };
 
 /** Indexes of the lines where `query` occurs, capitals or not. */
 export function matchesIn(lines: readonly Line[], query: string): number[] {
-  return [...new Set(findPlaces(lines, query).map(([first]) => first!.row))];
+  return [...new Set(findMatchRanges(lines, query).map(([first]) => first!.row))];
 }
 
 /** The search with other letters; it shows the first match that is not before `start`, else the first of all. */
@@ -38,7 +38,7 @@ export function acceptSearch(search: Search | null): Search | null {
 
 /** The lines with the places of `query` marked. */
 export function markLines(lines: readonly Line[], query: string): Line[] {
-  const stretches = findPlaces(lines, query).flat();
+  const stretches = findMatchRanges(lines, query).flat();
   return lines.map((spans, row) => {
     const own = stretches.filter((stretch) => stretch.row === row);
     if (own.length === 0) return spans;

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
-import { worldOf } from '../../session/world-of.ts';
+import { createScreenContext } from '../../session/world-of.ts';
 import { topOf } from '../../text/page.ts';
 import { scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
-const context = worldOf(fixturePorts(), {
+const context = createScreenContext(fixturePorts(), {
   size: { columns: 80, rows: 24 },
   ticks: false,
   spoken: false,

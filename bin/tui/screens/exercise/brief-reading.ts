@@ -3,7 +3,7 @@ import { plainText } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/world.ts';
 import { positionAt } from '../../text/page.ts';
-import { type SearchAction, seekWords } from '../../text/page-search.ts';
+import { type SearchAction, scrollToPhrase } from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseAction, type ExerciseState, exerciseReducer } from './exercise-state.ts';
 import { getFocusedStep } from './focused-step.ts';
@@ -51,7 +51,7 @@ export function scrollToCurrentStep(
  */
 export function applyPendingSearch(state: ExerciseState, context: ScreenContext): ExerciseState {
   if (!state.text || state.pendingSearch === null) return state;
-  const reading = seekWords(
+  const reading = scrollToPhrase(
     state.reading,
     state.pendingSearch,
     exercisePages(state, context).brief,

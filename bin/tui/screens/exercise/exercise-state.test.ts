@@ -4,14 +4,14 @@ import { fixturePorts } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Action } from '../../session/action.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
-import { worldOf } from '../../session/world-of.ts';
+import { createScreenContext } from '../../session/world-of.ts';
 import { pageOf } from '../../text/page.ts';
 import { createExerciseState, type ExerciseState, exerciseReducer } from './exercise-state.ts';
 import { createFoldPage } from './verdict/fold-page.ts';
 
 const pages = { brief: pageOf([], 10), verdict: createFoldPage([], 10), overlay: pageOf([], 10) };
 const exercise = 'etcd/mvcc-store';
-const context = worldOf(fixturePorts(), {
+const context = createScreenContext(fixturePorts(), {
   size: { columns: 120, rows: 40 },
   ticks: false,
   spoken: false,

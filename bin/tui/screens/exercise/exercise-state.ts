@@ -9,10 +9,10 @@ import type {
 } from '../../ports.ts';
 import { type Movement, moveTop, type Page, positionAt, topOf } from '../../text/page.ts';
 import {
-  type Reading,
+  createReadingState,
+  type ReadingState,
   type SearchAction,
-  startReading,
-  updateSearch,
+  searchReducer,
 } from '../../text/page-search.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import {
@@ -34,7 +34,7 @@ export interface ExerciseState {
   readonly text: ExerciseText | null;
   readonly pane: 'brief' | 'verdict';
   /** The brief's scroll position and search. */
-  readonly reading: Reading;
+  readonly reading: ReadingState;
   /** Text to scroll to once the brief has loaded. */
   readonly pendingSearch: string | null;
   /** The last verdict, with failures in later steps shown as waiting. */
@@ -106,7 +106,7 @@ export function createExerciseState(
     id,
     text: null,
     pane: 'brief',
-    reading: startReading(position),
+    reading: createReadingState(position),
     pendingSearch: null,
     record,
     steps: [],
@@ -132,7 +132,7 @@ export function exerciseReducer(
     case 'move':
       return moveInExercise(state, action.to, pages);
     case 'search':
-      return { ...state, reading: updateSearch(state.reading, action.search, pages.brief) };
+      return { ...state, reading: searchReducer(state.reading, action.search, pages.brief) };
     case 'unfold-or-fold':
       return { ...state, folds: toggleFold(state.folds) };
     case 'show-selected':

@@ -27,8 +27,8 @@ import type { ResultRecord } from '../../ports.ts';
 import {
   componentOf,
   exerciseProgress,
+  getAdjacentItem,
   lookUpExercise,
-  neighborOf,
   type ScreenContext,
 } from '../../session/world.ts';
 import { clampTop, topOf, visibleLines } from '../../text/page.ts';
@@ -85,7 +85,7 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
       search,
       matchesIn(exercisePages(state, context).brief.lines, search.query).length,
     );
-  const next = neighborOf(context, { kind: 'exercise', id: state.id }, 1);
+  const next = getAdjacentItem(context, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
     const isAssigned = assignedWay(context.outline).some(({ id }) => id === state.id);
     if (isAssigned && isReadyToHandIn(context.outline, context.progress))

@@ -74,10 +74,10 @@ function ifNoResults({ matches }: FindKeyContext): DisabledReason {
 function openSelected(state: FindState, context: ScreenContext): Outcome<FindState> {
   const { opens, name, words } = getResults(state, context)[state.selected]!;
   const typed = words.length === splitQuery(state.query).length ? state.query : words.join(' ');
-  return { state, navigation: { to: 'item', item: opens!, seek: name ?? typed } };
+  return { state, navigation: { to: 'item', item: opens!, scrollTo: name ?? typed } };
 }
 
 /** Returns the results for the current query. */
 export function getResults({ query }: FindState, context: ScreenContext): readonly SearchResult[] {
-  return searchDocuments(context.texts(), query);
+  return searchDocuments(context.documents(), query);
 }

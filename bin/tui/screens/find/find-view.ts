@@ -17,7 +17,7 @@ import {
 import { countNoun } from '../../../../text/words.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { statusSymbol } from '../../components/symbols.ts';
-import { findItem, type ScreenContext, standingOf } from '../../session/world.ts';
+import { findItem, getItemStatus, type ScreenContext } from '../../session/world.ts';
 import { markLines, markWords } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';
 import { getResults } from './find-keys.ts';
@@ -114,7 +114,7 @@ function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext)
   if (kind === 'term') return span(context.spoken ? 'glossary:' : '≡', 'term');
   const item = findItem(context.outline, { kind, id });
   if (!item || context.spoken) return span(`${kindLabels[kind]}:`);
-  return statusSymbol(standingOf(item, context.progress));
+  return statusSymbol(getItemStatus(item, context.progress));
 }
 
 /** Trims the start of the text if the word wouldn't be visible otherwise. */

@@ -49,7 +49,7 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   ].filter(Boolean);
   return [
     goal.task,
-    `${instructions.join(' ')}\n\n\`\`\`sh\n${context.goalShell()}\n\`\`\``,
+    `${instructions.join(' ')}\n\n\`\`\`sh\n${context.goalShellCommand()}\n\`\`\``,
     ...revealedHints(state, context.progress).map(
       (hint, index) => `${messages.hint(index + 1, goal)} ${hint}`,
     ),

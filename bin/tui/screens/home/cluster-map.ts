@@ -11,9 +11,9 @@ import type {
 } from '../../ports.ts';
 import {
   countSteps,
+  getItemStatus,
   type ItemStatus,
   type ScreenContext,
-  standingOf,
 } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import {
@@ -146,7 +146,7 @@ function drawExerciseStatuses(
 ): void {
   const step = 2 * exercises.length + 5 <= width ? 2 : 1;
   exercises.forEach((item, index) => {
-    const { text, as } = statusSymbol(standingOf(item, context.progress));
+    const { text, as } = statusSymbol(getItemStatus(item, context.progress));
     canvas.put(column + step * index, row, text, as?.[0]);
   });
 }
@@ -162,7 +162,7 @@ function drawSteps(
   exercises: readonly ExerciseItem[],
   { progress }: Pick<ScreenContext, 'progress'>,
 ): void {
-  const inProgress = exercises.find((item) => standingOf(item, progress) === 'begun');
+  const inProgress = exercises.find((item) => getItemStatus(item, progress) === 'begun');
   const { worked, all } = inProgress
     ? countSteps(inProgress.exercise, progress)
     : { worked: 0, all: 0 };
@@ -179,7 +179,9 @@ function drawCount(
   exercises: readonly OutlineItem[],
   context: Pick<ScreenContext, 'progress'>,
 ): void {
-  const passed = exercises.filter((item) => standingOf(item, context.progress) === 'done').length;
+  const passed = exercises.filter(
+    (item) => getItemStatus(item, context.progress) === 'done',
+  ).length;
   const text = exercises.length > 0 ? `${passed}/${exercises.length}` : '';
   canvas.put(end - text.length, row, text, 'muted');
 }

@@ -17,13 +17,13 @@ import {
   durationText,
   exerciseProgress,
   findItem,
+  formatExerciseProgress,
+  getTotals,
   hasPassed,
   isClusterPart,
   minutesLeft,
   nextItem,
   type ScreenContext,
-  standingText,
-  totals,
 } from '../../session/world.ts';
 import { formatGoalSummary } from '../goal/goal-state.ts';
 import { messages as goalMessages } from '../goal/wording.ts';
@@ -60,7 +60,7 @@ function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
 /** Renders the progress of the item's component, and the key that shows more. */
 function componentProgressLines(item: OutlineItem, context: ScreenContext, width: number): Line[] {
   const component = componentOf(context.outline, item);
-  const { passed, exercises } = totals(component?.items ?? [], context.progress);
+  const { passed, exercises } = getTotals(component?.items ?? [], context.progress);
   if (!component || exercises === 0) return [];
   const minutes = minutesLeft(component.items, context.progress);
   const timeLeft = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
@@ -129,7 +129,7 @@ function formatStatus({ exercise }: ExerciseItem, context: ScreenContext): strin
   const { attempts } = exerciseProgress(context.progress, exercise.id);
   if (attempts === 0) return 'not started';
   const score = getAssignmentScores(context)?.exercises.get(exercise.id);
-  return score ? scoreText(score) : standingText(exercise, context.progress);
+  return score ? scoreText(score) : formatExerciseProgress(exercise, context.progress);
 }
 
 const labelWidth = 11;

@@ -11,7 +11,7 @@ import {
   spreadLine,
 } from '../../../../text/index.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
-import { componentOf, type ScreenContext, standingText } from '../../session/world.ts';
+import { componentOf, formatExerciseProgress, type ScreenContext } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';
 import { formatReachedCount } from '../goal/goal-state.ts';
@@ -167,5 +167,5 @@ function noteOf(entry: Entry, { context, width }: RowOptions): string {
   if (score) return scoreText(score);
   if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')
     return width >= wideListWidth ? `${minutesOf(entry)} min` : '';
-  return standingText(entry.exercise, context.progress);
+  return formatExerciseProgress(entry.exercise, context.progress);
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../../learner/index.ts';
 import { makeVisible } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
-import { type ItemStatus, type ScreenContext, standingOf } from '../../session/world.ts';
+import { getItemStatus, type ItemStatus, type ScreenContext } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';
@@ -96,5 +96,7 @@ export function entryTitle(entry: Entry): string {
 }
 
 export function entryStatus(entry: Entry, { progress }: ScreenContext): ItemStatus {
-  return entry.kind === 'goal' ? goalItemStatus(entry.goal, progress) : standingOf(entry, progress);
+  return entry.kind === 'goal'
+    ? goalItemStatus(entry.goal, progress)
+    : getItemStatus(entry, progress);
 }

@@ -110,7 +110,7 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;
   if (search)
     return searchLine(search, findListMatches(search.query, homeList(state, context)).length);
-  if (context.news.length > 0) return [span(context.news.join(' '), 'note')];
+  if (context.notices.length > 0) return [span(context.notices.join(' '), 'note')];
   const completionTitle =
     !isReadyToHandIn(context.outline, context.progress) && pendingCompletionTitle(context);
   if (completionTitle) return [span(`Next: ${completionTitle} (press c)`, 'pass')];

@@ -1,5 +1,10 @@
 import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
-import { type ItemStatus, itemsOf, type ScreenContext, standingOf } from '../../session/world.ts';
+import {
+  getItemStatus,
+  type ItemStatus,
+  itemsOf,
+  type ScreenContext,
+} from '../../session/world.ts';
 
 /** The components that the maps show, with names short enough to fit. */
 export const componentNames: Readonly<Record<string, string>> = {
@@ -33,7 +38,7 @@ export function componentStatus(
   exercises: readonly OutlineItem[],
   context: Pick<ScreenContext, 'progress'>,
 ): ItemStatus {
-  const statuses = exercises.map((item) => standingOf(item, context.progress));
+  const statuses = exercises.map((item) => getItemStatus(item, context.progress));
   if (statuses.length > 0 && statuses.every((each) => each === 'done')) return 'done';
   return statuses.some((each) => each !== 'open') ? 'begun' : 'open';
 }

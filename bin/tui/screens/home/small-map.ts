@@ -2,7 +2,7 @@ import type { Meaning } from '../../../../text/index.ts';
 import { type Line, pickable, type Span, span } from '../../../../text/index.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
-import { type ScreenContext, standingOf } from '../../session/world.ts';
+import { getItemStatus, type ScreenContext } from '../../session/world.ts';
 import {
   componentNames,
   componentStatus,
@@ -75,7 +75,7 @@ function componentLabel(
 }
 
 function exerciseStatuses(exercises: readonly OutlineItem[], { progress }: ScreenContext): Span[] {
-  return exercises.map((item) => statusSymbol(standingOf(item, progress)));
+  return exercises.map((item) => statusSymbol(getItemStatus(item, progress)));
 }
 
 /** Replaces the status symbols when they don't fit. */
@@ -87,5 +87,5 @@ function passedCountLabel(exercises: readonly OutlineItem[], context: ScreenCont
 }
 
 function countPassed(exercises: readonly OutlineItem[], { progress }: ScreenContext): number {
-  return exercises.filter((item) => standingOf(item, progress) === 'done').length;
+  return exercises.filter((item) => getItemStatus(item, progress) === 'done').length;
 }

@@ -1,6 +1,6 @@
 import { searchKeymap } from '../../input/search-keys.ts';
 import { lessonProgress, type ScreenContext } from '../../session/world.ts';
-import { seekWords } from '../../text/page-search.ts';
+import { scrollToPhrase } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
 import { applyLessonAction } from './lesson-actions.ts';
 import { getLessonKeyContext, type LessonKeyContext } from './lesson-key-context.ts';
@@ -47,7 +47,7 @@ function applyPendingSearch(state: LessonState, context: ScreenContext): LessonS
   if (!state.lesson || state.pendingSearch === null) return state;
   const expanded = { ...state, isMoreExpanded: true };
   return {
-    ...seekWords(expanded, state.pendingSearch, lessonPage(expanded, context)),
+    ...scrollToPhrase(expanded, state.pendingSearch, lessonPage(expanded, context)),
     pendingSearch: null,
   };
 }

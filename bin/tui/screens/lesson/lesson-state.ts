@@ -3,15 +3,15 @@ import type { Lesson, LessonProgress, Question } from '../../ports.ts';
 import type { Effect } from '../../session/effect.ts';
 import { clampTop, type Movement, moveTop, type Page, positionAt, topOf } from '../../text/page.ts';
 import {
-  type Reading,
+  createReadingState,
+  type ReadingState,
   type SearchAction,
-  startReading,
-  updateSearch,
+  searchReducer,
 } from '../../text/page-search.ts';
 import { type QuizAction, type QuizState, quizReducer, resumeQuiz } from './quiz-state.ts';
 
 /** The state of the lesson screen. */
-export interface LessonState extends Reading {
+export interface LessonState extends ReadingState {
   readonly kind: 'lesson';
   readonly id: string;
   /** Null until the lesson has loaded. */
@@ -40,7 +40,7 @@ export function createLessonState(id: string, progress: LessonProgress): LessonS
     kind: 'lesson',
     id,
     lesson: null,
-    ...startReading(position),
+    ...createReadingState(position),
     pendingSearch: null,
     quiz: resumeQuiz(progress),
     termsPopup: false,
@@ -70,7 +70,7 @@ export function lessonReducer(state: LessonState, action: LessonAction, page: Pa
     case 'quiz':
       return { ...state, quiz: quizReducer(state.quiz, action.quiz, getQuestions(state)) };
     default:
-      return updateSearch(state, action, page);
+      return searchReducer(state, action, page);
   }
 }
 

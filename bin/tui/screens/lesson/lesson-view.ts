@@ -15,9 +15,9 @@ import {
   componentOf,
   exerciseProgress,
   exercisesOf,
+  getAdjacentItem,
   isRead,
   maxPoints,
-  neighborOf,
   type ScreenContext,
 } from '../../session/world.ts';
 import { percent, topOf, visibleLines } from '../../text/page.ts';
@@ -63,7 +63,7 @@ function drawStatus(state: LessonState, context: ScreenContext): Line {
 
 /** Names the next item, for a reader who has reached the end. */
 function nextStep(state: LessonState, context: ScreenContext): Line {
-  const next = neighborOf(context, { kind: 'lesson', id: state.id }, 1);
+  const next = getAdjacentItem(context, { kind: 'lesson', id: state.id }, 1);
   return next ? clickable([span(`Next: ${titleOf(next)} (press ])`, 'muted')], { key: ']' }) : [];
 }
 

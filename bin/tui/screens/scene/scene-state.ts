@@ -1,6 +1,6 @@
 import type { ClusterPicture } from '#simulation';
 import type { SceneEvent } from '../../ports.ts';
-import { beatsOf } from '../../session/scenes.ts';
+import { getEventBeats } from '../../session/scenes.ts';
 import type { ScreenContext } from '../../session/world.ts';
 
 /** The state of the scene screen, which shows the learner's code running in a cluster. */
@@ -68,7 +68,8 @@ export function advanceBeat(state: SceneState): SceneState {
 
 function catchUp(state: SceneState): SceneState {
   const { events, index, beats, paused } = state;
-  const shouldAdvance = !paused && index + 1 < events.length && beats >= beatsOf(events[index]!);
+  const shouldAdvance =
+    !paused && index + 1 < events.length && beats >= getEventBeats(events[index]!);
   return shouldAdvance ? catchUp({ ...state, index: index + 1, beats: 0 }) : state;
 }
 

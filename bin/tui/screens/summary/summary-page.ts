@@ -16,13 +16,13 @@ import type { ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
   clusterItems,
   exerciseProgress,
+  getItemStatus,
+  getTotals,
   isClusterPart,
   isDone,
   maxPoints,
   nextItem,
   type ScreenContext,
-  standingOf,
-  totals,
 } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
@@ -121,7 +121,7 @@ function headerLines(
 /** Counts parts the same way as `cluster status`. */
 function describeCluster(items: readonly OutlineItem[], context: ScreenContext): string {
   const parts = items.filter(({ id }) => isClusterPart(id, context));
-  const { passed, exercises } = totals(parts, context.progress);
+  const { passed, exercises } = getTotals(parts, context.progress);
   return messages.clusterProgress(passed, exercises);
 }
 
@@ -140,7 +140,7 @@ export function summaryTitle(
 }
 
 function formatStats(items: readonly OutlineItem[], { progress }: ScreenContext): string {
-  const { passed, exercises, points, maxPoints: totalPoints } = totals(items, progress);
+  const { passed, exercises, points, maxPoints: totalPoints } = getTotals(items, progress);
   const lessons = items.filter(({ kind }) => kind === 'lesson');
   const read = lessons.filter((item) => isDone(item, progress)).length;
   const exerciseProgresses = items
@@ -179,13 +179,18 @@ function exerciseLines(
 function exerciseLine(item: ExerciseItem, context: ScreenContext, width: number): Line {
   const { bestPoints } = exerciseProgress(context.progress, item.id);
   const points = `${bestPoints} of ${maxPoints(item.exercise)}`;
-  const symbol = statusSymbol(standingOf(item, context.progress));
+  const symbol = statusSymbol(getItemStatus(item, context.progress));
   return tableLine(symbol, [titleOf(item), item.exercise.file, points], width);
 }
 
 function componentLines(context: ScreenContext, width: number): Line[] {
   return context.outline.components.flatMap(({ id, title, items }) => {
-    const { passed, exercises, points, maxPoints: totalPoints } = totals(items, context.progress);
+    const {
+      passed,
+      exercises,
+      points,
+      maxPoints: totalPoints,
+    } = getTotals(items, context.progress);
     if (exercises === 0 || id === warmUp) return [];
     return [
       tableLine(
