@@ -39,8 +39,8 @@ export {
   wasTried,
 } from './tui/screens/lesson/quiz-state.ts';
 export { type Destination, findDestination, listDestinations } from './tui/session/addresses.ts';
+export type { ScreenContext } from './tui/session/screen-context.ts';
 export { Session } from './tui/session/session.ts';
-export type { ScreenContext } from './tui/session/world.ts';
-export { ScreenReaderWriter } from './tui/terminal/spoken-writer.ts';
+export { ScreenReaderWriter } from './tui/terminal/screen-reader-writer.ts';
 export { rememberLast } from './tui/text/remember-last.ts';
 export { markWords } from './tui/text/search.ts';

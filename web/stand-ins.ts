@@ -6,7 +6,7 @@ import type { Plugin } from 'esbuild';
 /** Files of the course that need a computer, and what takes their place. */
 const files: Readonly<Record<string, string>> = {
   'learner/disk/lock.ts': 'web/node/lock.ts',
-  'bin/tui/terminal/last-will.ts': 'web/node/last-will.ts',
+  'bin/tui/terminal/terminal-watchdog.ts': 'web/node/last-will.ts',
   'cluster/goals/engine/load-rules.ts': 'web/node/absent.cjs',
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',
   'cluster/supervisor/core-process.ts': 'web/scenes/core-process.ts',

@@ -12,7 +12,7 @@ import { type Destination, findDestination } from './session/addresses.ts';
 import type { Effect } from './session/effect.ts';
 import { navigate, restoreScreens } from './session/navigation.ts';
 import type { Outcome } from './session/outcome.ts';
-import type { ScreenContext } from './session/world.ts';
+import type { ScreenContext } from './session/screen-context.ts';
 
 /** Everything that decides what the terminal shows. */
 export interface AppState {

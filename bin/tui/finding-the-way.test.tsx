@@ -9,7 +9,7 @@ import { fixtureContent } from './fixture/course.ts';
 import { fixtureOutline } from './fixture/outline.ts';
 import { begunProgress } from './fixture/ports.ts';
 import { passedRecord } from './fixture/records.ts';
-import { nextItem } from './session/world.ts';
+import { nextItem } from './session/screen-context.ts';
 import { renderApp, type TestApp } from './testing/play.tsx';
 
 let stage: TestApp;

@@ -5,8 +5,8 @@ import type { Ports, ResultRecord } from './ports.ts';
 import type { Destination } from './session/addresses.ts';
 import { Session } from './session/session.ts';
 import { sendConsoleToLog } from './terminal/console-to-log.ts';
-import { TerminalWatchdog } from './terminal/last-will.ts';
-import { TerminalHost } from './terminal/stage.tsx';
+import { TerminalHost } from './terminal/terminal-host.tsx';
+import { TerminalWatchdog } from './terminal/terminal-watchdog.ts';
 import { detectTheme } from './theme.ts';
 
 /** Describes how the UI exited. The terminal has been restored, so the caller can print to it. */

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { minTerminalSize } from '../../tui/components/layout.ts';
-import type { Size } from '../../tui/session/world.ts';
+import type { Size } from '../../tui/session/screen-context.ts';
 
 /** A shell with fewer rows shows too little of what kubectl says. */
 const fewestRows = 6;

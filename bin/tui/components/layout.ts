@@ -1,4 +1,4 @@
-import type { Size } from '../session/world.ts';
+import type { Size } from '../session/screen-context.ts';
 
 /** The smallest usable terminal size. */
 export const minTerminalSize: Size = { columns: 60, rows: 16 };

@@ -1,6 +1,6 @@
 import type { Meaning } from '../../../text/index.ts';
 import { type Line, type Span, span } from '../../../text/index.ts';
-import type { ItemStatus } from '../session/world.ts';
+import type { ItemStatus } from '../session/screen-context.ts';
 
 interface SymbolInfo {
   readonly symbol: string;

@@ -1,7 +1,7 @@
 import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';
 import type { Outcome } from '../session/outcome.ts';
-import type { ScreenContext } from '../session/world.ts';
+import type { ScreenContext } from '../session/screen-context.ts';
 import type { Keymap } from './key-binding.ts';
 import { getDisabledReason, keyLabel } from './key-help.ts';
 

@@ -1,5 +1,5 @@
 import type { Outcome } from '../session/outcome.ts';
-import type { ScreenContext } from '../session/world.ts';
+import type { ScreenContext } from '../session/screen-context.ts';
 
 /**
  * A key's label in the footer. When space is short, the hint with the highest rank is dropped

@@ -1,5 +1,5 @@
 import type { Outcome } from '../session/outcome.ts';
-import type { ScreenContext } from '../session/world.ts';
+import type { ScreenContext } from '../session/screen-context.ts';
 import type { Movement } from '../text/page.ts';
 import { ifAtEnd, ifAtTop } from './disabled-reasons.ts';
 import type { KeyBinding } from './key-binding.ts';

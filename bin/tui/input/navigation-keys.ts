@@ -11,7 +11,7 @@ import {
   hasPassed,
   lookUpExercise,
   type ScreenContext,
-} from '../session/world.ts';
+} from '../session/screen-context.ts';
 import { ifFirstStep, ifLastStep, ifNoSimulation } from './disabled-reasons.ts';
 import type { KeyBinding, SharedKeyBinding } from './key-binding.ts';
 import type { PlayKeyContext, StepKeyContext } from './key-context.ts';

@@ -1,5 +1,5 @@
 import type { Outcome } from '../session/outcome.ts';
-import type { ScreenContext } from '../session/world.ts';
+import type { ScreenContext } from '../session/screen-context.ts';
 import type { SearchAction } from '../text/page-search.ts';
 import { suspendKey, textInputQuitKey } from './app-keys.ts';
 import { ifNoMatches } from './disabled-reasons.ts';

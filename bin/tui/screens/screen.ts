@@ -4,7 +4,7 @@ import type { Goal, ItemRef, Place, ShownCluster } from '../ports.ts';
 import type { Action } from '../session/action.ts';
 import type { Effect } from '../session/effect.ts';
 import type { Outcome } from '../session/outcome.ts';
-import type { ScreenContext } from '../session/world.ts';
+import type { ScreenContext } from '../session/screen-context.ts';
 import type { ScreenState } from './screen-state.ts';
 
 /**

@@ -15,7 +15,7 @@ import type {
 } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import type { SimulationInfo } from '../screens/simulation/simulation-state.ts';
-import type { Size } from './world.ts';
+import type { Size } from './screen-context.ts';
 
 /** An event from outside the screens, such as the terminal, the disk or the grader. */
 export type Action =

@@ -5,7 +5,7 @@ import { messages as sceneMessages } from '../screens/scene/wording.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Navigation } from './outcome.ts';
-import type { ScreenContext } from './world.ts';
+import type { ScreenContext } from './screen-context.ts';
 
 /**
  * A screen that has a URL on the website. Users bookmark these addresses, so they must not change.

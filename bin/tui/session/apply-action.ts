@@ -3,7 +3,7 @@ import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
 import { findCompleted } from './find-completed.ts';
-import type { ScreenContext } from './world.ts';
+import type { ScreenContext } from './screen-context.ts';
 
 /** The root reducer. Applies an action to the shared context and to every open screen. */
 export function applyAction(state: AppState, action: Action): AppState {

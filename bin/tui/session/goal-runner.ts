@@ -2,8 +2,8 @@ import type { Goal, GoalChecker, Ports, ProgressPort } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
-import type { ProgressSaver } from './keeping.ts';
-import { catchDiskErrors, logAndDescribeError } from './trouble.ts';
+import { catchDiskErrors, logAndDescribeError } from './error-reporting.ts';
+import type { ProgressSaver } from './progress-saver.ts';
 
 const pollIntervalMs = 500;
 

@@ -8,7 +8,7 @@ import { createSummaryState } from '../screens/summary/summary-state.ts';
 import { getScreen } from '../screens.ts';
 import type { Effect } from './effect.ts';
 import type { CloseMode, Navigation } from './outcome.ts';
-import { findItem, nextItem, type ScreenContext } from './world.ts';
+import { findItem, nextItem, type ScreenContext } from './screen-context.ts';
 
 /** The new screen stack, bottom first, and the effects to run. */
 export interface NavigationResult {

@@ -1,7 +1,7 @@
 import type { EditorPosition, WorkspacePort } from '../ports.ts';
 import type { Effect } from './effect.ts';
-import type { EffectContext } from './helpers.ts';
-import { logAndDescribeError } from './trouble.ts';
+import type { EffectContext } from './effect-context.ts';
+import { logAndDescribeError } from './error-reporting.ts';
 
 /**
  * Opens the learner's file in their editor. A terminal editor takes over the terminal while it

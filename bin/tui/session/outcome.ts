@@ -1,7 +1,7 @@
 import type { ItemRef } from '../ports.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Effect } from './effect.ts';
-import type { ScreenContext } from './world.ts';
+import type { ScreenContext } from './screen-context.ts';
 
 /** A request to change the screen stack. */
 export type Navigation =

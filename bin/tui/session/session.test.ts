@@ -3,8 +3,8 @@ import { noProgress } from '../../../learner/progress/progress-state.ts';
 import { frontScreen } from '../app-state.ts';
 import { begunProgress, type FixtureFacts, fixturePorts } from '../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../fixture/records.ts';
+import { hasPassed } from './screen-context.ts';
 import { Session } from './session.ts';
-import { hasPassed } from './world.ts';
 
 function open(options: FixtureFacts = {}) {
   const ports = fixturePorts({ progress: begunProgress, ...options });

@@ -15,21 +15,21 @@ import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
 import type { Destination } from './addresses.ts';
 import { applyAction } from './apply-action.ts';
+import { ClusterWatcher } from './cluster-watcher.ts';
+import { createScreenContext, type SessionSettings } from './create-screen-context.ts';
 import type { Effect } from './effect.ts';
+import type { EffectContext, SessionTerminal } from './effect-context.ts';
+import { catchDiskErrors } from './error-reporting.ts';
 import { GoalRunner } from './goal-runner.ts';
-import { GradingRunner } from './gradings.ts';
-import type { EffectContext, SessionTerminal } from './helpers.ts';
-import { ProgressSaver } from './keeping.ts';
-import { ClusterWatcher } from './live-view.ts';
+import { GradingRunner } from './grading-runner.ts';
 import { navigate, savePlaceEffects } from './navigation.ts';
-import { getWorkspaceNotices } from './news.ts';
-import { PreviewRenderer } from './pictures.ts';
+import { PreviewRenderer } from './preview-renderer.ts';
+import { ProgressSaver } from './progress-saver.ts';
 import { runEffect } from './run-effect.ts';
-import { ScenePlayer } from './scenes.ts';
-import { SimulationRunner } from './simulations.ts';
+import { ScenePlayer } from './scene-player.ts';
+import { SimulationRunner } from './simulation-runner.ts';
 import { Store } from './store.ts';
-import { catchDiskErrors } from './trouble.ts';
-import { createScreenContext, type SessionSettings } from './world-of.ts';
+import { getWorkspaceNotices } from './workspace-notices.ts';
 
 /**
  * Connects the pure UI state to the ports. It feeds input and actions to the reducers and runs the

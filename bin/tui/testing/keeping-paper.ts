@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { FrameBuffer } from '../components/frame-buffer.ts';
-import type { Size } from '../session/world.ts';
+import type { Size } from '../session/screen-context.ts';
 
 /** Keeps every picture, drawn on it or printed by Ink. */
 export function makeKeepingPaper(size: Size) {

@@ -1,8 +1,8 @@
 import { render } from 'ink';
 import { App } from '../app.tsx';
 import { type FixtureFacts, type FixturePorts, fixturePorts } from '../fixture/ports.ts';
+import type { Size } from '../session/screen-context.ts';
 import { Session } from '../session/session.ts';
-import type { Size } from '../session/world.ts';
 import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
 import { letters, makeKeepingPaper, waitForDrawing } from './keeping-paper.ts';

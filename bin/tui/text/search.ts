@@ -1,5 +1,5 @@
 import type { Line, Span } from '../../../text/index.ts';
-import { findMatchRanges } from './find-places.ts';
+import { findMatchRanges } from './find-match-ranges.ts';
 
 /** A search in progress or done. */
 export interface Search {

@@ -2,7 +2,7 @@ import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { listKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Movement } from '../../text/page.ts';
 import type { ClusterKeyContext } from './cluster-key-context.ts';
 import { clusterLayout } from './cluster-layout.ts';

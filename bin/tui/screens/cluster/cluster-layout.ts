@@ -1,5 +1,5 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Pane } from './cluster-state.ts';
 
 /** The heights of the visible panes and of the description below them. */

@@ -16,7 +16,7 @@ import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { ClusterView } from '../../ports.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { clusterLayout, rightColumns } from './cluster-layout.ts';
 import { type ClusterState, getSelectedIndex, type Pane } from './cluster-state.ts';

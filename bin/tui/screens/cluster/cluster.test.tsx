@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { type FixtureCluster, fixtureCluster } from '../../fixture/cluster.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
-import type { Size } from '../../session/world.ts';
+import type { Size } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
-import { createScreenContext } from '../../session/world-of.ts';
+import { createScreenContext } from '../../session/create-screen-context.ts';
 import { topOf } from '../../text/page.ts';
 import { scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';

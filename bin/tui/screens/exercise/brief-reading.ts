@@ -1,7 +1,7 @@
 import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { positionAt } from '../../text/page.ts';
 import { type SearchAction, scrollToPhrase } from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';

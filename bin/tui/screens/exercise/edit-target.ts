@@ -1,7 +1,7 @@
 import { getAwaitedStep, getExerciseSteps } from '../../../../grader/index.ts';
 import { findOpenStep } from '../../../../learner/index.ts';
 import type { FilePlace, StepRef, TestResult } from '../../ports.ts';
-import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { getFocusedStep } from './focused-step.ts';
 import { groupFoldId, isSelected } from './verdict/fold-page.ts';

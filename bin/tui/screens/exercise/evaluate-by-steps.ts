@@ -6,7 +6,7 @@ import {
 } from '../../../../grader/index.ts';
 import { workedSteps } from '../../../../learner/index.ts';
 import type { ResultRecord } from '../../ports.ts';
-import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 
 /** A verdict adapted for working through an exercise one step at a time. */
 export interface SteppedRecord {

@@ -6,7 +6,12 @@ import type {
   StepKeyContext,
 } from '../../input/key-context.ts';
 import { getAdjacentSteps } from '../../input/navigation-keys.ts';
-import { findItem, hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import {
+  findItem,
+  hasPassed,
+  lookUpExercise,
+  type ScreenContext,
+} from '../../session/screen-context.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { getWatchMode, type WatchKeyContext } from '../scene/watch-key.ts';

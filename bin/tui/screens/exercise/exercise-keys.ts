@@ -10,7 +10,7 @@ import {
 } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import type { Movement } from '../../text/page.ts';
 import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';

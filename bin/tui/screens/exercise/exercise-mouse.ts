@@ -1,5 +1,5 @@
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, positionAt, topOf } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';

@@ -4,7 +4,7 @@ import { getExerciseSteps, parseRules, translateRules } from '../../../../grader
 import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
 import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
-import { findItem, lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { findItem, lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';

@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../../ports.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Reducers } from '../screen.ts';
 import { applyPendingSearch, scrollToCurrentStep } from './brief-reading.ts';
 import { evaluateBySteps } from './evaluate-by-steps.ts';

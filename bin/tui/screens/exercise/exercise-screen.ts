@@ -1,5 +1,5 @@
 import { searchKeymap } from '../../input/search-keys.ts';
-import { exerciseProgress } from '../../session/world.ts';
+import { exerciseProgress } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import { applyPendingSearch, searchBrief } from './brief-reading.ts';
 import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-key-context.ts';

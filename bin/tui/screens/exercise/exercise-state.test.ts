@@ -4,7 +4,7 @@ import { fixturePorts } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Action } from '../../session/action.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
-import { createScreenContext } from '../../session/world-of.ts';
+import { createScreenContext } from '../../session/create-screen-context.ts';
 import { pageOf } from '../../text/page.ts';
 import { createExerciseState, type ExerciseState, exerciseReducer } from './exercise-state.ts';
 import { createFoldPage } from './verdict/fold-page.ts';

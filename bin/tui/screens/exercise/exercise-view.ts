@@ -30,7 +30,7 @@ import {
   getAdjacentItem,
   lookUpExercise,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 import { clampTop, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';

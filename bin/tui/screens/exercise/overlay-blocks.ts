@@ -11,7 +11,7 @@ import {
   wrapLine,
 } from '../../../../text/index.ts';
 import type { DiffLine, ExerciseText } from '../../ports.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Overlay } from './exercise-state.ts';
 import { messages } from './wording.ts';
 

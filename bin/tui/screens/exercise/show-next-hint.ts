@@ -1,7 +1,7 @@
 import { getAwaitedStep, isFailure } from '../../../../grader/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
-import { exerciseProgress } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
+import { exerciseProgress } from '../../session/screen-context.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { getGroupHints } from './overlay-blocks.ts';
 import { groupFoldId, isSelected } from './verdict/fold-page.ts';

@@ -3,7 +3,7 @@ import { ifAtEnd, ifAtTop } from '../../input/disabled-reasons.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext, SearchKeyContext } from '../../input/key-context.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Stride } from '../../text/page.ts';
 import { findLayout } from './find-layout.ts';
 import { type FindState, initialFindState, moveInResults } from './find-state.ts';

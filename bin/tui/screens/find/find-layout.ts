@@ -1,5 +1,5 @@
 import { bodyRows } from '../../components/layout.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 
 export interface FindLayout {
   readonly width: number;

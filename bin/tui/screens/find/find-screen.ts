@@ -1,4 +1,4 @@
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import { type FindKeyContext, findKeys, getResults } from './find-keys.ts';
 import { type FindState, initialFindState } from './find-state.ts';

@@ -17,7 +17,7 @@ import {
 import { countNoun } from '../../../../text/words.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { statusSymbol } from '../../components/symbols.ts';
-import { findItem, getItemStatus, type ScreenContext } from '../../session/world.ts';
+import { findItem, getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
 import { markLines, markWords } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';
 import { getResults } from './find-keys.ts';

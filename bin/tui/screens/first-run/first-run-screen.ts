@@ -10,7 +10,7 @@ import {
 import { countNoun } from '../../../../text/words.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys } from '../../input/app-keys.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import type { FirstRunState } from './first-run-state.ts';
 

@@ -3,7 +3,7 @@ import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, moveTop } from '../../text/page.ts';
 import { initialClusterState } from '../cluster/cluster-state.ts';
 import { goalPage } from './goal-page.ts';

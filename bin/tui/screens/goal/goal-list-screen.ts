@@ -15,7 +15,7 @@ import type { MoveKeyContext } from '../../input/key-context.ts';
 import { listKeys } from '../../input/move-keys.ts';
 import type { Goal } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { type Movement, stepsBy } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import {

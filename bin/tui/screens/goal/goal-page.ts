@@ -11,7 +11,7 @@ import {
   wrapLine,
 } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { findItem, type ScreenContext } from '../../session/world.ts';
+import { findItem, type ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
 import { isManualRefresh, ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';

@@ -1,6 +1,6 @@
 import { goalProgress, isReached } from '../../../../learner/index.ts';
 import type { ClusterView, Goal, Progress } from '../../ports.ts';
-import type { ItemStatus, ScreenContext } from '../../session/world.ts';
+import type { ItemStatus, ScreenContext } from '../../session/screen-context.ts';
 
 /** A goal's status on the cluster. `absent` means that it isn't set up. */
 export type GoalStatus = 'looking' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';

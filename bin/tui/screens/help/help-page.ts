@@ -6,7 +6,7 @@ import { textSelectionHint } from '../../input/gesture.ts';
 import type { KeyBinding, Keymap } from '../../input/key-binding.ts';
 import { getDisabledReason, keysLabel } from '../../input/key-help.ts';
 import { getScreen } from '../../screens.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import type { ScreenState } from '../screen-state.ts';

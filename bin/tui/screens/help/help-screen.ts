@@ -5,7 +5,7 @@ import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import { backKey, quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, edges, moveTop, visibleLines } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import type { HelpState } from './help-state.ts';

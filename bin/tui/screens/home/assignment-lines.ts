@@ -8,7 +8,7 @@ import {
   words,
 } from '../../../../learner/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
-import { minutesLeft, type ScreenContext } from '../../session/world.ts';
+import { minutesLeft, type ScreenContext } from '../../session/screen-context.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 
 // Results are read from files, so they're only reread when the progress changes.

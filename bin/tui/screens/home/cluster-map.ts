@@ -14,7 +14,7 @@ import {
   getItemStatus,
   type ItemStatus,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import {
   componentNames,

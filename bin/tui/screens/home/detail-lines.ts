@@ -24,7 +24,7 @@ import {
   minutesLeft,
   nextItem,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 import { formatGoalSummary } from '../goal/goal-state.ts';
 import { messages as goalMessages } from '../goal/wording.ts';
 import { getAssignmentScores } from './assignment-lines.ts';

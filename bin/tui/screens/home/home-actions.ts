@@ -1,6 +1,11 @@
 import type { ExerciseItem } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { hasPassed, lookUpExercise, nextItem, type ScreenContext } from '../../session/world.ts';
+import {
+  hasPassed,
+  lookUpExercise,
+  nextItem,
+  type ScreenContext,
+} from '../../session/screen-context.ts';
 import { firstUnreachedIndex } from '../goal/goal-state.ts';
 import { homeList } from './home-list.ts';
 import { isAllShown } from './home-sections.ts';

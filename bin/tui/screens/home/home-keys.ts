@@ -10,7 +10,7 @@ import { listKeys } from '../../input/move-keys.ts';
 import { clusterKey, findKey, storyKey } from '../../input/navigation-keys.ts';
 import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { componentOf, nextItem, type ScreenContext } from '../../session/world.ts';
+import { componentOf, nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, firstUnreachedIndex, type GoalListState } from '../goal/goal-state.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';

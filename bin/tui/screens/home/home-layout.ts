@@ -1,5 +1,5 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { largeMapSize } from './cluster-map.ts';
 import { smallMapSize } from './small-map.ts';
 

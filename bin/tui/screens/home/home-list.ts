@@ -11,7 +11,11 @@ import {
   spreadLine,
 } from '../../../../text/index.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
-import { componentOf, formatExerciseProgress, type ScreenContext } from '../../session/world.ts';
+import {
+  componentOf,
+  formatExerciseProgress,
+  type ScreenContext,
+} from '../../session/screen-context.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';
 import { formatReachedCount } from '../goal/goal-state.ts';

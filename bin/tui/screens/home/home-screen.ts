@@ -1,7 +1,7 @@
 import { hasOwnWay } from '../../../../learner/index.ts';
 import { findEnding } from '../../../built/built.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
-import { nextItem, type ScreenContext } from '../../session/world.ts';
+import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import type { ForegroundOptions, Screen } from '../screen.ts';
 import { applyHomeAction, findOfferedScene, revealSelection } from './home-actions.ts';
 import { type HomeKeyContext, homeKeys } from './home-keys.ts';

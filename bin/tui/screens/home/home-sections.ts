@@ -8,7 +8,11 @@ import {
 } from '../../../../learner/index.ts';
 import { makeVisible } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
-import { getItemStatus, type ItemStatus, type ScreenContext } from '../../session/world.ts';
+import {
+  getItemStatus,
+  type ItemStatus,
+  type ScreenContext,
+} from '../../session/screen-context.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';

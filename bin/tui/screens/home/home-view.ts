@@ -20,7 +20,7 @@ import { isWide } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import { corePathSymbol, legend } from '../../components/symbols.ts';
-import { componentOf, durationText, type ScreenContext } from '../../session/world.ts';
+import { componentOf, durationText, type ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';

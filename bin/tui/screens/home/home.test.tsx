@@ -7,7 +7,7 @@ import {
 } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline, fullOutline } from '../../fixture/outline.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
-import { itemsOf } from '../../session/world.ts';
+import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 

@@ -4,7 +4,7 @@ import {
   type ItemStatus,
   itemsOf,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 
 /** The components that the maps show, with names short enough to fit. */
 export const componentNames: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@ import type { Meaning } from '../../../../text/index.ts';
 import { type Line, pickable, type Span, span } from '../../../../text/index.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
-import { getItemStatus, type ScreenContext } from '../../session/world.ts';
+import { getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
 import {
   componentNames,
   componentStatus,

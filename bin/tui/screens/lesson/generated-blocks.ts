@@ -2,7 +2,7 @@ import type { Block } from '../../../../content/index.ts';
 import { inlineMarkdown, moreTitle, phrase } from '../../../../content/index.ts';
 import { clickable, line, span } from '../../../../text/index.ts';
 import type { Lesson } from '../../ports.ts';
-import { exercisesOf, type ScreenContext } from '../../session/world.ts';
+import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts';
 
 /** Returns the title and summary blocks, unless the lesson's body has its own title. */
 export function introBlocks(lesson: Lesson): Block[] {

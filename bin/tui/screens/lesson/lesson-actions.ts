@@ -1,5 +1,5 @@
 import type { Navigation, Outcome } from '../../session/outcome.ts';
-import { isRead, type ScreenContext } from '../../session/world.ts';
+import { isRead, type ScreenContext } from '../../session/screen-context.ts';
 import { lessonPage } from './lesson-page.ts';
 import {
   getSaveEffects,

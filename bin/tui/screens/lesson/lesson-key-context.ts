@@ -5,7 +5,7 @@ import type {
   StepKeyContext,
 } from '../../input/key-context.ts';
 import { getAdjacentSteps } from '../../input/navigation-keys.ts';
-import { exercisesOf, type ScreenContext } from '../../session/world.ts';
+import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { lessonPage } from './lesson-page.ts';

@@ -1,5 +1,5 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 
 /** Diagrams are drawn for this width, and longer lines are hard to read. */
 const maxTextWidth = 76;

@@ -7,7 +7,7 @@ import {
   previousStepKey,
 } from '../../input/navigation-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { exercisesOf, type ScreenContext } from '../../session/world.ts';
+import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts';
 import { topOf } from '../../text/page.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { finishLesson, leaveLesson } from './lesson-actions.ts';

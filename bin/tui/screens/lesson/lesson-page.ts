@@ -8,7 +8,7 @@ import {
 } from '../../../../content/index.ts';
 import { type Line, plainText } from '../../../../text/index.ts';
 import type { Lesson, LessonBlock, Question } from '../../ports.ts';
-import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import {

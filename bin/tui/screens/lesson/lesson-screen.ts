@@ -1,5 +1,5 @@
 import { searchKeymap } from '../../input/search-keys.ts';
-import { lessonProgress, type ScreenContext } from '../../session/world.ts';
+import { lessonProgress, type ScreenContext } from '../../session/screen-context.ts';
 import { scrollToPhrase } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
 import { applyLessonAction } from './lesson-actions.ts';

@@ -19,7 +19,7 @@ import {
   isRead,
   maxPoints,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 import { percent, topOf, visibleLines } from '../../text/page.ts';
 import { markLines, matchesIn } from '../../text/search.ts';
 import { getAssignmentScores } from '../home/assignment-lines.ts';

@@ -1,7 +1,7 @@
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { topOf } from '../../text/page.ts';
 import { applyLessonAction } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';

@@ -1,5 +1,5 @@
 import { indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { type Page, topOf, visibleLines } from '../../text/page.ts';
 import type { LessonState } from './lesson-state.ts';
 

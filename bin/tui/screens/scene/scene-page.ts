@@ -2,7 +2,7 @@ import { type Line, line, plainText, wrapLine } from '../../../../text/index.ts'
 import { commandLines, sceneLines, scenePictureLines } from '../../../pictures/scene-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { type SceneState, shownEvents, shownPicture } from './scene-state.ts';
 import { messages } from './wording.ts';
 

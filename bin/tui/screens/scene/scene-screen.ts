@@ -6,7 +6,7 @@ import type { KeyBinding } from '../../input/key-binding.ts';
 import { getAdjacentSteps, nextStepKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { hasPassed, lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { hasPassed, lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import { createSummaryState } from '../summary/summary-state.ts';
 import { scenePage, sceneWidth } from './scene-page.ts';

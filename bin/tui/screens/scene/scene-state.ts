@@ -1,7 +1,7 @@
 import type { ClusterPicture } from '#simulation';
 import type { SceneEvent } from '../../ports.ts';
-import { getEventBeats } from '../../session/scenes.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import { getEventBeats } from '../../session/scene-player.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 
 /** The state of the scene screen, which shows the learner's code running in a cluster. */
 export interface SceneState {

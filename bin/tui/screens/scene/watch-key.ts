@@ -8,7 +8,7 @@ import {
   isClusterPart,
   lookUpExercise,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 import { initialClusterState } from '../cluster/cluster-state.ts';
 import { createSceneState } from './scene-state.ts';
 import { messages } from './wording.ts';

@@ -1,5 +1,5 @@
 import type { Navigation } from '../../session/outcome.ts';
-import { hasPassed, type ScreenContext } from '../../session/world.ts';
+import { hasPassed, type ScreenContext } from '../../session/screen-context.ts';
 import { createSimulationState } from './simulation-state.ts';
 import { messages } from './wording.ts';
 

@@ -1,5 +1,5 @@
 import { isWide } from '../../components/layout.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { listLearnerPartSets } from './learner-part-sets.ts';
 import {
   getCurrentMoment,

@@ -2,7 +2,7 @@ import { isWide } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { nextLearnerPartSet } from './learner-part-sets.ts';
 import {
   applyChoice,

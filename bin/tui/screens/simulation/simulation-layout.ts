@@ -1,6 +1,6 @@
 import { bodyRows, isWide } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 
 /** The maximum size that simulation pictures are drawn for. */
 export const pictureColumns = 76;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationMoment } from '../../ports.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { applyChoice, stepManually, tickSimulation } from './playback.ts';
 import {
   countPending,
@@ -58,7 +58,11 @@ const stepped = [1, 2, 3].reduce(
 
 describe('simulation state', () => {
   it('has no moment until the run has started', () => {
-    expect(createSimulationState('etcd/raft')).toMatchObject({ isStarting: true, seed: 1, position: 0 });
+    expect(createSimulationState('etcd/raft')).toMatchObject({
+      isStarting: true,
+      seed: 1,
+      position: 0,
+    });
     expect(getCurrentMoment(createSimulationState('etcd/raft'))).toBeNull();
     expect(countPending(createSimulationState('etcd/raft'))).toBe(1);
     expect(countPending(started)).toBe(0);

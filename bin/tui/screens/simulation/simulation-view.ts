@@ -12,7 +12,7 @@ import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { SimulationMoment } from '../../ports.ts';
-import { lookUpExercise, type ScreenContext } from '../../session/world.ts';
+import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { pictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
 import { choiceLines, getTallestPictureRows, logLines } from './simulation-lines.ts';

@@ -1,7 +1,7 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import { summaryTitle } from './summary-page.ts';
 import { createSummaryState } from './summary-state.ts';

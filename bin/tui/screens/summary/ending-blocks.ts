@@ -9,7 +9,7 @@ import {
 } from '../../../../text/index.ts';
 import type { BuiltSummary, FileStats, StatsByExercise } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
 import { suggestions } from './suggestions.ts';
 import { messages } from './wording.ts';

@@ -4,7 +4,7 @@ import { fixtureOutline } from '../../fixture/outline.ts';
 import { passAll, stars } from '../../fixture/passes.ts';
 import type { FixtureFacts } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
-import { itemsOf } from '../../session/world.ts';
+import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 

@@ -23,7 +23,7 @@ import {
   maxPoints,
   nextItem,
   type ScreenContext,
-} from '../../session/world.ts';
+} from '../../session/screen-context.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';

@@ -9,7 +9,7 @@ import type { ContinueKeyContext, MoveKeyContext } from '../../input/key-context
 import { pagerKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
-import { nextItem, type ScreenContext } from '../../session/world.ts';
+import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';

@@ -4,7 +4,7 @@ import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Progress } from '../../ports.ts';
-import { itemsOf } from '../../session/world.ts';
+import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
 

@@ -1,7 +1,7 @@
 import { centerLine, fillBlock, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { minTerminalSize } from '../../components/layout.ts';
 import { quitKey, suspendKey } from '../../input/app-keys.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import type { ScreenState } from '../screen-state.ts';
 

@@ -3,7 +3,7 @@ import type { KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { moveKey, pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { edges, type Movement, moveTop, type Stride, stepsBy } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { type ListView, listView, pushView, type TypesState } from './types-state.ts';

@@ -4,7 +4,7 @@ import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
-import type { ScreenContext } from '../../session/world.ts';
+import type { ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
 import type { ScreenView } from '../screen.ts';
 import type { ListView, TypesState, TypeView } from './types-state.ts';

@@ -4,14 +4,14 @@ import { isWindows } from '../../../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
 import { App, type AppSource } from '../app.tsx';
 import type { FrameBuffer } from '../components/frame-buffer.ts';
-import type { Size } from '../session/world.ts';
+import type { Size } from '../session/screen-context.ts';
 import type { Theme } from '../theme.ts';
 import { AlternateScreen } from './alternate-screen.ts';
+import { bufferEscapeSequences } from './buffer-escape-sequences.ts';
 import { FrameWriter } from './frame-writer.ts';
-import { bufferEscapeSequences } from './join-keys.ts';
-import type { TerminalWatchdog } from './last-will.ts';
-import { pauseStdin } from './quiet-input.ts';
-import { ScreenReaderWriter } from './spoken-writer.ts';
+import { pauseStdin } from './pause-stdin.ts';
+import { ScreenReaderWriter } from './screen-reader-writer.ts';
+import type { TerminalWatchdog } from './terminal-watchdog.ts';
 
 export interface TerminalHostOptions {
   readonly stdin: NodeJS.ReadStream & { readonly fd: number };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../platform/usage-error.ts';
 import type { Ports, ResultRecord, WatchListener } from '../ports.ts';
 import type { Action } from './action.ts';
-import { GradingRunner } from './gradings.ts';
+import { GradingRunner } from './grading-runner.ts';
 
 const record = { exercise: 'etcd/watch', status: 'failed' } as ResultRecord;
 

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noControlCharactersInRegex: the patterns match escape sequences
 import type { AppSource } from '../app.tsx';
-import { MouseDecoder } from './mouse.ts';
+import { MouseDecoder } from './mouse-decoder.ts';
 
 const esc = '\u001b';
 const pasteBegin = `${esc}[200~`;

@@ -1,7 +1,7 @@
 import type { Ports, SimulationMoment } from '../ports.ts';
 import { startsWithPreview } from '../screens/exercise/starts-with-preview.ts';
 import type { Action } from './action.ts';
-import { logAndDescribeError } from './trouble.ts';
+import { logAndDescribeError } from './error-reporting.ts';
 
 /**
  * Renders a preview of the learner's file running in the small cluster after each grading, for

@@ -1,7 +1,7 @@
 import type { Ports, SimulationInput, SimulationPlayer } from '../ports.ts';
 import type { Action } from './action.ts';
 import type { Effect } from './effect.ts';
-import { logAndDescribeError } from './trouble.ts';
+import { logAndDescribeError } from './error-reporting.ts';
 
 type PlayEffect = Extract<Effect, { effect: 'play' }>;
 

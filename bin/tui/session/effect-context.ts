@@ -1,12 +1,12 @@
 import type { Ports } from '../ports.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Action } from './action.ts';
+import type { ClusterWatcher } from './cluster-watcher.ts';
 import type { GoalRunner } from './goal-runner.ts';
-import type { GradingRunner } from './gradings.ts';
-import type { ProgressSaver } from './keeping.ts';
-import type { ClusterWatcher } from './live-view.ts';
-import type { ScenePlayer } from './scenes.ts';
-import type { SimulationRunner } from './simulations.ts';
+import type { GradingRunner } from './grading-runner.ts';
+import type { ProgressSaver } from './progress-saver.ts';
+import type { ScenePlayer } from './scene-player.ts';
+import type { SimulationRunner } from './simulation-runner.ts';
 
 /** The terminal operations that a session needs. */
 export interface SessionTerminal {

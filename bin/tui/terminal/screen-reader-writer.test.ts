@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ScreenReaderWriter } from './spoken-writer.ts';
+import { ScreenReaderWriter } from './screen-reader-writer.ts';
 
 /** Returns the output for each frame. */
 function announce(...frames: readonly string[][]): string[] {

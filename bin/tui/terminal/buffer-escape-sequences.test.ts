@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Gesture } from '../input/gesture.ts';
-import { bufferEscapeSequences } from './join-keys.ts';
+import { bufferEscapeSequences } from './buffer-escape-sequences.ts';
 
 let keyboard: PassThrough;
 let received: (string | Gesture)[];

@@ -1,6 +1,6 @@
 import { isEndingDue } from '../../built/built.ts';
 import type { Ports } from '../ports.ts';
-import type { ScreenContext, Size } from './world.ts';
+import type { ScreenContext, Size } from './screen-context.ts';
 
 /** The display settings of a session. */
 export interface SessionSettings {

@@ -1,6 +1,6 @@
 import type { Ports, ResultRecord } from '../ports.ts';
 import type { Action } from './action.ts';
-import { catchDiskErrors, logAndDescribeError } from './trouble.ts';
+import { catchDiskErrors, logAndDescribeError } from './error-reporting.ts';
 
 /** How long a grading may run before the progress indicator appears. */
 const slowGradingMs = 200;

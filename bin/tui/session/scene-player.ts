@@ -1,6 +1,6 @@
 import type { Ports, SceneEvent } from '../ports.ts';
 import type { Action } from './action.ts';
-import { logAndDescribeError } from './trouble.ts';
+import { logAndDescribeError } from './error-reporting.ts';
 
 const beatMs = 200;
 

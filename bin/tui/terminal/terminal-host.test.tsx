@@ -4,7 +4,7 @@ import type { AppSource } from '../app.tsx';
 import { begunProgress, fixturePorts } from '../fixture/ports.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
-import { TerminalHost } from './stage.tsx';
+import { TerminalHost } from './terminal-host.tsx';
 
 const enter = '\u001b[?1049h';
 const leave = '\u001b[?1049l';
