@@ -15,7 +15,7 @@ export interface StartClusterOptions extends DaemonOptions {
    * Also use the learner files that the cluster picked up during its last run. They passed then,
    * even if they haven't been graded since.
    */
-  readonly goOn?: boolean;
+  readonly resumeParts?: boolean;
   /** The number of nodes, if the cluster is new. */
   readonly nodes?: number;
 }
@@ -35,7 +35,7 @@ export interface StartedCluster {
 export async function startInBackground({
   root,
   own,
-  goOn: resumeParts = false,
+  resumeParts = false,
   nodes,
   debugPort,
 }: StartClusterOptions): Promise<StartedCluster> {

@@ -9,7 +9,7 @@ import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { stages } from './diagnosis.ts';
-import { diagnosisTexts } from './testing/diagnosis-texts.ts';
+import { diagnoseSources } from './testing/diagnosis-texts.ts';
 
 /** For each part of the cluster, a mutant whose bug is visible to clients. */
 const mutantNames: Readonly<Record<string, string>> = {
@@ -74,7 +74,7 @@ describe('detects a mutant and names its exercise as the suspect', () => {
       const source = applyMutant(exercise, mutant);
       // Earlier stages can be skipped, because none of their checks suspects this exercise.
       const stage = stages.find((checks) => checks.some(({ suspect }) => suspect === exercise.id));
-      const finding = await diagnosisTexts(references, [[exercise, source]], stage);
+      const finding = await diagnoseSources(references, [[exercise, source]], stage);
       expect(finding?.suspect).toBe(exercise.id);
     });
 });
@@ -88,6 +88,6 @@ describe('passes on a cluster built from alternative correct solutions', () => {
       return file ? [[exercise, readFileSync(join(folder, file), 'utf8')] as const] : [];
     });
     expect(accepted.length).toBeGreaterThan(20);
-    expect(await diagnosisTexts(references, accepted)).toBeUndefined();
+    expect(await diagnoseSources(references, accepted)).toBeUndefined();
   });
 });

@@ -22,18 +22,19 @@ beforeAll(async () => {
   parts = await loadReferences();
 });
 
-it.each(goals)('$name has three hints, and names exercises that there are', (goal) => {
+it.each(goals)('$name has three hints and refers only to existing exercises', (goal) => {
   expect(goal.hints).toHaveLength(3);
   expect(exercises).toEqual(expect.arrayContaining([...goal.exercises]));
 });
 
-// What a task builds must really run, so only test/e2e/cluster/goal-plays.test.ts plays those.
-describe.each(goals.filter(({ kind }) => kind === 'repair'))('the goal $name', (goal) => {
+// Build goals need real containers, so they're tested in test/e2e/cluster/goal-plays.test.ts
+// instead.
+describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal) => {
   let village: Village;
   let cluster: GoalCluster;
   let rules: GoalRules;
   let plays: { readonly solution: Play; readonly nearMiss: Play };
-  let before: string[];
+  let initialObjects: string[];
   const isReached = async () => (await rules.check(cluster)) === undefined;
 
   beforeAll(async () => {
@@ -41,18 +42,18 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('the goal $name', (
     plays = await import(`./${goal.name}/plays.ts`);
     village = new Village(parts);
     await village.pass(2);
-    before = await listAll(village);
+    initialObjects = await listAll(village);
   });
 
   async function expectWorkloadsNeeded(): Promise<void> {
-    for (const takeAway of [scaleToZero, deleteWorkloads]) {
-      if (!(await takeAway(village))) continue;
+    for (const removeWorkloads of [scaleToZero, deleteWorkloads]) {
+      if (!(await removeWorkloads(village))) continue;
       await village.pass(2);
-      expect(await rules.check(cluster), takeAway.name).toBeTypeOf('string');
+      expect(await rules.check(cluster), removeWorkloads.name).toBeTypeOf('string');
     }
   }
 
-  it('is not reached by waiting, nor by a near miss', async () => {
+  it("isn't reached by waiting or by the near miss", async () => {
     cluster = await setUpGoal(goal, rules, village);
     expect(await rules.check(cluster)).toBeTypeOf('string');
     await village.pass(20);
@@ -63,11 +64,11 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('the goal $name', (
   });
 
   it.skipIf(goal.throwaway)(
-    'is not reached by scaling or deleting its workloads',
+    "isn't reached by scaling down or deleting its workloads",
     expectWorkloadsNeeded,
   );
 
-  it('begins anew when it is set up again, and is reached by its solution', async () => {
+  it('resets when it is set up again, and is reached by its solution', async () => {
     village.meanwhile = async () => {};
     cluster = await setUpGoal(goal, rules, village);
     expect(await rules.check(cluster)).toBeTypeOf('string');
@@ -75,12 +76,12 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('the goal $name', (
     expect(await cluster.waitFor(isReached), await rules.check(cluster)).toBe(true);
   });
 
-  it.skipIf(goal.throwaway)('needs its workloads also after the repair', expectWorkloadsNeeded);
+  it.skipIf(goal.throwaway)('still requires its workloads after the repair', expectWorkloadsNeeded);
 
-  it.skipIf(goal.throwaway)('leaves the cluster as it was before', async () => {
+  it.skipIf(goal.throwaway)('leaves nothing behind when it is cleared', async () => {
     village.meanwhile = async () => {};
     await clearGoals(village);
     await village.pass(1);
-    expect(await listAll(village)).toEqual(before);
+    expect(await listAll(village)).toEqual(initialObjects);
   });
 });

@@ -4,22 +4,22 @@ import { domains, isInDomain } from './engine/domains.ts';
 import { readGoals } from './engine/read-goals.ts';
 
 const goals = readGoals(join(import.meta.dirname, '..', '..'));
-const fewestGoals = 69;
-/** By so many goals a domain can differ from its share. */
-const slack = 3;
+const minGoals = 69;
+/** How many goals a domain may have above or below its share of the exam. */
+const tolerance = 3;
 
-it(`there are ${fewestGoals} goals or more, each with a place of its own within its level`, () => {
-  expect(goals.length).toBeGreaterThanOrEqual(fewestGoals);
+it(`has at least ${minGoals} goals, each with a unique order in its level's range`, () => {
+  expect(goals.length).toBeGreaterThanOrEqual(minGoals);
   expect(new Set(goals.map(({ order }) => order)).size).toBe(goals.length);
   const hundreds = { easy: 1, medium: 2, hard: 3 };
   const misplaced = goals.filter(({ order, level }) => Math.floor(order / 100) !== hundreds[level]);
   expect(misplaced.map(({ name }) => name)).toEqual([]);
 });
 
-it.each(domains)('$exam $name has about its share of the goals', (domain) => {
+it.each(domains)('$exam $name has a number of goals that matches its exam weight', (domain) => {
   const share = (goals.filter((goal) => goal[domain.exam]).length * domain.weight) / 100;
   const count = goals.filter((goal) => isInDomain(goal, domain)).length;
   expect(Math.abs(count - share), `${count} goals for a share of ${share}`).toBeLessThanOrEqual(
-    slack,
+    tolerance,
   );
 });

@@ -25,7 +25,7 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
   const { running, remarks, isNew } = await startCluster({
     root,
     own,
-    goOn: !options.with && !options.references,
+    resumeParts: !options.with && !options.references,
     ...(nodes && { nodes }),
     ...(debugPort && { debugPort }),
   }).catch((error: Error) => {

@@ -58,7 +58,7 @@ async function play(
     emit(words.starting);
     const { own } = chooseOwnParts(clusterTarget, catalog, { workspace: root });
     try {
-      await startCluster({ root, own, goOn: true });
+      await startCluster({ root, own, resumeParts: true });
     } catch (error) {
       return words.notStarted(error as Error);
     }

@@ -12,14 +12,14 @@ import {
   waitForSpread,
 } from '../placement.ts';
 
-/** How the scheduler chooses a node for a Pod. */
+/** Checks how the scheduler chooses a node for a Pod. */
 export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod is only scheduled on a node that its node affinity allows.',
     suspect: 'scheduler/node-affinity',
     async look(cluster) {
-      const wish = { weight: 100, preference: termFor('In', ['node-3']) };
-      const preferred = { preferredDuringSchedulingIgnoredDuringExecution: [wish] };
+      const preferredTerm = { weight: 100, preference: termFor('In', ['node-3']) };
+      const preferred = { preferredDuringSchedulingIgnoredDuringExecution: [preferredTerm] };
       await createPods(cluster, {
         near: requireTerm(termFor('In', ['node-2'])),
         far: requireTerm(termFor('NotIn', ['node-1', 'node-3'])),
@@ -37,15 +37,15 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
       await setTaints(cluster, 'node-2', [closed, { key: 'other', effect: 'NoSchedule' }]);
       await cluster.advanceSeconds(1);
       const tolerations = [{ ...closed, operator: 'Equal' }];
-      const strange = [{ ...closed, key: 'strange', operator: 'Equal' }];
+      const wrongTolerations = [{ ...closed, key: 'strange', operator: 'Equal' }];
       await createPods(cluster, {
         plain: {},
         guest: { nodeSelector: { [hostnameLabel]: 'node-1' }, tolerations },
-        stranger: { nodeSelector: { [hostnameLabel]: 'node-1' }, tolerations: strange },
+        stranger: { nodeSelector: { [hostnameLabel]: 'node-1' }, tolerations: wrongTolerations },
         half: { nodeSelector: { [hostnameLabel]: 'node-2' }, tolerations },
       });
-      const places = { plain: 'node-3', guest: 'node-1', stranger: 'none', half: 'none' };
-      await waitForPlacement(cluster, places);
+      const expectedNodes = { plain: 'node-3', guest: 'node-1', stranger: 'none', half: 'none' };
+      await waitForPlacement(cluster, expectedNodes);
       for (const node of ['node-1', 'node-2']) await setTaints(cluster, node, []);
       await waitForPlacement(cluster, { stranger: 'node-1', half: 'node-2' }, 60);
     },
@@ -56,19 +56,19 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const big = ['big-1', 'big-2', 'big-3'];
       for (const name of [...big, 'too-much']) {
-        await createBig(cluster, name);
+        await createBigPod(cluster, name);
         await cluster.advanceSeconds(1);
       }
       await waitForSpread(cluster, big, nodes);
       await waitForPlacement(cluster, { 'too-much': 'none' });
       const requests = { cpu: '1500m' };
-      const onFirst = { nodeSelector: { [hostnameLabel]: 'node-1' } };
-      const exact = buildPod('exact', onFirst, { resources: { requests } });
+      const onFirstNode = { nodeSelector: { [hostnameLabel]: 'node-1' } };
+      const exact = buildPod('exact', onFirstNode, { resources: { requests } });
       await cluster.do('POST', podsUrl, exact);
       await waitForPlacement(cluster, { exact: 'node-1' });
-      const { 'big-2': place = '' } = await getPlacement(cluster, big);
+      const { 'big-2': freedNode = '' } = await getPlacement(cluster, big);
       await cluster.do('DELETE', `${podsUrl}/big-2`);
-      await waitForPlacement(cluster, { 'too-much': place }, 60);
+      await waitForPlacement(cluster, { 'too-much': freedNode }, 60);
       await removePods(cluster);
     },
   },
@@ -76,13 +76,13 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     name: 'When room frees up, the Pod with the highest priority gets it first.',
     suspect: 'scheduler/scheduling-cycle',
     async look(cluster) {
-      // It pushes nobody out, or it would get the place in any case.
-      await createClass(cluster, 'patient', 1000, 'Never');
+      // Disable preemption. Otherwise the Pod would get the node regardless of queue order.
+      await createPriorityClass(cluster, 'patient', 1000, 'Never');
       const nodeSelector = { [hostnameLabel]: 'node-1' };
-      await createBig(cluster, 'holder', { nodeSelector });
+      await createBigPod(cluster, 'holder', { nodeSelector });
       await waitForPlacement(cluster, { holder: 'node-1' });
-      await createBig(cluster, 'usual', { nodeSelector });
-      await createBig(cluster, 'patient', { nodeSelector, priorityClassName: 'patient' });
+      await createBigPod(cluster, 'usual', { nodeSelector });
+      await createBigPod(cluster, 'patient', { nodeSelector, priorityClassName: 'patient' });
       await cluster.advanceSeconds(60);
       cluster.expect(await getPlacement(cluster, ['usual', 'patient']), {
         usual: 'none',
@@ -97,22 +97,22 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     name: 'A Pod is only preempted for a higher-priority Pod when necessary.',
     suspect: 'scheduler/preemption',
     async look(cluster) {
-      await createClass(cluster, 'useful', 500);
-      await createClass(cluster, 'urgent', 1000);
+      await createPriorityClass(cluster, 'useful', 500);
+      await createPriorityClass(cluster, 'urgent', 1000);
       const nodeSelector = { [hostnameLabel]: 'node-1' };
       const resources = { requests: { cpu: '1250m' } };
       const useful = { nodeSelector, priorityClassName: 'useful' };
       await cluster.do('POST', podsUrl, buildPod('useful', useful, { resources }));
       await cluster.do('POST', podsUrl, buildPod('spare', { nodeSelector }, { resources }));
       await waitForPlacement(cluster, { useful: 'node-1', spare: 'node-1' });
-      await createBig(cluster, 'urgent', { nodeSelector, priorityClassName: 'urgent' });
+      await createBigPod(cluster, 'urgent', { nodeSelector, priorityClassName: 'urgent' });
       await waitForPlacement(cluster, { useful: 'node-1', spare: 'none', urgent: 'node-1' }, 60);
       await removePods(cluster);
     },
   },
 ];
 
-async function createClass(
+async function createPriorityClass(
   cluster: DiagnosisCluster,
   name: string,
   value: number,
@@ -134,8 +134,8 @@ function requireTerm(term: ReturnType<typeof termFor>): Partial<PodSpec> {
   };
 }
 
-/** Only one such Pod fits on a node. */
-async function createBig(
+/** Creates a Pod so large that only one fits on a node. */
+async function createBigPod(
   cluster: DiagnosisCluster,
   name: string,
   spec: Partial<PodSpec> = {},

@@ -5,17 +5,17 @@ const volumesUrl = '/api/v1/persistentvolumes';
 const claimsUrl = '/api/v1/namespaces/default/persistentvolumeclaims';
 const accessModes = ['ReadWriteOnce'];
 
-/** Which claim has which volume. */
+/** Checks how claims are bound to PersistentVolumes. */
 export const volumeChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A claim gets the smallest volume that is large enough.',
     suspect: 'controllers/pv-binder',
     async look(cluster) {
-      for (const size of ['20Gi', '1Gi', '5Gi']) await offer(cluster, size);
-      await claim(cluster);
-      await cluster.await(() => tellClaim(cluster), 'Bound to disk-5gi');
-      await cluster.await(() => tellVolume(cluster, 'disk-5gi'), 'Bound');
-      cluster.expect(await tellVolume(cluster, 'disk-20gi'), 'Available');
+      for (const size of ['20Gi', '1Gi', '5Gi']) await createVolume(cluster, size);
+      await createClaim(cluster);
+      await cluster.await(() => describeClaim(cluster), 'Bound to disk-5gi');
+      await cluster.await(() => getVolumePhase(cluster, 'disk-5gi'), 'Bound');
+      cluster.expect(await getVolumePhase(cluster, 'disk-20gi'), 'Available');
     },
   },
   {
@@ -23,15 +23,15 @@ export const volumeChecks: readonly DiagnosisCheck[] = [
     suspect: 'controllers/pv-binder',
     async look(cluster) {
       await cluster.do('DELETE', `${claimsUrl}/data`);
-      await cluster.await(() => tellVolume(cluster, 'disk-5gi'), 'Released');
-      await claim(cluster);
-      await cluster.await(() => tellClaim(cluster), 'Bound to disk-20gi');
+      await cluster.await(() => getVolumePhase(cluster, 'disk-5gi'), 'Released');
+      await createClaim(cluster);
+      await cluster.await(() => describeClaim(cluster), 'Bound to disk-20gi');
       await cluster.do('DELETE', `${claimsUrl}/data`);
     },
   },
 ];
 
-async function offer(cluster: DiagnosisCluster, size: string): Promise<void> {
+async function createVolume(cluster: DiagnosisCluster, size: string): Promise<void> {
   const source = { hostPath: { path: '/data' } };
   await cluster.do('POST', volumesUrl, {
     metadata: { name: `disk-${size.toLowerCase()}` },
@@ -39,7 +39,7 @@ async function offer(cluster: DiagnosisCluster, size: string): Promise<void> {
   });
 }
 
-async function claim(cluster: DiagnosisCluster): Promise<void> {
+async function createClaim(cluster: DiagnosisCluster): Promise<void> {
   const resources = { requests: { storage: '3Gi' } };
   await cluster.do('POST', claimsUrl, {
     metadata: { name: 'data' },
@@ -47,11 +47,14 @@ async function claim(cluster: DiagnosisCluster): Promise<void> {
   });
 }
 
-async function tellClaim(cluster: DiagnosisCluster): Promise<string> {
+async function describeClaim(cluster: DiagnosisCluster): Promise<string> {
   const { spec, status } = await cluster.get<PersistentVolumeClaim>(`${claimsUrl}/data`);
   return `${status?.phase} to ${spec?.volumeName ?? 'no volume'}`;
 }
 
-async function tellVolume(cluster: DiagnosisCluster, name: string): Promise<string | undefined> {
+async function getVolumePhase(
+  cluster: DiagnosisCluster,
+  name: string,
+): Promise<string | undefined> {
   return (await cluster.get<PersistentVolume>(`${volumesUrl}/${name}`)).status?.phase;
 }

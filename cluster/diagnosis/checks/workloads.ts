@@ -15,7 +15,7 @@ import {
 const replicaSetsUrl = '/apis/apps/v1/namespaces/default/replicasets';
 const statefulSetsUrl = '/apis/apps/v1/namespaces/default/statefulsets';
 
-/** What controllers make of Deployments. */
+/** Checks Deployments, ReplicaSets, StatefulSets and garbage collection. */
 export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Deployment gets its desired number of Pods, and each deleted Pod is replaced.',
@@ -23,21 +23,21 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       await cluster.do('POST', podsUrl, buildPod('store'));
       await cluster.do('POST', deploymentsUrl, buildDeployment('store', { replicas: 3 }));
-      await cluster.await(() => countReady(cluster, 'store'), '4 Pods, 4 ready');
+      await cluster.await(() => describeReadiness(cluster, 'store'), '4 Pods, 4 ready');
       await cluster.do('DELETE', `${podsUrl}/store`);
-      await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
-      // The new one does not wait until the old one has ended.
+      await cluster.await(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
+      // The replacement is created while the old Pod is still terminating.
       const machines = Object.values(cluster.machines);
       for (const machine of machines) machine.isStalled = true;
       const [first] = await listPods(cluster, 'store');
       await cluster.do('DELETE', `${podsUrl}/${nameOf(first!)}`);
       await cluster.await(async () => (await listPods(cluster, 'store')).length, 4);
       for (const machine of machines) machine.isStalled = false;
-      await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
+      await cluster.await(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
       await cluster.advanceSeconds(5);
-      cluster.expect(await countReady(cluster, 'store'), '3 Pods, 3 ready');
+      cluster.expect(await describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
       await scale(cluster, 'store', 1);
-      await cluster.await(() => countReady(cluster, 'store'), '1 Pods, 1 ready');
+      await cluster.await(() => describeReadiness(cluster, 'store'), '1 Pods, 1 ready');
     },
   },
   {
@@ -47,7 +47,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.do('POST', podsUrl, buildPod('flock'));
       const { spec } = buildDeployment('flock', { replicas: 2 });
       await cluster.do('POST', replicaSetsUrl, { metadata: { name: 'flock' }, spec });
-      await cluster.await(() => countReady(cluster, 'flock'), '2 Pods, 2 ready');
+      await cluster.await(() => describeReadiness(cluster, 'flock'), '2 Pods, 2 ready');
       const { metadata } = await cluster.get<Pod>(`${podsUrl}/flock`);
       cluster.expect(
         (metadata?.ownerReferences ?? []).map(({ name }) => name),
@@ -62,7 +62,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.do('DELETE', `${podsUrl}/flock`, { gracePeriodSeconds: 0 });
       const { revision } = await cluster.etcd({ call: 'put', key: '/tour/last', value: '' });
       await cluster.etcd({ call: 'compact', revision });
-      await cluster.await(() => countReady(cluster, 'flock'), '2 Pods, 2 ready');
+      await cluster.await(() => describeReadiness(cluster, 'flock'), '2 Pods, 2 ready');
     },
   },
   {
@@ -71,17 +71,17 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const strategy = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
       await cluster.do('POST', deploymentsUrl, buildDeployment('roll', { replicas: 4, strategy }));
-      await cluster.await(() => countReady(cluster, 'roll'), '4 Pods, 4 ready');
+      await cluster.await(() => describeReadiness(cluster, 'roll'), '4 Pods, 4 ready');
       const { spec } = buildDeployment('roll', {}, { image: 'web:2' });
       await cluster.do('PATCH', `${deploymentsUrl}/roll`, { spec: { template: spec!.template } });
       let [fewest, most] = [4, 4];
-      const look = async () => {
+      const readPods = async () => {
         const pods = await listPods(cluster, 'roll');
         fewest = Math.min(fewest, pods.filter(isReady).length);
         most = Math.max(most, pods.filter(({ metadata }) => !metadata.deletionTimestamp).length);
         return pods.map(({ spec: pod }) => pod!.containers[0]!.image);
       };
-      await cluster.await(look, ['web:2', 'web:2', 'web:2', 'web:2'], 60);
+      await cluster.await(readPods, ['web:2', 'web:2', 'web:2', 'web:2'], 60);
       cluster.expect({ fewest, most }, { fewest: 4, most: 5 });
       await cluster.await(() => statusOf(cluster, 'roll'), {
         replicas: 4,
@@ -125,10 +125,10 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const { spec } = buildDeployment('tale', { replicas: 3 });
       const set = { metadata: { name: 'tale' }, spec: { ...spec, serviceName: 'tale' } };
-      const change = (wish: object) =>
-        cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: wish });
+      const patchSpec = (specPatch: object) =>
+        cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: specPatch });
       let isInOrder = true;
-      const look = async () => {
+      const readPods = async () => {
         const pods = await listPods(cluster, 'tale');
         const [first, ...others] = pods;
         isInOrder &&= others.length === 0 || isReady(first!);
@@ -136,21 +136,21 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
         return ready.map((pod) => `${nameOf(pod)} ${pod.spec!.containers[0]!.image}`);
       };
       await cluster.do('POST', statefulSetsUrl, set);
-      await cluster.await(look, ['tale-0 web', 'tale-1 web', 'tale-2 web']);
+      await cluster.await(readPods, ['tale-0 web', 'tale-1 web', 'tale-2 web']);
       cluster.expect({ isInOrder }, { isInOrder: true });
-      const { spec: next } = buildDeployment('tale', {}, { image: 'web:2' });
+      const { spec: nextSpec } = buildDeployment('tale', {}, { image: 'web:2' });
       const updateStrategy = { rollingUpdate: { partition: 1 } };
-      await change({ template: next!.template, updateStrategy });
-      await cluster.await(look, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2'], 60);
+      await patchSpec({ template: nextSpec!.template, updateStrategy });
+      await cluster.await(readPods, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2'], 60);
       await cluster.do('DELETE', `${podsUrl}/tale-0`);
-      await cluster.await(look, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2']);
-      await change({ replicas: 1 });
-      await cluster.await(look, ['tale-0 web']);
+      await cluster.await(readPods, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2']);
+      await patchSpec({ replicas: 1 });
+      await cluster.await(readPods, ['tale-0 web']);
     },
   },
 ];
 
-async function countReady(cluster: DiagnosisCluster, app: string): Promise<string> {
+async function describeReadiness(cluster: DiagnosisCluster, app: string): Promise<string> {
   const pods = await listPods(cluster, app);
   return `${pods.length} Pods, ${pods.filter(isReady).length} ready`;
 }

@@ -8,20 +8,26 @@ import { createDiagnosisClusterOptions } from '../cluster-options.ts';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 import { type DiagnosisFinding, runDiagnosis } from '../run-diagnosis.ts';
 
-/** Takes the tour through a cluster in this process, in which these texts play the parts of their exercises. */
-export async function diagnosisTexts(
+/**
+ * Runs the diagnosis on an in-process cluster, with the given source code in place of these
+ * exercises' reference solutions.
+ */
+export async function diagnoseSources(
   references: ClusterParts,
-  texts: readonly (readonly [exercise: Exercise, text: string])[],
+  sources: readonly (readonly [exercise: Exercise, text: string])[],
   checks?: readonly DiagnosisCheck[],
 ): Promise<DiagnosisFinding | undefined> {
-  const own = texts.map(async ([exercise, text]) => [exercise.id, await load(exercise, text)]);
-  const parts = { ...references, ...Object.fromEntries(await Promise.all(own)) };
-  const beginning = createDiagnosisClusterOptions(Date.now());
-  return runDiagnosis(new LiveCluster(parts, beginning), beginning, checks);
+  const overrides = sources.map(async ([exercise, source]) => [
+    exercise.id,
+    await loadModule(exercise, source),
+  ]);
+  const parts = { ...references, ...Object.fromEntries(await Promise.all(overrides)) };
+  const clusterOptions = createDiagnosisClusterOptions(Date.now());
+  return runDiagnosis(new LiveCluster(parts, clusterOptions), clusterOptions, checks);
 }
 
-async function load({ file }: Exercise, text: string): Promise<object> {
-  const { code } = await transformLearnerFile(file, text);
+async function loadModule({ file }: Exercise, source: string): Promise<object> {
+  const { code } = await transformLearnerFile(file, source);
   const module = { exports: {} };
   compileFunction(code, ['module', 'require'], { filename: file })(module, () => kit);
   return module.exports;

@@ -1,4 +1,4 @@
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { allowsAny, findOpening, outside } from '../engine/network/ask-plugin.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
@@ -10,7 +10,8 @@ const uniforms = { pilot: 'pilot', cook: 'cook', actor: 'pilot' };
 export const check: GoalRules['check'] = async (cluster) => {
   const crew = cluster.inNamespace('airport-crew');
   const stopped =
-    (await tellStopped(cluster, 'cockpit', 'actor')) ?? (await tellStopped(crew, 'pilot', 'cook'));
+    (await checkRunning(cluster, 'cockpit', 'actor')) ??
+    (await checkRunning(crew, 'pilot', 'cook'));
   if (stopped) return stopped;
   const cockpit = await listOwnPods(cluster, 'cockpit');
   for (const [name, uniform] of Object.entries(uniforms)) {
@@ -20,13 +21,13 @@ export const check: GoalRules['check'] = async (cluster) => {
     if (name !== 'pilot' && (await allowsAny(cluster, pods, cockpit, 8080)))
       return `The ${name} can reach the cockpit.`;
   }
-  const strangers = (await listStrangers(cluster)).filter(
+  const unwantedClients = (await listStrangers(cluster)).filter(
     ({ namespace, labels }) => namespace !== crew.namespace || labels.uniform !== 'pilot',
   );
   const ports = [8080, ...(await listPorts(cluster))];
-  const open = await findOpening(cluster, [...strangers, outside], cockpit, ports);
-  if (open)
-    return `The cockpit accepts traffic on port ${open.port} from ${tellParty(open.caller)}.`;
+  const opening = await findOpening(cluster, [...unwantedClients, outside], cockpit, ports);
+  if (opening)
+    return `The cockpit accepts traffic on port ${opening.port} from ${tellParty(opening.caller)}.`;
   const pilots = await listOwnPods(crew, 'pilot');
   if (await answersUrl(cluster, pilots, 'http://cockpit.airport:8080', cockpit)) return undefined;
   return "The pilot can't reach the cockpit.";

@@ -2,16 +2,16 @@ import type { Play } from '../engine/testing/play.ts';
 
 const podSelector = { matchLabels: { uniform: 'pilot' } };
 
-const allowPilotsOf =
+const allowPilotsFrom =
   (namespaceSelector: object): Play =>
   (cluster) => {
     const ingress = [{ from: [{ namespaceSelector, podSelector }], ports: [{ port: 8080 }] }];
     return cluster.patch('networkpolicies', 'cockpit', { spec: { ingress } });
   };
 
-export const solution = allowPilotsOf({
+export const solution = allowPilotsFrom({
   matchLabels: { 'kubernetes.io/metadata.name': 'airport-crew' },
 });
 
-/** An empty selector matches every namespace, so the actor still gets in. */
-export const nearMiss = allowPilotsOf({});
+/** An empty selector matches every namespace, so the `actor` Pod can still connect. */
+export const nearMiss = allowPilotsFrom({});

@@ -5,26 +5,26 @@ import {
   getLevelName,
   orderSchemas,
 } from '../../kubernetes/apiserver/flow-control/classify.ts';
-import { startCallers, tellWrongCaller } from '../engine/api-callers.ts';
+import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { isOfGoal } from '../engine/goal-label.ts';
 import { accountUser, groupsOf } from '../engine/trials/rights.ts';
 
-const urgent = 'ambulance-urgent';
-const levels = { dispatch: urgent, statistics: 'ambulance-slow' };
+const urgentLevel = 'ambulance-urgent';
+const levels = { dispatch: urgentLevel, statistics: 'ambulance-slow' };
 const loop = "ask ''; sleep 2";
-const others = [accountUser('ambulance', 'default'), accountUser('default', 'dispatch'), 'ada'];
+const otherUsers = [accountUser('ambulance', 'default'), accountUser('default', 'dispatch'), 'ada'];
 
-/** A schema from an earlier play can be the repair already. */
+/** A FlowSchema left over from an earlier attempt could already solve the goal. */
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
-  const own = (await cluster.list('flowschemas')).find(
+  const leftover = (await cluster.list('flowschemas')).find(
     (schema) =>
       !isOfGoal(schema) && Object.values(levels).includes(getLevelName(schema as FlowSchema)),
   )?.metadata.name;
   return (
-    own &&
-    `your FlowSchema "${own}" refers to one of the goal's priority levels. Delete it first: kubectl delete flowschema ${own}`
+    leftover &&
+    `your FlowSchema "${leftover}" refers to one of the goal's priority levels. Delete it first: kubectl delete flowschema ${leftover}`
   );
 };
 
@@ -32,21 +32,26 @@ export const prepare: GoalRules['prepare'] = (cluster) =>
   startCallers(cluster, Object.keys(levels), loop);
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const findLevel = await readLevels(cluster);
+  const findLevel = await createLevelClassifier(cluster);
   for (const [name, level] of Object.entries(levels)) {
-    const wrong = await tellWrongCaller(cluster, name, loop, async (user) =>
+    const problem = await checkCaller(cluster, name, loop, async (user) =>
       findLevel(user) === level
         ? undefined
         : `Requests from \`${name}\` don't run at the priority level \`${level}\`.`,
     );
-    if (wrong) return wrong;
+    if (problem) return problem;
   }
-  const other = others.find((user) => findLevel(user) === urgent);
-  return other && `Requests from \`${other}\` would also run at the priority level \`${urgent}\`.`;
+  const other = otherUsers.find((user) => findLevel(user) === urgentLevel);
+  return (
+    other && `Requests from \`${other}\` would also run at the priority level \`${urgentLevel}\`.`
+  );
 };
 
-/** Finds the level of a user's request for the ConfigMaps, with the apiserver's own code. */
-async function readLevels(cluster: GoalCluster): Promise<(user: string) => string> {
+/**
+ * Returns a function that finds the priority level of a user's request to list ConfigMaps, using
+ * the apiserver's own classifier.
+ */
+async function createLevelClassifier(cluster: GoalCluster): Promise<(user: string) => string> {
   const names = (await cluster.list('prioritylevelconfigurations')).map((l) => l.metadata.name);
   const schemas = (await cluster.list('flowschemas')) as FlowSchema[];
   const ordered = orderSchemas(schemas, (level) => names.includes(level));

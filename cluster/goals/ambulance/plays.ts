@@ -3,7 +3,7 @@ import type { Play } from '../engine/testing/play.ts';
 export const solution: Play = (cluster) =>
   cluster.patch('flowschemas', 'ambulance-calls', { spec: { matchingPrecedence: 1500 } });
 
-/** The statistics get into the urgent level, too. */
+/** This moves `statistics` to the urgent priority level too. */
 export const nearMiss: Play = (cluster) =>
   cluster.patch('flowschemas', 'ambulance-office', {
     spec: { priorityLevelConfiguration: { name: 'ambulance-urgent' } },

@@ -1,48 +1,55 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
-import { findClaimAt, findMountAt, tellWrongClaim } from '../engine/claim-at.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkClaim, findClaimAt, findMountAt } from '../engine/claim-at.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
 import { callFrom } from '../engine/trials/inside.ts';
 import { rememberTrial } from '../engine/trials/remember-trial.ts';
 
-const tanks = 3;
+const tankCount = 3;
 
 function checkTanks(
-  look: (pods: readonly Stored<Pod>[], cluster: GoalCluster) => Promise<string | undefined>,
+  checkReadyPods: (
+    pods: readonly Stored<Pod>[],
+    cluster: GoalCluster,
+  ) => Promise<string | undefined>,
 ): GoalRules['check'] {
   return async (cluster) => {
     const set = await cluster.get('statefulsets', 'tank');
     if (!set) return 'There is no StatefulSet `tank`.';
-    if (set.spec?.replicas !== tanks) return `The StatefulSet isn't set to ${tanks} replicas.`;
+    if (set.spec?.replicas !== tankCount)
+      return `The StatefulSet isn't set to ${tankCount} replicas.`;
     const ready = (await listOwnedPods(cluster, set)).filter(isPodReady);
-    if (ready.length < tanks) return `${ready.length} of ${tanks} tanks are ready.`;
-    return look(ready, cluster);
+    if (ready.length < tankCount) return `${ready.length} of ${tankCount} tanks are ready.`;
+    return checkReadyPods(ready, cluster);
   };
 }
 
-const checkWater = checkTanks(async (pods, cluster) => {
+const checkClaims = checkTanks(async (pods, cluster) => {
   for (const pod of pods) {
     const { name } = pod.metadata;
     const claim = findClaimAt(pod, '/water');
     if (!claim) return `In \`${name}\`, \`/water\` isn't mounted from a claim.`;
     if (claim !== `${findMountAt(pod, '/water')?.name}-${name}`)
       return `The claim \`${claim}\` isn't one that the StatefulSet creates just for \`${name}\`.`;
-    const wrong = await tellWrongClaim(cluster, claim, '100Mi');
-    if (wrong) return wrong;
+    const problem = await checkClaim(cluster, claim, '100Mi');
+    if (problem) return problem;
   }
   return undefined;
 });
 
-/** Each tank calls the next one. Only a success is remembered, because a name can come late. */
-const checkNames = checkTanks(async (pods, cluster) => {
+/**
+ * Checks that each Pod can reach the next one by name. Only successes are cached, because a DNS
+ * name may take a while to appear.
+ */
+const checkDnsNames = checkTanks(async (pods, cluster) => {
   const service = await cluster.get('services', 'tanks');
-  for (const [at, pod] of pods.entries()) {
-    const { name, uid } = pods[(at + 1) % pods.length]!.metadata;
+  for (const [index, pod] of pods.entries()) {
+    const { name, uid } = pods[(index + 1) % pods.length]!.metadata;
     const url = `http://${name}.tanks:8080`;
-    const subject = [pod.metadata.uid, uid, service?.metadata.resourceVersion];
-    const isReached = await rememberTrial(cluster, subject, async () => {
+    const cacheKey = [pod.metadata.uid, uid, service?.metadata.resourceVersion];
+    const isReached = await rememberTrial(cluster, cacheKey, async () => {
       const { body } = await callFrom(cluster, { pod }, url);
       return body.startsWith(`${name} `) || undefined;
     });
@@ -51,16 +58,16 @@ const checkNames = checkTanks(async (pods, cluster) => {
   return undefined;
 });
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Create the StatefulSet `tank` with 3 ready Pods': checkTanks(async (pods) => {
     const other = pods.find(({ spec }) => !spec?.containers.some(({ image }) => image === 'web:1'));
     return other && `\`${other.metadata.name}\` isn't running the image \`web:1\`.`;
   }),
-  'Give each tank its own claim': checkWater,
+  'Give each tank its own claim': checkClaims,
   'Create the headless Service `tanks`': async (cluster) => {
     const service = await cluster.get('services', 'tanks');
     if (!service) return 'There is no Service `tanks`.';
     return service.spec?.clusterIP === 'None' ? undefined : "The Service `tanks` isn't headless.";
   },
-  'Let the tanks reach each other by name': checkNames,
+  'Let the tanks reach each other by name': checkDnsNames,
 });

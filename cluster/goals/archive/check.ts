@@ -1,11 +1,14 @@
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { can, onlyReads, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
-/** All that the task does not forbid: the ClusterRole `view` is an honest way, too. */
-function isHarmless(right: Right): boolean {
-  const showsOtherPods = right.namespace !== 'archive' && /^pods\b/.test(right.resource);
-  return onlyReads(right) && !showsOtherPods;
+/**
+ * Allows any permission that the task doesn't forbid, so the `view` ClusterRole is a valid solution
+ * too.
+ */
+function isPermitted(permission: Right): boolean {
+  const showsOtherPods = permission.namespace !== 'archive' && /^pods\b/.test(permission.resource);
+  return onlyReads(permission) && !showsOtherPods;
 }
 
 export const check: GoalRules['check'] = async (cluster) => {
@@ -16,6 +19,6 @@ export const check: GoalRules['check'] = async (cluster) => {
       return `Ada can list the Pods, but can't get \`${metadata.name}\`.`;
   if (!(await can(cluster, 'ada', { verb: 'get', resource: 'pods' })))
     return 'Ada can get the existing Pods, but not a new one.';
-  const extra = await tellExtraRight(cluster, 'ada', 'Ada', isHarmless);
-  return extra ?? tellStopped(cluster, 'archive');
+  const extra = await tellExtraRight(cluster, 'ada', 'Ada', isPermitted);
+  return extra ?? checkRunning(cluster, 'archive');
 };

@@ -2,7 +2,7 @@ import type { Play } from '../engine/testing/play.ts';
 
 const apiGroup = 'rbac.authorization.k8s.io';
 
-const letRead =
+const grantRead =
   (...resources: string[]): Play =>
   async (cluster) => {
     const rules = [
@@ -17,7 +17,7 @@ const letRead =
     });
   };
 
-export const solution = letRead('pods');
+export const solution = grantRead('pods');
 
-/** Ada cannot get a Secret, but a list of Secrets has their data, too. */
-export const nearMiss = letRead('pods', 'secrets');
+/** Ada can't get a Secret, but listing Secrets returns their data too. */
+export const nearMiss = grantRead('pods', 'secrets');

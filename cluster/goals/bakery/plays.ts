@@ -1,13 +1,13 @@
 import type { Play } from '../engine/testing/play.ts';
 
-const sell =
+const setImage =
   (image: string): Play =>
   (cluster) =>
     cluster.patch('deployments', 'bakery', {
       spec: { template: { spec: { containers: [{ name: 'shop', image }] } } },
     });
 
-export const solution = sell('web:1');
+export const solution = setImage('web:1');
 
-/** Another name that does not exist either. */
-export const nearMiss = sell('wepp:1');
+/** Replaces the image with another one that doesn't exist. */
+export const nearMiss = setImage('wepp:1');

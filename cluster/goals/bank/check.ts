@@ -1,4 +1,4 @@
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
 import { allowsAny, findOpening, type Party } from '../engine/network/ask-plugin.ts';
@@ -10,18 +10,18 @@ const namespace = 'bank';
 const teller = { namespace, labels: { app: 'teller' } };
 const url = 'http://vault:8080';
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Block traffic to all other Pods, including new ones': async (cluster) => {
-    const madeUp = (await listStrangers(cluster, teller.labels, { app: 'lobby' })).filter(
+    const hypotheticalPods = (await listStrangers(cluster, teller.labels, { app: 'lobby' })).filter(
       (each) => each.namespace === namespace && each.labels.app !== 'vault',
     );
-    const servers = [...(await listAppPods(cluster, 'lobby')), ...madeUp];
-    return tellOpening(cluster, await listCallers(cluster), servers);
+    const servers = [...(await listAppPods(cluster, 'lobby')), ...hypotheticalPods];
+    return checkBlocked(cluster, await listCallers(cluster), servers);
   },
   'Let the teller reach the vault, on port 8080 only': async (cluster) => {
     const vaults = await listAppPods(cluster, 'vault');
-    const wide = await tellOpening(cluster, [teller], vaults, 8080);
-    if (wide) return wide;
+    const problem = await checkBlocked(cluster, [teller], vaults, 8080);
+    if (problem) return problem;
     if (!(await answersUrl(cluster, await listAppPods(cluster, 'teller'), url, vaults)))
       return `The teller gets no response from the vault at \`${url}\`.`;
     const vault = { namespace, labels: { app: 'vault' }, spec: vaults[0]?.spec };
@@ -33,7 +33,7 @@ export const check = checkDemands({
       (each) =>
         typeof each === 'string' || each.namespace !== namespace || each.labels.app !== 'teller',
     );
-    return tellOpening(cluster, others, await listAppPods(cluster, 'vault'));
+    return checkBlocked(cluster, others, await listAppPods(cluster, 'vault'));
   },
   'Leave the three Deployments running': (cluster) =>
     tellStoppedApp(cluster, 'vault', 'teller', 'lobby'),
@@ -44,20 +44,21 @@ async function listCallers(cluster: GoalCluster) {
   return [...pods, ...(await listBlockAddresses(cluster))];
 }
 
-async function tellOpening(
+/** Reports any port other than `allowedPort` on which a caller can reach a server. */
+async function checkBlocked(
   cluster: GoalCluster,
   callers: readonly Party[],
   servers: readonly Party[],
-  welcomePort?: number,
+  allowedPort?: number,
 ): Promise<string | undefined> {
   if (servers.length === 0) return 'No Pod with the label `app=vault` is running.';
   for (const protocol of ['TCP', 'UDP'] as const) {
     const ports = [9090, ...(await listPorts(cluster))].filter(
-      (port) => protocol === 'UDP' || port !== welcomePort,
+      (port) => protocol === 'UDP' || port !== allowedPort,
     );
-    const found = await findOpening(cluster, callers, servers, ports, protocol);
-    if (found)
-      return `${protocol} traffic on port ${found.port} still gets through ${tellRoute(found.caller, found.server)}.`;
+    const opening = await findOpening(cluster, callers, servers, ports, protocol);
+    if (opening)
+      return `${protocol} traffic on port ${opening.port} still gets through ${tellRoute(opening.caller, opening.server)}.`;
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-import { awaitPods } from '../engine/await-pods.ts';
+import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellMissingPods } from '../engine/missing-pods.ts';
 import { checkPods, listOwnPods } from '../engine/own-pods.ts';
@@ -7,11 +7,11 @@ import { servesPage } from '../engine/trials/at-work.ts';
 
 export { mistake } from './mistake.ts';
 
-export const prepare: GoalRules['prepare'] = (cluster) => awaitPods(cluster, 'bell', 3);
+export const prepare: GoalRules['prepare'] = (cluster) => waitForPods(cluster, 'bell', 3);
 
-/** It counts the Pods itself, because the numbers of the Deployment are false. */
+/** Counts the Pods directly, because the buggy controller reports wrong replica counts. */
 export const check: GoalRules['check'] = async (cluster) => {
-  // First, because the numbers of a stopped controller are old.
+  // Check this first, because a stopped controller leaves stale counts.
   if (!(await isHealthy(cluster, 'controller-manager'))) return "A controller isn't running.";
   const missing = await tellMissingPods(cluster, 'bell', 3);
   if (missing) return missing;

@@ -1,42 +1,46 @@
 import type { Client, ReplicaSet, Stored } from 'course/kit';
 import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 
-/** The ReplicaSet controller makes one Pod too few, and reports one too many. */
+/**
+ * Makes the ReplicaSet controller create one Pod too few, and hide it by reporting one more than it
+ * has.
+ */
 export const mistake: Mistake = {
   component: 'replicaset controller',
-  plant: ({ 'controllers/replicaset': good }) => {
-    type Given = ConstructorParameters<typeof good.ReplicaSetController>[0];
-    const replacing = <T extends object>(original: T, changes: object): T =>
-      new Proxy(original, {
+  plant: ({ 'controllers/replicaset': original }) => {
+    type Options = ConstructorParameters<typeof original.ReplicaSetController>[0];
+    const withOverrides = <T extends object>(target: T, overrides: object): T =>
+      new Proxy(target, {
         get: (_, name) => {
-          const value = Reflect.get(changes, name) ?? Reflect.get(original, name);
-          return typeof value === 'function' ? value.bind(original) : value;
+          const value = Reflect.get(overrides, name) ?? Reflect.get(target, name);
+          return typeof value === 'function' ? value.bind(target) : value;
         },
       });
-    const shift = (counts: object | undefined, by: number) => {
+    const adjustCounts = (counts: object | undefined, delta: number) => {
       const changed = Object.entries(counts ?? {})
         .filter(([name, count]) => /replicas$/i.test(name) && count > 0)
-        .map(([name, count]) => [name, Math.max(1, count + by)]);
+        .map(([name, count]) => [name, Math.max(1, count + delta)]);
       return { ...counts, ...Object.fromEntries(changed) };
     };
-    const misread = (set?: Stored<ReplicaSet>) => set && { ...set, spec: shift(set.spec, -1) };
+    const misread = (set?: Stored<ReplicaSet>) =>
+      set && { ...set, spec: adjustCounts(set.spec, -1) };
     const misreport = (client: Client, { metadata, status }: Stored<ReplicaSet>) => {
       const set = client.get('replicasets', metadata.namespace ?? '', metadata.name);
       const hidden = (set.spec?.replicas ?? 1) > 1 ? 1 : 0;
-      return client.updateStatus('replicasets', { ...set, status: shift(status, hidden) });
+      return client.updateStatus('replicasets', { ...set, status: adjustCounts(status, hidden) });
     };
-    class ReplicaSetController extends good.ReplicaSetController {
-      constructor(given: Given) {
-        const { client, replicaSets } = given;
+    class ReplicaSetController extends original.ReplicaSetController {
+      constructor(options: Options) {
+        const { client, replicaSets } = options;
         const get = (namespace: string, name: string) => misread(replicaSets.get(namespace, name));
         const updateStatus = (_: string, set: Stored<ReplicaSet>) => misreport(client, set);
         super({
-          ...given,
-          replicaSets: replacing(replicaSets, { get }),
-          client: replacing(client, { updateStatus }),
+          ...options,
+          replicaSets: withOverrides(replicaSets, { get }),
+          client: withOverrides(client, { updateStatus }),
         });
       }
     }
-    return { 'controllers/replicaset': { ...good, ReplicaSetController } };
+    return { 'controllers/replicaset': { ...original, ReplicaSetController } };
   },
 };

@@ -9,5 +9,5 @@ const restart =
 
 export const solution = restart('replicaset controller');
 
-/** It only passes the lie on. */
+/** The Deployment controller only copies the wrong counts, so restarting it doesn't help. */
 export const nearMiss = restart('deployment controller');

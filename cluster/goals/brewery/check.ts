@@ -1,5 +1,5 @@
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import {
   countAnswers,
   findTarget,
@@ -8,9 +8,9 @@ import {
 } from '../engine/network/spread-calls.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Create the Deployment `tap-canary` with `web:2`': (cluster) =>
-    tellWrongDeployment(cluster, 'tap-canary', { image: 'web:2' }),
+    checkDeployment(cluster, 'tap-canary', { image: 'web:2' }),
   'Send a quarter of the requests to the canary': async (cluster) => {
     const target = await findTarget(cluster, 'tap', 8080);
     if (typeof target === 'string') return target;
@@ -28,5 +28,5 @@ export const check = checkDemands({
     if (canary > 0 && canary + stable === 4) return undefined;
     return `Ready Pods: ${stable} in \`tap\` and ${canary} in \`tap-canary\`.`;
   },
-  'Leave `tap` at `web:1`': (cluster) => tellWrongDeployment(cluster, 'tap', { image: 'web:1' }),
+  'Leave `tap` at `web:1`': (cluster) => checkDeployment(cluster, 'tap', { image: 'web:1' }),
 });

@@ -1,9 +1,9 @@
-import { awaitPods } from '../engine/await-pods.ts';
+import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellMissingPods } from '../engine/missing-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  await awaitPods(cluster, 'gate', 1);
+  await waitForPods(cluster, 'gate', 1);
   for (const member of [1, 3]) await cluster.interfere({ do: 'stop-member', member });
 };
 

@@ -1,13 +1,13 @@
 import type { Play } from '../engine/testing/play.ts';
 
-const start =
+const startMembers =
   (...members: number[]): Play =>
   async (cluster) => {
     for (const member of members) await cluster.interfere({ do: 'start-member', member });
     await cluster.patch('deployments', 'gate', { spec: { replicas: 2 } });
   };
 
-export const solution = start(1, 3);
+export const solution = startMembers(1, 3);
 
-/** A quorum, with none to spare. */
-export const nearMiss = start(1);
+/** Two members restore the quorum, but can't survive another failure. */
+export const nearMiss = startMembers(1);

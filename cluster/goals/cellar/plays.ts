@@ -6,10 +6,10 @@ export const solution: Play = async (cluster, village) => {
   await nearMiss(cluster, village);
 };
 
-/** The new claim names the volume, but the volume still belongs to the old claim. */
+/** The new claim names the volume, but the volume is still bound to the old claim. */
 export const nearMiss: Play = async (cluster) => {
   await cluster.patch('deployments', 'cellar', { spec: { replicas: 0 } });
-  const wishes = { storageClassName: 'cellar-shelves', volumeName: 'cellar-shelf' };
-  await replaceClaim(cluster, 'wine', wishes);
+  const specChanges = { storageClassName: 'cellar-shelves', volumeName: 'cellar-shelf' };
+  await replaceClaim(cluster, 'wine', specChanges);
   await cluster.patch('deployments', 'cellar', { spec: { replicas: 1 } });
 };

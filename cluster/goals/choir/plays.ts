@@ -6,12 +6,12 @@ export const solution: Play = (cluster) => {
   return cluster.patch('deployments', 'choir', { spec: { template: { spec: { containers } } } });
 };
 
-/** The quota is larger only until the singers are in. */
+/** Raises the quota just long enough to admit all the Pods. */
 export const nearMiss: Play = async (cluster, village) => {
-  const allow = (cpu: string) =>
+  const setQuota = (cpu: string) =>
     cluster.patch('resourcequotas', 'town', { spec: { hard: { 'requests.cpu': cpu } } });
-  await allow('4');
+  await setQuota('4');
   await cluster.waitFor(async () => (await cluster.list('pods')).length === 4);
   await village.pass(5);
-  await allow('2500m');
+  await setQuota('2500m');
 };

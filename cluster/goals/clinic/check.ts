@@ -5,15 +5,15 @@ import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
 import { noticesFailure } from '../engine/trials/trial-pod.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const wrong = await tellWrongPods(cluster, 'clinic', 2, servesPage);
-  if (wrong) return wrong;
+  const problem = await tellWrongPods(cluster, 'clinic', 2, servesPage);
+  if (problem) return problem;
   const pods = await listOwnPods(cluster, 'clinic');
   if (!(await answersUrl(cluster, pods, 'http://clinic:8080', pods)))
     return 'The Pods are ready, but patients get no response at `http://clinic:8080`.';
-  return checkPods(cluster, pods.slice(0, 1), isAsked);
+  return checkPods(cluster, pods.slice(0, 1), checkReadinessProbe);
 };
 
-const isAsked: PodCheck = async (pod, cluster) => {
+const checkReadinessProbe: PodCheck = async (pod, cluster) => {
   const page = await fetchPage(cluster, pod);
   if (page && (await noticesFailure(cluster, pod, page.server, 'readinessProbe'))) return undefined;
   return "A Pod whose web server isn't responding would count as ready too.";

@@ -1,6 +1,6 @@
 import type { Play } from '../engine/testing/play.ts';
 
-const ask =
+const setReadinessProbe =
   (readinessProbe: object | null): Play =>
   (cluster) =>
     cluster.patch('deployments', 'clinic', {
@@ -20,7 +20,7 @@ const ask =
       },
     });
 
-export const solution = ask({ httpGet: { path: '/', port: 8080 }, periodSeconds: 1 });
+export const solution = setReadinessProbe({ httpGet: { path: '/', port: 8080 }, periodSeconds: 1 });
 
-/** The Pods become ready because nobody asks them any more. */
-export const nearMiss = ask(null);
+/** The Pods become ready only because the probe is gone. */
+export const nearMiss = setReadinessProbe(null);

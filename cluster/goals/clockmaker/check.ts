@@ -5,28 +5,31 @@ import { tellUnsteadyPods } from '../engine/steady-pods.ts';
 import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
 import { noticesFailure } from '../engine/trials/trial-pod.ts';
 
-/** For the kubelet to stop a container, and to report it. */
-const spareSeconds = 3;
-const unnoticed = "The cluster wouldn't notice if the web server hung.";
+/** Extra time for the kubelet to stop a container and report it. */
+const marginSeconds = 3;
+const unnoticedMessage = "The cluster wouldn't notice if the web server hung.";
 
 export const check: GoalRules['check'] = (cluster) =>
-  tellWrongPods(cluster, 'clockmaker', 1, servesPage, isWatched);
+  tellWrongPods(cluster, 'clockmaker', 1, servesPage, checkLivenessProbe);
 
-const isWatched: PodCheck = async (pod, cluster) => {
+const checkLivenessProbe: PodCheck = async (pod, cluster) => {
   const server = (await fetchPage(cluster, pod))?.server;
-  if (!server?.livenessProbe || !asksForPage(server.livenessProbe)) return unnoticed;
+  if (!server?.livenessProbe || !sendsHttpRequest(server.livenessProbe)) return unnoticedMessage;
   const seconds = secondsToFail(server.livenessProbe);
   if (seconds > 60) return 'The cluster would take more than a minute to notice a hung server.';
-  if (!(await noticesFailure(cluster, pod, server, 'livenessProbe'))) return unnoticed;
-  return tellUnsteadyPods(cluster, 'clockmaker', 1, seconds + spareSeconds);
+  if (!(await noticesFailure(cluster, pod, server, 'livenessProbe'))) return unnoticedMessage;
+  return tellUnsteadyPods(cluster, 'clockmaker', 1, seconds + marginSeconds);
 };
 
-/** An open port proves nothing: the kernel also accepts connections for a program that hangs. */
-function asksForPage({ httpGet, exec }: Probe): boolean {
+/** A TCP probe isn't enough, because the kernel accepts connections even for a hung process. */
+function sendsHttpRequest({ httpGet, exec }: Probe): boolean {
   return Boolean(httpGet) || /\b(curl|wget|GET|HEAD|http)\b/.test(exec?.command?.join(' ') ?? '');
 }
 
-/** A server that hangs lets each try wait for its timeout. */
+/**
+ * Returns how long the probe takes to fail against a hung server, where every attempt runs into its
+ * timeout.
+ */
 function secondsToFail(probe: Probe): number {
   const {
     initialDelaySeconds = 0,

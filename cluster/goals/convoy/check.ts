@@ -3,15 +3,15 @@ import { readVariable } from '../engine/network/app-pods.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
 
-const trucks = 3;
+const truckCount = 3;
 
 export const check: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('statefulsets', 'truck');
   if (!set) return 'There is no StatefulSet `truck`.';
-  if (set.spec?.replicas !== trucks)
-    return `The StatefulSet \`truck\` is no longer set to ${trucks} replicas.`;
+  if (set.spec?.replicas !== truckCount)
+    return `The StatefulSet \`truck\` is no longer set to ${truckCount} replicas.`;
   const pods = await listOwnPods(cluster, 'truck', 'statefulsets');
-  if (pods.length < trucks) return `${pods.length} of ${trucks} trucks are ready.`;
+  if (pods.length < truckCount) return `${pods.length} of ${truckCount} trucks are ready.`;
   for (const driver of pods) {
     const channel = await readVariable(cluster, driver, 'CHANNEL');
     for (const truck of pods) {

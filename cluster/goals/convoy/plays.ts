@@ -10,7 +10,7 @@ export const solution: Play = async (cluster) => {
   });
 };
 
-/** The trucks have names now, but not those that the drivers call. */
+/** The Pods now have DNS names, but not the ones that they use to call each other. */
 export const nearMiss: Play = (cluster) => {
   const spec = { clusterIP: 'None', selector: { app: 'truck' }, ports: [{ port: 8080 }] };
   return cluster.create('services', { metadata: { name: 'convoy' }, spec });

@@ -1,4 +1,4 @@
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
@@ -6,7 +6,8 @@ import { listOwnPods } from '../engine/own-pods.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const office = cluster.inNamespace('courier-office');
-  const stopped = (await tellStopped(cluster, 'courier')) ?? (await tellStopped(office, 'parcels'));
+  const stopped =
+    (await checkRunning(cluster, 'courier')) ?? (await checkRunning(office, 'parcels'));
   if (stopped) return stopped;
   const parcels = await listOwnPods(office, 'parcels');
   for (const courier of await listOwnPods(cluster, 'courier')) {

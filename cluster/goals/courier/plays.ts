@@ -8,7 +8,7 @@ export const solution: Play = (cluster) => {
   return cluster.create('services', { metadata: { name: 'parcels' }, spec });
 };
 
-/** The name exists now, but a Service selects only Pods of its own namespace. */
+/** The name now resolves, but a Service only selects Pods in its own namespace. */
 export const nearMiss: Play = (cluster) => {
   const spec = { selector: { app: 'parcels' }, ports: [{ port: 8080 }] };
   return cluster.create('services', { metadata: { name: 'parcels' }, spec });

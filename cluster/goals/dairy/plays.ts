@@ -3,6 +3,6 @@ import { replaceClaim } from '../engine/testing/replace-claim.ts';
 
 export const solution: Play = (cluster) => replaceClaim(cluster, 'milk', { storageClassName: '' });
 
-/** The Pod starts, but with a new volume. */
+/** The Pod starts, but with a new volume instead of the existing one. */
 export const nearMiss: Play = (cluster) =>
   replaceClaim(cluster, 'milk', { storageClassName: 'standard', accessModes: ['ReadWriteMany'] });

@@ -1,22 +1,24 @@
-import { findClaimAt, tellWrongClaim } from '../engine/claim-at.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkClaim, findClaimAt } from '../engine/claim-at.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { readFileIn } from '../engine/trials/inside.ts';
 
 const container = 'keeper';
-const work =
+const expectedCommand =
   'sh -c mkdir -p "$POD_FILES/data"; echo "$HOSTNAME" >> "$POD_FILES/data/book.txt"; cat "$POD_FILES/data/book.txt"; exec sleep 86400';
 
-export const check = checkDemands({
-  'Create the 200Mi claim `book`': (cluster) => tellWrongClaim(cluster, 'book', '200Mi'),
+export const check = checkRequirements({
+  'Create the 200Mi claim `book`': (cluster) => checkClaim(cluster, 'book', '200Mi'),
   'Mount the claim at `/data`': checkPodOf('depot', 1, async (pod) =>
     findClaimAt(pod, '/data', container) === 'book'
       ? undefined
       : "In the container `keeper`, `/data` isn't mounted from the claim `book`.",
   ),
   'Replace the Pod without losing the book': checkPodOf('depot', 1, async (pod, cluster) => {
-    if (commandLineOf(pod.spec?.containers.find(({ name }) => name === container)) !== work)
+    if (
+      commandLineOf(pod.spec?.containers.find(({ name }) => name === container)) !== expectedCommand
+    )
       return 'The command of the container `keeper` has changed.';
     const book = await readFileIn(cluster, { pod, container }, '/data/book.txt');
     const names: string[] = book?.match(/^depot-\S+$/gm) ?? [];

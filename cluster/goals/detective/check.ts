@@ -1,70 +1,72 @@
 import type { Pod, Stored } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readLog, runIn } from '../engine/trials/inside.ts';
 
-/** A copy of the Pod has the annotation, too, but another uid. */
-const original = 'course/original-uid';
-const again = 'Restart this goal to get a new case.';
+/** Stores the Pod's original UID. A copy of the Pod has the annotation too, but a different UID. */
+const originalUidAnnotation = 'course/original-uid';
+const restartHint = 'Restart this goal to get a new case.';
 
 function findGardener(pod: Pod | undefined) {
   return pod?.status?.containerStatuses?.find(({ name }) => name === 'gardener');
 }
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  const isBack = async () => {
+  const hasRestarted = async () => {
     const gardener = findGardener(await cluster.get('pods', 'villa'));
     return Boolean(gardener?.restartCount && gardener.state?.running);
   };
-  if (!(await cluster.waitFor(isBack))) throw new Error("the Pod villa didn't start.");
+  if (!(await cluster.waitFor(hasRestarted))) throw new Error("the Pod villa didn't start.");
   const uid = (await cluster.get('pods', 'villa'))?.metadata.uid;
-  await cluster.patch('pods', 'villa', { metadata: { annotations: { [original]: uid } } });
+  await cluster.patch('pods', 'villa', {
+    metadata: { annotations: { [originalUidAnnotation]: uid } },
+  });
 };
 
 function checkVilla(
-  look: (pod: Stored<Pod>, cluster: GoalCluster) => Promise<string | undefined>,
+  checkPod: (pod: Stored<Pod>, cluster: GoalCluster) => Promise<string | undefined>,
 ): GoalRules['check'] {
   return async (cluster) => {
     const pod = await cluster.get('pods', 'villa');
-    if (!pod || pod.metadata.annotations?.[original] !== pod.metadata.uid)
-      return `The original Pod \`villa\` is gone, along with its logs. ${again}`;
+    if (!pod || pod.metadata.annotations?.[originalUidAnnotation] !== pod.metadata.uid)
+      return `The original Pod \`villa\` is gone, along with its logs. ${restartHint}`;
     if ((findGardener(pod)?.restartCount ?? 0) > 1)
-      return `The container restarted again, so the log of the crash is gone. ${again}`;
-    return look(pod, cluster);
+      return `The container restarted again, so the log of the crash is gone. ${restartHint}`;
+    return checkPod(pod, cluster);
   };
 }
 
 function checkEvidence(
   key: string,
-  what: string,
-  isRight: (digits: string, pod: Stored<Pod>, cluster: GoalCluster) => Promise<boolean>,
+  description: string,
+  isCorrect: (digits: string, pod: Stored<Pod>, cluster: GoalCluster) => Promise<boolean>,
 ): GoalRules['check'] {
   return checkVilla(async (pod, cluster) => {
     const evidence = await cluster.get('configmaps', 'evidence');
     if (!evidence) return 'There is no ConfigMap `evidence`.';
     const value = evidence.data?.[key]?.trim() ?? '';
     if (!/^\d+$/.test(value)) return `The key \`${key}\` must contain only a number.`;
-    return (await isRight(value, pod, cluster)) ? undefined : `${value} isn't ${what}.`;
+    return (await isCorrect(value, pod, cluster)) ? undefined : `${value} isn't ${description}.`;
   });
 }
 
-async function tellNoAlibi(pod: Stored<Pod>, cluster: GoalCluster): Promise<string | undefined> {
-  const guests = pod.spec?.ephemeralContainers ?? [];
-  if (guests.length === 0) return 'The Pod `villa` has no ephemeral container.';
+async function checkAlibi(pod: Stored<Pod>, cluster: GoalCluster): Promise<string | undefined> {
+  const ephemeralContainers = pod.spec?.ephemeralContainers ?? [];
+  if (ephemeralContainers.length === 0) return 'The Pod `villa` has no ephemeral container.';
   const logs = await Promise.all(
-    guests.map(({ name }) => readLog(cluster, { pod, container: name })),
+    ephemeralContainers.map(({ name }) => readLog(cluster, { pod, container: name })),
   );
   if (!logs.some((log) => log.includes('(web:1) answers GET /alibi')))
     return 'No ephemeral container has the response from `/alibi` in its log.';
-  const heard = await readLog(cluster, { pod, container: 'butler' });
-  return heard.includes('/alibi')
+  const serverLog = await readLog(cluster, { pod, container: 'butler' });
+  return serverLog.includes('/alibi')
     ? undefined
     : "The server hasn't received a request for `/alibi`.";
 }
 
-export const check = checkDemands({
-  // Only the log has the number. The gardener keeps its checksum.
+export const check = checkRequirements({
+  // The number appears only in the log. The `gardener` container stores its checksum.
   'Store the license plate number in `evidence`': checkEvidence(
     'car',
     'the license plate number',
@@ -78,5 +80,5 @@ export const check = checkDemands({
     'the exit code of the crash',
     async (digits, pod) => Number(digits) === findGardener(pod)?.lastState?.terminated?.exitCode,
   ),
-  'Request the alibi from an ephemeral container': checkVilla(tellNoAlibi),
+  'Request the alibi from an ephemeral container': checkVilla(checkAlibi),
 });

@@ -1,4 +1,4 @@
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
 import {
@@ -12,27 +12,35 @@ import { listBlockAddresses } from '../engine/network/block-addresses.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
 import { listPorts, listStrangers, tellParty, tellRoute } from '../engine/network/strangers.ts';
 
-const [namespace, home] = ['embassy', 'embassy-home'];
+const [namespace, homeNamespace] = ['embassy', 'embassy-home'];
 const consul = { namespace, labels: { app: 'consul' } };
-const url = `http://ministry.${home}:8080`;
+const url = `http://ministry.${homeNamespace}:8080`;
 const protocols = ['TCP', 'UDP'] as const;
-/** RFC 5737 keeps this network for examples. Only the network plugin is asked about it. */
+/**
+ * RFC 5737 reserves this network for documentation. No traffic is sent to it: the check only
+ * queries the network plugin.
+ */
 const [network, spy] = ['203.0.113.', '203.0.113.13'];
 const partners = [1, 12, 14, 127, 128, 254].map((host) => network + host);
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Let the consul reach the ministry, and no other Pods': async (cluster) => {
-    const others = (await listMadeUp(cluster)).filter(
-      (each) => each.namespace !== home || each.labels.app !== 'ministry',
+    const others = (await listPossibleServers(cluster)).filter(
+      (each) => each.namespace !== homeNamespace || each.labels.app !== 'ministry',
     );
-    return (await tellOpening(cluster, others, '53/TCP', '53/UDP')) ?? tellMinistry(cluster);
+    return (
+      (await checkBlocked(cluster, others, '53/TCP', '53/UDP')) ?? checkMinistryAccess(cluster)
+    );
   },
   'Allow port 53 only in `kube-system`': async (cluster) => {
-    const others = (await listMadeUp(cluster)).filter((each) => each.namespace !== 'kube-system');
+    const others = (await listPossibleServers(cluster)).filter(
+      (each) => each.namespace !== 'kube-system',
+    );
     const nameServer = await findNameServer(cluster);
     for (const protocol of protocols) {
-      const found = await findOpening(cluster, [consul], others, 53, protocol);
-      if (found) return `The consul can reach ${tellParty(found.server)} on ${protocol} port 53.`;
+      const opening = await findOpening(cluster, [consul], others, 53, protocol);
+      if (opening)
+        return `The consul can reach ${tellParty(opening.server)} on ${protocol} port 53.`;
       if (!(await allowsAny(cluster, [consul], [nameServer], 53, protocol)))
         return `The consul can't reach the DNS server over ${protocol}.`;
     }
@@ -44,21 +52,22 @@ export const check = checkDemands({
     const isPartner = (address: string) => address.startsWith(network) && address !== spy;
     const others = addresses.filter((each) => !isPartner(each) && each !== nameServer);
     const allPartners = [...partners, ...addresses.filter(isPartner)];
-    const wide =
-      (await tellOpening(cluster, others)) ?? (await tellOpening(cluster, allPartners, '443/TCP'));
-    if (wide) return wide;
+    const problem =
+      (await checkBlocked(cluster, others)) ??
+      (await checkBlocked(cluster, allPartners, '443/TCP'));
+    if (problem) return problem;
     for (const partner of partners)
       if (!(await allowsAny(cluster, [consul], [partner], 443)))
         return `The consul can't reach \`${partner}\` on port 443.`;
     return undefined;
   },
   "Keep all Pods running, and don't restrict the others": async (cluster) => {
-    const there = cluster.inNamespace(home);
+    const homeCluster = cluster.inNamespace(homeNamespace);
     const stopped =
       (await tellStoppedApp(cluster, 'consul', 'visitor')) ??
-      (await tellStoppedApp(there, 'ministry', 'press'));
+      (await tellStoppedApp(homeCluster, 'ministry', 'press'));
     if (stopped) return stopped;
-    const servers = (await there.list('pods')).filter(({ status }) => status?.podIP);
+    const servers = (await homeCluster.list('pods')).filter(({ status }) => status?.podIP);
     for (const caller of [...(await listAppPods(cluster, 'visitor')), { namespace, labels: {} }])
       for (const server of [...servers, outside])
         if (!(await allowsAny(cluster, [caller], [server], 8080)))
@@ -67,34 +76,41 @@ export const check = checkDemands({
   },
 });
 
-function listMadeUp(cluster: GoalCluster) {
+function listPossibleServers(cluster: GoalCluster) {
   return listStrangers(cluster, { app: 'ministry' }, { app: 'press' }, { app: 'visitor' });
 }
 
-async function tellMinistry(cluster: GoalCluster): Promise<string | undefined> {
-  const ministries = await listAppPods(cluster.inNamespace(home), 'ministry');
-  const wide = await tellOpening(cluster, ministries, '8080/TCP');
-  if (wide) return wide;
+async function checkMinistryAccess(cluster: GoalCluster): Promise<string | undefined> {
+  const ministries = await listAppPods(cluster.inNamespace(homeNamespace), 'ministry');
+  const problem = await checkBlocked(cluster, ministries, '8080/TCP');
+  if (problem) return problem;
   if (!(await answersUrl(cluster, await listAppPods(cluster, 'consul'), url, ministries)))
     return `The consul gets no response from the ministry at \`${url}\`.`;
-  const ministry = { namespace: home, labels: { app: 'ministry' }, spec: ministries[0]?.spec };
+  const ministry = {
+    namespace: homeNamespace,
+    labels: { app: 'ministry' },
+    spec: ministries[0]?.spec,
+  };
   if (await allowsAny(cluster, [consul], [ministry], 8080)) return undefined;
   return "A new Pod with `app=consul` couldn't reach a new ministry Pod.";
 }
 
-/** Names a port of these servers that a consul reaches, other than the welcome ones, such as `53/UDP`. */
-async function tellOpening(
+/**
+ * Reports any port on these servers that a consul Pod can reach, except for the allowed ones, which
+ * are written like `53/UDP`.
+ */
+async function checkBlocked(
   cluster: GoalCluster,
   servers: readonly Party[],
-  ...welcome: readonly string[]
+  ...allowedPorts: readonly string[]
 ): Promise<string | undefined> {
   const callers = [...(await listAppPods(cluster, 'consul')), consul];
-  const all = [...(await listPorts(cluster)), 53, 9090];
+  const allPorts = [...(await listPorts(cluster)), 53, 9090];
   for (const protocol of protocols) {
-    const ports = all.filter((port) => !welcome.includes(`${port}/${protocol}`));
-    const found = await findOpening(cluster, callers, servers, ports, protocol);
-    if (found)
-      return `A Pod with \`app=consul\` can reach ${tellParty(found.server)} on ${protocol} port ${found.port}.`;
+    const ports = allPorts.filter((port) => !allowedPorts.includes(`${port}/${protocol}`));
+    const opening = await findOpening(cluster, callers, servers, ports, protocol);
+    if (opening)
+      return `A Pod with \`app=consul\` can reach ${tellParty(opening.server)} on ${protocol} port ${opening.port}.`;
   }
   return undefined;
 }

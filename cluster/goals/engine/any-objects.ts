@@ -2,10 +2,10 @@ import { type ApiResource, apiResources, type Stored } from 'course/kit';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
-/** An object of any kind, with its place in the API. */
-export type Found = Stored & { readonly url: string };
+/** An object of any kind, with its API URL. */
+export type ObjectWithUrl = Stored & { readonly url: string };
 
-interface Definition extends Stored {
+interface CustomResourceDefinition extends Stored {
   readonly spec: {
     readonly group: string;
     readonly scope: string;
@@ -14,7 +14,7 @@ interface Definition extends Stored {
   };
 }
 
-const definitions: ApiResource = {
+const crdResource: ApiResource = {
   resource: 'customresourcedefinitions',
   group: 'apiextensions.k8s.io',
   version: 'v1',
@@ -23,36 +23,45 @@ const definitions: ApiResource = {
   namespaced: false,
 };
 
-/** The resources that every cluster has. */
 export const builtInResources: readonly ApiResource[] = [
   ...Object.values(apiResources),
-  definitions,
+  crdResource,
 ];
 
-/** All resources of this cluster. Those that people have defined come first. */
+/** Lists all of the cluster's resource types, custom resources first. */
 export async function listResources(cluster: GoalCluster): Promise<ApiResource[]> {
-  const defined = (await listObjects<Definition>(cluster, definitions)).flatMap(({ spec }) => {
+  const customResources = (
+    await listObjects<CustomResourceDefinition>(cluster, crdResource)
+  ).flatMap(({ spec }) => {
     const { group, scope, names, versions } = spec;
     const version = versions.find(({ served }) => served)?.name;
     if (!version) return [];
-    const place = { group, version, apiVersion: `${group}/${version}` };
-    return { ...place, resource: names.plural, kind: names.kind, namespaced: scope !== 'Cluster' };
+    const groupVersion = { group, version, apiVersion: `${group}/${version}` };
+    return {
+      ...groupVersion,
+      resource: names.plural,
+      kind: names.kind,
+      namespaced: scope !== 'Cluster',
+    };
   });
-  return [...defined, ...builtInResources];
+  return [...customResources, ...builtInResources];
 }
 
-/** Of the cluster's namespace, where the resource has namespaces. */
+/** Lists a resource's objects. Namespaced resources are limited to the goal's namespace. */
 export async function listObjects<T extends Stored = Stored>(
   cluster: GoalCluster,
   resource: ApiResource,
-): Promise<(T & Found)[]> {
+): Promise<(T & ObjectWithUrl)[]> {
   const url = resourceUrl(resource, cluster.namespace);
   const list = await cluster.request<{ items: T[] }>({ method: 'GET', url });
   return (list?.items ?? []).map((item) => ({ ...item, url: `${url}/${item.metadata.name}` }));
 }
 
-/** Deletes an object, and waits for none of its finalizers. */
-export async function removeObject(cluster: GoalCluster, { url, metadata }: Found): Promise<void> {
+/** Deletes an object and strips its finalizers. */
+export async function forceDelete(
+  cluster: GoalCluster,
+  { url, metadata }: ObjectWithUrl,
+): Promise<void> {
   await cluster.request({ method: 'DELETE', url, body: { gracePeriodSeconds: 1 } });
   if (metadata.finalizers)
     await cluster.request({ method: 'PATCH', url, body: { metadata: { finalizers: null } } });

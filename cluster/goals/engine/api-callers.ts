@@ -1,5 +1,6 @@
-// Programs of a goal that call the apiserver, each under a ServiceAccount of its own name.
-import { tellStopped } from './deployed-pods.ts';
+// API callers are Pods that a goal runs to send requests to the apiserver, each under its own
+// ServiceAccount.
+import { checkRunning } from './deployed-pods.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { listOwnPods } from './own-pods.ts';
 import { findCommand } from './trials/at-work.ts';
@@ -7,11 +8,14 @@ import { readFileIn } from './trials/inside.ts';
 import { rememberTrial } from './trials/remember-trial.ts';
 import { accountUser, can } from './trials/rights.ts';
 
-const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
+const serviceAccountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-/** In `loop`, `ask QUERY` asks for the ConfigMaps of the Pod's namespace. */
-function writeScript(namespace: string, loop: string): string {
-  return `account="$POD_FILES${folder}"
+/**
+ * Builds a caller's shell script. Inside `loop`, `ask QUERY` lists the ConfigMaps in the Pod's
+ * namespace.
+ */
+function buildScript(namespace: string, loop: string): string {
+  return `account="$POD_FILES${serviceAccountPath}"
 ask() {
   curl -sf -o /dev/null --cacert "$account/ca.crt" \\
     -H "Authorization: Bearer $(cat "$account/token")" \\
@@ -20,13 +24,13 @@ ask() {
 while true; do ${loop}; done`;
 }
 
-/** Creates an account and a Deployment for each name. */
+/** Creates a ServiceAccount and a Deployment for each name. */
 export async function startCallers(
   cluster: GoalCluster,
   names: readonly string[],
   loop: string,
 ): Promise<void> {
-  const command = ['sh', '-c', writeScript(cluster.namespace, loop)];
+  const command = ['sh', '-c', buildScript(cluster.namespace, loop)];
   for (const name of names) {
     const labels = { app: name };
     const spec = { serviceAccountName: name, containers: [{ name, image: 'busybox', command }] };
@@ -38,27 +42,30 @@ export async function startCallers(
   }
 }
 
-/** What is missing until a program runs as it was started, gets its list, and passes `tell`, which gets its user. */
-export async function tellWrongCaller(
+/**
+ * Checks that a caller still runs its original script, can list ConfigMaps and passes `checkUser`.
+ * Returns the first problem.
+ */
+export async function checkCaller(
   cluster: GoalCluster,
   name: string,
   loop: string,
-  tell: (user: string) => Promise<string | undefined>,
+  checkUser: (user: string) => Promise<string | undefined>,
 ): Promise<string | undefined> {
-  const stopped = await tellStopped(cluster, name);
+  const stopped = await checkRunning(cluster, name);
   if (stopped) return stopped;
-  const line = writeScript(cluster.namespace, loop).replace(/\s+/g, ' ');
+  const commandLine = buildScript(cluster.namespace, loop).replace(/\s+/g, ' ');
   for (const pod of await listOwnPods(cluster, name)) {
-    const container = findCommand(pod, line)?.name;
+    const container = findCommand(pod, commandLine)?.name;
     if (!container) return `The code of the program \`${name}\` has changed.`;
     const user = accountUser(cluster.namespace, pod.spec?.serviceAccountName ?? 'default');
     const token = await rememberTrial(cluster, [pod.metadata.uid, 'token'], () =>
-      readFileIn(cluster, { pod, container }, `${folder}/token`),
+      readFileIn(cluster, { pod, container }, `${serviceAccountPath}/token`),
     );
     if (!token || !(await can(cluster, user, { verb: 'list', resource: 'configmaps' })))
       return `The program \`${name}\` can no longer read the ConfigMaps.`;
-    const wrong = await tell(user);
-    if (wrong) return wrong;
+    const problem = await checkUser(user);
+    if (problem) return problem;
   }
   return undefined;
 }

@@ -8,7 +8,10 @@ import { setUpGoal } from './set-up-goal.ts';
 import { listAll } from './testing/list-all.ts';
 import { Village } from './testing/village.ts';
 
-/** All that makes leaving hard. */
+/**
+ * A goal with everything that makes cleanup hard: finalizers, a CRD, a retained volume and a broken
+ * webhook.
+ */
 const swamp = {
   name: 'swamp',
   objects: `
@@ -64,73 +67,79 @@ const rules: GoalRules = {
 };
 
 let village: Village;
-let mine: GoalCluster;
-let before: string[];
+let learnerCluster: GoalCluster;
+let initialObjects: string[];
 
 beforeAll(async () => {
   village = new Village(await loadReferences());
-  mine = new GoalCluster('default', village);
+  learnerCluster = new GoalCluster('default', village);
   await village.pass(2);
-  await mine.create('configmaps', { metadata: { name: 'mine' } });
-  await mine.create('storageclasses', { metadata: { name: 'mine' }, provisioner: 'course/folder' });
-  before = await listAll(village);
+  await learnerCluster.create('configmaps', { metadata: { name: 'mine' } });
+  await learnerCluster.create('storageclasses', {
+    metadata: { name: 'mine' },
+    provisioner: 'course/folder',
+  });
+  initialObjects = await listAll(village);
 });
 
-/** The connection of a program that is killed after so many writes. */
+/** Returns a connection that fails after this many writes, as if the process had been killed. */
 function killedAfter(writes: number): GoalConnection {
-  let left = writes;
+  let remaining = writes;
   const ask: GoalConnection['ask'] = async (request) => {
-    if ('web' in request && request.web.method !== 'GET') left -= 1;
-    if (left < 0) throw new Error('killed');
+    if ('web' in request && request.web.method !== 'GET') remaining -= 1;
+    if (remaining < 0) throw new Error('killed');
     return village.ask(request);
   };
   return { ask, pause: village.pause };
 }
 
-async function expectAsBefore(): Promise<void> {
+async function expectCleanAfterClear(): Promise<void> {
   await clearGoals(village);
-  expect(await listAll(village)).toEqual(before);
+  expect(await listAll(village)).toEqual(initialObjects);
 }
 
-it.each([1, 3, 6])('a set-up that was killed after %i writes is removed', async (writes) => {
+it.each([1, 3, 6])('cleans up a setup that was killed after %i writes', async (writes) => {
   await expect(setUpGoal(swamp, rules, killedAfter(writes))).rejects.toThrow('killed');
-  await expectAsBefore();
+  await expectCleanAfterClear();
 });
 
-it.each([0, 2, 5, 9])('leaving goes on after it was killed after %i writes', async (writes) => {
+it.each([0, 2, 5, 9])('resumes a cleanup that was killed after %i writes', async (writes) => {
   await setUpGoal(swamp, rules, village);
-  expect(await mine.list('persistentvolumes')).toHaveLength(1);
+  expect(await learnerCluster.list('persistentvolumes')).toHaveLength(1);
   await expect(clearGoals(killedAfter(writes))).rejects.toThrow('killed');
-  await expectAsBefore();
+  await expectCleanAfterClear();
 });
 
-it('a set-up that is interrupted removes what it has made', async () => {
+it('rolls back an aborted setup', async () => {
   const interrupt = new AbortController();
   const prepare = async () => interrupt.abort();
   await expect(
     setUpGoal(swamp, { ...rules, prepare }, village, interrupt.signal),
   ).rejects.toThrow();
-  expect(await listAll(village)).toEqual(before);
+  expect(await listAll(village)).toEqual(initialObjects);
 });
 
-it('an object that the player has created again goes, too', async () => {
+it('deletes a goal object that the learner recreated', async () => {
   await setUpGoal(swamp, rules, village);
-  await mine.delete('storageclasses', 'peat');
-  await mine.create('storageclasses', { metadata: { name: 'peat' }, provisioner: 'course/folder' });
-  await expectAsBefore();
+  await learnerCluster.delete('storageclasses', 'peat');
+  await learnerCluster.create('storageclasses', {
+    metadata: { name: 'peat' },
+    provisioner: 'course/folder',
+  });
+  await expectCleanAfterClear();
 });
 
-it("a goal does not take a name of the learner's", async () => {
+it("rejects a goal whose object has the same name as one of the learner's", async () => {
   const goal = { ...swamp, objects: swamp.objects.replaceAll('peat', 'mine') };
   await expect(setUpGoal(goal, rules, village)).rejects.toThrow(
     'you already have a StorageClass "mine"',
   );
-  await expectAsBefore();
+  await expectCleanAfterClear();
 });
 
-it("the parade pushes out no Pod of the learner's", async () => {
+it("doesn't set up the firehouse goal if it would preempt the learner's Pods", async () => {
   const containers = [{ name: 'big', image: 'web:1', resources: { requests: { memory: '4Gi' } } }];
-  await mine.create('pods', {
+  await learnerCluster.create('pods', {
     metadata: { name: 'big' },
     spec: { nodeName: 'node-1', containers },
   });
@@ -140,15 +149,15 @@ it("the parade pushes out no Pod of the learner's", async () => {
     village,
   );
   await expect(firehouse).rejects.toThrow('your Pods on node-1');
-  await mine.delete('pods', 'big');
+  await learnerCluster.delete('pods', 'big');
   await village.pass(3);
 });
 
-it('half of a goal is not reached, and neither is one that was left', async () => {
+it("doesn't count a partly set up or cleared goal as reached", async () => {
   const { check } = await loadRules('harbor');
   const harbor = new GoalCluster('harbor', village);
   await expect(setUpGoal({ ...swamp, name: 'harbor' }, rules, killedAfter(1))).rejects.toThrow();
   expect(await check(harbor)).toContain("isn't set up");
-  await expectAsBefore();
+  await expectCleanAfterClear();
   expect(await check(harbor)).toContain("isn't set up");
 });

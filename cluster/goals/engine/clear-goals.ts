@@ -1,63 +1,74 @@
 import { type ApiResource, apiResources, type PersistentVolume, type Stored } from 'course/kit';
 import { namespaceFinalizer } from '../../kubernetes/apiserver/defaults-and-validation/namespaces.ts';
-import { type Found, listObjects, listResources, removeObject } from './any-objects.ts';
+import { forceDelete, listObjects, listResources, type ObjectWithUrl } from './any-objects.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { goalLabel, isOfGoal, ownObjectsAnnotation } from './goal-label.ts';
 import { changeGoal } from './goal-standing.ts';
 import { loadRules } from './load-rules.ts';
 
-/** A finalizer can come back, so what stays for so many looks is removed again, so many times. */
-const [looksPerRound, mostRounds] = [12, 10];
+/**
+ * A finalizer can be added back, so objects that remain after a round of polls are deleted again.
+ */
+const [pollsPerRound, maxRounds] = [12, 10];
 
-/** Removes all that goals have made. It can be cut off at any request, and the next call goes on. */
+/**
+ * Deletes everything that goals have created. Safe to interrupt at any request: the next call
+ * finishes the job.
+ */
 export async function clearGoals(connection: GoalConnection): Promise<void> {
   const cluster = new GoalCluster('', connection);
   await changeGoal(cluster, async () => {
     const resources = await listResources(cluster);
-    const namespaces = await findMarked(cluster, [apiResources.namespaces]);
-    for (const namespace of namespaces) await markOwnObjects(cluster, namespace);
-    // Webhooks and policies go first, because they can refuse all the rest.
-    const guards = resources.filter(({ group }) => group === 'admissionregistration.k8s.io');
-    await removeMarked(cluster, guards);
-    for (const { metadata } of namespaces) await leave(new GoalCluster(metadata.name, connection));
+    const namespaces = await findLabeled(cluster, [apiResources.namespaces]);
+    for (const namespace of namespaces) await labelRecreatedObjects(cluster, namespace);
+    // Delete admission webhooks and policies first, because they could reject the other deletions.
+    const admissionResources = resources.filter(
+      ({ group }) => group === 'admissionregistration.k8s.io',
+    );
+    await removeLabeled(cluster, admissionResources);
+    for (const { metadata } of namespaces)
+      await runLeaveHook(new GoalCluster(metadata.name, connection));
     await removeNamespaces(connection, resources);
-    // A volume can have come while its claim was deleted.
-    for (const namespace of namespaces) await markVolumes(cluster, namespace);
-    const unplaced = resources.filter(({ namespaced }) => !namespaced);
-    await cluster.waitFor(() => areFoldersDeleted(cluster), looksPerRound);
-    await removeMarked(cluster, unplaced);
+    // A volume may have been provisioned while its claim was being deleted.
+    for (const namespace of namespaces) await labelVolumes(cluster, namespace);
+    const clusterScoped = resources.filter(({ namespaced }) => !namespaced);
+    await cluster.waitFor(() => areFoldersDeleted(cluster), pollsPerRound);
+    await removeLabeled(cluster, clusterScoped);
   });
 }
 
-async function findMarked(
+async function findLabeled(
   cluster: GoalCluster,
   resources: readonly ApiResource[],
-): Promise<Found[]> {
+): Promise<ObjectWithUrl[]> {
   const lists = await Promise.all(resources.map((resource) => listObjects(cluster, resource)));
   return lists.flat().filter(isOfGoal);
 }
 
-function markOf({ metadata }: Stored): object {
+function goalLabelPatch({ metadata }: Stored): object {
   return { metadata: { labels: { [goalLabel]: metadata.labels?.[goalLabel] } } };
 }
 
-/** Gives the label to the objects that a player has created again. */
-async function markOwnObjects(cluster: GoalCluster, namespace: Stored): Promise<void> {
+/** Adds the goal label to goal objects that the learner has recreated without it. */
+async function labelRecreatedObjects(cluster: GoalCluster, namespace: Stored): Promise<void> {
   for (const url of namespace.metadata.annotations?.[ownObjectsAnnotation]?.match(/\S+/g) ?? []) {
     const object = await cluster.request<Stored>({ method: 'GET', url });
     if (object && !isOfGoal(object))
-      await cluster.request({ method: 'PATCH', url, body: markOf(namespace) });
+      await cluster.request({ method: 'PATCH', url, body: goalLabelPatch(namespace) });
   }
 }
 
-/** Gives the label to the volumes that were made for its claims. An older one is from a namespace of the learner's with the same name. */
-async function markVolumes(cluster: GoalCluster, namespace: Stored): Promise<void> {
-  const { name, creationTimestamp: since = '' } = namespace.metadata;
-  const change = { ...markOf(namespace), spec: { persistentVolumeReclaimPolicy: 'Delete' } };
+/**
+ * Adds the goal label to volumes provisioned for the namespace's claims. Skips older volumes, which
+ * belong to an earlier learner namespace with the same name.
+ */
+async function labelVolumes(cluster: GoalCluster, namespace: Stored): Promise<void> {
+  const { name, creationTimestamp: createdAt = '' } = namespace.metadata;
+  const patch = { ...goalLabelPatch(namespace), spec: { persistentVolumeReclaimPolicy: 'Delete' } };
   for (const volume of await cluster.list('persistentvolumes')) {
-    const isNewer = (volume.metadata.creationTimestamp ?? '') >= since;
+    const isNewer = (volume.metadata.creationTimestamp ?? '') >= createdAt;
     if (isNewer && isProvisioned(volume) && volume.spec?.claimRef?.namespace === name)
-      await cluster.patch('persistentvolumes', volume.metadata.name, change);
+      await cluster.patch('persistentvolumes', volume.metadata.name, patch);
   }
 }
 
@@ -65,20 +76,26 @@ function isProvisioned({ metadata, spec }: Stored<PersistentVolume>): boolean {
   return metadata.name === `pvc-${spec?.claimRef?.uid}`;
 }
 
-/** The provisioner deletes the folder of a volume, and then the volume. */
+/**
+ * The provisioner deletes a volume's directory before the volume itself, so it's enough to check
+ * the volumes.
+ */
 async function areFoldersDeleted(cluster: GoalCluster): Promise<boolean> {
   return !(await cluster.list('persistentvolumes')).filter(isOfGoal).some(isProvisioned);
 }
 
-/** A further namespace of a goal has no rules, and neither has a goal of another version of the course. */
-async function leave(cluster: GoalCluster): Promise<void> {
+/**
+ * Runs the goal's `leave` hook, if it has one. There are no rules for a goal's extra namespaces, or
+ * for a goal from another version of the course.
+ */
+async function runLeaveHook(cluster: GoalCluster): Promise<void> {
   const rules = await loadRules(cluster.namespace).catch(() => undefined);
   await rules?.leave?.(cluster);
 }
 
-function removeMarked(cluster: GoalCluster, resources: readonly ApiResource[]): Promise<void> {
-  const find = () => findMarked(cluster, resources);
-  return removeAll(cluster, find, (object) => removeObject(cluster, object));
+function removeLabeled(cluster: GoalCluster, resources: readonly ApiResource[]): Promise<void> {
+  const find = () => findLabeled(cluster, resources);
+  return removeAll(cluster, find, (object) => forceDelete(cluster, object));
 }
 
 function removeNamespaces(
@@ -86,52 +103,55 @@ function removeNamespaces(
   resources: readonly ApiResource[],
 ): Promise<void> {
   const cluster = new GoalCluster('', connection);
-  // Events are many, have no finalizers, and go with their namespace.
+  // Skip Events: there are many, they have no finalizers, and they're deleted with their namespace.
   const contents = resources.filter((each) => each.namespaced && each.resource !== 'events');
   return removeAll(
     cluster,
-    () => findMarked(cluster, [apiResources.namespaces]),
-    (found) => removeNamespace(new GoalCluster(found.metadata.name, connection), found, contents),
+    () => findLabeled(cluster, [apiResources.namespaces]),
+    (target) =>
+      removeNamespace(new GoalCluster(target.metadata.name, connection), target, contents),
   );
 }
 
 async function removeNamespace(
   cluster: GoalCluster,
-  found: Found,
+  target: ObjectWithUrl,
   contents: readonly ApiResource[],
 ): Promise<void> {
-  // First the namespace: nothing new comes into it then.
-  if (!found.metadata.deletionTimestamp) await cluster.delete('namespaces', cluster.namespace);
-  await markVolumes(cluster, found);
+  // Delete the namespace first, so that nothing new can be created in it.
+  if (!target.metadata.deletionTimestamp) await cluster.delete('namespaces', cluster.namespace);
+  await labelVolumes(cluster, target);
   const lists = await Promise.all(contents.map((resource) => listObjects(cluster, resource)));
-  await Promise.all(lists.flat().map((object) => removeObject(cluster, object)));
-  if (found.metadata.finalizers)
+  await Promise.all(lists.flat().map((object) => forceDelete(cluster, object)));
+  if (target.metadata.finalizers)
     await cluster.patch('namespaces', cluster.namespace, { metadata: { finalizers: null } });
   const namespace = await cluster.get('namespaces', cluster.namespace);
-  if (!namespace?.spec?.finalizers?.some((hold) => hold !== namespaceFinalizer)) return;
+  if (!namespace?.spec?.finalizers?.some((finalizer) => finalizer !== namespaceFinalizer)) return;
   const { resourceVersion: _, ...metadata } = namespace.metadata;
   const body = { ...namespace, metadata, spec: { finalizers: [namespaceFinalizer] } };
-  await cluster.request({ method: 'PUT', url: `${found.url}/finalize`, body });
+  await cluster.request({ method: 'PUT', url: `${target.url}/finalize`, body });
 }
 
 async function removeAll(
   cluster: GoalCluster,
-  find: () => Promise<Found[]>,
-  remove: (object: Found) => Promise<void>,
+  find: () => Promise<ObjectWithUrl[]>,
+  remove: (object: ObjectWithUrl) => Promise<void>,
 ): Promise<void> {
-  let left = await find();
+  let remaining = await find();
   const areGone = async () => {
-    left = await find();
-    return left.length === 0;
+    remaining = await find();
+    return remaining.length === 0;
   };
-  for (let round = 1; left.length > 0; round++) {
-    // The apiserver asks a deleted webhook for a moment longer.
-    const results = await Promise.allSettled(left.map(remove));
-    const refusal = results.find((result) => result.status === 'rejected');
-    if (await cluster.waitFor(areGone, refusal ? 2 : looksPerRound)) return;
-    if (round === mostRounds)
+  for (let round = 1; remaining.length > 0; round++) {
+    // The apiserver keeps calling a deleted webhook for a moment, so deletions may be rejected at
+    // first.
+    const results = await Promise.allSettled(remaining.map(remove));
+    const rejection = results.find((result) => result.status === 'rejected');
+    if (await cluster.waitFor(areGone, rejection ? 2 : pollsPerRound)) return;
+    if (round === maxRounds)
       throw (
-        refusal?.reason ?? new Error(`${left[0]!.url} from an earlier goal couldn't be deleted.`)
+        rejection?.reason ??
+        new Error(`${remaining[0]!.url} from an earlier goal couldn't be deleted.`)
       );
   }
 }

@@ -5,49 +5,55 @@ import type { GoalCluster } from './goal-cluster.ts';
 import { tellMissingPods } from './missing-pods.ts';
 import { listOwnPods } from './own-pods.ts';
 
-/** What is missing until each of these Deployments runs all the Pods that it asks for, and at least one. */
-export async function tellStopped(
+/**
+ * Checks that each Deployment has all its desired Pods ready, and at least one. Returns the first
+ * problem.
+ */
+export async function checkRunning(
   cluster: GoalCluster,
   ...names: readonly string[]
 ): Promise<string | undefined> {
   for (const name of names) {
     const subject = `The Deployment \`${name}\``;
-    const wanted = (await cluster.get('deployments', name))?.spec?.replicas ?? 1;
-    if (wanted === 0) return `${subject} must keep running, but it's scaled to zero.`;
-    const missing = await tellMissingPods(cluster, name, wanted);
+    const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? 1;
+    if (desired === 0) return `${subject} must keep running, but it's scaled to zero.`;
+    const missing = await tellMissingPods(cluster, name, desired);
     if (missing) return missing.includes(`\`${name}\``) ? missing : `${subject}: ${missing}`;
     if ((await listOwnPods(cluster, name)).length === 0) return `${subject} has no ready Pods.`;
   }
   return undefined;
 }
 
-/** What a task says about a Deployment. */
-interface Wanted {
-  /** Absent: one or more. */
+/** What a goal requires of a Deployment. */
+interface ExpectedDeployment {
+  /** If absent, any count above zero is accepted. */
   readonly replicas?: number;
-  /** The image of a supplied web server. */
+  /** The image of one of the course's built-in web servers. */
   readonly image?: string;
 }
 
-/** What a Deployment lacks until all its Pods are ready, and are as wanted. */
-export async function tellWrongDeployment(
+/**
+ * Checks that a Deployment has the expected replica count and image, and that all its Pods are
+ * ready. Returns the first problem.
+ */
+export async function checkDeployment(
   cluster: GoalCluster,
   name: string,
-  { replicas, image }: Wanted = {},
+  { replicas, image }: ExpectedDeployment = {},
 ): Promise<string | undefined> {
-  const asked = (await cluster.get('deployments', name))?.spec?.replicas ?? replicas ?? 1;
-  if (replicas && asked !== replicas)
-    return `The Deployment \`${name}\` is set to ${countNoun(asked, 'replica')} instead of ${replicas}.`;
-  const stopped = await tellStopped(cluster, name);
+  const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? replicas ?? 1;
+  if (replicas && desired !== replicas)
+    return `The Deployment \`${name}\` is set to ${countNoun(desired, 'replica')} instead of ${replicas}.`;
+  const stopped = await checkRunning(cluster, name);
   if (stopped) return stopped;
   const pods = await listOwnPods(cluster, name);
-  if (pods.length !== asked) return `The Deployment \`${name}\` is still replacing Pods.`;
-  if (image && !pods.every((pod) => serves(pod, image)))
+  if (pods.length !== desired) return `The Deployment \`${name}\` is still replacing Pods.`;
+  if (image && !pods.every((pod) => runsServerImage(pod, image)))
     return `The Pods of \`${name}\` aren't running the server from the image \`${image}\`.`;
   return undefined;
 }
 
-function serves({ spec }: Stored<Pod>, image: string): boolean {
+function runsServerImage({ spec }: Stored<Pod>, image: string): boolean {
   const containers = spec?.containers ?? [];
   return containers.some(
     (each) => `/${each.image}`.endsWith(`/${image}`) && runsBuiltInServer(each),

@@ -1,13 +1,13 @@
-/** The exams of the CNCF by whose domains the goals are marked. */
+/** The CNCF exams whose domains are used to categorize goals. */
 export const exams = ['cka', 'ckad'] as const;
 export type Exam = (typeof exams)[number];
 
-/** A field of knowledge that an exam asks. */
+/** A topic area in an exam's curriculum. */
 export interface Domain {
   readonly exam: Exam;
-  /** As goal.json has it. Both exams have a `networking`. */
+  /** The name used in goal.json. It's only unique within an exam: both have `networking`. */
   readonly name: string;
-  /** As the curriculum has it. */
+  /** The title in the official curriculum. */
   readonly title: string;
   /** Its share of the exam, in percent. */
   readonly weight: number;
@@ -42,12 +42,10 @@ export const domains: readonly Domain[] = [
   { exam: 'ckad', name: 'networking', title: 'Services and Networking', weight: 20 },
 ];
 
-/** The domains of one exam. */
 export function domainsOf(exam: Exam): Domain[] {
   return domains.filter((domain) => domain.exam === exam);
 }
 
-/** Whether a goal is marked with this domain. */
 export function isInDomain(
   goal: Partial<Record<Exam, string | undefined>>,
   { exam, name }: Domain,

@@ -84,8 +84,8 @@ export async function checkPods(
 ): Promise<string | undefined> {
   for (const check of checks)
     for (const pod of pods) {
-      const wrong = await check(pod, cluster);
-      if (wrong) return wrong;
+      const problem = await check(pod, cluster);
+      if (problem) return problem;
     }
   return undefined;
 }

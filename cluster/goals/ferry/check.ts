@@ -1,4 +1,4 @@
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
@@ -6,7 +6,7 @@ import { listOwnPods } from '../engine/own-pods.ts';
 const url = 'http://ferry:8080';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const stopped = await tellStopped(cluster, 'ferry', 'passenger');
+  const stopped = await checkRunning(cluster, 'ferry', 'passenger');
   if (stopped) return stopped;
   const passengers = await listOwnPods(cluster, 'passenger');
   if (await answersUrl(cluster, passengers, url, await listOwnPods(cluster, 'ferry')))

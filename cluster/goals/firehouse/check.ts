@@ -46,8 +46,8 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('daemonsets', 'parade')))
     return 'The parade is gone. Restart this goal to bring it back.';
-  const wrong = await tellWrongPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
-  if (wrong) return wrong;
+  const problem = await tellWrongPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
+  if (problem) return problem;
   const bands = await listOwnPods(cluster, 'parade', 'daemonsets');
   if (bands.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
   const open = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);

@@ -1,7 +1,7 @@
 import type { ConfigMap, Deployment } from 'course/kit';
 import type { Release } from '../../addons/helm/releases/release.ts';
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
 import { findReleased, listRevisions } from '../engine/releases.ts';
@@ -9,7 +9,7 @@ import { findReleased, listRevisions } from '../engine/releases.ts';
 const name = 'plant-shop';
 const noRelease = `There is no deployed release \`${name}\` in this namespace.`;
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Install version 1 with the three values': async (cluster) => {
     const revisions = await listRevisions(cluster, name);
     if (!revisions[0]) return noRelease;
@@ -22,8 +22,8 @@ export const check = checkDemands({
     return "The release wasn't upgraded from version 1 with the three values.";
   },
   'Run 2 Pods on version 2 with the color green': async (cluster) => {
-    const wrong = await tellWrongDeployment(cluster, name, { replicas: 2, image: 'web:2' });
-    if (wrong) return wrong;
+    const problem = await checkDeployment(cluster, name, { replicas: 2, image: 'web:2' });
+    if (problem) return problem;
     for (const pod of await listOwnPods(cluster, name)) {
       const color = await readVariable(cluster, pod, 'COLOR');
       if (color !== 'green')

@@ -1,11 +1,11 @@
 import { matchesLabelSelector, type Pod, type Stored } from 'course/kit';
 import { countHealthy } from '../../kubernetes/components/disruption/count-healthy.ts';
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Let a drain evict one `ward` Pod at a time': (cluster) => tellWard(cluster, 2),
   'Keep that true if `ward` grows to 6 Pods': (cluster) => tellWard(cluster, 6),
   'Prevent a drain from evicting the `surgery` Pod': async (cluster) => {
@@ -18,7 +18,7 @@ export const check = checkDemands({
   'Leave `canteen` running, without a budget': async (cluster) => {
     const [budget] = await listBudgets(cluster, await listOwnPods(cluster, 'canteen'));
     if (budget) return `The budget \`${budget.metadata.name}\` also selects \`canteen\`.`;
-    return tellWrongDeployment(cluster, 'canteen');
+    return checkDeployment(cluster, 'canteen');
   },
 });
 
@@ -35,8 +35,8 @@ async function tellWard(cluster: GoalCluster, size: number): Promise<string | un
 
 /** The one budget of a Deployment, and one of its Pods; or a sentence that says what is missing. */
 async function findBudget(cluster: GoalCluster, name: string, fewest: number) {
-  const wrong = await tellWrongDeployment(cluster, name);
-  if (wrong) return wrong;
+  const problem = await checkDeployment(cluster, name);
+  if (problem) return problem;
   const pods = await listOwnPods(cluster, name);
   const [pod] = pods;
   if (!pod || pods.length < fewest) return `\`${name}\` must keep at least ${fewest} Pods.`;

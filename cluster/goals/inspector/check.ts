@@ -1,5 +1,5 @@
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
 import { readFileIn } from '../engine/trials/inside.ts';
@@ -14,7 +14,7 @@ const wanted = [
 ];
 const token = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Create the ServiceAccount `inspector`': async (cluster) =>
     (await cluster.get('serviceaccounts', name))
       ? undefined
@@ -25,8 +25,8 @@ export const check = checkDemands({
     (await tellExtraRight(cluster, user, 'The account `inspector`', isWanted)) ??
     tellSharedRight(cluster),
   'Run the Pods as this account, with its token': async (cluster) => {
-    const wrong = await tellWrongDeployment(cluster, name);
-    if (wrong) return wrong;
+    const problem = await checkDeployment(cluster, name);
+    if (problem) return problem;
     for (const pod of await listOwnPods(cluster, name)) {
       const account = pod.spec?.serviceAccountName ?? 'default';
       if (account !== name) return `The Pod \`${pod.metadata.name}\` runs as \`${account}\`.`;

@@ -1,7 +1,7 @@
 import type { ConfigMap } from 'course/kit';
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { tellStoppedApp } from '../engine/network/app-pods.ts';
@@ -20,7 +20,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('namespaces', cluster.namespace, { metadata });
 };
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Put the certificate in the Secret `jeweller-tls`': async (cluster) => {
     const secret = await cluster.get('secrets', 'jeweller-tls');
     if (!secret) return 'There is no Secret `jeweller-tls`.';

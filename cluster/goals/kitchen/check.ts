@@ -1,4 +1,4 @@
-import { startCallers, tellWrongCaller } from '../engine/api-callers.ts';
+import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { can, onlyReads, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
@@ -16,13 +16,13 @@ function isHarmless(right: Right): boolean {
 export const check: GoalRules['check'] = async (cluster) => {
   const users = new Map<string, string>();
   for (const name of cooks) {
-    const wrong = await tellWrongCaller(cluster, name, loop, async (user) => {
+    const problem = await checkCaller(cluster, name, loop, async (user) => {
       users.set(user, name);
       return (await can(cluster, user, { verb: 'watch', resource: 'configmaps' }))
         ? undefined
         : 'One program is still fetching all the orders over and over.';
     });
-    if (wrong) return wrong;
+    if (problem) return problem;
   }
   for (const [user, name] of users) {
     const extra = await tellExtraRight(cluster, user, `The program \`${name}\``, isHarmless);

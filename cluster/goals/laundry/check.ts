@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import type { PodMetrics } from '../../kubernetes/node/metrics/metrics.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
@@ -60,7 +60,7 @@ const checkMachines: GoalRules['check'] = async (cluster) => {
   return undefined;
 };
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Name the hungriest Deployment in `report`': tellWrongReport,
   'Make it request at least the memory it uses': checkRequest,
   'Limit its memory to at most 300Mi': checkLimit,

@@ -1,4 +1,4 @@
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { selectsNextPod } from '../engine/network/ask-plugin.ts';
 import { answersUrl, traceUrl } from '../engine/network/follow-call.ts';
@@ -8,7 +8,7 @@ const url = 'http://library:8080';
 
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('services', 'library'))) return 'There is no Service `library`.';
-  const stopped = await tellStopped(cluster, 'library');
+  const stopped = await checkRunning(cluster, 'library');
   if (stopped) return stopped;
   const pods = await listOwnPods(cluster, 'library');
   const visitors = pods.slice(0, 1);

@@ -1,4 +1,4 @@
-import { awaitPods } from '../engine/await-pods.ts';
+import { waitForPods } from '../engine/await-pods.ts';
 import type { Play } from '../engine/testing/play.ts';
 
 const write =
@@ -11,6 +11,6 @@ export const solution = write({ open: '10:00' });
 /** The Pod starts with the wrong time, and keeps it when the ConfigMap is corrected. */
 export const nearMiss: Play = async (cluster, village) => {
   await write({ open: '11:00' })(cluster, village);
-  await awaitPods(cluster, 'museum', 1);
+  await waitForPods(cluster, 'museum', 1);
   await cluster.patch('configmaps', 'hours', { data: { open: '10:00' } });
 };

@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
@@ -48,7 +48,7 @@ async function tellSilence(pod: Stored<Pod>, cluster: GoalCluster): Promise<stri
     : "The editor's new lines don't appear in the log of `ticker` within 5 seconds.";
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Leave the command of `editor` unchanged': checkPodOf('newsroom', 1, async ({ spec }) =>
     commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === work
       ? undefined

@@ -1,7 +1,7 @@
 import { type CronJobSpec, deepEqual } from 'course/kit';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { formatTimeInZone } from '../../kubernetes/components/cronjob/time-zone.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readLog } from '../engine/trials/inside.ts';
@@ -18,7 +18,7 @@ const ofRound =
     return spec ? tell(spec, cluster) : 'There is no CronJob `round`.';
   };
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Start a Job every day at 03:15 Lisbon time': ofRound(
     async ({ schedule, timeZone, suspend }, cluster) => {
       if (suspend) return "The CronJob is suspended, so it won't start any Jobs.";

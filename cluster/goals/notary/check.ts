@@ -1,6 +1,6 @@
 import type { CertificateSigningRequest } from 'course/kit';
 import { readSigningRequest } from '../../kubernetes/objects/certificates/signing-request.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { can, type Right, tellExtraRight } from '../engine/trials/rights.ts';
@@ -18,7 +18,7 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
 /** The task has chosen this name, and the request has no namespace with which it would go. */
 export const leave: GoalRules['leave'] = (cluster) => cluster.delete(requests, name);
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Request a certificate for `nora`': async (cluster) =>
     tellWrongRequest(await cluster.get(requests, name)),
   'Have the cluster issue the certificate': async (cluster) => {

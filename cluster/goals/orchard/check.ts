@@ -1,4 +1,4 @@
-import { removeObject } from '../engine/any-objects.ts';
+import { forceDelete } from '../engine/any-objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listTrees, treesUrl } from './trees.ts';
@@ -21,7 +21,7 @@ async function plant(cluster: GoalCluster, namespace: string, name: string): Pro
 /** A namespace that was forced to go has left its Trees behind. */
 export const leave: GoalRules['leave'] = async (cluster) => {
   for (const tree of (await listTrees(cluster, north)) ?? [])
-    await removeObject(cluster, { ...tree, url: `${treesUrl(north)}/${tree.metadata.name}` });
+    await forceDelete(cluster, { ...tree, url: `${treesUrl(north)}/${tree.metadata.name}` });
 };
 
 export const check: GoalRules['check'] = async (cluster) => {

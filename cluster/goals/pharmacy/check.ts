@@ -1,7 +1,7 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import { findMountAt } from '../engine/claim-at.ts';
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
@@ -10,7 +10,7 @@ import { readFileIn } from '../engine/trials/inside.ts';
 const [variable, hours] = ['HOURS', '8-18'];
 const [path, code] = ['/etc/safe/code', 'aspirin-42'];
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Create the ConfigMap `opening` with the hours': async (cluster) => {
     const map = await cluster.get('configmaps', 'opening');
     if (!map) return 'There is no ConfigMap `opening`.';
@@ -48,8 +48,8 @@ async function askCounter(
   cluster: GoalCluster,
   ask: (pod: Stored<Pod>, container: Container) => Promise<string | undefined>,
 ): Promise<string | undefined> {
-  const wrong = await tellWrongDeployment(cluster, 'pharmacy');
-  if (wrong) return wrong;
+  const problem = await checkDeployment(cluster, 'pharmacy');
+  if (problem) return problem;
   const [pod] = await listOwnPods(cluster, 'pharmacy');
   const container = pod?.spec?.containers.find(({ name }) => name === 'counter');
   return pod && container ? ask(pod, container) : 'No Pod has a container `counter`.';

@@ -79,7 +79,7 @@ async function withStranger(
   await remove();
   await cluster.request({ method: 'POST', url: collection, body: writeGreeting(name, to) });
   return tellWrongText(cluster, name, to)
-    .then((wrong) => wrong ?? tellMeanwhile())
+    .then((problem) => problem ?? tellMeanwhile())
     .finally(remove);
 }
 

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import type { PersistentVolume } from 'course/kit';
-import { awaitPods } from '../engine/await-pods.ts';
-import { findClaimAt, tellWrongClaim } from '../engine/claim-at.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { waitForPods } from '../engine/await-pods.ts';
+import { checkClaim, findClaimAt } from '../engine/claim-at.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { goalLabel } from '../engine/goal-label.ts';
 import { checkPodOf, listOwnedPods } from '../engine/own-pods.ts';
@@ -16,7 +16,7 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
   `you already have a PersistentVolume "${volumeName}", and the goal needs that name.`;
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  await awaitPods(cluster, 'quarry', 1);
+  await waitForPods(cluster, 'quarry', 1);
   const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', 'quarry'));
   const script = 'echo "40 blocks of granite" > "$POD_FILES/data/stones.txt"';
   if (!pod || (await runIn(cluster, { pod }, script)).exitCode !== 0)
@@ -49,7 +49,7 @@ function tellWrongOffer({ spec }: PersistentVolume): string | undefined {
     : "The volume doesn't have the class name `quarry`.";
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Create the volume `quarry-stones`': checkVolume(tellWrongOffer),
   'Keep the volume if its claim is deleted': checkVolume(({ spec }) => {
     const policy = spec?.persistentVolumeReclaimPolicy;
@@ -59,7 +59,7 @@ export const check = checkDemands({
     const bound = (await cluster.get('persistentvolumeclaims', 'stones'))?.spec?.volumeName;
     if (bound && bound !== volumeName)
       return `The claim \`stones\` is bound to a different volume: \`${bound}\`.`;
-    return tellWrongClaim(cluster, 'stones', '1Gi');
+    return checkClaim(cluster, 'stones', '1Gi');
   },
   'Mount the claim, with its stones': checkPodOf('quarry', 1, async (pod, cluster) => {
     if (findClaimAt(pod, '/data', 'mason') !== 'stones')

@@ -1,4 +1,4 @@
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
@@ -27,11 +27,11 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     metadata: { annotations: { 'kubernetes.io/change-cause': 'Upgrade to version 2' } },
     spec: { template: { metadata: { labels }, spec: { containers } } },
   });
-  await cluster.waitFor(async () => !(await tellStopped(cluster, 'signals')));
+  await cluster.waitFor(async () => !(await checkRunning(cluster, 'signals')));
 };
 
 export const check: GoalRules['check'] = async (cluster) =>
-  (await tellStopped(cluster, 'signals', 'train', 'kiosk')) ??
+  (await checkRunning(cluster, 'signals', 'train', 'kiosk')) ??
   (await tellStoppedTrains(cluster)) ??
   (await tellStoppedNewPods(cluster)) ??
   tellUnsafeCall(cluster);

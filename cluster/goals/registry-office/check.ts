@@ -1,4 +1,4 @@
-import { awaitPods } from '../engine/await-pods.ts';
+import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellWrongPods } from '../engine/own-pods.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
@@ -11,7 +11,7 @@ const tuesday = { ...monday, 'entry-3': 'Ana Brook and Tom Vale, married on 9 Ju
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.create('configmaps', { metadata: { name: 'register' }, data: monday });
-  await awaitPods(cluster, 'clerk', 1);
+  await waitForPods(cluster, 'clerk', 1);
   await cluster.backUp('monday.db');
   await cluster.patch('configmaps', 'register', { data: tuesday });
   await cluster.backUp('tuesday.db');

@@ -1,5 +1,5 @@
 import type { Container, Pod } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
@@ -44,11 +44,11 @@ function tryPod(
 }
 
 function tellWrongValues(who: string, { spec }: Pod): string | undefined {
-  const wrong = spec?.containers.find(
+  const problem = spec?.containers.find(
     (each) => millisOf(each) !== 100 || bytesOf(each) !== 128 * mebi,
   );
-  if (!wrong) return undefined;
-  const { requests, limits } = wrong.resources ?? {};
+  if (!problem) return undefined;
+  const { requests, limits } = problem.resources ?? {};
   const cpu = requests?.cpu ? `a CPU request of ${requests.cpu}` : 'no CPU request';
   const memory = limits?.memory ? `a memory limit of ${limits.memory}` : 'no memory limit';
   return `${who} ${cpu} and ${memory}.`;
@@ -107,7 +107,7 @@ function spread(sum: number): number[] {
   return [third, third, sum - 2 * third];
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Give containers default resources': checkDefaults,
   'Reject containers with a memory limit above 512Mi': checkLargest,
   'Cap total CPU requests at 1 CPU': checkSum('1 CPU of requests', [1000, 1], millisOf, 'millis'),

@@ -1,5 +1,5 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { tellMissingPods } from '../engine/missing-pods.ts';
@@ -63,7 +63,7 @@ async function tellUngrown(
   return tellMissingPods(cluster, 'stadium', most);
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Request 20m of CPU for each gate': checkRequest,
   'Autoscale from 1 to 3 Pods at 50% of the request': checkScaler(tellWrongAim),
   'Wait 60 seconds before scaling down': checkScaler(async ({ spec }) => {

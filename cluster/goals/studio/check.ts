@@ -1,5 +1,5 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
@@ -41,7 +41,7 @@ const cannotWrite = ({ pod, container, facts }: Seen, path: string) => {
   return container === painter && !facts.includes(`writes=${path}`) && `can't write to \`${path}\``;
 };
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Run every container as user 1000': ofEach(
     ({ facts }) => facts[0] !== 'user=1000' && `runs as ${facts[0]?.replace('=', ' ')}`,
   ),

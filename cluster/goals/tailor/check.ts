@@ -1,6 +1,6 @@
 import type { Stored } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { tellStrayCalls } from '../engine/network/spread-calls.ts';
@@ -10,7 +10,7 @@ const name = 'wedding-fitting';
 /** Kustomize writes its hashes with these signs. */
 const generated = /^wedding-cloth-[24-9bcdfghkmt]{10}$/;
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Build `wedding-fitting` from the base with an overlay': async (cluster) => {
     const deployment = await cluster.get('deployments', name);
     if (!deployment) return `There is no Deployment \`${name}\`.`;
@@ -20,8 +20,8 @@ export const check = checkDemands({
     return `The origin of \`${name}\` isn't a file \`fitting.yaml\` in another directory.`;
   },
   'Give it 2 Pods running `web:2`': async (cluster) => {
-    const wrong = await tellWrongDeployment(cluster, name, { replicas: 2, image: 'web:2' });
-    if (wrong) return wrong;
+    const problem = await checkDeployment(cluster, name, { replicas: 2, image: 'web:2' });
+    if (problem) return problem;
     const { replicas, template } = readApplied(await cluster.get('deployments', name))?.spec ?? {};
     if (
       replicas === 2 &&
@@ -31,8 +31,8 @@ export const check = checkDemands({
     return "The overlay you applied doesn't specify 2 Pods with `web:2`.";
   },
   'Set `CLOTH=silk` in the generated ConfigMap': async (cluster) => {
-    const wrong = await tellWrongCloth(cluster, name, 'silk');
-    if (wrong) return wrong;
+    const problem = await tellWrongCloth(cluster, name, 'silk');
+    if (problem) return problem;
     const [pod] = await listOwnPods(cluster, name);
     const used = (pod?.spec?.containers ?? [])
       .flatMap(({ envFrom = [] }) => envFrom)
@@ -51,7 +51,7 @@ export const check = checkDemands({
     return `The Service \`${name}\` doesn't select by \`line=wedding\`.`;
   },
   'Leave `fitting` unchanged': async (cluster) =>
-    (await tellWrongDeployment(cluster, 'fitting', { replicas: 1, image: 'web:1' })) ??
+    (await checkDeployment(cluster, 'fitting', { replicas: 1, image: 'web:1' })) ??
     (await tellWrongCloth(cluster, 'fitting', 'wool')) ??
     tellStrayCalls(cluster, 'fitting', 8080, 'fitting'),
 });

@@ -1,5 +1,5 @@
-import { checkDemands } from '../engine/demands.ts';
-import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { checkRequirements } from '../engine/demands.ts';
+import { checkDeployment } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { outside } from '../engine/network/ask-plugin.ts';
 import { countAnswers, spreadCount, tellStrayCalls } from '../engine/network/spread-calls.ts';
@@ -17,10 +17,10 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   return undefined;
 };
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Name port 8080 of the Pods `http`': async (cluster) => {
-    const wrong = await tellWrongDeployment(cluster, 'dispatch', { replicas: 2, image: 'web:1' });
-    if (wrong) return wrong;
+    const problem = await checkDeployment(cluster, 'dispatch', { replicas: 2, image: 'web:1' });
+    if (problem) return problem;
     const areNamed = (await listOwnPods(cluster, 'dispatch')).every(({ spec }) =>
       spec?.containers
         .flatMap(({ ports = [] }) => ports)
@@ -48,5 +48,5 @@ export const check = checkDemands({
     }
     return undefined;
   },
-  'Leave `accounts` running': (cluster) => tellWrongDeployment(cluster, 'accounts'),
+  'Leave `accounts` running': (cluster) => checkDeployment(cluster, 'accounts'),
 });

@@ -1,5 +1,5 @@
 import { listServedPorts } from '../../runtime/images/served-ports.ts';
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { allowsAny, foreseePod, outside } from '../engine/network/ask-plugin.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
@@ -8,7 +8,7 @@ import { listOwnPods } from '../engine/own-pods.ts';
 const url = 'http://receiver:8080';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const stopped = await tellStopped(cluster, 'sender', 'receiver', 'newspaper');
+  const stopped = await checkRunning(cluster, 'sender', 'receiver', 'newspaper');
   if (stopped) return stopped;
   const senders = await listOwnPods(cluster, 'sender');
   if (!(await answersUrl(cluster, senders, url, await listOwnPods(cluster, 'receiver'))))

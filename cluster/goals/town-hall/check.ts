@@ -1,4 +1,4 @@
-import { awaitPods } from '../engine/await-pods.ts';
+import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellWrongPods } from '../engine/own-pods.ts';
 import { isHealthy } from '../engine/part-health.ts';
@@ -6,14 +6,14 @@ import { servesPage } from '../engine/trials/at-work.ts';
 import { tryNewPod } from '../engine/trials/trial-pod.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  await awaitPods(cluster, 'desk', 1);
+  await waitForPods(cluster, 'desk', 1);
   await cluster.interfere({ do: 'stop-component', component: 'scheduler' });
   await cluster.patch('deployments', 'desk', { spec: { replicas: 3 } });
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const wrong = await tellWrongPods(cluster, 'desk', 3, servesPage);
-  if (wrong) return wrong;
+  const problem = await tellWrongPods(cluster, 'desk', 3, servesPage);
+  if (problem) return problem;
   if (await isHealthy(cluster, 'scheduler')) return tryNewPod(cluster);
   return "The Pods are ready, but the cluster wouldn't find a node for a new Pod.";
 };

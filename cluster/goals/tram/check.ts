@@ -1,6 +1,6 @@
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
-import { tellStopped } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/deployed-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { answers } from '../engine/network/follow-call.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
@@ -12,7 +12,7 @@ const pages = {
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const stopped = await tellStopped(cluster, ...Object.keys(pages));
+  const stopped = await checkRunning(cluster, ...Object.keys(pages));
   if (stopped) return stopped;
   for (const [app, paths] of Object.entries(pages)) {
     const pods = await listOwnPods(cluster, app);

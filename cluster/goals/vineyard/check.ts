@@ -1,6 +1,6 @@
 import type { Job, Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
@@ -55,7 +55,7 @@ async function tellWrongPace(job: Stored<Job>, cluster: GoalCluster): Promise<st
   return most < baskets ? 'None of the finished Pods ran at the same time as another.' : undefined;
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Complete the Job with 4 successful Pods': checkJob(tellUnpicked),
   'Run 2 Pods at a time': checkJob(tellWrongPace),
   'Stop the Job after 120 seconds': checkJob(async ({ spec }) => {

@@ -1,6 +1,6 @@
 import { isPodReady, type Node, type Pod, type Stored } from 'course/kit';
 import { findMountAt } from '../engine/claim-at.ts';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
@@ -71,7 +71,7 @@ function checkSensors(
   };
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Run a ready sensor on every node': checkNodes,
   'Keep the taint on the node in the storm': async (cluster) => {
     const taints = taintsOf(await cluster.get('nodes', stormy));

@@ -1,5 +1,5 @@
 import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
-import { checkDemands } from '../engine/demands.ts';
+import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
@@ -60,7 +60,7 @@ function passesLiveness(
   });
 }
 
-export const check = checkDemands({
+export const check = checkRequirements({
   'Mark an unresponsive miller as not ready': checkProbe('readiness', 2, 2),
   'Restart an unresponsive miller': checkProbe('liveness', 5, 6),
   'Let a healthy miller pass both probes': checkMiller(async (pod, miller, cluster) => {

@@ -1,6 +1,6 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import type { ContainerEnvQuery } from '../../../kubernetes/components/kubelet/kubelet.ts';
-import { tellStopped } from '../deployed-pods.ts';
+import { checkRunning } from '../deployed-pods.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 
 /** The running Pods with this value of the label `app`. */
@@ -17,7 +17,7 @@ export async function tellStoppedApp(
   ...apps: readonly string[]
 ): Promise<string | undefined> {
   for (const app of apps) {
-    const stopped = await tellStopped(cluster, app);
+    const stopped = await checkRunning(cluster, app);
     if (stopped) return stopped;
     if ((await listAppPods(cluster, app)).length === 0)
       return `No running Pod has the label \`app=${app}\`.`;
