@@ -9,7 +9,7 @@ import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { stages } from './diagnosis.ts';
-import { diagnoseSources } from './testing/diagnosis-texts.ts';
+import { diagnoseSources } from './testing/diagnose-sources.ts';
 
 /** For each part of the cluster, a mutant whose bug is visible to clients. */
 const mutantNames: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { allowsAny, findOpening, outside } from '../engine/network/ask-plugin.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';

@@ -1,11 +1,11 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
-import { checkClaim, findClaimAt, findMountAt } from '../engine/claim-at.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { callFrom } from '../engine/trials/inside.ts';
 import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { checkClaim, findClaimAt, findMountAt } from '../engine/volume-claims.ts';
 
 const tankCount = 3;
 

@@ -1,4 +1,4 @@
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { can, onlyReads, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 

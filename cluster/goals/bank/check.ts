@@ -1,10 +1,10 @@
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
 import { allowsAny, findOpening, type Party } from '../engine/network/ask-plugin.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
 import { listPorts, listStrangers, tellRoute } from '../engine/network/strangers.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 const namespace = 'bank';
 const teller = { namespace, labels: { app: 'teller' } };

@@ -1,9 +1,9 @@
-import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellMissingPods } from '../engine/missing-pods.ts';
 import { checkPods, listOwnPods } from '../engine/own-pods.ts';
 import { isHealthy } from '../engine/part-health.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
+import { waitForPods } from '../engine/wait-for-pods.ts';
 
 export { mistake } from './mistake.ts';
 

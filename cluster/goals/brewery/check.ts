@@ -1,5 +1,4 @@
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import {
   countAnswers,
   findTarget,
@@ -7,6 +6,7 @@ import {
   tellLostPods,
 } from '../engine/network/spread-calls.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 export const check = checkRequirements({
   'Create the Deployment `tap-canary` with `web:2`': (cluster) =>

@@ -1,6 +1,6 @@
-import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellMissingPods } from '../engine/missing-pods.ts';
+import { waitForPods } from '../engine/wait-for-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await waitForPods(cluster, 'gate', 1);

@@ -1,8 +1,8 @@
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { tellStrayCalls } from '../engine/network/spread-calls.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/inside.ts';
 
 const green = 'tickets-green';

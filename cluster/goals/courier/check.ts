@@ -1,4 +1,4 @@
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';

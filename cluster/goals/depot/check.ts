@@ -1,8 +1,8 @@
-import { checkClaim, findClaimAt } from '../engine/claim-at.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readFileIn } from '../engine/trials/inside.ts';
+import { checkClaim, findClaimAt } from '../engine/volume-claims.ts';
 
 const container = 'keeper';
 const expectedCommand =

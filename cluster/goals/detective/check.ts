@@ -1,7 +1,7 @@
 import type { Pod, Stored } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readLog, runIn } from '../engine/trials/inside.ts';
 
 /** Stores the Pod's original UID. A copy of the Pod has the annotation too, but a different UID. */

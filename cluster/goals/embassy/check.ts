@@ -1,4 +1,3 @@
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
 import {
@@ -11,6 +10,7 @@ import {
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';
 import { listPorts, listStrangers, tellParty, tellRoute } from '../engine/network/strangers.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 const [namespace, homeNamespace] = ['embassy', 'embassy-home'];
 const consul = { namespace, labels: { app: 'consul' } };

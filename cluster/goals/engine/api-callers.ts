@@ -1,6 +1,6 @@
 // API callers are Pods that a goal runs to send requests to the apiserver, each under its own
 // ServiceAccount.
-import { checkRunning } from './deployed-pods.ts';
+import { checkRunning } from './check-deployment.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { listOwnPods } from './own-pods.ts';
 import { findCommand } from './trials/at-work.ts';

@@ -1,6 +1,6 @@
 import { type ApiResource, apiResources, type PersistentVolume, type Stored } from 'course/kit';
 import { namespaceFinalizer } from '../../kubernetes/apiserver/defaults-and-validation/namespaces.ts';
-import { forceDelete, listObjects, listResources, type ObjectWithUrl } from './any-objects.ts';
+import { forceDelete, listObjects, listResources, type ObjectWithUrl } from './dynamic-objects.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { goalLabel, isOfGoal, ownObjectsAnnotation } from './goal-label.ts';
 import { changeGoal } from './goal-standing.ts';

@@ -1,7 +1,7 @@
 import type { PersistentVolume } from 'course/kit';
-import { findClaimAt } from './claim-at.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { listOwnPods } from './own-pods.ts';
+import { findClaimAt } from './volume-claims.ts';
 
 /** The PersistentVolumes that the running Pods of a Deployment have at this path. One that goes with its Pod, or whose claim is being deleted, does not count. */
 export async function findMountedVolumes(

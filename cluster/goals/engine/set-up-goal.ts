@@ -1,8 +1,8 @@
 import type { Unstructured } from 'course/kit';
 import { parseAllDocuments } from 'yaml';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
-import { builtInResources } from './any-objects.ts';
 import { clearGoals } from './clear-goals.ts';
+import { builtInResources } from './dynamic-objects.ts';
 import type { Goal, GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { goalLabel, ownObjectsAnnotation } from './goal-label.ts';

@@ -1,10 +1,10 @@
 import type { ConfigMap, Deployment } from 'course/kit';
 import type { Release } from '../../addons/helm/releases/release.ts';
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
 import { findReleased, listRevisions } from '../engine/releases.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 const name = 'plant-shop';
 const noRelease = `There is no deployed release \`${name}\` in this namespace.`;

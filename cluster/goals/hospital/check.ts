@@ -1,9 +1,9 @@
 import { matchesLabelSelector, type Pod, type Stored } from 'course/kit';
 import { countHealthy } from '../../kubernetes/components/disruption/count-healthy.ts';
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 export const check = checkRequirements({
   'Let a drain evict one `ward` Pod at a time': (cluster) => tellWard(cluster, 2),

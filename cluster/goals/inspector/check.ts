@@ -1,7 +1,7 @@
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readFileIn } from '../engine/trials/inside.ts';
 import { accountUser, can, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 

@@ -1,10 +1,10 @@
 import type { ConfigMap } from 'course/kit';
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { tellStoppedApp } from '../engine/network/app-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { callRouter } from '../engine/trials/call-router.ts';
 import { rememberTrial } from '../engine/trials/remember-trial.ts';
 

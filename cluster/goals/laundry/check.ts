@@ -1,11 +1,11 @@
 import type { Container } from 'course/kit';
 import type { PodMetrics } from '../../kubernetes/node/metrics/metrics.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { sizeOf } from '../engine/requested.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 /** As objects.yaml has them. Only the dryer's request can change. */
 const machines = [

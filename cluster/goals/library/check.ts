@@ -1,4 +1,4 @@
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { selectsNextPod } from '../engine/network/ask-plugin.ts';
 import { answersUrl, traceUrl } from '../engine/network/follow-call.ts';

@@ -1,5 +1,5 @@
-import { waitForPods } from '../engine/await-pods.ts';
 import type { Play } from '../engine/testing/play.ts';
+import { waitForPods } from '../engine/wait-for-pods.ts';
 
 const write =
   (data: Record<string, string>): Play =>

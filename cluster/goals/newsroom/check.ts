@@ -1,8 +1,8 @@
 import type { Pod, Stored } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readFileIn, readLog } from '../engine/trials/inside.ts';
 
 const work =

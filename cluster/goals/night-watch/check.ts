@@ -1,9 +1,9 @@
 import { type CronJobSpec, deepEqual } from 'course/kit';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { formatTimeInZone } from '../../kubernetes/components/cronjob/time-zone.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/inside.ts';
 import { rememberTrial } from '../engine/trials/remember-trial.ts';
 

@@ -1,8 +1,8 @@
 import type { CertificateSigningRequest } from 'course/kit';
 import { readSigningRequest } from '../../kubernetes/objects/certificates/signing-request.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { can, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
 const requests = 'certificatesigningrequests';

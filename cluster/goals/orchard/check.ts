@@ -1,4 +1,4 @@
-import { forceDelete } from '../engine/any-objects.ts';
+import { forceDelete } from '../engine/dynamic-objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listTrees, treesUrl } from './trees.ts';

@@ -1,11 +1,11 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import { findMountAt } from '../engine/claim-at.ts';
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readFileIn } from '../engine/trials/inside.ts';
+import { findMountAt } from '../engine/volume-claims.ts';
 
 const [variable, hours] = ['HOURS', '8-18'];
 const [path, code] = ['/etc/safe/code', 'aspirin-42'];

@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
 import type { PersistentVolume } from 'course/kit';
-import { waitForPods } from '../engine/await-pods.ts';
-import { checkClaim, findClaimAt } from '../engine/claim-at.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { goalLabel } from '../engine/goal-label.ts';
 import { checkPodOf, listOwnedPods } from '../engine/own-pods.ts';
 import { sizeOf } from '../engine/requested.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readFileIn, runIn } from '../engine/trials/inside.ts';
+import { checkClaim, findClaimAt } from '../engine/volume-claims.ts';
+import { waitForPods } from '../engine/wait-for-pods.ts';
 
 const volumeName = 'quarry-stones';
 

@@ -1,4 +1,4 @@
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {

@@ -1,7 +1,7 @@
-import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellWrongPods } from '../engine/own-pods.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
+import { waitForPods } from '../engine/wait-for-pods.ts';
 
 const monday = {
   'entry-1': 'Mira Holt, born on 3 May',

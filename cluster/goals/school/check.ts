@@ -1,9 +1,9 @@
 import type { Container, Pod } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { sizeOf } from '../engine/requested.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 type Resources = NonNullable<Container['resources']>;
 type Size = Partial<Record<'millis' | 'bytes', number>>;

@@ -1,10 +1,10 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { tellMissingPods } from '../engine/missing-pods.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
 import { sizeOf } from '../engine/requested.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 const [fewest, most, windowSeconds] = [1, 3, 60];
 

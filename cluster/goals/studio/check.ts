@@ -1,8 +1,8 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { runConfined } from '../engine/trials/inside.ts';
 import { rememberTrial } from '../engine/trials/remember-trial.ts';
 

@@ -1,10 +1,10 @@
 import type { Stored } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readVariable } from '../engine/network/app-pods.ts';
 import { tellStrayCalls } from '../engine/network/spread-calls.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 const name = 'wedding-fitting';
 /** Kustomize writes its hashes with these signs. */

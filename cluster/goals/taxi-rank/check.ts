@@ -1,9 +1,9 @@
-import { checkRequirements } from '../engine/demands.ts';
-import { checkDeployment } from '../engine/deployed-pods.ts';
+import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { outside } from '../engine/network/ask-plugin.ts';
 import { countAnswers, spreadCount, tellStrayCalls } from '../engine/network/spread-calls.ts';
 import { listOwnPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 
 const nodePort = 30606;
 

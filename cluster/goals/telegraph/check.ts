@@ -1,5 +1,5 @@
 import { listServedPorts } from '../../runtime/images/served-ports.ts';
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { allowsAny, foreseePod, outside } from '../engine/network/ask-plugin.ts';
 import { answersUrl } from '../engine/network/follow-call.ts';

@@ -1,9 +1,9 @@
-import { waitForPods } from '../engine/await-pods.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { tellWrongPods } from '../engine/own-pods.ts';
 import { isHealthy } from '../engine/part-health.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 import { tryNewPod } from '../engine/trials/trial-pod.ts';
+import { waitForPods } from '../engine/wait-for-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await waitForPods(cluster, 'desk', 1);

@@ -1,6 +1,6 @@
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
-import { checkRunning } from '../engine/deployed-pods.ts';
+import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { answers } from '../engine/network/follow-call.ts';
 import { listOwnPods } from '../engine/own-pods.ts';

@@ -1,9 +1,9 @@
 import type { Job, Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/inside.ts';
 
 const [rows, baskets, deadlineSeconds, retries] = [4, 2, 120, 2];

@@ -1,9 +1,9 @@
 import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
-import { checkRequirements } from '../engine/demands.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkPodOf } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
+import { checkRequirements } from '../engine/requirements.ts';
 import { rememberTrial } from '../engine/trials/remember-trial.ts';
 import { copyAlone, noticesFailure, withTrialPod } from '../engine/trials/trial-pod.ts';
 

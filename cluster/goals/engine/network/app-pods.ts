@@ -1,6 +1,6 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import type { ContainerEnvQuery } from '../../../kubernetes/components/kubelet/kubelet.ts';
-import { checkRunning } from '../deployed-pods.ts';
+import { checkRunning } from '../check-deployment.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 
 /** The running Pods with this value of the label `app`. */

@@ -1,4 +1,4 @@
-import { listObjects, listResources } from '../any-objects.ts';
+import { listObjects, listResources } from '../dynamic-objects.ts';
 import { GoalCluster, type GoalConnection } from '../goal-cluster.ts';
 
 /** One line for each object but Events, for each key of etcd beside them, and for what each node says about Pods. */

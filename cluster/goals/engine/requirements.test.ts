@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkRequirements } from './demands.ts';
 import type { GoalCluster } from './goal-cluster.ts';
+import { checkRequirements } from './requirements.ts';
 import { CannotTry } from './trials/cannot-try.ts';
 
 const cluster = {} as GoalCluster;
