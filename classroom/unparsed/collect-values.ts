@@ -111,7 +111,7 @@ function readLooseFile({ name, text }: SideFile, context: Context): UnreadValue[
     // file name.
     const row = rowOf(field);
     const find = (texts: readonly string[]) => (texts === row ? inRow(row) : search.inRow(texts));
-    const nearest = [...field.around, [name]].find((texts) => find(texts).length > 0) ?? [];
+    const nearest = [...field.contexts, [name]].find((texts) => find(texts).length > 0) ?? [];
     const mentioned = find(nearest).map((id) => byId.get(id)!);
     const entries = new Set(mentioned.map(({ attempts }) => attempts[0]?.path));
     // A value outside any row, in a list of many students, describes the list as a whole.
@@ -146,8 +146,8 @@ function readSubmission(learner: LearnerSubmissions, context: Context): UnreadVa
   const { byId, search } = context;
   const entry = learner.attempts[0]?.path;
   // In a team's file, each member may have their own deadline.
-  const isAboutTeammate = ({ around }: Field) => {
-    const ids = around.map((texts) => search.inRow(texts)).find((subset) => subset.length > 0);
+  const isAboutTeammate = ({ contexts }: Field) => {
+    const ids = contexts.map((texts) => search.inRow(texts)).find((subset) => subset.length > 0);
     return ids?.every(
       (id) => id !== learner.person.id && byId.get(id)!.attempts[0]?.path === entry,
     );
@@ -160,7 +160,7 @@ function readSubmission(learner: LearnerSubmissions, context: Context): UnreadVa
   );
   const inNames = learner.attempts.flatMap((attempt) =>
     listPathSegments(attempt, learner).flatMap((value) => {
-      const field = { label: '', value, around: [] };
+      const field = { label: '', value, contexts: [] };
       const found = readField(fileNamesSubject, field, learner, [], context);
       const change = { label: 'timestamp', attempt: getAttemptKey(attempt) };
       return found?.isNearDeadline ? { ...found, ...change } : [];
@@ -168,7 +168,7 @@ function readSubmission(learner: LearnerSubmissions, context: Context): UnreadVa
   );
   // We can't read "extension-approved.pdf", but its name says enough.
   const documents = listUngradedFiles(learner).flatMap(({ name }) => {
-    const field = { label: '', value: basename(name), around: [] };
+    const field = { label: '', value: basename(name), contexts: [] };
     const isExtensionLetter = mentions(field.value, 'extension') && !name.endsWith('.ts');
     return (isExtensionLetter && readField(fileNamesSubject, field, learner, [], context)) || [];
   });

@@ -125,9 +125,9 @@ function listWords({ person: { id, name, email, logins = [] } }: LearnerSubmissi
  */
 function listTeams({ name, text }: SideFile): (readonly string[])[][] {
   const teams = new Map<unknown, (readonly string[])[]>();
-  for (const { label, value, around } of readFields(name, text ?? '')) {
+  for (const { label, value, contexts } of readFields(name, text ?? '')) {
     // In JSON, the first two contexts are the key and the object's own values.
-    const row = around[around.length > 2 ? 2 : 0] ?? [];
+    const row = contexts[contexts.length > 2 ? 2 : 0] ?? [];
     if (row.length < 50) teams.set(row, [row]);
     if (getColumnKind(label) === 'group') addTo(teams, value, row);
   }

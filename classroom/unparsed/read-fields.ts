@@ -13,7 +13,7 @@ export interface Field {
    * The surrounding text that may show who the value is about, closest first: its row, or its
    * enclosing objects.
    */
-  readonly around: readonly (readonly string[])[];
+  readonly contexts: readonly (readonly string[])[];
 }
 
 /** Extracts the values from any text file. It understands file formats, not specific platforms. */
@@ -27,8 +27,8 @@ export function readFields(name: string, text: string): Field[] {
 }
 
 /** Returns the cells of a field's row, its line, or the values of its JSON object. */
-export function rowOf({ around }: Field): readonly string[] {
-  return around[around.length > 2 ? 1 : 0] ?? [];
+export function rowOf({ contexts }: Field): readonly string[] {
+  return contexts[contexts.length > 2 ? 1 : 0] ?? [];
 }
 
 /**
@@ -78,7 +78,7 @@ function fieldsOfRows(rows: readonly (readonly string[])[]): Field[] {
       return {
         label: (hasHeader && first[index]) || `column ${index + 1}`,
         value,
-        around: [cells],
+        contexts: [cells],
       };
     }),
   );
@@ -111,20 +111,20 @@ const isBranch = (node: unknown): node is object => typeof node === 'object' && 
 function walkTree(
   node: unknown,
   label: string,
-  around: Field['around'],
+  contexts: Field['contexts'],
   seen: Set<object>,
 ): Field[] {
-  if (!isBranch(node)) return [{ label, value: String(node ?? ''), around }];
-  if (seen.has(node) || around.length > 60) return [];
+  if (!isBranch(node)) return [{ label, value: String(node ?? ''), contexts }];
+  if (seen.has(node) || contexts.length > 60) return [];
   seen.add(node);
-  if (Array.isArray(node)) return node.flatMap((child) => walkTree(child, label, around, seen));
+  if (Array.isArray(node)) return node.flatMap((child) => walkTree(child, label, contexts, seen));
   // A record's owner may be one level down: `{ "user": { "login": "ann" }, "at": ... }`.
   const ownValues = Object.values(node).flatMap((child) =>
     isBranch(child) ? [] : [String(child)],
   );
   const nestedValues = Object.values(node).flatMap((child) => listLeaves(child, 2));
   return Object.entries(node).flatMap(([key, child]) =>
-    walkTree(child, key.replace(/^:/, ''), [[key], ownValues, nestedValues, ...around], seen),
+    walkTree(child, key.replace(/^:/, ''), [[key], ownValues, nestedValues, ...contexts], seen),
   );
 }
 
@@ -157,7 +157,7 @@ function readLines(text: string): Field[] {
     return {
       label: label.replace(/^[\s'"-]+|[\s'"]+$/g, ''),
       value: value.trim(),
-      around: [[line], record],
+      contexts: [[line], record],
     };
   });
 }
