@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { storyOf } from '../cluster/story/story-home.ts';
+import { getStoryOwner } from '../cluster/story/story-home.ts';
 import { compileCore, corePrograms } from '../cluster/supervisor/core-code.ts';
 import { buildSimulation } from '../grader/author/build-bundles.ts';
 import { writeBuilt } from '../grader/bundle/built-file.ts';
@@ -11,6 +11,6 @@ export async function buildClusterBundles(): Promise<void> {
     ...Object.values(corePrograms).map(async ({ source, built }) =>
       writeBuilt(built, await compileCore(join(courseRoot, source))),
     ),
-    buildSimulation(storyOf(courseRoot)),
+    buildSimulation(getStoryOwner(courseRoot)),
   ]);
 }

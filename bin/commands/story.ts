@@ -1,4 +1,4 @@
-import { storyOf } from '../../cluster/index.ts';
+import { getStoryOwner } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
@@ -22,7 +22,7 @@ interface StoryOptions extends OwnPartsOptions {
  * reference solutions, and the exit code is 1.
  */
 export async function story(options: StoryOptions): Promise<ExitCode> {
-  const { id } = storyOf(courseRoot);
+  const { id } = getStoryOwner(courseRoot);
   const catalog = readCatalog(courseRoot);
   const parts = chooseOwnParts({ id, label: 'the story' }, catalog, options);
   const cast = { catalog, seed: options.seed, ...parts };

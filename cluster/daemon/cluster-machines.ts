@@ -16,10 +16,10 @@ import { NoPodError } from '../runtime/network/no-pod-error.ts';
 import { type DialService, PodNetwork } from '../runtime/network/pod-network.ts';
 import type { PeerPort } from '../runtime/shim/messages.ts';
 import { Curlrc } from '../servers/services/curlrc.ts';
-import { isOwnCaller } from '../servers/services/own-caller.ts';
-import type { Reachable, Target } from '../servers/services/service-listener.ts';
+import { isFromCurrentUser } from '../servers/services/own-caller.ts';
+import type { HostEndpoint, Target } from '../servers/services/service-listener.ts';
 import { ServiceListeners } from '../servers/services/service-listeners.ts';
-import { askComponent } from '../supervisor/ask-component.ts';
+import { queryComponent } from '../supervisor/ask-component.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import { PolicyUpdater } from './policy-updater.ts';
@@ -56,7 +56,7 @@ export class ClusterMachines {
   #services: readonly NetworkService[] = [];
   #apiServerPort: number | undefined;
   /** Where Services and Pods can be reached from this computer. */
-  reachable: readonly Reachable[] = [];
+  reachable: readonly HostEndpoint[] = [];
 
   constructor({ nodes, addresses, folder, disk, curlHome, core, logs }: MachinesOptions) {
     this.#curlrc = new Curlrc(curlHome);
@@ -64,7 +64,8 @@ export class ClusterMachines {
     this.addresses = addresses;
     const places = nodes.map((_, index) => addresses.nodeOf(index + 1));
     this.#firewall = new Firewall(
-      (question) => askComponent(core(), 'network plugin', question) as Promise<PolicyQueryResult>,
+      (question) =>
+        queryComponent(core(), 'network plugin', question) as Promise<PolicyQueryResult>,
     );
     const dialService: DialService = (uid, address, port, client) =>
       this.dialService(address, port, client, uid);
@@ -205,7 +206,7 @@ export class ClusterMachines {
         .map(({ address, port }): Target => ({ name: `Pod ${namespace}/${name}`, address, port })),
     );
     const all = [...targets, ...hostPorts].filter(({ address }) => address !== '');
-    this.reachable = await this.#doors.show(all);
+    this.reachable = await this.#doors.sync(all);
     if (!this.#isClosed) this.#curlrc.update(this.reachable);
   }
 
@@ -215,7 +216,7 @@ export class ClusterMachines {
     if (behind) return this.#network.connectToPod(behind, undefined, hostClient);
     const isPod = this.#network.pods.some((pod) => pod.address === address);
     if (!isPod) return this.dialService(address, port, hostClient);
-    if (await isOwnCaller(caller))
+    if (await isFromCurrentUser(caller))
       return this.#network.dialPod(address, port, undefined, hostClient);
     throw new Error(`another user connected to ${address}:${port}`);
   }

@@ -15,10 +15,10 @@ import type { Certificates } from '../servers/certificates/certificates.ts';
 import { ensureEtcdCertificates } from '../servers/certificates/etcd-files.ts';
 import { type EtcdServer, openEtcdServer } from '../servers/etcd/etcd-server.ts';
 import { type HttpsServer, openHttpsServer } from '../servers/http/https-server.ts';
-import { followServices } from '../servers/services/follow-services.ts';
+import { watchServices } from '../servers/services/follow-services.ts';
 import { AdminClient } from '../supervisor/admin-client.ts';
-import { askComponent } from '../supervisor/ask-component.ts';
-import { castCore } from '../supervisor/core-cast.ts';
+import { queryComponent } from '../supervisor/ask-component.ts';
+import { buildCoreBundle } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { LivingCore } from '../supervisor/living-core.ts';
 import { type FollowedParts, followParts } from '../supervisor/saves/follow-parts.ts';
@@ -114,7 +114,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     {
       files: state,
       books: new BookFile(folder.books),
-      castOf: (ids) => castCore(code, { exercises, own: ids, files, mistake }),
+      castOf: (ids) => buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake }),
       own,
       door: debugServer,
       callOutside: (call) => callOutside(call, (...target) => machines.dialService(...target)),
@@ -144,7 +144,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const startedCore = core;
   const admin = new AdminClient(startedCore, certificates.admin);
   let isClosed = false;
-  void followServices(
+  void watchServices(
     admin,
     () => isClosed,
     (services) => machines.setServices(services),
@@ -191,8 +191,8 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     openHttpsServer({
       certificates,
       ...(port && { port }),
-      answer: (httpRequest) => answerWeb(startedCore, httpRequest),
-      machineOf: (node) => machines.find(node),
+      handle: (httpRequest) => answerWeb(startedCore, httpRequest),
+      getMachine: (node) => machines.find(node),
       dial: (address, port) => machines.dialPod(address, port),
     }),
   );
@@ -208,7 +208,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const openedAddons = await openAddons(addons, {
     machines,
     folder: folder.addons,
-    ask: (component, query) => askComponent(startedCore, component, query),
+    ask: (component, query) => queryComponent(startedCore, component, query),
   });
   return {
     exercises,

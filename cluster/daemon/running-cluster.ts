@@ -3,7 +3,7 @@ import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdCertificates } from '../servers/certificates/etcd-certificates.ts';
 import { getEtcdCertificatePaths } from '../servers/certificates/etcd-files.ts';
-import type { Reachable } from '../servers/services/service-listener.ts';
+import type { HostEndpoint } from '../servers/services/service-listener.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import type { ClusterView } from './control/cluster-view.ts';
@@ -30,7 +30,7 @@ export interface RunningCluster {
   readonly remark?: string;
   view(): Promise<ClusterView>;
   /** Lists the addresses at which Services and Pods are reachable from this host. */
-  listReachable(): Promise<readonly Reachable[]>;
+  listReachable(): Promise<readonly HostEndpoint[]>;
   /** Sends a GET to the apiserver. Rejects with the apiserver's error message. */
   get<T>(url: string, accept: string): Promise<T>;
   /** Sends any request other than a watch to the apiserver or etcd, as the admin. */

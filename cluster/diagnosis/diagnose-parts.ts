@@ -4,7 +4,7 @@ import type { SourceLocation } from '../../grader/hosting.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
-import { type CoreCast, castCore } from '../supervisor/core-cast.ts';
+import { buildCoreBundle, type CoreBundle } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
@@ -40,16 +40,16 @@ const learnerErrorTypes = [SubmissionProblem, CoreBroke, CoreLost];
  */
 export async function diagnoseParts({
   root,
-  own,
+  own: learnerIds,
   last,
 }: DiagnosisOptions): Promise<DiagnosisReport | undefined> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
   const clusterOptions = createDiagnosisClusterOptions(Date.now());
   let core: CoreProcess | undefined;
   try {
-    const cast = await castCore(await readCoreCode(), {
+    const cast = await buildCoreBundle(await readCoreCode(), {
       exercises,
-      own,
+      learnerIds,
       files: new TakenFiles(root),
     });
     core = await CoreProcess.start(cast, clusterOptions);
@@ -58,7 +58,10 @@ export async function diagnoseParts({
     const { faults: failures, ...finding } = failure;
     return { ...finding, ...findThrowingPart(failures, cast, exercises) };
   } catch (error) {
-    if (own.length === 0 || !learnerErrorTypes.some((errorType) => error instanceof errorType))
+    if (
+      learnerIds.length === 0 ||
+      !learnerErrorTypes.some((errorType) => error instanceof errorType)
+    )
       throw error;
     const { message } = error as Error;
     const isMentioned = ({ id, file }: Exercise) => message.includes(id) || message.includes(file);
@@ -67,7 +70,7 @@ export async function diagnoseParts({
       request: 'start a new cluster',
       correct: 'it starts',
       came: message,
-      suspect: exercises.find((each) => own.includes(each.id) && isMentioned(each))?.id,
+      suspect: exercises.find((each) => learnerIds.includes(each.id) && isMentioned(each))?.id,
     };
   } finally {
     core?.kill();
@@ -87,11 +90,11 @@ function getChecksUpTo(last: string | undefined): readonly DiagnosisCheck[] {
  */
 function findThrowingPart(
   failures: readonly ComponentFailure[],
-  cast: CoreCast,
+  cast: CoreBundle,
   exercises: readonly Exercise[],
 ) {
   for (const { error } of failures) {
-    const place = cast.place(error);
+    const place = cast.locate(error);
     const thrower = exercises.find(({ file }) => file === place?.file);
     if (thrower) return { suspect: thrower.id, thrown: { error: error.split('\n')[0]!, place } };
   }

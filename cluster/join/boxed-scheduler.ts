@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { Exercise } from '../../exercises/index.ts';
 import type { Change } from '../kubernetes/joined/turn.ts';
-import { type CoreCast, castCore } from '../supervisor/core-cast.ts';
+import { buildCoreBundle, type CoreBundle } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreProcess } from '../supervisor/core-process.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
@@ -93,9 +93,13 @@ export class BoxedScheduler {
     this.#successor?.kill();
   }
 
-  async #start(own: readonly string[]): Promise<CoreProcess> {
+  async #start(learnerIds: readonly string[]): Promise<CoreProcess> {
     const { exercises, files, schedulerName } = this.#settings;
-    const cast = await castCore(await readCoreCode('joined'), { exercises, own, files });
+    const cast = await buildCoreBundle(await readCoreCode('joined'), {
+      exercises,
+      learnerIds,
+      files,
+    });
     const beginning = { schedulerName, seed: randomInt(2 ** 32) };
     const started = await CoreProcess.join(cast, beginning, (call) => this.#serve(call));
     if (this.#isClosed) started.kill();
@@ -109,8 +113,8 @@ export class BoxedScheduler {
   }
 }
 
-function describeFailure(error: Error, cast: CoreCast | undefined): string {
+function describeFailure(error: Error, cast: CoreBundle | undefined): string {
   const [said = ''] = error.message.split('\n');
-  const place = error instanceof CoreBroke && cast?.place(error.stack ?? '');
+  const place = error instanceof CoreBroke && cast?.locate(error.stack ?? '');
   return place ? `${said} (${place.file}, line ${place.line})` : said;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { publicFiles, readCatalog } from '../../exercises/index.ts';
 import { loadReferenceCode, transformLearnerFile } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';
+import { buildCoreBundle, type CoreBundle, entryFile } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
 import {
@@ -17,7 +17,7 @@ export type FallbackMode = 'none' | 'unwritten' | 'all';
 
 /** The modules for a scene's sandbox, and which functions fall back to the reference solution. */
 export interface SceneBundle
-  extends CoreCast,
+  extends CoreBundle,
     Pick<InstrumentedFile, 'standIns' | 'isUnwritten' | 'firstTask'> {}
 
 const noFallback = { standIns: new Map(), isUnwritten: false, firstTask: '' };
@@ -34,11 +34,11 @@ export async function buildSceneBundle(
 ): Promise<SceneBundle> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
   const [core, files] = [await readCoreCode(), new TakenFiles(root)];
-  const bundle = await castCore(core, { exercises, own: ownIds, files });
+  const bundle = await buildCoreBundle(core, { exercises, learnerIds: ownIds, files });
   if (fallback === 'none') return { ...bundle, ...noFallback };
   if (fallback === 'all') {
-    const { module, place } = await castCore(core, { exercises, own: [], files });
-    return { ...bundle, module, place, ...noFallback };
+    const { module, locate } = await buildCoreBundle(core, { exercises, learnerIds: [], files });
+    return { ...bundle, module, locate, ...noFallback };
   }
   const exercise = exercises.find(({ id }) => id === ownIds[0])!;
   const { entry } = await files.take(exercise);
@@ -56,20 +56,20 @@ export async function buildSceneBundle(
     standIns: instrumented.standIns,
     isUnwritten: instrumented.isUnwritten,
     firstTask: instrumented.firstTask,
-    place: (stack) =>
-      bundle.place(
+    locate: (stack) =>
+      bundle.locate(
         stack.replace(/([^\s(]+):(\d+):(\d+)/g, (frame, file, line, column) =>
           file === entry.file
             ? `${file}:${line}:${instrumented.getOriginalColumn(+line, +column)}`
             : frame,
         ),
       ),
-    stage: `${bundle.stage}
+    entryCode: `${bundle.entryCode}
       const { exchange } = exports;
       exports.exchange = (text) => (${requireRuntime}.rest(), exchange(text));`,
     async module(from, specifier) {
       if (specifier === fallbackModule) return { file: 'prompter.js', code: instrumented.runtime };
-      if (from === stageFile && specifier === exercise.id) return { file: 'part.js', code: part };
+      if (from === entryFile && specifier === exercise.id) return { file: 'part.js', code: part };
       if (from === 'part.js') return { ...entry, code: instrumented.code };
       return bundle.module(from, specifier);
     },

@@ -37,7 +37,7 @@ export interface SceneSetup
   /** The files have passed, but no live cluster is available. The scene ends as it would on one. */
   readonly hasPassed?: boolean;
   /** Maps a stack trace to a line in the learner's file. */
-  place(stack: string): { readonly file: string; readonly line: number } | null;
+  locate(stack: string): { readonly file: string; readonly line: number } | null;
 }
 
 /** The port that the `web` image listens on. */
@@ -149,7 +149,7 @@ function formatSteps(functions: readonly string[], { standIns }: SceneSetup): st
  * learner's line, not the whole stack.
  */
 function createStoppedEnd(stack: string, setup: SceneSetup): SceneEnd {
-  const at = setup.place(stack);
+  const at = setup.locate(stack);
   const where = at ? `line ${at.line} of ${at.file}` : undefined;
   const message = stack.split('\n')[0]!.slice(0, 200).replace(/\.$/, '');
   const text = message.includes('a loop does not end')

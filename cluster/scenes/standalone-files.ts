@@ -1,6 +1,6 @@
 import type { CoreInput } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import type { CoreCast } from '../supervisor/core-cast.ts';
+import type { CoreBundle } from '../supervisor/core-cast.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import type { SceneConnection } from './scene-connection.ts';
 
@@ -10,9 +10,9 @@ import type { SceneConnection } from './scene-connection.ts';
  */
 export class StandaloneFiles {
   readonly #sandboxes = new Map<string, CoreProcess>();
-  readonly #loadBundle: (id: string) => Promise<CoreCast>;
+  readonly #loadBundle: (id: string) => Promise<CoreBundle>;
 
-  constructor(loadBundle: (id: string) => Promise<CoreCast>) {
+  constructor(loadBundle: (id: string) => Promise<CoreBundle>) {
     this.#loadBundle = loadBundle;
   }
 
@@ -27,7 +27,7 @@ export class StandaloneFiles {
 
   async #open(id: string): Promise<CoreProcess> {
     const emptyOptions = { saved: { snapshot: [], log: [] } } as unknown as LiveClusterOptions;
-    const bundle = { ...(await this.#loadBundle(id)), stage: generateEntryModule(id) };
+    const bundle = { ...(await this.#loadBundle(id)), entryCode: generateEntryModule(id) };
     const sandbox = await CoreProcess.start(bundle, emptyOptions);
     this.#sandboxes.set(id, sandbox);
     return sandbox;

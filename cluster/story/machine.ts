@@ -9,25 +9,28 @@ import {
 import { type Cluster, type ClusterParts, Kubelet, KubeProxy } from '#cluster';
 import { FakeRuntime } from '#small-cluster';
 
-/** nginx and Redis finish what they are at when they are told to end, and end with 0. */
+/** When asked to stop, nginx and Redis finish their current work and exit with 0. */
 const graceful = { stopsAfterMs: 5000, stoppedExitCode: 0 };
-/** The work of a Job. */
+/** A Job's container. */
 const shortWork = { endsAfterMs: 5000, exitCode: 0 };
 
-/** A machine with a container runtime, on which a kubelet and kube-proxy run once it is switched on. */
-export class Machine {
-  /** `node-1`; the number is that of its Pods' network, too. */
+/**
+ * A simulated machine with a fake container runtime. It runs a kubelet and kube-proxy once it's
+ * switched on.
+ */
+export class StoryMachine {
+  /** For example, `node-1`. The number also selects its Pod subnet. */
   readonly name: string;
   readonly #number: number;
   readonly #runtime: FakeRuntime;
   readonly #kubelet: Kubelet;
   readonly #proxy: KubeProxy;
-  /** How often the next containers end right after their start, by the key of their Pod. */
+  /** By Pod key: how many more times its container will crash right after starting. */
   readonly #crashes = new Map<string, number>();
-  /** Uids of Pods that answer no probe. */
+  /** The UIDs of Pods that fail their probes. */
   readonly #hanging = new Set<string>();
   #isOn = false;
-  #isCut = false;
+  #isDisconnected = false;
 
   constructor(number: number, cluster: Cluster, parts: ClusterParts, clock: Clock) {
     const name = `node-${number}`;
@@ -35,7 +38,7 @@ export class Machine {
     this.name = name;
     this.#number = number;
     this.#proxy = new KubeProxy(parts['proxy/service-proxy'], name, caches);
-    this.#runtime = new FakeRuntime(clock, (pod) => this.#plan(pod), `10.244.${number}`);
+    this.#runtime = new FakeRuntime(clock, (pod) => this.#planContainer(pod), `10.244.${number}`);
     this.#kubelet = new Kubelet({
       parts,
       node: name,
@@ -49,7 +52,10 @@ export class Machine {
     });
     cluster.join([
       { name, turn: () => this.#isOn && this.#kubelet.turn() },
-      { name: this.#proxy.name, turn: () => this.#isOn && !this.#isCut && this.#proxy.turn() },
+      {
+        name: this.#proxy.name,
+        turn: () => this.#isOn && !this.#isDisconnected && this.#proxy.turn(),
+      },
     ]);
   }
 
@@ -57,34 +63,37 @@ export class Machine {
     this.#isOn = true;
   }
 
-  /** Nobody hears of the machine, and it hears of nobody. Its containers go on. */
-  cut(): void {
-    this.#isCut = true;
+  /** Cuts the machine off from the network. Its containers keep running. */
+  disconnect(): void {
+    this.#isDisconnected = true;
     this.#kubelet.disconnect();
   }
 
-  join(): void {
-    this.#isCut = false;
+  reconnect(): void {
+    this.#isDisconnected = false;
     this.#kubelet.reconnect();
   }
 
-  /** The Pod's container ends now, and so often again right after it was started. */
-  crash(pod: Stored<Pod>, again: number): void {
-    this.#crashes.set(keyOf(pod), again);
+  /** Crashes the Pod's container now, and `repeats` more times shortly after each restart. */
+  crash(pod: Stored<Pod>, repeats: number): void {
+    this.#crashes.set(keyOf(pod), repeats);
     this.#runtime.exit(pod.metadata.uid, pod.spec!.containers[0]!.name, 1);
   }
 
-  /** The Pod's container goes on, but answers nobody. */
+  /** Makes the Pod's container stop responding while it keeps running. */
   hang({ metadata }: Stored<Pod>): void {
     this.#hanging.add(metadata.uid);
   }
 
-  /** All that hang answer again. */
+  /** Makes all hanging containers respond again. */
   recover(): void {
     this.#hanging.clear();
   }
 
-  /** What becomes of a connection that a Pod of this node opens: all ends, each with its probability. */
+  /**
+   * Returns every possible outcome of a connection from a Pod on this node, each with its
+   * probability.
+   */
   connect(source: string, destination: string, port: number): PacketOutcome[] {
     return this.#proxy.connect({ source, destination, protocol: 'tcp', port }, this.#address);
   }
@@ -93,11 +102,11 @@ export class Machine {
     return `192.168.0.${this.#number}`;
   }
 
-  #plan(pod: Stored<Pod>) {
+  #planContainer(pod: Stored<Pod>) {
     if (controllerOf(pod)?.kind === 'Job') return shortWork;
-    const left = this.#crashes.get(keyOf(pod)) ?? 0;
-    if (left === 0) return graceful;
-    this.#crashes.set(keyOf(pod), left - 1);
+    const crashesLeft = this.#crashes.get(keyOf(pod)) ?? 0;
+    if (crashesLeft === 0) return graceful;
+    this.#crashes.set(keyOf(pod), crashesLeft - 1);
     return { endsAfterMs: 2000, exitCode: 1 };
   }
 

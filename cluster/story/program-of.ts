@@ -1,4 +1,4 @@
-/** The program in which a component of the cluster runs: all controllers share one. */
-export function programOf(component: string): string {
+/** Returns the process that a component runs in. All controllers share one. */
+export function getProcessName(component: string): string {
   return /(controller|collector)$/.test(component) ? 'controllers' : component;
 }

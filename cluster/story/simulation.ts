@@ -2,7 +2,10 @@ import { type ClusterParts, partNames } from '#cluster';
 import type { Simulation } from '#simulation';
 import { StoryRun } from './story-run.ts';
 
-/** All parts together, from two bare machines to a rollout. It belongs to no exercise: `parts` holds everything. */
+/**
+ * The `course story` simulation: all components together, from two empty machines to a rollout. It
+ * belongs to no exercise, so `parts` holds all of them.
+ */
 export const simulation: Simulation<object, ClusterParts> = {
   title: 'The story of a cluster',
   about:

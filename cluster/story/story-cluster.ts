@@ -1,25 +1,25 @@
 import { type Client, type ManualClock, manualClock, type Random, seededRandom } from 'course/kit';
 import { bindRole, Cluster, type ClusterParts, groupSubject, type WriteNarration } from '#cluster';
 import type { Write } from '#small-cluster';
-import { Machine } from './machine.ts';
+import { StoryMachine } from './machine.ts';
 
-/** News is late once in so many times. */
-const lateness = 4;
-/** Names and ties must not depend on how fast messages are. */
-const seedOfParts = 1;
+/** On average, one in this many messages is delayed. */
+const delayOneIn = 4;
+/** Fixed, so that generated names and tie-breaks don't depend on message timing. */
+const partsSeed = 1;
 
-/** The two people of the story. Bob belongs to the support team, which can look at things. */
-const people = {
+/** The two users in the story. Bob is on the support team, which has read-only access. */
+const users = {
   you: { name: 'you', groups: ['system:masters'] },
   bob: { name: 'bob', groups: ['support'] },
 };
 const bindings = [bindRole('view', groupSubject('support'))];
 
-/** The cluster of the story, with two machines, on a clock that is moved by hand. Chance decides how fast messages are. */
+/** The story's two-node cluster, running on a manual clock. The seed determines message timing. */
 export class StoryCluster {
   readonly clock: ManualClock = manualClock();
   readonly you: Client;
-  readonly machines: readonly Machine[];
+  readonly machines: readonly StoryMachine[];
   readonly #cluster: Cluster;
   readonly #timing: Random;
 
@@ -30,43 +30,47 @@ export class StoryCluster {
     this.#cluster = new Cluster({
       parts,
       clock,
-      seed: seedOfParts,
-      people,
+      seed: partsSeed,
+      people: users,
       bindings,
       newUid: () => `uid-${++uids}`,
-      // Nobody has built them, so there is nothing to tell of them.
+      // Leave out the built-in components: learners don't write them, so the story doesn't cover
+      // them.
       supplied: false,
-      messagesTo: () => ({ late: () => this.#timing.intn(lateness) === 0 }),
+      messagesTo: () => ({ late: () => this.#timing.intn(delayOneIn) === 0 }),
     });
     this.you = this.clientOf('you');
-    this.machines = [1, 2].map((number) => new Machine(number, this.#cluster, parts, clock));
+    this.machines = [1, 2].map((number) => new StoryMachine(number, this.#cluster, parts, clock));
   }
 
   get etcd(): Cluster['etcd'] {
     return this.#cluster.etcd;
   }
 
-  /** The apiserver as somebody else sees it. */
-  readonly clientOf = (who: string): Client => this.#cluster.clientOf(who);
+  /** Returns a client that authenticates as another user. */
+  readonly clientOf = (user: string): Client => this.#cluster.clientOf(user);
 
-  /** Each program has its turn, in an order that chance decides. Gives what was written. Throws what a component threw. */
+  /**
+   * Gives each component one turn, in random order, and returns the writes. Rethrows a component's
+   * error.
+   */
   round(): Write[] {
     const [failure] = this.#cluster.round((programs) => shuffle(programs, this.#timing));
     if (failure) throw failure.error;
     return this.takeWrites();
   }
 
-  /** What was written since the last call, or the last round. */
+  /** Returns the writes since the last call or round. */
   takeWrites(): Write[] {
     return this.#cluster.takeWrites();
   }
 
-  tell(writes: readonly Write[]): WriteNarration[] {
+  narrate(writes: readonly Write[]): WriteNarration[] {
     return this.#cluster.tell(writes);
   }
 }
 
 function shuffle<T>(items: readonly T[], random: Random): T[] {
-  const left = [...items];
-  return items.map(() => left.splice(random.intn(left.length), 1)[0]!);
+  const remaining = [...items];
+  return items.map(() => remaining.splice(random.intn(remaining.length), 1)[0]!);
 }

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { SimulationOwner } from '../../exercises/index.ts';
 
-/** The id of the simulation that belongs to no exercise: the whole cluster, made of the parts of them all. */
+/** The ID of the story, a simulation of the whole cluster that belongs to no single exercise. */
 export const storyId = 'course/story';
 
-/** Where the story lies below `root` (the course's own folder). */
-export function storyOf(root: string): SimulationOwner {
+/** Returns the story's ID and directory. `root` is the course's own directory. */
+export function getStoryOwner(root: string): SimulationOwner {
   return { id: storyId, dir: join(root, 'cluster', 'story') };
 }

@@ -13,7 +13,7 @@ import {
   type PartPicture,
 } from '#simulation';
 import { imageOf, shortNameOf, type Write } from '#small-cluster';
-import { programOf } from './program-of.ts';
+import { getProcessName } from './program-of.ts';
 
 const roles = {
   apiserver: 'stores all data',
@@ -21,7 +21,7 @@ const roles = {
   scheduler: 'picks a node for each Pod',
 };
 
-/** What a label's verb means; `%` stands for the objects. */
+/** The phrase for each verb. `%` is replaced with the objects. */
 const phrases: Readonly<Record<string, string>> = {
   status: 'report on %',
   updateStatus: 'report on %',
@@ -29,31 +29,37 @@ const phrases: Readonly<Record<string, string>> = {
   bind: 'assign %',
 };
 
-/** A request to the apiserver. `label` is a verb and a resource, such as `create pods`. */
-export function requestOf(by: string, label: string, count: number): CallPicture {
+/**
+ * Builds the arrow for a request to the apiserver. `label` is a verb and a resource, such as
+ * `create pods`.
+ */
+export function toRequestArrow(by: string, label: string, count: number): CallPicture {
   const [verb = '', resource] = label.split(' ');
   const kind =
     Object.values(apiResources).find((each) => each.resource === resource)?.kind ?? 'object';
   const objects =
     count > 1 ? countNoun(count, kind) : `${/^[AEIOUo]/.test(kind) ? 'an' : 'a'} ${kind}`;
-  const words = (phrases[verb] ?? `${verb} %`).replace('%', objects);
-  return { from: programOf(by), to: 'apiserver', label: words };
+  const phrase = (phrases[verb] ?? `${verb} %`).replace('%', objects);
+  return { from: getProcessName(by), to: 'apiserver', label: phrase };
 }
 
-/** The cluster as far as the story has told it. A round makes many writes at once, and the picture must not run ahead of the words. */
+/**
+ * The cluster as far as it has been narrated. A round makes many writes at once, and the picture
+ * must not get ahead of the text.
+ */
 export class StoryPicture {
   /** By resource, then by key. */
   readonly #objects = new Map<string, Map<string, KubernetesObject>>();
-  #coming: Write[] = [];
+  #pending: Write[] = [];
 
-  /** These writes have happened, and are not shown yet. */
-  expect(writes: readonly Write[]): void {
-    this.#coming.push(...writes);
+  /** Queues writes that have happened but haven't been narrated yet. */
+  enqueue(writes: readonly Write[]): void {
+    this.#pending.push(...writes);
   }
 
-  /** Shows the writes up to this revision, or all. */
+  /** Applies the queued writes up to this revision, or all of them. */
   catchUp(revision = Number.POSITIVE_INFINITY): void {
-    for (const { resource, key, after } of this.#coming.filter(
+    for (const { resource, key, after } of this.#pending.filter(
       (each) => each.revision <= revision,
     )) {
       const objects = this.#objects.get(resource) ?? new Map();
@@ -61,14 +67,14 @@ export class StoryPicture {
       if (after) objects.set(key, after);
       else objects.delete(key);
     }
-    this.#coming = this.#coming.filter((each) => each.revision > revision);
+    this.#pending = this.#pending.filter((each) => each.revision > revision);
   }
 
   describe(call: CallPicture | undefined): ClusterPicture {
     const nameOf = ({ metadata }: Node) => metadata?.name ?? '';
-    const nodes = this.#all<Node>('nodes').sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
-    // Pods have the names that the sentences give them.
-    const pods = this.#all<Pod>('pods').map((pod) => ({
+    const nodes = this.#list<Node>('nodes').sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+    // Use the same short Pod names as the narration.
+    const pods = this.#list<Pod>('pods').map((pod) => ({
       ...pod,
       metadata: { ...pod.metadata, name: shortNameOf(pod) },
     }));
@@ -79,21 +85,19 @@ export class StoryPicture {
     });
   }
 
-  /** A program's role gives way to what it says. */
-  #parts(speaker: string | undefined): PartPicture[] {
-    const [deployment] = this.#all<Deployment>('deployments');
-    const wish =
+  /** Describes the components. The one that's sending a request shows that instead of its role. */
+  #parts(sender: string | undefined): PartPicture[] {
+    const [deployment] = this.#list<Deployment>('deployments');
+    const desiredState =
       deployment &&
       `want ${countNoun(deployment.spec?.replicas ?? 0, 'Pod')} of ${imageOf(deployment)}`;
     return [
-      { name: 'you', ...(wish && { items: [{ text: wish }] }) },
-      ...Object.entries(roles).map(([name, note]) =>
-        name === speaker ? { name } : { name, note },
-      ),
+      { name: 'you', ...(desiredState && { items: [{ text: desiredState }] }) },
+      ...Object.entries(roles).map(([name, note]) => (name === sender ? { name } : { name, note })),
     ];
   }
 
-  #all<T>(resource: string): T[] {
+  #list<T>(resource: string): T[] {
     return [...(this.#objects.get(resource)?.values() ?? [])] as T[];
   }
 }

@@ -10,56 +10,57 @@ import {
 } from '#simulation';
 import type { Write } from '#small-cluster';
 import { deploy } from './chapters/deploy.ts';
-import { outcome } from './chapters/outcome.ts';
-import type { Scene } from './chapters/scene.ts';
-import { scenes } from './chapters/scenes.ts';
-import { afterWait } from './narration/elapsed.ts';
-import { firstNews } from './narration/first-news.ts';
+import { describeOutcome } from './chapters/outcome.ts';
+import type { Chapter } from './chapters/scene.ts';
+import { chapters } from './chapters/scenes.ts';
+import { prefixWithWait } from './narration/elapsed.ts';
+import { describeFirstWatchEvent } from './narration/first-news.ts';
 import { StoryCluster } from './story-cluster.ts';
-import { requestOf, StoryPicture } from './story-picture.ts';
+import { StoryPicture, toRequestArrow } from './story-picture.ts';
 
-/** What one step shows. */
-interface Moment {
+/** The contents of one step. */
+interface StoryStep {
   readonly sentences: readonly string[];
   readonly cluster: ClusterPicture;
   readonly part?: PartName;
-  readonly scene: string;
+  readonly chapter: string;
 }
 
-/** Plays the scenes one after the other. A step is the next thing worth telling. */
+/** Plays the chapters in order. Each step advances to the next event that's worth narrating. */
 export class StoryRun implements SimulationRun {
   readonly #cluster: StoryCluster;
   readonly #picture = new StoryPicture();
-  readonly #ahead: Moment[] = [];
-  /** Programs of which it was told how they learn of their work. */
+  readonly #queue: StoryStep[] = [];
+  /** The processes for which the story has already explained how they learn about their work. */
   readonly #introduced = new Set<string>();
-  readonly #left = [...scenes];
-  #scene: Scene | undefined;
-  #sceneBegunAt = 0;
-  /** When something was told last. */
-  #toldAt = 0;
-  #now: Moment;
-  #over: string | undefined;
+  readonly #remaining = [...chapters];
+  #chapter: Chapter | undefined;
+  #chapterStartedAt = 0;
+  /** When the last step was narrated. */
+  #lastNarratedAt = 0;
+  #current: StoryStep;
+  #endMessage: string | undefined;
   #broken = false;
 
   constructor(parts: ClusterParts, seed: number) {
     this.#cluster = new StoryCluster(parts, seed);
-    while (this.#over === undefined && (this.#scene ?? this.#left[0])?.isPrelude) this.#goOn();
-    if (this.#over === undefined) {
-      this.#ahead.length = 0;
-      this.#ahead.push(
-        this.#moment(['The cluster has two nodes, node-1 and node-2, and no Pods yet.']),
+    while (this.#endMessage === undefined && (this.#chapter ?? this.#remaining[0])?.isPrelude)
+      this.#advance();
+    if (this.#endMessage === undefined) {
+      this.#queue.length = 0;
+      this.#queue.push(
+        this.#createStep(['The cluster has two nodes, node-1 and node-2, and no Pods yet.']),
       );
     }
-    this.#now = this.#ahead.shift()!;
+    this.#current = this.#queue.shift()!;
   }
 
   step(): void {
-    while (this.#ahead.length === 0 && this.#over === undefined) this.#goOn();
-    this.#now = this.#ahead.shift() ?? this.#now;
+    while (this.#queue.length === 0 && this.#endMessage === undefined) this.#advance();
+    this.#current = this.#queue.shift() ?? this.#current;
   }
 
-  /** The story is told, not played with. */
+  /** The story isn't interactive. */
   choices(): Choice[] {
     return [];
   }
@@ -67,105 +68,111 @@ export class StoryRun implements SimulationRun {
   choose(): void {}
 
   frame(): Frame {
-    const { sentences, part, scene: chapter, cluster } = this.#now;
+    const { sentences, part, chapter, cluster } = this.#current;
     const frame = { sentences, chapter, ...showCluster(cluster), ...(part && { part }) };
-    if (this.#over === undefined || this.#ahead.length > 0) return frame;
-    return { ...frame, over: this.#over, ...(this.#broken && { broken: true }) };
+    if (this.#endMessage === undefined || this.#queue.length > 0) return frame;
+    return { ...frame, over: this.#endMessage, ...(this.#broken && { broken: true }) };
   }
 
-  /** The next scene begins, or the cluster lives on for one round. */
-  #goOn(): void {
+  /** Starts the next chapter, or runs the cluster for one round. */
+  #advance(): void {
     try {
-      if (this.#scene) this.#live(this.#scene);
-      else this.#beginScene();
+      if (this.#chapter) this.#runRound(this.#chapter);
+      else this.#startChapter();
     } catch (error) {
-      if (error instanceof EtcdUnavailableError) this.#breakOff(error.message);
-      else if (error instanceof ApiError) this.#breakOff(refusalText(error));
+      if (error instanceof EtcdUnavailableError) this.#abort(error.message);
+      else if (error instanceof ApiError) this.#abort(describeApiError(error));
       else throw error;
     }
   }
 
-  #live(scene: Scene): void {
+  #runRound(chapter: Chapter): void {
     const { clock } = this.#cluster;
     const writes = this.#cluster.round();
-    this.#tell(writes);
-    const wrong = scene.wrong?.(this.#cluster);
-    const missing = whatIsMissing(scene, this.#cluster);
-    const seconds = (clock.now() - this.#sceneBegunAt) / 1000;
-    if (wrong !== undefined) this.#breakOff(wrong);
-    else if (missing === undefined) this.#endScene(scene);
-    else if (seconds >= scene.patience) this.#breakOff(`after ${seconds} seconds, ${missing}`);
-    // While the parts work, a round is a second, or a pause would be told where none is.
-    else clock.advance((writes.length > 0 ? 1 : (scene.pace ?? 1)) * 1000);
+    this.#narrateWrites(writes);
+    const violation = chapter.findViolation?.(this.#cluster);
+    const pending = describePending(chapter, this.#cluster);
+    const seconds = (clock.now() - this.#chapterStartedAt) / 1000;
+    if (violation !== undefined) this.#abort(violation);
+    else if (pending === undefined) this.#endChapter(chapter);
+    else if (seconds >= chapter.timeoutSeconds) this.#abort(`after ${seconds} seconds, ${pending}`);
+    // While components are writing, a round takes one second. Otherwise the narration would report
+    // a pause that didn't happen.
+    else clock.advance((writes.length > 0 ? 1 : (chapter.pace ?? 1)) * 1000);
   }
 
-  #beginScene(): void {
-    this.#scene = this.#left.shift();
-    if (!this.#scene) {
-      this.#over = "That's the end of the story.";
-      this.#ahead.push(this.#moment(outcome(this.#cluster)));
+  #startChapter(): void {
+    this.#chapter = this.#remaining.shift();
+    if (!this.#chapter) {
+      this.#endMessage = "That's the end of the story.";
+      this.#queue.push(this.#createStep(describeOutcome(this.#cluster)));
       return;
     }
-    this.#sceneBegunAt = this.#cluster.clock.now();
-    const said = this.#scene.begin(this.#cluster);
+    this.#chapterStartedAt = this.#cluster.clock.now();
+    const narration = this.#chapter.start(this.#cluster);
     const writes = this.#cluster.takeWrites();
-    this.#picture.expect(writes);
+    this.#picture.enqueue(writes);
     this.#picture.catchUp();
     const last = writes.at(-1);
-    const call = last && requestOf(last.by, `${last.verb} ${last.resource}`, 1);
-    this.#ahead.push(this.#moment(said, call));
+    const call = last && toRequestArrow(last.by, `${last.verb} ${last.resource}`, 1);
+    this.#queue.push(this.#createStep(narration, call));
   }
 
-  #endScene(scene: Scene): void {
-    const said = scene.end?.(this.#cluster) ?? [];
-    if (said.length > 0) this.#ahead.push(this.#moment(said));
-    this.#scene = undefined;
+  #endChapter(chapter: Chapter): void {
+    const narration = chapter.summarize?.(this.#cluster) ?? [];
+    if (narration.length > 0) this.#queue.push(this.#createStep(narration));
+    this.#chapter = undefined;
   }
 
-  #breakOff(why: string): void {
-    this.#over = `The story stops here: ${why}.`;
+  #abort(reason: string): void {
+    this.#endMessage = `The story stops here: ${reason}.`;
     this.#broken = true;
-    this.#ahead.push(this.#moment([this.#over]));
+    this.#queue.push(this.#createStep([this.#endMessage]));
   }
 
-  #tell(writes: readonly Write[]): void {
-    this.#picture.expect(writes);
-    for (const { by, part, label, revision, revisions, sentence } of this.#cluster.tell(writes)) {
-      const call = requestOf(by, label, revisions.length);
+  #narrateWrites(writes: readonly Write[]): void {
+    this.#picture.enqueue(writes);
+    for (const { by, part, label, revision, revisions, sentence } of this.#cluster.narrate(
+      writes,
+    )) {
+      const call = toRequestArrow(by, label, revisions.length);
       this.#introduce(call.from, part);
       this.#picture.catchUp(revision);
-      const said = afterWait(this.#cluster.clock.now() - this.#toldAt, sentence);
-      this.#ahead.push({ ...this.#moment([said], call), part });
+      const narration = prefixWithWait(this.#cluster.clock.now() - this.#lastNarratedAt, sentence);
+      this.#queue.push({ ...this.#createStep([narration], call), part });
     }
     this.#picture.catchUp();
   }
 
-  /** In the first scene that is told, where nobody knows yet that programs watch. */
+  /**
+   * Explains once per process that it watches the apiserver. This happens only in the first
+   * narrated chapter.
+   */
   #introduce(program: string, part: PartName): void {
-    if (this.#scene !== deploy || this.#introduced.has(program)) return;
+    if (this.#chapter !== deploy || this.#introduced.has(program)) return;
     this.#introduced.add(program);
-    const { sentence, call } = firstNews(program);
-    this.#ahead.push({ ...this.#moment([sentence], call), part });
+    const { sentence, call } = describeFirstWatchEvent(program);
+    this.#queue.push({ ...this.#createStep([sentence], call), part });
   }
 
-  #moment(sentences: readonly string[], call?: CallPicture): Moment {
-    this.#toldAt = this.#cluster.clock.now();
-    const between = this.#left.length > 0 ? 'The beginning' : 'The end';
-    const scene = this.#scene?.title ?? between;
-    return { sentences, cluster: this.#picture.describe(call), scene };
+  #createStep(sentences: readonly string[], call?: CallPicture): StoryStep {
+    this.#lastNarratedAt = this.#cluster.clock.now();
+    const fallbackTitle = this.#remaining.length > 0 ? 'The beginning' : 'The end';
+    const chapter = this.#chapter?.title ?? fallbackTitle;
+    return { sentences, cluster: this.#picture.describe(call), chapter };
   }
 }
 
-/** An apiserver that refuses the question is an answer, too. */
-function whatIsMissing(scene: Scene, cluster: StoryCluster): string | undefined {
+/** Returns what a chapter is still waiting for. An API error while checking also counts as that. */
+function describePending(chapter: Chapter, cluster: StoryCluster): string | undefined {
   try {
-    return scene.missing(cluster);
+    return chapter.describePending(cluster);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    return refusalText(error);
+    return describeApiError(error);
   }
 }
 
-function refusalText({ message }: ApiError): string {
+function describeApiError({ message }: ApiError): string {
   return `the apiserver responded with "${message}"`;
 }

@@ -13,24 +13,24 @@ import {
   steps,
 } from '../../grader/simulation/testing/simulation-harness.ts';
 import { nightly } from '../../test/support/nightly.ts';
-import { storyOf } from './story-home.ts';
+import { getStoryOwner } from './story-home.ts';
 
-const stage = new SimulationHarness();
-const story = storyOf(courseRoot);
+const harness = new SimulationHarness();
+const story = getStoryOwner(courseRoot);
 
-/** The story from its beginning to its end. */
-async function playWhole(played: Simulator, seed: number): Promise<SimulationFrame[]> {
-  const moments = await played.begin(seed, steps(150));
-  while (moments.at(-1)!.over === null) moments.push(...(await played.give(steps(50))));
-  return moments;
+/** Plays the story from start to finish. */
+async function playToEnd(simulator: Simulator, seed: number): Promise<SimulationFrame[]> {
+  const frames = await simulator.begin(seed, steps(150));
+  while (frames.at(-1)!.over === null) frames.push(...(await simulator.give(steps(50))));
+  return frames;
 }
 
-/** Numbered sentences under the chapters. */
-function text(moments: readonly SimulationFrame[]): string {
+/** Formats the frames as numbered sentences under chapter headings. */
+function formatNarration(frames: readonly SimulationFrame[]): string {
   let number = 0;
-  return moments
+  return frames
     .flatMap(({ chapter, sentences }, index) => [
-      ...(chapter === moments[index - 1]?.chapter ? [] : ['', chapter ?? '', '']),
+      ...(chapter === frames[index - 1]?.chapter ? [] : ['', chapter ?? '', '']),
       ...sentences.map((sentence) => `${++number}. ${sentence}`),
     ])
     .join('\n')
@@ -38,17 +38,17 @@ function text(moments: readonly SimulationFrame[]): string {
 }
 
 describe('the story of a cluster', () => {
-  it('reads well', async () => {
-    const moments = await playWhole(await stage.open(story), 1);
-    expect(moments.at(-1)!.failed).toBe(false);
-    await expect(`${text(moments)}\n`).toMatchFileSnapshot(
+  it('matches the golden narration', async () => {
+    const frames = await playToEnd(await harness.open(story), 1);
+    expect(frames.at(-1)!.failed).toBe(false);
+    await expect(`${formatNarration(frames)}\n`).toMatchFileSnapshot(
       join(import.meta.dirname, 'golden', 'story.txt'),
     );
   });
 
-  it('asks for Pods in its first step, and shows them on nodes a few steps later', async () => {
-    const moments = await (await stage.open(story)).begin(1, steps(6));
-    const pictures = moments.map(({ cluster }) => cluster!);
+  it('requests Pods in its first step and shows them on nodes a few steps later', async () => {
+    const frames = await (await harness.open(story)).begin(1, steps(6));
+    const pictures = frames.map(({ cluster }) => cluster!);
     expect(pictures[1]!.call).toEqual({
       from: 'you',
       to: 'apiserver',
@@ -62,27 +62,33 @@ describe('the story of a cluster', () => {
     [2, {}],
     [50, { ...nightly, timeout: 1_200_000 }],
   ] as const)
-    it(`ends in the same way however late messages are, with ${count} seeds`, tier, async () => {
-      const played = await stage.open(story);
+    it(`ends the same way regardless of message timing, across ${count} seeds`, tier, async () => {
+      const simulator = await harness.open(story);
       const ends = new Map<string, number[]>();
       const seeds = Array.from({ length: count }, (_, index) => index + 1);
       for (const seed of seeds) {
-        const end = getSentences((await playWhole(played, seed)).slice(-1)).join(' ');
+        const end = getSentences((await playToEnd(simulator, seed)).slice(-1)).join(' ');
         ends.set(end, [...(ends.get(end) ?? []), seed]);
       }
       expect([...ends]).toHaveLength(1);
     });
 
-  it.each(styles)('is told the same by files whose results have %s', nightly, async (style) => {
-    const references = await stage.open(story);
-    const told = getSentences(await playWhole(references, 3));
-    const own = Object.fromEntries(
-      references.parts.map((id) => [id, restyle(getExercise(id), style)]),
-    );
-    expect(getSentences(await playWhole(await stage.open(story, own), 3))).toEqual(told);
-  });
+  it.each(styles)(
+    'has the same narration with solutions whose results have %s',
+    nightly,
+    async (style) => {
+      const references = await harness.open(story);
+      const expected = getSentences(await playToEnd(references, 3));
+      const restyled = Object.fromEntries(
+        references.parts.map((id) => [id, restyle(getExercise(id), style)]),
+      );
+      expect(getSentences(await playToEnd(await harness.open(story, restyled), 3))).toEqual(
+        expected,
+      );
+    },
+  );
 
-  it('fits into its picture and is the same when it is played again', nightly, async () => {
+  it('fits its picture size and replays deterministically', nightly, async () => {
     expect(await checkSimulationPlayback(story, readCatalog(courseRoot))).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import type { KeyAndCertificate } from '../servers/certificates/authority.ts';
 import type { LivingCore } from './living-core.ts';
 import type { NewRequest } from './request-queue.ts';
 
-/** One line of a watch. */
+/** One event of a watch. */
 export interface WatchLine<T> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
   readonly object: T;
@@ -13,7 +13,10 @@ export interface WatchLine<T> {
 
 const retryMs = 1000;
 
-/** The cluster's own program as a client of its apiserver. It comes in as the admin, through the same guards as everybody. */
+/**
+ * The daemon's client for its own apiserver. It acts as the admin, and goes through authentication
+ * and authorization like any other client.
+ */
 export class AdminClient {
   readonly #core: LivingCore;
   readonly #certificate: string;
@@ -23,22 +26,23 @@ export class AdminClient {
     this.#certificate = certificate;
   }
 
-  /** Carries a client's request to the core, as the admin's. */
+  /** Forwards a client's request to the core with the admin's credentials. */
   ask(request: NewRequest): Promise<CoreResponse> {
     if (!('web' in request)) return this.#core.ask(request);
     return this.#core.ask({ web: { ...request.web, clientCertificate: this.#certificate } });
   }
 
-  /** The answer's JSON. Rejects with the apiserver's message when it refuses. */
+  /** Returns the response's JSON. Rejects with the apiserver's message on an error status. */
   async get<T>(url: string, accept = 'application/json'): Promise<T> {
-    const answer = await this.#core.ask({ web: this.#request(url, accept) });
-    if (!('web' in answer)) throw new Error('failed' in answer ? answer.failed : 'no response');
-    const body = JSON.parse(answer.web.body) as T & { message?: string };
-    if (answer.web.status >= 400) throw new Error(body.message);
+    const response = await this.#core.ask({ web: this.#request(url, accept) });
+    if (!('web' in response))
+      throw new Error('failed' in response ? response.failed : 'no response');
+    const body = JSON.parse(response.web.body) as T & { message?: string };
+    if (response.web.status >= 400) throw new Error(body.message);
     return body;
   }
 
-  /** Writes an object. A refusal is an answer, too. */
+  /** Updates an object. Resolves with the response even if it's an error. */
   put(url: string, object: object): Promise<CoreResponse> {
     const { headers, ...request } = this.#request(url, 'application/json');
     const web = {
@@ -50,13 +54,13 @@ export class AdminClient {
     return this.#core.ask({ web });
   }
 
-  /** Every line of a watch, for ever: a watch that ends begins again. */
+  /** Yields watch events until `isClosed`, reopening the watch whenever it ends. */
   async *watch<T>(url: string, isClosed: () => boolean): AsyncGenerator<WatchLine<T>> {
     while (!isClosed()) {
       const web = this.#request(`${url}?watch=true`, 'application/json');
       const { pieces } = await this.#core.askStream({ web });
-      for await (const piece of pieces)
-        for (const line of piece.split('\n')) if (line) yield JSON.parse(line) as WatchLine<T>;
+      for await (const chunk of pieces)
+        for (const line of chunk.split('\n')) if (line) yield JSON.parse(line) as WatchLine<T>;
       await sleep(retryMs);
     }
   }

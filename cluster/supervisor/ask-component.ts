@@ -1,12 +1,12 @@
 import type { LivingCore } from './living-core.ts';
 
-/** Asks a component of the core. Rejects with the words of the part that threw. */
-export async function askComponent(
+/** Queries a component in the core. Rejects with the component's error message if it throws. */
+export async function queryComponent(
   core: Pick<LivingCore, 'ask'>,
   to: string,
   about: unknown,
 ): Promise<unknown> {
-  const answer = await core.ask({ question: { to, about } });
-  if ('told' in answer) return answer.told;
-  throw new Error('failed' in answer ? answer.failed : 'no response');
+  const response = await core.ask({ question: { to, about } });
+  if ('told' in response) return response.told;
+  throw new Error('failed' in response ? response.failed : 'no response');
 }

@@ -5,28 +5,36 @@ import type {
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from './request-queue.ts';
 
-/** Asks a program outside of the cluster. Never rejects: that there is no answer is an answer, too. */
-export type CallOutside = (call: ExternalCall) => Promise<ExternalResponse>;
+/**
+ * Calls a server outside the core, such as a webhook. Never rejects: a failure is returned as a
+ * response.
+ */
+export type CallExternal = (call: ExternalCall) => Promise<ExternalResponse>;
 
-/** More questions than any number of webhooks has for one request. */
-const mostCalls = 200;
+/** More than any realistic number of webhook calls for one request. */
+const maxExternalCalls = 200;
 
-/** Sends a request as often as it needs answers from outside. Others go on meanwhile. */
-export async function awaitOutside<Result>(
+/**
+ * Sends a request to the core. Whenever the core needs external calls, makes them and resends the
+ * request with their responses. Other requests proceed in the meantime.
+ */
+export async function sendWithExternalCalls<Result>(
   request: NewRequest,
-  callOutside: CallOutside | undefined,
-  ask: (request: NewRequest) => Promise<{ readonly answer: CoreResponse; readonly result: Result }>,
+  callExternal: CallExternal | undefined,
+  send: (
+    request: NewRequest,
+  ) => Promise<{ readonly response: CoreResponse; readonly result: Result }>,
 ): Promise<Result> {
   const externalResponses: ExternalResponse[] = [];
   for (;;) {
-    const more = externalResponses.length > 0 ? { ...request, externalResponses } : request;
-    const { answer, result } = await ask(more as NewRequest);
-    if (!('awaits' in answer) || !callOutside || externalResponses.length >= mostCalls)
+    const attempt = externalResponses.length > 0 ? { ...request, externalResponses } : request;
+    const { response, result } = await send(attempt as NewRequest);
+    if (!('awaits' in response) || !callExternal || externalResponses.length >= maxExternalCalls)
       return result;
-    const hear = async (call: ExternalCall) => ({
-      ...(await callOutside(call)),
+    const perform = async (call: ExternalCall) => ({
+      ...(await callExternal(call)),
       identity: call.identity,
     });
-    externalResponses.push(...(await Promise.all(answer.awaits.map(hear))));
+    externalResponses.push(...(await Promise.all(response.awaits.map(perform))));
   }
 }

@@ -1,57 +1,69 @@
 import type { WebCall } from '../kubernetes/live/exchange.ts';
-import { flowControl, newRequests } from './blamed-parts.ts';
+import { flowControlTurn, newRequestsTurn } from './blamed-parts.ts';
 import type { RequestQueue, Waiting } from './request-queue.ts';
 import type { Suspects } from './suspects.ts';
 
-/** So many requests are sent whole. The others are announced, so that flow control decides their order and not this program. */
-const [mostRequests, mostAnnounced] = [64, 2048];
+/**
+ * Up to `maxRequests` requests are sent in full. The rest are only announced, so that flow control
+ * decides their order instead of the supervisor.
+ */
+const [maxRequests, maxAnnounced] = [64, 2048];
 
-/** What the core does in one exchange. */
+/** The work for one exchange, which is one round trip to the core. */
 export interface Work {
   readonly waiting: readonly Waiting[];
   readonly announced?: readonly WebCall[];
   readonly turns: readonly string[];
-  /** Who has a turn out of order, because requests need seats. */
+  /**
+   * A pseudo-component that gets a turn out of order, because requests are waiting for flow control
+   * seats.
+   */
   readonly extraTurn?: string;
 }
 
-/** Cuts the work into exchanges: as much as possible at once, or one thing after the other while somebody is suspected. */
-export class Batches {
+/**
+ * Splits work into exchanges: as much as possible at once, or one item at a time while a failure is
+ * being isolated.
+ */
+export class Batcher {
   readonly #requests: RequestQueue;
-  readonly #suspects: Suspects;
-  #wasTurn = false;
+  readonly #isolator: Suspects;
+  #lastWasTurn = false;
   #extraTurn: string | undefined;
 
-  constructor(requests: RequestQueue, suspects: Suspects) {
+  constructor(requests: RequestQueue, isolator: Suspects) {
     this.#requests = requests;
-    this.#suspects = suspects;
+    this.#isolator = isolator;
   }
 
-  /** Takes the turns that it gives out of `turnsLeft`. */
+  /** Returns the next batch, and removes its turns from `turnsLeft`. */
   next(turnsLeft: string[]): Work {
     const requests = this.#requests;
-    if (!this.#suspects.isCareful) {
-      const waiting = requests.take(mostRequests);
-      return { waiting, announced: requests.announce(mostAnnounced), turns: turnsLeft.splice(0) };
+    if (!this.#isolator.isCareful) {
+      const waiting = requests.take(maxRequests);
+      return { waiting, announced: requests.announce(maxAnnounced), turns: turnsLeft.splice(0) };
     }
     const extraTurn = this.#findExtraTurn();
     this.#extraTurn = extraTurn;
     if (extraTurn) {
-      const announced = extraTurn === newRequests ? requests.announce(mostAnnounced) : [];
+      const announced = extraTurn === newRequestsTurn ? requests.announce(maxAnnounced) : [];
       return { waiting: [], announced, turns: [], extraTurn };
     }
-    // In turn, or clients that never rest would keep all components from their work.
-    this.#wasTurn = turnsLeft.length > 0 && (requests.isEmpty || !this.#wasTurn);
-    return this.#wasTurn
+    // Alternate between requests and turns, or busy clients would starve the components.
+    this.#lastWasTurn = turnsLeft.length > 0 && (requests.isEmpty || !this.#lastWasTurn);
+    return this.#lastWasTurn
       ? { waiting: [], turns: turnsLeft.splice(0, 1) }
       : { waiting: requests.take(1), turns: [] };
   }
 
-  /** Between two other exchanges, each has at most one. After a loss on new requests, they come one by one for a while. */
+  /**
+   * Each pseudo-component gets at most one extra turn between two regular exchanges. If announcing
+   * new requests crashed the core, they're sent one at a time for a while.
+   */
   #findExtraTurn(): string | undefined {
     const { isHolding, isCrowded } = this.#requests;
-    if (!this.#extraTurn && isCrowded && this.#suspects.allowed([newRequests]).length > 0)
-      return newRequests;
-    return isHolding && this.#extraTurn !== flowControl ? flowControl : undefined;
+    if (!this.#extraTurn && isCrowded && this.#isolator.allowed([newRequestsTurn]).length > 0)
+      return newRequestsTurn;
+    return isHolding && this.#extraTurn !== flowControlTurn ? flowControlTurn : undefined;
   }
 }

@@ -1,27 +1,34 @@
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 
-/** Who has a turn when answers that go on are read: the watches of all clients. */
-export const watches = 'open watches';
+/** The pseudo-component whose turn it is while all clients' watches are read. */
+export const watchesTurn = 'open watches';
 
-/** Who has a turn when the apiserver only finds out who asks for what. No file is blamed: the requests then come one by one. */
-export const newRequests = 'new requests';
+/**
+ * The pseudo-component whose turn it is while the apiserver only identifies new requests. A crash
+ * here blames no file: the requests are then sent one at a time.
+ */
+export const newRequestsTurn = 'new requests';
 
-/** Who has a turn when requests and renewals only join the queues, and seats are given out. */
-export const flowControl = 'flow control';
+/**
+ * The pseudo-component whose turn it is while requests and lease renewals are queued and seats are
+ * assigned.
+ */
+export const flowControlTurn = 'flow control';
 
-/** What can be lost there, the most probable first. */
+/** The parts that can crash the core while watches are read, most likely first. */
 const watchParts = ['etcd/watch', 'apiserver/registry'];
 
 /**
- * The exercises whose files stopped the cluster, if this one had a turn or a question then. `own` are the learner's. Nobody can live
- * with a part that stops everybody: the course's own take their places until the learner saves others.
+ * Returns the exercises to blame if the core crashed during this component's turn or query. Such a
+ * part would stop the whole cluster, so the reference solution replaces it until the learner saves
+ * a new version.
  */
 export function findBlamedParts(
   name: string | undefined,
   components: readonly ComponentParts[],
-  own: readonly string[],
+  learnerIds: readonly string[],
 ): readonly string[] {
-  if (name === flowControl) return ['apiserver/flow-control'];
-  if (name === watches) return watchParts.filter((id) => own.includes(id)).slice(0, 1);
+  if (name === flowControlTurn) return ['apiserver/flow-control'];
+  if (name === watchesTurn) return watchParts.filter((id) => learnerIds.includes(id)).slice(0, 1);
   return components.find((each) => each.name === name)?.parts ?? [];
 }

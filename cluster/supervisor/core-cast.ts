@@ -9,42 +9,50 @@ import { loadReferenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
 import type { TakenFiles } from './taken-files.ts';
 
-/** Whose files a cluster is made of. */
-export interface CastRequest {
+/** Selects the files that a cluster runs. */
+export interface CoreBundleOptions {
   /** The exercises that the cluster needs. */
   readonly exercises: readonly Exercise[];
-  /** Those of them whose files are the learner's. */
-  readonly own: readonly string[];
+  /** The exercises that use the learner's file instead of the reference solution. */
+  readonly learnerIds: readonly string[];
   readonly files: TakenFiles;
-  /** The code of a Mistake that a goal plants. */
+  /** The source code of a Mistake that a goal injects. */
   readonly mistake?: string | undefined;
 }
 
-/** The files of a cluster's core, as its process asks for them. */
-export interface CoreCast {
-  /** The program that binds the parts together. */
-  readonly stage: string;
-  /** What it asks for by computed names. For a box that must get all files beforehand. */
+/** The modules of a cluster's core, which its process loads on demand. */
+export interface CoreBundle {
+  /** The source of the entry module, which wires the parts together. */
+  readonly entryCode: string;
+  /**
+   * The modules that the entry module requires by computed name, for sandboxes that need all files
+   * up front.
+   */
   readonly parts?: readonly string[];
   readonly module: (from: string, specifier: string) => Promise<ModuleResponse>;
-  /** Where in the learner's own lines a stack leads. */
-  readonly place: (stack: string) => SourceLocation | null;
+  /** Maps a stack trace to a line in the learner's files. */
+  readonly locate: (stack: string) => SourceLocation | null;
 }
 
-/** The name of the program that binds the parts together. No learner's file can have it: they end in `.ts`. */
-export const stageFile = 'stage.js';
+/**
+ * The entry module's file name. It can't collide with a learner's file, because those end in `.ts`.
+ */
+export const entryFile = 'stage.js';
 
-const stackChars = 16_384;
+const maxStackChars = 16_384;
 
-/** Reads every part. Throws SubmissionProblem for a learner's file that is no TypeScript. */
-export async function castCore(
+/**
+ * Reads every part into a bundle. Throws SubmissionProblem if a learner's file isn't valid
+ * TypeScript.
+ */
+export async function buildCoreBundle(
   core: string,
-  { exercises, own, files, mistake }: CastRequest,
-): Promise<CoreCast> {
+  { exercises, learnerIds, files, mistake }: CoreBundleOptions,
+): Promise<CoreBundle> {
   const parts = new Map<string, EntryFile>();
   const readers = new Map<string, Submission>();
   for (const exercise of exercises) {
-    if (!own.includes(exercise.id)) {
+    if (!learnerIds.includes(exercise.id)) {
       parts.set(exercise.id, await readReference(exercise));
       continue;
     }
@@ -53,21 +61,22 @@ export async function castCore(
     readers.set(entry.file, submission);
   }
   return {
-    stage: makeStageCode(exercises, own, mistake),
+    entryCode: generateEntryCode(exercises, learnerIds, mistake),
     parts: [...parts.keys()],
     async module(from, specifier) {
-      if (from === stageFile && (specifier === 'expressions' || specifier === 'yaml'))
+      if (from === entryFile && (specifier === 'expressions' || specifier === 'yaml'))
         return { file: `${specifier}.js`, code: await readCoreCode(specifier) };
-      if (from === stageFile)
+      if (from === entryFile)
         return specifier === 'core' ? { file: 'core.js', code: core } : parts.get(specifier)!;
       const reader = readers.get(from);
       if (!reader) return { refused: `${from} can import only course/kit` };
-      const answer = await reader.importModule(from, specifier);
-      // What several parts import is one module for all of them, and the first one has read it.
-      if ('file' in answer && !readers.has(answer.file)) readers.set(answer.file, reader);
-      return answer;
+      const response = await reader.importModule(from, specifier);
+      // A file that several parts import is a single shared module, owned by the first part to read
+      // it.
+      if ('file' in response && !readers.has(response.file)) readers.set(response.file, reader);
+      return response;
     },
-    place: (stack) => findPlace(stack, new Set(readers.values())),
+    locate: (stack) => locateInSubmissions(stack, new Set(readers.values())),
   };
 }
 
@@ -75,20 +84,23 @@ async function readReference(exercise: Exercise): Promise<EntryFile> {
   return { file: `reference/${exercise.id}.js`, code: await loadReferenceCode(exercise) };
 }
 
-/** A stack can lead through the files of several parts. The first line counts. */
-function findPlace(stack: string, submissions: ReadonlySet<Submission>): SourceLocation | null {
-  for (const line of stack.slice(0, stackChars).split('\n'))
+/** A stack may pass through several parts' files. The topmost frame wins. */
+function locateInSubmissions(
+  stack: string,
+  submissions: ReadonlySet<Submission>,
+): SourceLocation | null {
+  for (const line of stack.slice(0, maxStackChars).split('\n'))
     for (const submission of submissions) {
-      const place = submission.locate(line);
-      if (place) return place;
+      const location = submission.locate(line);
+      if (location) return location;
     }
   return null;
 }
 
-/** A part that cannot be loaded is named. */
-function makeStageCode(
+/** Generates the entry module. If a part fails to load, the error names it. */
+function generateEntryCode(
   exercises: readonly Exercise[],
-  own: readonly string[],
+  learnerIds: readonly string[],
   mistake = 'undefined',
 ): string {
   const ids = JSON.stringify(exercises.map(({ id }) => id));
@@ -101,5 +113,5 @@ function makeStageCode(
     Object.assign(exports, makeStage(parts, {
       loadExpressions: () => require('expressions').expressions,
       loadYaml: () => require('yaml').yaml,
-    }, ${JSON.stringify(own)}, ${mistake}));`;
+    }, ${JSON.stringify(learnerIds)}, ${mistake}));`;
 }

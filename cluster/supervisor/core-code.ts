@@ -3,14 +3,20 @@ import { join } from 'node:path';
 import { type Bundle, bundleSource, isUpToDate, readBuilt } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 
-/** A program that runs in the core's process: its source, and where the build puts it, relative to the course. */
+/**
+ * A program that runs in the core's process: its source file and its build output, relative to the
+ * course's root.
+ */
 interface CoreProgram {
-  /** A package ships without it. */
+  /** Not included in the published package. */
   readonly source: string;
   readonly built: string;
 }
 
-/** The core without its parts, the scheduler for a real cluster, and what is loaded only when somebody uses it: the language of expressions, a reader of YAML. */
+/**
+ * The core without its parts, the scheduler for a real cluster, and two lazily loaded modules: CEL
+ * and the YAML parser.
+ */
 export const corePrograms = {
   core: {
     source: join('cluster', 'kubernetes', 'live', 'stage.ts'),
@@ -30,7 +36,7 @@ export const corePrograms = {
   },
 } satisfies Readonly<Record<string, CoreProgram>>;
 
-/** A program as CommonJS that asks for nothing but the kit. */
+/** Returns a program as CommonJS that imports only the kit. */
 export async function readCoreCode(name: keyof typeof corePrograms = 'core'): Promise<string> {
   const { source, built: path } = corePrograms[name];
   const built = readBuilt<Pick<Bundle, 'code' | 'inputs'>>(path);
@@ -38,13 +44,13 @@ export async function readCoreCode(name: keyof typeof corePrograms = 'core'): Pr
   return isCurrent ? built.code : (await compileCore(join(courseRoot, source))).code;
 }
 
-/** The core's process has no modules of Node.js. */
-const forBrowsers = { yaml: './node_modules/yaml/browser/index.js' };
+/** The core's process has no Node.js modules. */
+const browserAliases = { yaml: './node_modules/yaml/browser/index.js' };
 
-/** Compiles a program and everything of the course that it imports, but the kit. */
+/** Bundles a program with everything that it imports from the course, except the kit. */
 export function compileCore(source: string): Promise<Bundle> {
   return bundleSource(source, ['course/kit', '#exercise/*'], {
-    aliases: forBrowsers,
+    aliases: browserAliases,
     minify: true,
   });
 }

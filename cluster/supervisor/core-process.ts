@@ -17,7 +17,7 @@ import {
 import type { JoinedSchedulerOptions, Turn } from '../kubernetes/joined/turn.ts';
 import type { CoreInput, CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts, LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import { type CoreCast, stageFile } from './core-cast.ts';
+import { type CoreBundle, entryFile } from './core-cast.ts';
 import { cutLines } from './cut-lines.ts';
 import { FrameStream } from './frame-stream.ts';
 import { loseInTime } from './patience.ts';
@@ -63,7 +63,7 @@ export class CoreProcess {
   readonly gone: Promise<void>;
   readonly #child: ChildProcess;
   readonly #frames: FrameStream;
-  readonly cast: CoreCast;
+  readonly cast: CoreBundle;
   /** Who has turns in it. */
   components: readonly ComponentParts[] = [];
   /** For how long its last exchange has kept the processor busy, in milliseconds; 0 for a moment. */
@@ -75,7 +75,7 @@ export class CoreProcess {
 
   readonly #door: DebugPort | undefined;
 
-  private constructor(cast: CoreCast, door: DebugPort | undefined) {
+  private constructor(cast: CoreBundle, door: DebugPort | undefined) {
     this.cast = cast;
     this.#door = door;
     this.#child = spawnCore(door !== undefined);
@@ -96,7 +96,7 @@ export class CoreProcess {
    * part that does not load, and CoreLost. With a `door`, debuggers can reach it once it has been told to `letIn`.
    */
   static async start(
-    cast: CoreCast,
+    cast: CoreBundle,
     beginning: LiveClusterOptions,
     {
       patience = 1,
@@ -119,7 +119,7 @@ export class CoreProcess {
 
   /** Starts a scheduler for a real cluster. The box stands still while `serve` answers a call. Throws as `start` does. */
   static async join(
-    cast: CoreCast,
+    cast: CoreBundle,
     beginning: JoinedSchedulerOptions,
     serve: Serve,
   ): Promise<CoreProcess> {
@@ -158,7 +158,7 @@ export class CoreProcess {
   async #load(): Promise<void> {
     await this.#wait(startFactor);
     const loading = this.#wait(startFactor);
-    this.#frames.send({ do: 'load', file: stageFile, code: this.cast.stage });
+    this.#frames.send({ do: 'load', file: entryFile, code: this.cast.entryCode });
     readReply(await loading);
   }
 

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { DebugPort } from '../../grader/hosting.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import type { CoreCast } from './core-cast.ts';
+import type { CoreBundle } from './core-cast.ts';
 import { CoreProcess } from './core-process.ts';
 import { GrowingState } from './growing-state.ts';
 import { clusterNow } from './steady-clock.ts';
@@ -15,7 +15,7 @@ export interface StartSettings {
     'now' | 'seed' | 'saved' | 'runtimeStates' | 'rebooted'
   >;
   /** Gives the parts, with these of the learner's. */
-  readonly castOf: (own: readonly string[]) => Promise<CoreCast>;
+  readonly castOf: (own: readonly string[]) => Promise<CoreBundle>;
   /** Where debuggers come in, if they may. */
   readonly door?: DebugPort | undefined;
   /** The exercises whose files are the learner's. */
@@ -36,7 +36,7 @@ export class CoreStarter {
   readonly #tellFault: TellFault;
   #own: readonly string[];
   /** The parts that run. A file that was saved since is not among them. */
-  #cast: CoreCast | undefined;
+  #cast: CoreBundle | undefined;
   #hasLived = false;
 
   /** `books` are those of the containers, and change while the core lives. */
@@ -91,7 +91,7 @@ export class CoreStarter {
   }
 
   /** A state that is damaged is mended first. */
-  async #startProcess(cast: CoreCast): Promise<CoreProcess> {
+  async #startProcess(cast: CoreBundle): Promise<CoreProcess> {
     try {
       return await this.#begin(cast);
     } catch (error) {
@@ -102,7 +102,7 @@ export class CoreStarter {
     }
   }
 
-  async #begin(cast: CoreCast): Promise<CoreProcess> {
+  async #begin(cast: CoreBundle): Promise<CoreProcess> {
     const beginning = {
       ...this.#settings.beginning,
       now: clusterNow(),

@@ -5,10 +5,10 @@ import type { CoreInput, CoreOutput, Interference } from '../kubernetes/live/exc
 import { formatCoreRequest, getTargetComponent } from '../kubernetes/live/format-core-request.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
-import { awaitOutside, type CallOutside } from './await-outside.ts';
-import { Batches, type Work } from './batches.ts';
-import { findBlamedParts, flowControl, newRequests, watches } from './blamed-parts.ts';
-import type { CoreCast } from './core-cast.ts';
+import { type CallExternal, sendWithExternalCalls } from './await-outside.ts';
+import { Batcher, type Work } from './batches.ts';
+import { findBlamedParts, flowControlTurn, newRequestsTurn, watchesTurn } from './blamed-parts.ts';
+import type { CoreBundle } from './core-cast.ts';
 import { CoreLost, type CoreProcess } from './core-process.ts';
 import { CoreStarter, type StartSettings } from './core-starter.ts';
 import { type NewRequest, RequestQueue, type StreamedAnswer } from './request-queue.ts';
@@ -20,7 +20,7 @@ import { Suspects } from './suspects.ts';
 export interface CoreSettings extends StartSettings {
   readonly books: BookFile;
   /** Asks programs outside of the cluster. Absent: there are none. */
-  readonly callOutside?: CallOutside;
+  readonly callOutside?: CallExternal;
 }
 
 /** Hears what the core tells. */
@@ -40,9 +40,9 @@ const retryMs = 1000;
 
 /** The components that answer for turns which are not their own. */
 const homes: Readonly<Record<string, string>> = {
-  [watches]: 'etcd',
-  [newRequests]: 'apiserver',
-  [flowControl]: 'apiserver',
+  [watchesTurn]: 'etcd',
+  [newRequestsTurn]: 'apiserver',
+  [flowControlTurn]: 'apiserver',
 };
 
 /** What goes into one exchange. */
@@ -59,7 +59,7 @@ export class LivingCore {
   readonly #listener: CoreListener;
   readonly #requests = new RequestQueue(() => this.#wake?.());
   readonly #suspects = new Suspects();
-  readonly #batches = new Batches(this.#requests, this.#suspects);
+  readonly #batches = new Batcher(this.#requests, this.#suspects);
   readonly #books: Record<string, string>;
   readonly #starter: CoreStarter;
   /** The last thing that was done to each component, member and node. Each new core hears it again. */
@@ -128,23 +128,23 @@ export class LivingCore {
   }
 
   /** Where in the learner's own lines a stack leads. */
-  place(stack: string): ReturnType<CoreCast['place']> {
-    return this.#process.cast.place(stack);
+  place(stack: string): ReturnType<CoreBundle['locate']> {
+    return this.#process.cast.locate(stack);
   }
 
   ask(request: NewRequest): ReturnType<RequestQueue['ask']> {
     const { callOutside } = this.#settings;
-    return awaitOutside(request, callOutside, async (each) => {
-      const answer = await this.#requests.ask(each);
-      return { answer, result: answer };
+    return sendWithExternalCalls(request, callOutside, async (each) => {
+      const response = await this.#requests.ask(each);
+      return { response, result: response };
     });
   }
 
   askStream(request: NewRequest): Promise<StreamedAnswer> {
     const { callOutside } = this.#settings;
-    return awaitOutside(request, callOutside, async (each) => {
+    return sendWithExternalCalls(request, callOutside, async (each) => {
       const result = await this.#requests.askStream(each);
-      return { answer: result.answer, result };
+      return { response: result.answer, result };
     });
   }
 
@@ -217,7 +217,7 @@ export class LivingCore {
     const names = this.components.map(({ name }) => name);
     if (this.#turnsLeft.length === 0 && clusterNow() >= this.#turnAt)
       // Flow control never has to wait, because no lease is renewed without it.
-      this.#turnsLeft = [...this.#suspects.allowed([watches, ...names]), flowControl];
+      this.#turnsLeft = [...this.#suspects.allowed([watchesTurn, ...names]), flowControlTurn];
     const news = this.#news;
     this.#news = {};
     return { ...this.#batches.next(this.#turnsLeft), news };
@@ -230,7 +230,7 @@ export class LivingCore {
     this.#usage = [];
     const hasTurn = (name: string) =>
       !this.#suspects.isCareful || name === extraTurn || turns.includes(name);
-    const others = { streams: hasTurn(watches), dispatches: hasTurn(flowControl) };
+    const others = { streams: hasTurn(watchesTurn), dispatches: hasTurn(flowControlTurn) };
     return {
       now: clusterNow(),
       requests,

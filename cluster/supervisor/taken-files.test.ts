@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { castCore, stageFile } from './core-cast.ts';
+import { buildCoreBundle, entryFile } from './core-cast.ts';
 import { TakenFiles } from './taken-files.ts';
 
 const exercises = readCatalog(courseRoot).filter(({ id }) =>
@@ -27,8 +27,8 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 async function readPart(id: string): Promise<string> {
-  const { module } = await castCore('', { exercises, own, files });
-  const answer = await module(stageFile, id);
+  const { module } = await buildCoreBundle('', { exercises, learnerIds: own, files });
+  const answer = await module(entryFile, id);
   return 'code' in answer ? answer.code : JSON.stringify(answer);
 }
 
@@ -54,7 +54,7 @@ it('when the cluster does not start with a new file, it keeps the one before', a
 });
 
 it('each part imports the files beside it', async () => {
-  const { module } = await castCore('', { exercises, own, files });
+  const { module } = await buildCoreBundle('', { exercises, learnerIds: own, files });
   for (const { file } of exercises)
     expect(await module(file, './more.ts')).toMatchObject({
       file: file.replace(/[^/]+$/, 'more.ts'),

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { course } from '../../bin/testing/course-process.ts';
-import { storyOf } from '../../cluster/index.ts';
+import { getStoryOwner } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
 import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { splitCases } from '../support/nightly.ts';
 
 const catalog = readCatalog(courseRoot);
-const parts = listSimulationParts(storyOf(courseRoot).id);
+const parts = listSimulationParts(getStoryOwner(courseRoot).id);
 
 /**
  * A named mutant of an exercise: a learner's mistake. Each costs a quarter of a minute. The story's transactions have one

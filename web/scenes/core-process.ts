@@ -1,7 +1,7 @@
 // Stands for cluster/supervisor/core-process.ts.
 
 import type { CoreInput, CoreOutput, LiveClusterOptions } from '../../cluster/browser.ts';
-import { type CoreCast, stageFile } from '../../cluster/browser.ts';
+import { type CoreBundle, entryFile } from '../../cluster/browser.ts';
 import { FreshWorker } from '../grading/fresh-worker.ts';
 import { readImports } from '../grading/read-imports.ts';
 import type { CoreOrder } from '../worker/protocol.ts';
@@ -14,10 +14,10 @@ const timeLimitMs = 8000;
 export class CoreProcess {
   readonly #worker = FreshWorker.take();
 
-  static async start(cast: CoreCast, beginning: LiveClusterOptions): Promise<CoreProcess> {
+  static async start(cast: CoreBundle, beginning: LiveClusterOptions): Promise<CoreProcess> {
     const named = (cast.parts ?? []).map((id) => `require('${id}')`).join();
-    const imports = await readImports({ file: stageFile, code: cast.stage + named }, cast);
-    const load = { entry: { file: stageFile, code: cast.stage }, imports, timeLimitMs };
+    const imports = await readImports({ file: entryFile, code: cast.entryCode + named }, cast);
+    const load = { entry: { file: entryFile, code: cast.entryCode }, imports, timeLimitMs };
     const core = new CoreProcess();
     try {
       await core.#run({ command: 'begin', text: JSON.stringify(beginning), load });

@@ -1,4 +1,4 @@
-import { storyOf } from '../../../cluster/index.ts';
+import { getStoryOwner } from '../../../cluster/index.ts';
 import {
   courseRoot,
   listSimulationParts,
@@ -12,7 +12,7 @@ import type { LearnerDesk } from './learner-desk.ts';
 export function simulatorPort(
   desk: Pick<LearnerDesk, 'course' | 'exercise' | 'path'>,
 ): SimulatorPort {
-  const story = storyOf(courseRoot);
+  const story = getStoryOwner(courseRoot);
   return {
     parts: listSimulationParts,
     open: async (id, exercises) => {

@@ -1,4 +1,4 @@
-import { storyOf } from '../../../cluster/index.ts';
+import { getStoryOwner } from '../../../cluster/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
 import {
   courseRoot,
@@ -31,7 +31,7 @@ export async function playStory(
   chapters = Number.POSITIVE_INFINITY,
 ): Promise<PlayedStory> {
   const player = await openSimulation({
-    owner: storyOf(courseRoot),
+    owner: getStoryOwner(courseRoot),
     catalog,
     ...(root !== null && own.length > 0 && { own: { root, exercises: own } }),
   });

@@ -1,6 +1,6 @@
 import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluster.ts';
 import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
-import type { Reachable } from '../../servers/services/service-listener.ts';
+import type { HostEndpoint } from '../../servers/services/service-listener.ts';
 import type { NewRequest } from '../../supervisor/request-queue.ts';
 import type { ClusterView } from './cluster-view.ts';
 
@@ -27,7 +27,7 @@ export type ControlRequest =
 export interface ControlResponses {
   view: ClusterView;
   follow: ClusterView;
-  places: readonly Reachable[];
+  places: readonly HostEndpoint[];
   interfere: null;
   get: unknown;
   request: CoreResponse;

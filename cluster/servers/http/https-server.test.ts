@@ -9,7 +9,7 @@ import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { createCertificates } from '../certificates/certificates.ts';
 import { type HttpsServer, openHttpsServer } from './https-server.ts';
 import type { HttpReply } from './send-reply.ts';
-import { ask, askFully, certificates, keepAlive } from './testing/ask.ts';
+import { certificates, createKeepAliveAgent, sendAndRead, sendRequest } from './testing/ask.ts';
 
 let server: HttpsServer;
 afterEach(() => {
@@ -23,12 +23,12 @@ async function open(
   handler: (request: WebRequest) => HttpReply | Promise<HttpReply>,
   port?: number,
 ): Promise<number> {
-  const options = { certificates, answer: async (request: WebRequest) => handler(request) };
+  const options = { certificates, handle: async (request: WebRequest) => handler(request) };
   server = await openHttpsServer({
     ...options,
     ...(port && { port }),
     dial: () => Promise.reject(new Error('there is no Pod')),
-    machineOf: () => undefined,
+    getMachine: () => undefined,
   });
   return server.port;
 }
@@ -42,7 +42,7 @@ describe('a request', () => {
       seen = request;
       return { status: 201, headers: { warning: '299 - "zoë"' }, body: '{"name":"zoë"}' };
     });
-    const response = await askFully(port, '/api/v1/pods?limit=5', {
+    const response = await sendAndRead(port, '/api/v1/pods?limit=5', {
       method: 'POST',
       headers: { accept: ['a', 'b'], 'X-Thing': '1' },
       body: Buffer.from([0, 255, 107]),
@@ -60,11 +60,11 @@ describe('a request', () => {
       ok(parseCertificate(clientCertificate ?? '').commonName),
     );
     const { certificate: cert, key } = certificates.admin;
-    const first = await ask(port, '/', { cert, key, agent: false });
+    const first = await sendRequest(port, '/', { cert, key, agent: false });
     const socket = first.socket as TLSSocket;
     const session = socket.getSession() ?? (await once(socket, 'session'))[0];
     first.resume();
-    const second = await ask(port, '/', { cert, key, session, agent: false });
+    const second = await sendRequest(port, '/', { cert, key, session, agent: false });
     expect((second.socket as TLSSocket).isSessionReused()).toBe(true);
     expect(await text(second)).toBe('admin');
   });
@@ -72,15 +72,15 @@ describe('a request', () => {
   it('may use a certificate from any CA, because authentication happens later', async () => {
     const port = await open(({ clientCertificate }) => ok(clientCertificate ?? 'none'));
     const { certificate: cert, key } = createCertificates(Date.now()).admin;
-    expect((await askFully(port, '/', { cert, key })).body).toBe(cert);
+    expect((await sendAndRead(port, '/', { cert, key })).body).toBe(cert);
   });
 
   it('over 3 MB is rejected, and the connection stays usable', async () => {
     const port = await open(({ body }) => ok(`${body.length}`));
-    const agent = keepAlive();
+    const agent = createKeepAliveAgent();
     const limit = 3 * 1024 * 1024;
     const send = (length: number) =>
-      askFully(port, '/', { agent, method: 'POST', body: 'x'.repeat(length) });
+      sendAndRead(port, '/', { agent, method: 'POST', body: 'x'.repeat(length) });
     expect(await send(limit)).toMatchObject({ status: 200, body: `${limit}` });
     const rejection = await send(limit + 1);
     expect(rejection.status).toBe(413);
@@ -97,7 +97,7 @@ describe('a request', () => {
     const port = await open(() => {
       throw new Error('the box has ended');
     });
-    const { status, body } = await askFully(port, '/');
+    const { status, body } = await sendAndRead(port, '/');
     expect(status).toBe(500);
     expect(JSON.parse(body).message).toBe('Internal error occurred: the box has ended');
   });
@@ -111,9 +111,9 @@ describe('a request', () => {
       if (url === '/slow') await held;
       return ok(url);
     });
-    const slow = askFully(port, '/slow');
+    const slow = sendAndRead(port, '/slow');
     const quick = await Promise.all(
-      Array.from({ length: 50 }, (_, at) => askFully(port, `/${at}`)),
+      Array.from({ length: 50 }, (_, at) => sendAndRead(port, `/${at}`)),
     );
     expect(quick.map(({ body }) => body)).toEqual(quick.map((_, at) => `/${at}`));
     release();
@@ -151,7 +151,7 @@ describe('a watch', () => {
   const start = async () => {
     const watch = new FakeWatch();
     const port = await open(() => ({ ...ok(''), pieces: watch }));
-    return { watch, answer: await ask(port, '/') };
+    return { watch, answer: await sendRequest(port, '/') };
   };
 
   it('sends its headers immediately, and each chunk as it arrives', async () => {
@@ -203,7 +203,7 @@ describe('a watch', () => {
       for (; produced < 300; produced++) yield 'x'.repeat(100_000);
     }
     const port = await open(() => ({ ...ok(''), pieces: pieces() }));
-    const response = await ask(port, '/');
+    const response = await sendRequest(port, '/');
     await new Promise((resolve) => setTimeout(resolve, 200));
     expect(produced).toBeLessThan(200);
     let size = 0;
@@ -214,8 +214,8 @@ describe('a watch', () => {
 
 it('closes promptly, even with idle and silent connections', async () => {
   const port = await open(() => ok(''));
-  const agent = keepAlive();
-  await askFully(port, '/', { agent });
+  const agent = createKeepAliveAgent();
+  await sendAndRead(port, '/', { agent });
   const silent = connect({ port, host: '127.0.0.1' }).on('error', () => {});
   await once(silent, 'connect');
   stopTimers();

@@ -13,9 +13,9 @@ import { connectContainer, isWebSocket, sendLog, type Upgrade } from './upgrade.
 
 /** The request handler, plus the access to machines and Pods that its replies may need. */
 export interface ServerContext {
-  answer(request: WebRequest): Promise<HttpReply>;
+  handle(request: WebRequest): Promise<HttpReply>;
   /** Returns a node's machine, or undefined if it's unreachable. */
-  machineOf(node: string): Machine | undefined;
+  getMachine(node: string): Machine | undefined;
   /** Connects to a Pod. */
   dial(address: string, port: number): Promise<Duplex>;
   readonly openStreams: OpenStreams;
@@ -29,7 +29,7 @@ export async function serve(
 ): Promise<void> {
   try {
     const webRequest = await readRequest(request);
-    const reply = await context.answer(webRequest);
+    const reply = await context.handle(webRequest);
     if (reply.connect?.to !== 'page') await send(response, reply, context);
     else {
       const { method, headers } = request;
@@ -49,7 +49,7 @@ export async function serveUpgrade(upgrade: Upgrade, context: ServerContext): Pr
   // Buffers a plain HTTP response until `respondOn` gives it the socket.
   const response = new ServerResponse(request);
   try {
-    const reply = await context.answer(readHead(request));
+    const reply = await context.handle(readHead(request));
     const { connect } = reply;
     if (connect && connect.to !== 'log' && connect.to !== 'page') {
       connectContainer(upgrade, connect, requireMachine(connect, context));
@@ -81,7 +81,7 @@ async function send(
 
 function requireMachine(
   { at }: Exclude<PodConnection, ProxyConnection>,
-  { machineOf: getMachine }: ServerContext,
+  { getMachine }: ServerContext,
 ): Machine {
   const machine = getMachine(at.node);
   if (machine) return machine;

@@ -11,24 +11,27 @@ import { ServiceListeners } from './service-listeners.ts';
 const hasCurl = spawnSync('curl', ['--version']).status === 0;
 if (!hasCurl) console.warn('SKIPPED: the settings for curl, because curl is not installed');
 
-it.skipIf(!hasCurl)('curl finds a Service that has moved, and keeps its own settings', async () => {
-  const home = mkdtempSync(join(tmpdir(), 'curlrc-'));
-  const doors = new ServiceListeners(async () => {
-    const echo = new PassThrough();
-    echo.write('HTTP/1.1 200 OK\r\nContent-Length: 32\r\n\r\n');
-    return echo;
-  }, 'darwin');
-  onTestFinished(() => {
-    vi.unstubAllEnvs();
-    doors.close();
-    rmSync(home, { recursive: true });
-  });
-  vi.stubEnv('HOME', home);
-  writeFileSync(join(home, '.curlrc'), 'request = PUT\n');
-  const web = { name: 'Service default/web', address: '127.96.200.2', port: 80 };
-  const CURL_HOME = join(home, 'curl');
-  new Curlrc(CURL_HOME).update(await doors.show([web]));
-  const env = { PATH: process.env.PATH, CURL_HOME };
-  const { stdout } = await promisify(execFile)('curl', ['-s', web.address], { env });
-  expect(stdout).toBe('PUT / HTTP/1.1\r\nHost: 127.96.200');
-});
+it.skipIf(!hasCurl)(
+  "curl reaches a Service at its fallback address and keeps the user's own config",
+  async () => {
+    const home = mkdtempSync(join(tmpdir(), 'curlrc-'));
+    const listeners = new ServiceListeners(async () => {
+      const echo = new PassThrough();
+      echo.write('HTTP/1.1 200 OK\r\nContent-Length: 32\r\n\r\n');
+      return echo;
+    }, 'darwin');
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      listeners.close();
+      rmSync(home, { recursive: true });
+    });
+    vi.stubEnv('HOME', home);
+    writeFileSync(join(home, '.curlrc'), 'request = PUT\n');
+    const web = { name: 'Service default/web', address: '127.96.200.2', port: 80 };
+    const CURL_HOME = join(home, 'curl');
+    new Curlrc(CURL_HOME).update(await listeners.sync([web]));
+    const env = { PATH: process.env.PATH, CURL_HOME };
+    const { stdout } = await promisify(execFile)('curl', ['-s', web.address], { env });
+    expect(stdout).toBe('PUT / HTTP/1.1\r\nHost: 127.96.200');
+  },
+);

@@ -2,11 +2,11 @@ import type { Service, Stored } from 'course/kit';
 import type { NetworkService } from '../../runtime/network/network-types.ts';
 import type { AdminClient } from '../../supervisor/admin-client.ts';
 
-/** Tells all Services that there are, whenever one has changed. */
-export async function followServices(
+/** Watches Services, and calls `onChange` with the full list after every change. */
+export async function watchServices(
   client: AdminClient,
   isClosed: () => boolean,
-  tell: (services: readonly NetworkService[]) => void,
+  onChange: (services: readonly NetworkService[]) => void,
 ): Promise<void> {
   const services = new Map<string, NetworkService>();
   for await (const { type, object } of client.watch<Stored<Service>>(
@@ -16,11 +16,12 @@ export async function followServices(
     if (type === 'BOOKMARK' || type === 'ERROR') continue;
     const { namespace = '', name, uid } = object.metadata;
     const { clusterIP = 'None', ports = [] } = object.spec ?? {};
-    const those = (wanted: string) => ports.filter(({ protocol = 'TCP' }) => protocol === wanted);
-    const listPorts = (wanted: string) => those(wanted).map(({ port }) => port);
-    const listNodePorts = (wanted: string) =>
-      those(wanted).flatMap(({ nodePort }) => nodePort ?? []);
-    // The name server has doors of its own.
+    const portsWith = (wantedProtocol: string) =>
+      ports.filter(({ protocol = 'TCP' }) => protocol === wantedProtocol);
+    const listPorts = (wantedProtocol: string) => portsWith(wantedProtocol).map(({ port }) => port);
+    const listNodePorts = (wantedProtocol: string) =>
+      portsWith(wantedProtocol).flatMap(({ nodePort }) => nodePort ?? []);
+    // The DNS server has its own listeners.
     if (namespace === 'kube-system' && name === 'kube-dns') continue;
     if (type === 'DELETED' || clusterIP === 'None') services.delete(uid);
     else
@@ -33,6 +34,6 @@ export async function followServices(
         nodePorts: listNodePorts('TCP'),
         nodeDatagrams: listNodePorts('UDP'),
       });
-    tell([...services.values()]);
+    onChange([...services.values()]);
   }
 }

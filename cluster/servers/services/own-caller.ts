@@ -2,34 +2,37 @@ import { readFile } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { endianness } from 'node:os';
 
-/** How the kernel writes an IPv4 address that a program has used as an IPv6 one. */
-const asIpv6 = '(?:0{16}(?:FFFF0000|0000FFFF))?';
+/** The prefix that the kernel shows for an IPv4-mapped IPv6 address. */
+const ipv4MappedPrefix = '(?:0{16}(?:FFFF0000|0000FFFF))?';
 
 /**
- * Whether our own user or root has called, over an address of this computer. Only Linux tells whose a connection is; elsewhere
- * everybody is taken for ourselves.
+ * Returns true if a local connection comes from the current user or root. Only Linux reveals who
+ * owns a connection, so this is always true elsewhere.
  */
-export async function isOwnCaller({
+export async function isFromCurrentUser({
   remoteAddress = '',
   remotePort = 0,
   localAddress = '',
   localPort = 0,
 }: Socket): Promise<boolean> {
   if (process.platform !== 'linux') return true;
-  const ends = [inHex(remoteAddress, remotePort), inHex(localAddress, localPort)];
-  const [caller, called] = ends.map((end) => ` ${asIpv6}${end}`);
-  // Then come the state, queues, timers, retries, the user, a timeout and the inode.
-  const line = new RegExp(`:${caller}${called}(?: +\\S+){4} +(\\d+) +\\d+ +(\\d+)`);
+  const ends = [
+    toProcNetAddress(remoteAddress, remotePort),
+    toProcNetAddress(localAddress, localPort),
+  ];
+  const [remote, local] = ends.map((end) => ` ${ipv4MappedPrefix}${end}`);
+  // The addresses are followed by the state, queues, timers, retries, UID, timeout and inode.
+  const line = new RegExp(`:${remote}${local}(?: +\\S+){4} +(\\d+) +\\d+ +(\\d+)`);
   const tables = await Promise.all(
     ['tcp', 'tcp6'].map((table) => readFile(`/proc/net/${table}`, 'latin1').catch(() => '')),
   );
-  const [, user, inode] = line.exec(tables.join('')) ?? [];
-  // A connection that its program has closed belongs to nobody, and the kernel calls this user 0.
-  return inode !== undefined && inode !== '0' && [0, process.getuid!()].includes(Number(user));
+  const [, uid, inode] = line.exec(tables.join('')) ?? [];
+  // A connection that its process has closed has inode 0, and the kernel reports its UID as 0 too.
+  return inode !== undefined && inode !== '0' && [0, process.getuid!()].includes(Number(uid));
 }
 
-/** `127.0.0.1` and 80 as `0100007F:0050`. Each group of four bytes has the order of this processor. */
-function inHex(address: string, port: number): string {
+/** Formats `127.0.0.1` and 80 as `0100007F:0050`. The address is in the host's byte order. */
+function toProcNetAddress(address: string, port: number): string {
   const bytes = address.split('.').map(Number);
   if (endianness() === 'LE') bytes.reverse();
   const digits = [...bytes, port >> 8, port & 0xff].map((byte) =>

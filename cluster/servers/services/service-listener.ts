@@ -2,33 +2,39 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { joinStreams } from '../../runtime/network/join-streams.ts';
 
-/** An address of the cluster that people of this computer can call. */
+/** A cluster address that should be reachable from the host. */
 export interface Target {
-  /** For people: `Service default/web`. */
+  /** A label for messages: `Service default/web`. */
   readonly name: string;
   readonly address: string;
   readonly port: number;
 }
 
-/** Where a target can be reached on this computer. */
-export interface Reachable {
+/** Where a target is reachable on the host. */
+export interface HostEndpoint {
   readonly target: Target;
-  /** Null if it cannot be reached. */
+  /** Null if it's unreachable. */
   readonly at: { readonly host: string; readonly port: number } | null;
-  /** Why it is another place than the target says, or none, and what to do. */
+  /** Explains why the address differs from the target's or is missing, and what to do. */
   readonly problem?: string;
 }
 
-/** Connects a caller with whoever stands behind an address of the cluster. Rejects if they must not meet. */
-export type Connect = (target: Target, caller: Socket) => Promise<Duplex>;
+/**
+ * Connects a client to whatever is behind a cluster address. Rejects if the connection isn't
+ * allowed.
+ */
+export type Connect = (target: Target, client: Socket) => Promise<Duplex>;
 
-/** The port of 127.0.0.1 for a target. Those below 10000 stay free for `kubectl port-forward` and the person's own servers. */
-function sharedPort({ name, port }: Target): number {
+/**
+ * Picks the preferred port on 127.0.0.1 for a target. Ports below 10000 are left free for
+ * `kubectl port-forward` and the user's own servers.
+ */
+function pickLoopbackPort({ name, port }: Target): number {
   if (name.startsWith('Pod ')) return 0;
   return port < 10_000 ? 20_000 + port : port;
 }
 
-/** Listens for one target. */
+/** Listens on the host for one target. */
 export class ServiceListener {
   readonly #connect: Connect;
   readonly #target: Target;
@@ -40,47 +46,48 @@ export class ServiceListener {
     this.#connect = connect;
   }
 
-  /** Listens, if need be on another port than wanted. Never rejects. */
-  async open(platform: string = process.platform): Promise<Reachable> {
+  /** Starts listening, on a different port if necessary. Never rejects. */
+  async open(platform: string = process.platform): Promise<HostEndpoint> {
     const target = this.#target;
     const { address, port } = target;
-    // Elsewhere only 127.0.0.1 is there without being root.
+    // On other systems, only 127.0.0.1 is available without root.
     if (platform !== 'linux')
-      return this.#openAnywhere(
+      return this.#openFallback(
         '127.0.0.1',
-        sharedPort(target),
+        pickLoopbackPort(target),
         `This computer doesn't have the address ${address}.`,
       );
     const code = await this.#listen(address, port);
     if (code === null) return { target, at: { host: address, port } };
     if (code === 'EACCES')
-      return this.#openAnywhere(address, 8000 + port, `Only root can listen on port ${port} here.`);
-    const why =
+      return this.#openFallback(address, 8000 + port, `Only root can listen on port ${port} here.`);
+    const explanation =
       code === 'EADDRINUSE'
         ? `port ${port} on ${address} is in use by another program, possibly another workspace's cluster`
         : `${address} isn't available (${code})`;
-    return { target, at: null, problem: `${target.name} is unreachable: ${why}.` };
+    return { target, at: null, problem: `${target.name} is unreachable: ${explanation}.` };
   }
 
-  /** Closes it, with its connections. */
+  /** Closes the listener and its connections. */
   close(): void {
     this.#server?.close();
     for (const stream of this.#streams) stream.destroy();
   }
 
-  /** On the port `near`, or else on any. */
-  async #openAnywhere(host: string, near: number, reason: string): Promise<Reachable> {
+  /** Listens on `preferredPort`, or else on any free port. */
+  async #openFallback(host: string, preferredPort: number, reason: string): Promise<HostEndpoint> {
     const target = this.#target;
-    const why = `${target.name}: ${reason}`;
-    const code = (await this.#listen(host, near)) && (await this.#listen(host, 0));
-    if (code !== null) return { target, at: null, problem: `${why} No other port is free.` };
+    const explanation = `${target.name}: ${reason}`;
+    const code = (await this.#listen(host, preferredPort)) && (await this.#listen(host, 0));
+    if (code !== null)
+      return { target, at: null, problem: `${explanation} No other port is free.` };
     const { port } = this.#server!.address() as { port: number };
-    return { target, at: { host, port }, problem: `${why} Use ${host}:${port} instead.` };
+    return { target, at: { host, port }, problem: `${explanation} Use ${host}:${port} instead.` };
   }
 
-  /** Null when it listens, else the error's code. */
+  /** Resolves with null on success, or with the error code. */
   #listen(host: string, port: number): Promise<string | null> {
-    const server = createServer({ allowHalfOpen: true }, (stream) => this.#take(stream));
+    const server = createServer({ allowHalfOpen: true }, (stream) => this.#accept(stream));
     return new Promise((resolve) => {
       server.once('error', ({ code = 'unknown' }: NodeJS.ErrnoException) => resolve(code));
       server.listen(port, host, () => {
@@ -90,7 +97,7 @@ export class ServiceListener {
     });
   }
 
-  #take(stream: Socket): void {
+  #accept(stream: Socket): void {
     this.#streams.add(stream);
     stream.once('close', () => this.#streams.delete(stream));
     joinStreams(stream, this.#connect(this.#target, stream));

@@ -1,41 +1,48 @@
-import { type Connect, type Reachable, ServiceListener, type Target } from './service-listener.ts';
+import {
+  type Connect,
+  type HostEndpoint,
+  ServiceListener,
+  type Target,
+} from './service-listener.ts';
 
-interface Opened {
-  readonly door: ServiceListener;
-  readonly reachable: Promise<Reachable>;
+interface OpenListener {
+  readonly listener: ServiceListener;
+  readonly reachable: Promise<HostEndpoint>;
 }
 
-/** The addresses of Services and Pods, for programs of this computer. */
+/** Makes the addresses of Services and Pods reachable from the host. */
 export class ServiceListeners {
   readonly #connect: Connect;
   readonly #platform: string;
-  readonly #opened = new Map<string, Opened>();
+  readonly #opened = new Map<string, OpenListener>();
 
   constructor(connect: Connect, platform: string = process.platform) {
     this.#connect = connect;
     this.#platform = platform;
   }
 
-  /** Opens doors for targets that are new and closes those of targets that are gone. Tells where each can be reached. */
-  async show(targets: readonly Target[]): Promise<Reachable[]> {
+  /**
+   * Opens listeners for new targets and closes those for removed ones. Returns where each target is
+   * reachable.
+   */
+  async sync(targets: readonly Target[]): Promise<HostEndpoint[]> {
     const wanted = new Map(targets.map((target) => [`${target.address}:${target.port}`, target]));
-    for (const [key, { door }] of this.#opened)
+    for (const [key, { listener }] of this.#opened)
       if (!wanted.has(key)) {
-        door.close();
+        listener.close();
         this.#opened.delete(key);
       }
     for (const [key, target] of wanted) if (!this.#opened.has(key)) this.#open(key, target);
     return Promise.all(Array.from(this.#opened.values(), ({ reachable }) => reachable));
   }
 
-  /** Closes all doors. */
   close(): void {
-    for (const { door } of this.#opened.values()) door.close();
+    for (const { listener } of this.#opened.values()) listener.close();
     this.#opened.clear();
   }
 
   #open(key: string, target: Target): void {
-    const door = new ServiceListener(target, this.#connect);
-    this.#opened.set(key, { door, reachable: door.open(this.#platform) });
+    const listener = new ServiceListener(target, this.#connect);
+    this.#opened.set(key, { listener, reachable: listener.open(this.#platform) });
   }
 }

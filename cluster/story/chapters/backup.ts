@@ -1,6 +1,6 @@
 import type { Job, Pod } from 'course/kit';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Scene } from './scene.ts';
+import type { Chapter } from './scene.ts';
 
 const name = 'backup';
 const [completions, parallelism] = [3, 2];
@@ -16,15 +16,15 @@ const job: Job = {
   },
 };
 
-export const backup: Scene = {
+export const backup: Chapter = {
   title: 'A Job runs to completion',
-  begin({ you }) {
+  start({ you }) {
     you.create('jobs', job);
     return [
       `You create a Job named ${name}. It needs ${completions} Pods to succeed, and may run ${parallelism} at a time. Each Pod copies part of the data and then exits.`,
     ];
   },
-  missing({ you }) {
+  describePending({ you }) {
     const { status = {} } = you.get('jobs', 'default', name);
     const { succeeded = 0, conditions = [] } = status;
     if (succeeded !== completions)
@@ -32,18 +32,20 @@ export const backup: Scene = {
     const isComplete = conditions.some(({ type }) => type === 'Complete');
     return isComplete ? undefined : `the Job ${name} hasn't completed`;
   },
-  wrong(cluster) {
-    const working = jobPods(cluster).filter(({ status }) => status?.phase !== 'Succeeded').length;
-    return working > parallelism
-      ? `the Job ${name} is running ${working} Pods at once, but its limit is ${parallelism}`
+  findViolation(cluster) {
+    const active = listJobPods(cluster).filter(
+      ({ status }) => status?.phase !== 'Succeeded',
+    ).length;
+    return active > parallelism
+      ? `the Job ${name} is running ${active} Pods at once, but its limit is ${parallelism}`
       : undefined;
   },
-  end: (cluster) => [
-    `All ${jobPods(cluster).length} Pods have finished, and nothing restarts them. They're kept so that you can read their logs.`,
+  summarize: (cluster) => [
+    `All ${listJobPods(cluster).length} Pods have finished, and nothing restarts them. They're kept so that you can read their logs.`,
   ],
-  patience: 60,
+  timeoutSeconds: 60,
 };
 
-function jobPods({ you }: StoryCluster): Pod[] {
+function listJobPods({ you }: StoryCluster): Pod[] {
   return you.list('pods', 'default', { labelSelector: `job-name=${name}` }).items;
 }

@@ -2,57 +2,65 @@ import type { Pod } from 'course/kit';
 import { listNames } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
-import { podsOf, readyPods, web, whatPodsLack } from './view.ts';
+import { describePendingPods, listReadyPods, listWebPods, webName } from './view.ts';
 
-/** An address that no Pod of the story has: that of a client on node-1. */
-const client = '10.244.1.250';
+/** The IP of a client on node-1. No Pod in the story has it. */
+const clientIp = '10.244.1.250';
 
-/** Where connections to the Service end, opened by a client on node-1. */
-export function destinations(cluster: StoryCluster): string[] {
-  return [...shares(cluster).keys()].sort();
+/** Lists where connections from a client on node-1 to the Service can end up. */
+export function listDestinations(cluster: StoryCluster): string[] {
+  return [...getProbabilities(cluster).keys()].sort();
 }
 
-/** Whether each of these ends is as probable as any other. */
+/** Returns true if all destinations are equally likely. */
 function haveEqualChances(cluster: StoryCluster): boolean {
-  const each = [...shares(cluster).values()];
-  return Math.max(...each) - Math.min(...each) < 1e-6;
+  const values = [...getProbabilities(cluster).values()];
+  return Math.max(...values) - Math.min(...values) < 1e-6;
 }
 
-/** The probability of each end: a Pod by the end of its name, or `REJECT`. */
-function shares(cluster: StoryCluster): Map<string, number> {
-  const { spec } = cluster.you.get('services', 'default', web);
+/** Returns the probability of each destination, which is a Pod's short name or `REJECT`. */
+function getProbabilities(cluster: StoryCluster): Map<string, number> {
+  const { spec } = cluster.you.get('services', 'default', webName);
   const [node] = cluster.machines;
-  const outcomes = node!.connect(client, spec!.clusterIP!, 80);
-  const names = new Map(podsOf(cluster).map((pod) => [pod.status?.podIP, shortNameOf(pod)]));
-  const found = new Map<string, number>();
+  const outcomes = node!.connect(clientIp, spec!.clusterIP!, 80);
+  const names = new Map(listWebPods(cluster).map((pod) => [pod.status?.podIP, shortNameOf(pod)]));
+  const probabilities = new Map<string, number>();
   for (const { verdict, destination, probability } of outcomes) {
-    const end = verdict === 'ACCEPT' ? (names.get(destination) ?? destination) : verdict;
-    found.set(end, (found.get(end) ?? 0) + probability);
+    const target = verdict === 'ACCEPT' ? (names.get(destination) ?? destination) : verdict;
+    probabilities.set(target, (probabilities.get(target) ?? 0) + probability);
   }
-  return found;
+  return probabilities;
 }
 
-/** The same in a sentence, once they have equal chances. */
-export function connections(cluster: StoryCluster): string {
-  const found = destinations(cluster);
+/** Describes where connections go. Assumes that they're spread evenly. */
+export function describeConnections(cluster: StoryCluster): string {
+  const reached = listDestinations(cluster);
   const opened = 'A client on node-1 connects to the Service.';
-  if (found.includes('REJECT'))
+  if (reached.includes('REJECT'))
     return `${opened} The kernel rejects the connection because the Service has no Pods.`;
-  return `${opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for ${listNames(found)}.`;
+  return `${opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for ${listNames(reached)}.`;
 }
 
-/** What is missing until the Deployment has what its spec says and nothing else, and connections reach exactly that. */
-export function whatTheDeploymentLacks(cluster: StoryCluster): string | undefined {
-  return whatPodsLack(cluster) ?? whatConnectionsMiss(cluster, readyPods(cluster));
+/**
+ * Describes what's pending until the Deployment matches its spec and connections reach exactly its
+ * ready Pods.
+ */
+export function describePendingDeployment(cluster: StoryCluster): string | undefined {
+  return (
+    describePendingPods(cluster) ?? describePendingConnections(cluster, listReadyPods(cluster))
+  );
 }
 
-/** What is missing until connections to the Service reach each of these Pods with equal chances, and nothing else. */
-export function whatConnectionsMiss(
+/**
+ * Describes what's pending until connections to the Service are spread evenly over exactly these
+ * Pods.
+ */
+export function describePendingConnections(
   cluster: StoryCluster,
   pods: readonly Pod[],
 ): string | undefined {
   const names = pods.map(shortNameOf).sort();
-  const reached = destinations(cluster);
+  const reached = listDestinations(cluster);
   if (reached.join() !== names.join())
     return `connections to the Service go to ${listNames(reached)} instead of ${listNames(names)}`;
   if (haveEqualChances(cluster)) return undefined;

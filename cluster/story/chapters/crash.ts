@@ -1,28 +1,29 @@
 import type { Pod } from 'course/kit';
 import { shortNameOf } from '#small-cluster';
-import { whatTheDeploymentLacks } from './connections.ts';
-import type { Scene } from './scene.ts';
-import { machineOf, podsOf } from './view.ts';
+import { describePendingDeployment } from './connections.ts';
+import type { Chapter } from './scene.ts';
+import { getMachine, listWebPods } from './view.ts';
 
 const crashes = 3;
 
-export const crash: Scene = {
+export const crash: Chapter = {
   title: 'A container keeps crashing',
-  begin(cluster) {
-    const pod = podsOf(cluster)[0]!;
-    machineOf(cluster, pod).crash(pod, crashes - 1);
+  start(cluster) {
+    const pod = listWebPods(cluster)[0]!;
+    getMachine(cluster, pod).crash(pod, crashes - 1);
     return [
       `The container in ${shortNameOf(pod)} crashes. It will crash ${crashes - 1} more times, each time shortly after it starts.`,
     ];
   },
-  missing(cluster) {
-    const most = Math.max(...podsOf(cluster).map(restarts));
-    if (most < crashes) return `the container was restarted ${most} times instead of ${crashes}`;
-    return whatTheDeploymentLacks(cluster);
+  describePending(cluster) {
+    const maxRestarts = Math.max(...listWebPods(cluster).map(getRestartCount));
+    if (maxRestarts < crashes)
+      return `the container was restarted ${maxRestarts} times instead of ${crashes}`;
+    return describePendingDeployment(cluster);
   },
-  patience: 120,
+  timeoutSeconds: 120,
 };
 
-function restarts({ status }: Pod): number {
+function getRestartCount({ status }: Pod): number {
   return status?.containerStatuses?.[0]?.restartCount ?? 0;
 }

@@ -1,12 +1,12 @@
 import { type Deployment, isPodReady, type Pod, type PodSpec } from 'course/kit';
 import { getUnschedulableMessage } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Scene } from './scene.ts';
+import type { Chapter } from './scene.ts';
 
 const labels = { app: 'db' };
-const reserved = { key: 'dedicated', value: 'db', effect: 'NoSchedule' };
+const dedicatedTaint = { key: 'dedicated', value: 'db', effect: 'NoSchedule' };
 
-/** On nodes with a fast disk, reserved or not, and never two on one node. */
+/** Requires a node with a fast disk, tolerates its taint, and allows only one Pod per node. */
 const spec: PodSpec = {
   containers: [{ name: 'redis', image: 'redis:7' }],
   nodeSelector: { disk: 'ssd' },
@@ -29,37 +29,37 @@ const deployment: Deployment = {
   },
 };
 
-export const demandingPods: Scene = {
+export const schedulingConstraints: Chapter = {
   title: 'A database needs a special node',
-  begin({ you }) {
+  start({ you }) {
     const node = you.get('nodes', '', 'node-2');
     const metadata = { ...node.metadata, labels: { ...node.metadata.labels, disk: 'ssd' } };
-    you.update('nodes', { ...node, metadata, spec: { ...node.spec, taints: [reserved] } });
+    you.update('nodes', { ...node, metadata, spec: { ...node.spec, taints: [dedicatedTaint] } });
     you.create('deployments', deployment);
     return [
       'node-2 has a fast disk. You label it disk=ssd and add a taint to keep other Pods away.',
       'You create a Deployment named db with 2 Pods running redis:7. They require a node with that label and tolerate the taint, but they must not share a node.',
     ];
   },
-  missing(cluster) {
-    const placed = places(cluster).join(' and ');
+  describePending(cluster) {
+    const placed = listPlacements(cluster).join(' and ');
     return placed === 'ready on node-2 and unschedulable'
       ? undefined
       : `the db Pods should be ready on node-2 and unschedulable, but they are ${placed || 'missing'}`;
   },
-  end: () => [
+  summarize: () => [
     'One Pod is running on node-2. No node is suitable for the other, so it stays Pending.',
   ],
-  patience: 60,
+  timeoutSeconds: 60,
 };
 
-/** How it stands with each Pod of the database, sorted. */
-function places({ you }: StoryCluster): string[] {
+/** Describes the state of each database Pod, sorted. */
+function listPlacements({ you }: StoryCluster): string[] {
   const { items } = you.list('pods', 'default', { labelSelector: 'app=db' });
-  return items.map(placeOf).sort();
+  return items.map(describePlacement).sort();
 }
 
-function placeOf(pod: Pod): string {
+function describePlacement(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
   if (nodeName) return `${isPodReady(pod) ? 'ready' : 'not ready'} on ${nodeName}`;
   return getUnschedulableMessage(pod) ? 'unschedulable' : 'waiting for the scheduler';

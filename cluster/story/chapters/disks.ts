@@ -1,12 +1,12 @@
 import type { PersistentVolume } from 'course/kit';
-import type { Scene } from './scene.ts';
+import type { Chapter } from './scene.ts';
 
 const accessModes = ['ReadWriteOnce'];
 
-export const disks: Scene = {
+export const disks: Chapter = {
   title: 'A claim finds its disk',
-  begin({ you }) {
-    for (const size of ['20Gi', '1Gi', '5Gi']) you.create('persistentvolumes', makeDisk(size));
+  start({ you }) {
+    for (const size of ['20Gi', '1Gi', '5Gi']) you.create('persistentvolumes', createVolume(size));
     const resources = { requests: { storage: '3Gi' } };
     you.create('persistentvolumeclaims', {
       metadata: { name: 'data' },
@@ -16,20 +16,20 @@ export const disks: Scene = {
       'You add three disks to the cluster: 20Gi, 1Gi and 5Gi. Then you create a claim named data that requests 3Gi.',
     ];
   },
-  missing({ you }) {
+  describePending({ you }) {
     const { spec, status } = you.get('persistentvolumeclaims', 'default', 'data');
     if (status?.phase !== 'Bound') return "the data claim isn't Bound";
     return spec?.volumeName === 'disk-5gi'
       ? undefined
       : `the claim is bound to ${spec?.volumeName}`;
   },
-  end: () => [
+  summarize: () => [
     'The claim is bound to the smallest disk that is large enough. Pods can now store data on it.',
   ],
-  patience: 60,
+  timeoutSeconds: 60,
 };
 
-function makeDisk(size: string): PersistentVolume {
+function createVolume(size: string): PersistentVolume {
   const source = { hostPath: { path: '/data' } };
   return {
     metadata: { name: `disk-${size.toLowerCase()}` },

@@ -1,40 +1,44 @@
 import { shortNameOf } from '#small-cluster';
-import { connections, whatConnectionsMiss, whatTheDeploymentLacks } from './connections.ts';
-import type { Scene } from './scene.ts';
-import { machineOf, podsOf, readyPods } from './view.ts';
+import {
+  describeConnections,
+  describePendingConnections,
+  describePendingDeployment,
+} from './connections.ts';
+import type { Chapter } from './scene.ts';
+import { getMachine, listReadyPods, listWebPods } from './view.ts';
 
-export const hanging: Scene = {
+export const hanging: Chapter = {
   title: 'A container hangs',
-  begin(cluster) {
-    const pod = podsOf(cluster)[0]!;
-    machineOf(cluster, pod).hang(pod);
+  start(cluster) {
+    const pod = listWebPods(cluster)[0]!;
+    getMachine(cluster, pod).hang(pod);
     return [
       `nginx hangs in ${shortNameOf(pod)}. The process is still running, but it has stopped responding. A readiness probe checks it every second.`,
     ];
   },
-  missing(cluster) {
-    const ready = readyPods(cluster);
+  describePending(cluster) {
+    const ready = listReadyPods(cluster);
     if (ready.length !== 2) return `the number of ready Pods is ${ready.length} instead of 2`;
-    return whatConnectionsMiss(cluster, ready);
+    return describePendingConnections(cluster, ready);
   },
-  wrong(cluster) {
-    const restarted = podsOf(cluster).some(({ status }) =>
+  findViolation(cluster) {
+    const restarted = listWebPods(cluster).some(({ status }) =>
       status?.containerStatuses?.some(({ restartCount }) => restartCount > 0),
     );
     return restarted
       ? 'a container was restarted, although only its readiness probe failed'
       : undefined;
   },
-  end: (cluster) => [connections(cluster)],
-  patience: 30,
+  summarize: (cluster) => [describeConnections(cluster)],
+  timeoutSeconds: 30,
 };
 
-export const recovered: Scene = {
+export const recovered: Chapter = {
   title: 'The container recovers',
-  begin({ machines }) {
+  start({ machines }) {
     for (const machine of machines) machine.recover();
     return ['nginx starts responding again.'];
   },
-  missing: whatTheDeploymentLacks,
-  patience: 30,
+  describePending: describePendingDeployment,
+  timeoutSeconds: 30,
 };

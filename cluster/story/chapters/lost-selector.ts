@@ -1,24 +1,24 @@
-import { connections, destinations } from './connections.ts';
-import type { Scene } from './scene.ts';
-import { web } from './view.ts';
+import { describeConnections, listDestinations } from './connections.ts';
+import type { Chapter } from './scene.ts';
+import { webName } from './view.ts';
 
-export const lostSelector: Scene = {
+export const selectorTypo: Chapter = {
   title: 'A typo in a selector',
-  begin({ you }) {
-    const service = you.get('services', 'default', web);
+  start({ you }) {
+    const service = you.get('services', 'default', webName);
     you.update('services', { ...service, spec: { ...service.spec!, selector: { app: 'wbe' } } });
     return [
       "You edit the Service's selector and type app=wbe instead of app=web. No Pod has that label.",
     ];
   },
-  missing(cluster) {
-    const reached = destinations(cluster);
+  describePending(cluster) {
+    const reached = listDestinations(cluster);
     return reached.join() === 'REJECT'
       ? undefined
       : `connections to the Service still go to ${reached.join(', ')}`;
   },
-  end: (cluster) => [
-    `${connections(cluster)} Every Pod is healthy, but clients can't reach any of them. If this ever happens to you, check the Service's EndpointSlices first.`,
+  summarize: (cluster) => [
+    `${describeConnections(cluster)} Every Pod is healthy, but clients can't reach any of them. If this ever happens to you, check the Service's EndpointSlices first.`,
   ],
-  patience: 30,
+  timeoutSeconds: 30,
 };

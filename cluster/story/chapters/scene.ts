@@ -1,20 +1,26 @@
 import type { StoryCluster } from '../story-cluster.ts';
 
-/** One event in the life of the cluster, and what has to come of it. */
-export interface Scene {
+/**
+ * One chapter of the story: something happens to the cluster, which then has to reach an expected
+ * state.
+ */
+export interface Chapter {
   readonly title: string;
-  /** Somebody does something to the cluster; says what, in sentences. */
-  begin(cluster: StoryCluster): string[];
-  /** What is still missing until the cluster is as it should be; undefined when nothing is. */
-  missing(cluster: StoryCluster): string | undefined;
-  /** What must never be, in any moment of the scene; undefined while all is well. */
-  wrong?(cluster: StoryCluster): string | undefined;
-  /** What is to be said of the outcome. */
-  end?(cluster: StoryCluster): string[];
-  /** It only prepares the next scene, so it is told only if it goes wrong. */
+  /** Performs the chapter's action and returns sentences that describe it. */
+  start(cluster: StoryCluster): string[];
+  /**
+   * Describes how the cluster still differs from the expected state, or returns undefined once it's
+   * there.
+   */
+  describePending(cluster: StoryCluster): string | undefined;
+  /** Describes a broken invariant, if any. It's checked after every round. */
+  findViolation?(cluster: StoryCluster): string | undefined;
+  /** Returns sentences about the outcome. */
+  summarize?(cluster: StoryCluster): string[];
+  /** The chapter only sets up the next one, so it's narrated only if it fails. */
   readonly isPrelude?: true;
-  /** How long the cluster may take, in seconds on its clock. */
-  readonly patience: number;
-  /** How fast time passes while no part writes anything, in seconds a round; 1 when absent. */
+  /** How long the cluster may take, in simulated time. */
+  readonly timeoutSeconds: number;
+  /** The simulated seconds per round while no component is writing. Defaults to 1. */
   readonly pace?: number;
 }

@@ -1,42 +1,42 @@
 import { backup } from './backup.ts';
 import { crash } from './crash.ts';
 import { deletedOwner } from './deleted-owner.ts';
-import { demandingPods } from './demanding-pods.ts';
+import { schedulingConstraints } from './demanding-pods.ts';
 import { deploy, expose } from './deploy.ts';
 import { disks } from './disks.ts';
 import { everyNode } from './every-node.ts';
-import { enough, fullHouse } from './full-house.ts';
+import { outOfCapacity, scaleDown } from './full-house.ts';
 import { hanging, recovered } from './hanging.ts';
-import { keepNames, sameName } from './keep-names.ts';
+import { sameName, stableNames } from './keep-names.ts';
 import { lostLeader } from './lost-leader.ts';
-import { lostSelector } from './lost-selector.ts';
+import { selectorTypo } from './lost-selector.ts';
 import { nodesJoin } from './nodes-join.ts';
 import { rollout } from './rollout.ts';
-import type { Scene } from './scene.ts';
-import { comingBack, silence } from './silence.ts';
-import { whoMayNot } from './who-may-not.ts';
+import type { Chapter } from './scene.ts';
+import { nodePartition, nodeReturns } from './silence.ts';
+import { deniedRequests } from './who-may-not.ts';
 
-/** The story, in order. */
-export const scenes: readonly Scene[] = [
+/** The story's chapters, in order. */
+export const chapters: readonly Chapter[] = [
   nodesJoin,
   deploy,
   expose,
-  whoMayNot,
+  deniedRequests,
   hanging,
   recovered,
   crash,
-  silence,
-  comingBack,
+  nodePartition,
+  nodeReturns,
   lostLeader,
-  fullHouse,
-  enough,
+  outOfCapacity,
+  scaleDown,
   rollout,
-  demandingPods,
-  lostSelector,
+  schedulingConstraints,
+  selectorTypo,
   backup,
   disks,
   everyNode,
   deletedOwner,
-  keepNames,
+  stableNames,
   sameName,
 ];

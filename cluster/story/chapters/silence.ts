@@ -1,46 +1,50 @@
-import { connections, whatConnectionsMiss, whatTheDeploymentLacks } from './connections.ts';
-import type { Scene } from './scene.ts';
-import { podsOf, readyPods } from './view.ts';
+import {
+  describeConnections,
+  describePendingConnections,
+  describePendingDeployment,
+} from './connections.ts';
+import type { Chapter } from './scene.ts';
+import { listReadyPods, listWebPods } from './view.ts';
 
-const lost = 'node-2';
+const lostNode = 'node-2';
 
-export const silence: Scene = {
+export const nodePartition: Chapter = {
   title: 'A node loses its network',
-  begin({ machines }) {
-    machines.find(({ name }) => name === lost)!.cut();
+  start({ machines }) {
+    machines.find(({ name }) => name === lostNode)!.disconnect();
     return [
-      `You unplug ${lost}'s network cable. Its containers keep running, but the rest of the cluster stops hearing from it.`,
+      `You unplug ${lostNode}'s network cable. Its containers keep running, but the rest of the cluster stops hearing from it.`,
     ];
   },
-  missing(cluster) {
-    const elsewhere = readyPods(cluster).filter(({ spec }) => spec?.nodeName !== lost);
+  describePending(cluster) {
+    const elsewhere = listReadyPods(cluster).filter(({ spec }) => spec?.nodeName !== lostNode);
     if (elsewhere.length !== 3) return `${elsewhere.length} of 3 Pods are ready on the other node`;
-    return whatConnectionsMiss(cluster, elsewhere);
+    return describePendingConnections(cluster, elsewhere);
   },
-  end(cluster) {
-    const stuck = podsOf(cluster).filter(({ metadata }) => metadata.deletionTimestamp);
+  summarize(cluster) {
+    const stuck = listWebPods(cluster).filter(({ metadata }) => metadata.deletionTimestamp);
     const [pods, ended] =
       stuck.length === 1
-        ? [`Pod on ${lost} is`, 'its kubelet can confirm that it has']
-        : [`${stuck.length} Pods on ${lost} are`, 'their kubelet can confirm that they have'];
+        ? [`Pod on ${lostNode} is`, 'its kubelet can confirm that it has']
+        : [`${stuck.length} Pods on ${lostNode} are`, 'their kubelet can confirm that they have'];
     return [
-      `${connections(cluster)} The ${pods} still listed as Terminating, because only ${ended} stopped.`,
+      `${describeConnections(cluster)} The ${pods} still listed as Terminating, because only ${ended} stopped.`,
     ];
   },
-  patience: 600,
+  timeoutSeconds: 600,
   pace: 5,
 };
 
-export const comingBack: Scene = {
+export const nodeReturns: Chapter = {
   title: 'The node comes back',
-  begin({ machines }) {
-    machines.find(({ name }) => name === lost)!.join();
-    return [`You plug ${lost} back in.`];
+  start({ machines }) {
+    machines.find(({ name }) => name === lostNode)!.reconnect();
+    return [`You plug ${lostNode} back in.`];
   },
-  missing(cluster) {
-    const { spec } = cluster.you.get('nodes', '', lost);
-    if (spec?.taints?.length) return `${lost} still has taints`;
-    return whatTheDeploymentLacks(cluster);
+  describePending(cluster) {
+    const { spec } = cluster.you.get('nodes', '', lostNode);
+    if (spec?.taints?.length) return `${lostNode} still has taints`;
+    return describePendingDeployment(cluster);
   },
-  patience: 120,
+  timeoutSeconds: 120,
 };

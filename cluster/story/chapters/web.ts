@@ -2,7 +2,7 @@ import type { Deployment, Service } from 'course/kit';
 
 const labels = { app: 'web' };
 
-/** The Deployment of the story: three replicas that take a bit of a node each. */
+/** Creates the story's Deployment: three replicas that each request a quarter of a node's CPU. */
 export function webDeployment(image: string): Deployment {
   const container = {
     name: 'nginx',
@@ -20,7 +20,7 @@ export function webDeployment(image: string): Deployment {
   };
 }
 
-/** The Service before it. */
+/** Creates the Service in front of the Deployment. */
 export function webService(): Service {
   return { metadata: { name: 'web' }, spec: { selector: labels, ports: [{ port: 80 }] } };
 }

@@ -1,25 +1,25 @@
 import { ApiError } from 'course/kit';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Scene } from './scene.ts';
-import { web } from './view.ts';
+import type { Chapter } from './scene.ts';
+import { webName } from './view.ts';
 
-export const whoMayNot: Scene = {
+export const deniedRequests: Chapter = {
   title: 'Two requests without permission',
-  begin: (cluster) => [
-    `A stranger tries to delete the Deployment, using a token that the apiserver doesn't recognize. ${answerTo(cluster, 'stranger')}`,
-    `Bob from the support team tries too, but his role only lets him read the Deployment. ${answerTo(cluster, 'bob')}`,
+  start: (cluster) => [
+    `A stranger tries to delete the Deployment, using a token that the apiserver doesn't recognize. ${tryDeleteAs(cluster, 'stranger')}`,
+    `Bob from the support team tries too, but his role only lets him read the Deployment. ${tryDeleteAs(cluster, 'bob')}`,
   ],
-  missing({ clientOf, you }) {
-    you.get('deployments', 'default', web);
-    clientOf('bob').get('deployments', 'default', web);
+  describePending({ clientOf, you }) {
+    you.get('deployments', 'default', webName);
+    clientOf('bob').get('deployments', 'default', webName);
     return undefined;
   },
-  patience: 10,
+  timeoutSeconds: 10,
 };
 
-function answerTo({ clientOf }: StoryCluster, who: string): string {
+function tryDeleteAs({ clientOf }: StoryCluster, user: string): string {
   try {
-    clientOf(who).delete('deployments', 'default', web);
+    clientOf(user).delete('deployments', 'default', webName);
     return 'The Deployment is deleted!';
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

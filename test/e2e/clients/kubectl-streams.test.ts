@@ -10,7 +10,7 @@ import { type HttpsServer, openHttpsServer } from '../../../cluster/servers/http
 import { certificates } from '../../../cluster/servers/http/testing/ask.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
 import { FakeMachine } from '../../../cluster/servers/http/testing/fake-machine.ts';
-import { answerKubectl } from '../../../cluster/servers/http/testing/tiny-apiserver.ts';
+import { handleKubectlRequest } from '../../../cluster/servers/http/testing/tiny-apiserver.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
 
 // The newest speaks through WebSockets, the oldest through SPDY.
@@ -27,15 +27,15 @@ describe.each([
   const carriers = new Set<string>();
   beforeAll(async () => {
     machine = new FakeMachine();
-    const answer = (request: Parameters<typeof answerKubectl>[0]) => {
+    const handle = (request: Parameters<typeof handleKubectlRequest>[0]) => {
       for (const each of request.headers.upgrade ?? []) carriers.add(each);
-      return answerKubectl(request);
+      return handleKubectlRequest(request);
     };
     door = await openHttpsServer({
       certificates,
-      answer,
+      handle,
       dial: () => Promise.reject(new Error('there is no Pod')),
-      machineOf: () => machine,
+      getMachine: () => machine,
     });
     const user = { name: 'ada', token: 'secret' };
     kubectl = new ClientProgram(

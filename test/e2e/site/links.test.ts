@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, inject, it } from 'vitest';
-import { storyOf } from '../../../cluster/story/story-home.ts';
+import { getStoryOwner } from '../../../cluster/story/story-home.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
 const site = inject('site');
-const ids = [...readCatalog(courseRoot), storyOf(courseRoot)].map(({ id }) => id);
+const ids = [...readCatalog(courseRoot), getStoryOwner(courseRoot)].map(({ id }) => id);
 
 function isAlive(address: URL): boolean {
   if (address.protocol !== 'file:') return /^(https?|data):$/.test(address.protocol);

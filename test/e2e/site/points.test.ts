@@ -8,7 +8,7 @@ import { makeHarmless } from '../../../bin/commands/scene/make-harmless.ts';
 import { finaleId, loadScene, type SceneEvent } from '../../../cluster/index.ts';
 import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-scene.ts';
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
-import { storyOf } from '../../../cluster/story/story-home.ts';
+import { getStoryOwner } from '../../../cluster/story/story-home.ts';
 import { publicFiles, readCatalog } from '../../../exercises/catalog.ts';
 import {
   applyMutant,
@@ -36,7 +36,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'course-points-'));
 const site = join(scratch, 'site');
 const catalog = readCatalog(courseRoot);
 const find = (id: string) => catalog.find((each) => each.id === id)!;
-const story = storyOf(courseRoot);
+const story = getStoryOwner(courseRoot);
 const warmUp = find('start/warm-up');
 const needsInstall = find('apiserver/authentication');
 /** These are in each run, and in Firefox. */

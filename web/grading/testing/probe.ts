@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { storyOf } from '../../../cluster/story/story-home.ts';
+import { getStoryOwner } from '../../../cluster/story/story-home.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import {
   courseRoot,
@@ -24,7 +24,11 @@ export function grade(id: string, files: Files, timeLimitMs?: number) {
 export async function play(id: string, files: Files, inputs: readonly SimulationInput[]) {
   const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
   const own = { root: writeWorkspace(files), exercises };
-  const simulator = await openSimulation({ owner: find(id) ?? storyOf(courseRoot), catalog, own });
+  const simulator = await openSimulation({
+    owner: find(id) ?? getStoryOwner(courseRoot),
+    catalog,
+    own,
+  });
   try {
     return [...(await simulator.begin(1)), ...(await simulator.give(inputs))];
   } finally {

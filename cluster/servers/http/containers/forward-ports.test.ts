@@ -7,7 +7,7 @@ import { type HttpsServer, openHttpsServer } from '../https-server.ts';
 import { certificates } from '../testing/ask.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
 import { SpdyClient } from '../testing/spdy-client.ts';
-import { answerKubectl } from '../testing/tiny-apiserver.ts';
+import { handleKubectlRequest } from '../testing/tiny-apiserver.ts';
 import { upgradeToSpdy, upgradeToTunnel } from '../testing/upgrade.ts';
 
 let httpsServer: HttpsServer;
@@ -19,8 +19,8 @@ beforeAll(async () => {
   const getMachine = () => new FakeMachine();
   httpsServer = await openHttpsServer({
     certificates,
-    answer: answerKubectl,
-    machineOf: getMachine,
+    handle: handleKubectlRequest,
+    getMachine,
     dial,
   });
   echo = createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));
@@ -66,7 +66,7 @@ describe.each(Object.entries(transports))('port forwarding over %s', (_, openTra
         expect(await text(error)).toBe('');
       }),
     );
-    client.carrier.destroy();
+    client.transport.destroy();
   });
 
   it('reports a closed port without affecting other connections', async () => {
@@ -78,7 +78,7 @@ describe.each(Object.entries(transports))('port forwarding over %s', (_, openTra
     const { data } = dial(portOf(echo));
     data.end('still here');
     expect(await text(data)).toBe('still here');
-    client.carrier.destroy();
+    client.transport.destroy();
   });
 
   it("applies backpressure when the Pod isn't reading", async () => {
@@ -94,7 +94,7 @@ describe.each(Object.entries(transports))('port forwarding over %s', (_, openTra
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(written).toBeLessThan(40_000_000);
     const closed = once(socket.resume(), 'close');
-    client.carrier.destroy();
+    client.transport.destroy();
     await closed;
   });
 
@@ -102,6 +102,6 @@ describe.each(Object.entries(transports))('port forwarding over %s', (_, openTra
     const { client } = await open();
     client.ping(1);
     await expect.poll(() => client.pings).toEqual([1]);
-    client.carrier.destroy();
+    client.transport.destroy();
   });
 });

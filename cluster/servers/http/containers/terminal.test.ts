@@ -3,10 +3,10 @@ import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { type HttpsServer, openHttpsServer } from '../https-server.ts';
-import { ask, askFully, certificates } from '../testing/ask.ts';
+import { certificates, sendAndRead, sendRequest } from '../testing/ask.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
 import { SpdyClient } from '../testing/spdy-client.ts';
-import { answerKubectl } from '../testing/tiny-apiserver.ts';
+import { handleKubectlRequest } from '../testing/tiny-apiserver.ts';
 import { upgradeToSpdy, upgradeToWebSocket } from '../testing/upgrade.ts';
 
 let server: HttpsServer;
@@ -17,8 +17,8 @@ beforeEach(async () => {
   const getMachine = () => machine;
   server = await openHttpsServer({
     certificates,
-    answer: answerKubectl,
-    machineOf: getMachine,
+    handle: handleKubectlRequest,
+    getMachine,
     dial,
   });
 });
@@ -125,7 +125,7 @@ describe('a command over a WebSocket', () => {
 describe('a command over SPDY', () => {
   it('uses one stream per channel', async () => {
     const path = execPath('cat; echo oh >&2; exit 7', '&stdin=true');
-    const { answer: response, socket } = await upgradeToSpdy(server.port, path, [
+    const { response, socket } = await upgradeToSpdy(server.port, path, [
       protocol,
       'v4.channel.k8s.io',
     ]);
@@ -147,9 +147,7 @@ describe('a command over SPDY', () => {
 
 describe('returns an explanatory error', () => {
   it("when there's no common protocol", async () => {
-    const { answer: response } = await upgradeToSpdy(server.port, execPath('true', ''), [
-      'channel.k8s.io',
-    ]);
+    const { response } = await upgradeToSpdy(server.port, execPath('true', ''), ['channel.k8s.io']);
     expect(response.statusCode).toBe(400);
     expect(JSON.parse(await text(response)).message).toContain(
       'client supports [channel.k8s.io], server accepts [v4.channel.k8s.io]',
@@ -157,14 +155,12 @@ describe('returns an explanatory error', () => {
   });
 
   it("when the request doesn't ask for an upgrade", async () => {
-    const { status, body } = await askFully(server.port, execPath('true', ''));
+    const { status, body } = await sendAndRead(server.port, execPath('true', ''));
     expect([status, JSON.parse(body).message]).toEqual([400, 'Upgrade request required']);
   });
 
   it('when the apiserver rejects the request', async () => {
-    const { answer: response } = await upgradeToSpdy(server.port, '/nowhere', [
-      'v4.channel.k8s.io',
-    ]);
+    const { response } = await upgradeToSpdy(server.port, '/nowhere', ['v4.channel.k8s.io']);
     expect(response.statusCode).toBe(404);
     expect(JSON.parse(await text(response)).reason).toBe('NotFound');
   });
@@ -172,11 +168,11 @@ describe('returns an explanatory error', () => {
   it('when the node is unreachable', async () => {
     const serverWithoutNodes = await openHttpsServer({
       certificates,
-      answer: answerKubectl,
+      handle: handleKubectlRequest,
       dial: () => Promise.reject(new Error('there is no Pod')),
-      machineOf: () => undefined,
+      getMachine: () => undefined,
     });
-    const { status, body } = await askFully(serverWithoutNodes.port, `${pod}/log`);
+    const { status, body } = await sendAndRead(serverWithoutNodes.port, `${pod}/log`);
     expect([status, JSON.parse(body).message]).toEqual([
       500,
       'error dialing backend: dial tcp node-1:10250: connect: no route to host',
@@ -195,7 +191,7 @@ describe('unexpected input', () => {
     socket!.on('error', () => {}).resume();
     socket!.write(Buffer.alloc(1000, 0xff));
     await once(socket!, 'close');
-    expect((await askFully(server.port, pod)).status).toBe(200);
+    expect((await sendAndRead(server.port, pod)).status).toBe(200);
   });
 
   it('on a closed channel is ignored', async () => {
@@ -221,7 +217,7 @@ describe('unexpected input', () => {
 
 describe('a log', () => {
   it('is streamed line by line until the client disconnects', async () => {
-    const response = await ask(server.port, `${pod}/log?follow=true`);
+    const response = await sendRequest(server.port, `${pod}/log?follow=true`);
     expect(machine.logRequests).toMatchObject([{ to: 'log', follow: true }]);
     for (const line of ['one\n', 'two\n']) {
       machine.log.write(line);
@@ -233,6 +229,6 @@ describe('a log', () => {
 
   it('ends the response when it ends', async () => {
     machine.log.end('all\n');
-    expect((await askFully(server.port, `${pod}/log`)).body).toBe('all\n');
+    expect((await sendAndRead(server.port, `${pod}/log`)).body).toBe('all\n');
   });
 });

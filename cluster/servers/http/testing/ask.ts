@@ -5,28 +5,29 @@ import { text } from 'node:stream/consumers';
 import type { ConnectionOptions } from 'node:tls';
 import { createCertificates } from '../../certificates/certificates.ts';
 
-/** Those of all doors in a test file. */
+/** Shared by all servers in a test file. */
 export const certificates = createCertificates(Date.now());
 
-type Question = RequestOptions & ConnectionOptions & { readonly body?: string | Buffer };
+type TestRequestOptions = RequestOptions & ConnectionOptions & { readonly body?: string | Buffer };
 
-/** Asks a door, and gives the answer as soon as its head is here. */
-export async function ask(
+/** Sends an HTTPS request, and resolves as soon as the response headers arrive. */
+export async function sendRequest(
   port: number,
   path: string,
-  { body, ...options }: Question = {},
+  { body, ...options }: TestRequestOptions = {},
 ): Promise<IncomingMessage> {
   const sent = request({ port, path, host: '127.0.0.1', ca: certificates.authority, ...options });
   sent.end(body);
-  const [answer] = await once(sent, 'response');
-  return answer;
+  const [response] = await once(sent, 'response');
+  return response;
 }
 
-/** Asks a door, and reads the whole answer. */
-export async function askFully(...question: Parameters<typeof ask>) {
-  const answer = await ask(...question);
-  return { status: answer.statusCode, headers: answer.headers, body: await text(answer) };
+/** Sends an HTTPS request and reads the whole response. */
+export async function sendAndRead(...args: Parameters<typeof sendRequest>) {
+  const response = await sendRequest(...args);
+  return { status: response.statusCode, headers: response.headers, body: await text(response) };
 }
 
-/** Connections that are kept for the next request. */
-export const keepAlive = () => new Agent({ keepAlive: true, ca: certificates.authority });
+/** Creates an agent that reuses connections. */
+export const createKeepAliveAgent = () =>
+  new Agent({ keepAlive: true, ca: certificates.authority });

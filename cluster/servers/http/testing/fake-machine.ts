@@ -5,14 +5,17 @@ import { type Duplex, PassThrough, type Readable } from 'node:stream';
 import type { LogConnection, TerminalConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { Machine, TerminalProcess } from '../../../runtime/machine.ts';
 
-/** A machine with one container, which runs `cat`: commands are plain processes of this computer, ports are its ports. */
+/**
+ * A fake machine with one container, which runs `cat`. Commands run as plain host processes, and
+ * its ports are the host's.
+ */
 export class FakeMachine implements Machine {
   onEvents = () => {};
-  /** What is written here is the container's log. */
+  /** Write here to add to the container's log. */
   readonly log = new PassThrough();
   readonly logRequests: LogConnection[] = [];
   readonly sizes: string[] = [];
-  /** The processes of commands that clients have left. */
+  /** The PIDs of commands that were killed because their client disconnected. */
   readonly killed: number[] = [];
 
   execute(): void {}

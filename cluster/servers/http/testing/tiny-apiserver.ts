@@ -25,7 +25,7 @@ const resources = {
   ],
 };
 
-const pages: Readonly<Record<string, unknown>> = {
+const objectsByPath: Readonly<Record<string, unknown>> = {
   '/version': { major: '1', minor: '32', gitVersion: 'v1.32.0' },
   '/api': { kind: 'APIVersions', versions: ['v1'] },
   '/apis': { kind: 'APIGroupList', groups: [] },
@@ -39,22 +39,22 @@ const pages: Readonly<Record<string, unknown>> = {
   },
 };
 
-/** Answers just enough for kubectl to speak with the container of one Pod, and to watch it. */
-export async function answerKubectl({ url }: WebRequest): Promise<HttpReply> {
+/** A minimal apiserver, just enough for kubectl to watch one Pod and connect to its container. */
+export async function handleKubectlRequest({ url }: WebRequest): Promise<HttpReply> {
   const { pathname, searchParams } = new URL(url, 'https://localhost');
-  if (searchParams.get('watch')) return { ...json(200), body: '', pieces: changes() };
+  if (searchParams.get('watch')) return { ...json(200), body: '', pieces: watchEvents() };
   const subresource = /\/pods\/web\/(log|exec|attach|portforward)$/.exec(pathname)?.[1];
   if (subresource)
-    return { ...json(200), body: '', connect: connection(subresource, searchParams) };
-  const page = pages[pathname];
-  if (page) return { ...json(200), body: JSON.stringify(page) };
+    return { ...json(200), body: '', connect: toPodConnection(subresource, searchParams) };
+  const object = objectsByPath[pathname];
+  if (object) return { ...json(200), body: JSON.stringify(object) };
   const { code, status } = notFound(apiResources.pods, pathname.split('/').at(-1) ?? '');
   return { ...json(code), body: JSON.stringify(status) };
 }
 
 const json = (status: number) => ({ status, headers: { 'content-type': 'application/json' } });
 
-async function* changes(): AsyncGenerator<string> {
+async function* watchEvents(): AsyncGenerator<string> {
   for (const name of ['web-2', 'web-3'])
     yield `${JSON.stringify({
       type: 'ADDED',
@@ -62,7 +62,7 @@ async function* changes(): AsyncGenerator<string> {
     })}\n`;
 }
 
-function connection(subresource: string, query: URLSearchParams): PodConnection {
+function toPodConnection(subresource: string, query: URLSearchParams): PodConnection {
   const at = { node: 'node-1', namespace: 'default', pod: 'web', uid: 'u1', container: 'main' };
   const wants = (name: string) => query.get(name) === 'true';
   if (subresource === 'portforward') return { to: 'ports', at };

@@ -1,14 +1,17 @@
 import { Duplex } from 'node:stream';
 
-/** The client's side of a WebSocket as a stream of bytes, without the checks of `ws`, which refuses the name of kubectl's protocol for ports. */
+/**
+ * The client side of a WebSocket as a byte stream. It doesn't use `ws`, which rejects the name of
+ * kubectl's port forwarding protocol.
+ */
 export class Tunnel extends Duplex {
   readonly #socket: Duplex;
-  #held = Buffer.alloc(0);
+  #buffered = Buffer.alloc(0);
 
   constructor(socket: Duplex) {
     super();
     this.#socket = socket;
-    socket.on('data', (data) => this.#take(data));
+    socket.on('data', (data) => this.#receive(data));
     socket.on('error', () => {}).on('close', () => this.destroy());
   }
 
@@ -17,11 +20,11 @@ export class Tunnel extends Duplex {
   }
 
   override _write(data: Buffer, _: BufferEncoding, done: () => void): void {
-    // Binary, with a length of eight bytes and a mask that changes nothing.
-    const head = Buffer.alloc(14);
-    head.writeUInt16BE(0x82ff);
-    head.writeBigUInt64BE(BigInt(data.length), 2);
-    this.#socket.write(Buffer.concat([head, data]), done);
+    // A binary frame with an eight-byte length and an all-zero mask.
+    const header = Buffer.alloc(14);
+    header.writeUInt16BE(0x82ff);
+    header.writeBigUInt64BE(BigInt(data.length), 2);
+    this.#socket.write(Buffer.concat([header, data]), done);
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
@@ -29,22 +32,26 @@ export class Tunnel extends Duplex {
     done(error);
   }
 
-  #take(data: Buffer): void {
-    this.#held = Buffer.concat([this.#held, data]);
-    for (let end = messageEnd(this.#held); end <= this.#held.length; end = messageEnd(this.#held)) {
-      const start = headSize(this.#held);
-      if (!this.push(this.#held.subarray(start, end))) this.#socket.pause();
-      this.#held = this.#held.subarray(end);
+  #receive(data: Buffer): void {
+    this.#buffered = Buffer.concat([this.#buffered, data]);
+    for (
+      let end = messageEnd(this.#buffered);
+      end <= this.#buffered.length;
+      end = messageEnd(this.#buffered)
+    ) {
+      const start = getHeaderSize(this.#buffered);
+      if (!this.push(this.#buffered.subarray(start, end))) this.#socket.pause();
+      this.#buffered = this.#buffered.subarray(end);
     }
   }
 }
 
-function headSize(bytes: Buffer): number {
+function getHeaderSize(bytes: Buffer): number {
   return { 126: 4, 127: 10 }[bytes[1]!] ?? 2;
 }
 
 function messageEnd(bytes: Buffer): number {
-  const size = headSize(bytes);
+  const size = getHeaderSize(bytes);
   if (bytes.length < Math.max(2, size)) return Number.POSITIVE_INFINITY;
   if (size === 2) return size + bytes[1]!;
   return size + (size === 4 ? bytes.readUInt16BE(2) : Number(bytes.readBigUInt64BE(2)));

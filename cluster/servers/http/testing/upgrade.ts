@@ -4,24 +4,28 @@ import type { Duplex } from 'node:stream';
 import { certificates } from './ask.ts';
 import { Tunnel } from './tunnel.ts';
 
-/** What came of the wish to speak another protocol: `socket` is there when it was granted. */
-interface Upgraded {
-  readonly answer: IncomingMessage;
+/** The result of an upgrade request. `socket` is set if the server accepted it. */
+interface UpgradeResult {
+  readonly response: IncomingMessage;
   readonly socket?: Duplex;
 }
 
-/** Asks a door for SPDY, as kubectl 1.28 does. */
-export function upgradeToSpdy(port: number, path: string, protocols: string[]): Promise<Upgraded> {
+/** Requests an upgrade to SPDY, as kubectl 1.28 does. */
+export function upgradeToSpdy(
+  port: number,
+  path: string,
+  protocols: string[],
+): Promise<UpgradeResult> {
   const headers = { upgrade: 'SPDY/3.1', 'x-stream-protocol-version': protocols };
   return upgrade(port, path, 'POST', headers);
 }
 
-/** Opens a WebSocket, whose messages are the caller's affair. */
+/** Opens a WebSocket and leaves the framing to the caller. */
 export function upgradeToWebSocket(
   port: number,
   path: string,
   protocol: string,
-): Promise<Upgraded> {
+): Promise<UpgradeResult> {
   return upgrade(port, path, 'GET', {
     upgrade: 'websocket',
     'sec-websocket-version': '13',
@@ -30,10 +34,10 @@ export function upgradeToWebSocket(
   });
 }
 
-/** Opens a WebSocket for ports, as kubectl 1.32 does. */
+/** Opens a WebSocket for port forwarding, as kubectl 1.32 does. */
 export async function upgradeToTunnel(port: number, path: string): Promise<Duplex> {
   const { socket } = await upgradeToWebSocket(port, path, 'SPDY/3.1+portforward.k8s.io');
-  if (!socket) throw new Error('the door opens no tunnel');
+  if (!socket) throw new Error('the server rejected the upgrade');
   return new Tunnel(socket);
 }
 
@@ -42,7 +46,7 @@ function upgrade(
   path: string,
   method: string,
   headers: OutgoingHttpHeaders,
-): Promise<Upgraded> {
+): Promise<UpgradeResult> {
   return new Promise((resolve, reject) => {
     const ca = certificates.authority;
     request({
@@ -53,8 +57,8 @@ function upgrade(
       ca,
       headers: { ...headers, connection: 'Upgrade' },
     })
-      .on('upgrade', (answer, socket) => resolve({ answer, socket }))
-      .on('response', (answer) => resolve({ answer }))
+      .on('upgrade', (response, socket) => resolve({ response, socket }))
+      .on('response', (response) => resolve({ response }))
       .on('error', reject)
       .end();
   });
