@@ -11,4 +11,4 @@ export type { Stage } from './kubernetes/live/stage.ts';
 export { FakeMachine } from './kubernetes/node/runtime/fake-machine.ts';
 export { findLoopBodies } from './scenes/loop-bodies.ts';
 export { playPassed, playUnfinished } from './scenes/rehearse-scene.ts';
-export { type CoreBundle, entryFile } from './supervisor/core-cast.ts';
+export { type CoreBundle, entryFile } from './supervisor/core-bundle.ts';

@@ -54,7 +54,7 @@ export { readGoals } from './goals/engine/read-goals.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
-export { getStoryOwner, storyId } from './story/story-home.ts';
+export { getStoryOwner, storyId } from './story/story-owner.ts';
 export type {
   AreaReport,
   DiagnosisReport,

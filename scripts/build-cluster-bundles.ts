@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { getStoryOwner } from '../cluster/story/story-home.ts';
+import { getStoryOwner } from '../cluster/story/story-owner.ts';
 import { compileCore, corePrograms } from '../cluster/supervisor/core-code.ts';
 import { buildSimulation } from '../grader/author/build-bundles.ts';
 import { writeBuilt } from '../grader/bundle/built-file.ts';

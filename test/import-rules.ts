@@ -161,7 +161,7 @@ const rules: readonly Rule[] = [
     says: 'the story imports only the kit, the contract of simulations, the cluster, types of exercises and its own files',
     broken: (from, to) =>
       from.startsWith('cluster/story/') &&
-      from !== 'cluster/story/story-home.ts' &&
+      from !== 'cluster/story/story-owner.ts' &&
       !/^(course\/kit$|#simulation$|#(small-)?cluster$|#exercise\/|cluster\/story\/)/.test(to),
   },
   {

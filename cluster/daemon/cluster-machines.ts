@@ -16,11 +16,11 @@ import { NoPodError } from '../runtime/network/no-pod-error.ts';
 import { type DialService, PodNetwork } from '../runtime/network/pod-network.ts';
 import type { PeerPort } from '../runtime/shim/messages.ts';
 import { Curlrc } from '../servers/services/curlrc.ts';
-import { isFromCurrentUser } from '../servers/services/own-caller.ts';
+import { isFromCurrentUser } from '../servers/services/is-from-current-user.ts';
 import type { HostEndpoint, Target } from '../servers/services/service-listener.ts';
 import { ServiceListeners } from '../servers/services/service-listeners.ts';
-import { queryComponent } from '../supervisor/ask-component.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
+import { queryComponent } from '../supervisor/query-component.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import { PolicyUpdater } from './policy-updater.ts';
 

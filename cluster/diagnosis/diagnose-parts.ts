@@ -4,7 +4,7 @@ import type { SourceLocation } from '../../grader/hosting.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
-import { buildCoreBundle, type CoreBundle } from '../supervisor/core-cast.ts';
+import { buildCoreBundle, type CoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';

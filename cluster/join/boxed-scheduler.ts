@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { Exercise } from '../../exercises/index.ts';
 import type { Change } from '../kubernetes/joined/turn.ts';
-import { buildCoreBundle, type CoreBundle } from '../supervisor/core-cast.ts';
+import { buildCoreBundle, type CoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreProcess } from '../supervisor/core-process.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';

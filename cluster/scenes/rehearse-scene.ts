@@ -6,7 +6,7 @@ import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/cluster-options.ts';
-import { storyId } from '../story/story-home.ts';
+import { storyId } from '../story/story-owner.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import { buildSceneBundle, type FallbackMode } from './scene-bundle.ts';
 import type { SceneEvent } from './scene-event.ts';

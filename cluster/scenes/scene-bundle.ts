@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { publicFiles, readCatalog } from '../../exercises/index.ts';
 import { loadReferenceCode, transformLearnerFile } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { buildCoreBundle, type CoreBundle, entryFile } from '../supervisor/core-cast.ts';
+import { buildCoreBundle, type CoreBundle, entryFile } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
 import {

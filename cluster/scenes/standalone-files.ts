@@ -1,6 +1,6 @@
 import type { CoreInput } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import type { CoreBundle } from '../supervisor/core-cast.ts';
+import type { CoreBundle } from '../supervisor/core-bundle.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import type { SceneConnection } from './scene-connection.ts';
 

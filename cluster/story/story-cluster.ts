@@ -1,7 +1,7 @@
 import { type Client, type ManualClock, manualClock, type Random, seededRandom } from 'course/kit';
 import { bindRole, Cluster, type ClusterParts, groupSubject, type WriteNarration } from '#cluster';
 import type { Write } from '#small-cluster';
-import { StoryMachine } from './machine.ts';
+import { StoryMachine } from './story-machine.ts';
 
 /** On average, one in this many messages is delayed. */
 const delayOneIn = 4;

@@ -13,7 +13,7 @@ import {
   type PartPicture,
 } from '#simulation';
 import { imageOf, shortNameOf, type Write } from '#small-cluster';
-import { getProcessName } from './program-of.ts';
+import { getProcessName } from './get-process-name.ts';
 
 const roles = {
   apiserver: 'stores all data',

@@ -9,12 +9,12 @@ import {
   showCluster,
 } from '#simulation';
 import type { Write } from '#small-cluster';
+import type { Chapter } from './chapters/chapter.ts';
+import { chapters } from './chapters/chapters.ts';
 import { deploy } from './chapters/deploy.ts';
 import { describeOutcome } from './chapters/outcome.ts';
-import type { Chapter } from './chapters/scene.ts';
-import { chapters } from './chapters/scenes.ts';
 import { prefixWithWait } from './narration/elapsed.ts';
-import { describeFirstWatchEvent } from './narration/first-news.ts';
+import { describeFirstWatchEvent } from './narration/first-watch-event.ts';
 import { StoryCluster } from './story-cluster.ts';
 import { StoryPicture, toRequestArrow } from './story-picture.ts';
 

@@ -13,7 +13,7 @@ import {
   steps,
 } from '../../grader/simulation/testing/simulation-harness.ts';
 import { nightly } from '../../test/support/nightly.ts';
-import { getStoryOwner } from './story-home.ts';
+import { getStoryOwner } from './story-owner.ts';
 
 const harness = new SimulationHarness();
 const story = getStoryOwner(courseRoot);

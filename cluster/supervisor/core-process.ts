@@ -17,7 +17,7 @@ import {
 import type { JoinedSchedulerOptions, Turn } from '../kubernetes/joined/turn.ts';
 import type { CoreInput, CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts, LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import { type CoreBundle, entryFile } from './core-cast.ts';
+import { type CoreBundle, entryFile } from './core-bundle.ts';
 import { cutLines } from './cut-lines.ts';
 import { FrameStream } from './frame-stream.ts';
 import { loseInTime } from './patience.ts';

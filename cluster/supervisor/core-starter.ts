@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { DebugPort } from '../../grader/hosting.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
-import type { CoreBundle } from './core-cast.ts';
+import type { CoreBundle } from './core-bundle.ts';
 import { CoreProcess } from './core-process.ts';
 import { GrowingState } from './growing-state.ts';
 import { clusterNow } from './steady-clock.ts';

@@ -11,7 +11,7 @@ import { Submission } from '../../grader/engine/submission/submission.ts';
 import { describeComputer } from '../daemon/describe-computer.ts';
 import { largeState } from '../kubernetes/testing/large-state.ts';
 import { createCertificates } from '../servers/certificates/certificates.ts';
-import { buildCoreBundle } from './core-cast.ts';
+import { buildCoreBundle } from './core-bundle.ts';
 import { readCoreCode } from './core-code.ts';
 import { LivingCore } from './living-core.ts';
 import { BookFile } from './store/book-file.ts';

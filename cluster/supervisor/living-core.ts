@@ -5,12 +5,12 @@ import type { CoreInput, CoreOutput, Interference } from '../kubernetes/live/exc
 import { formatCoreRequest, getTargetComponent } from '../kubernetes/live/format-core-request.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
-import { type CallExternal, sendWithExternalCalls } from './await-outside.ts';
-import { Batcher, type Work } from './batches.ts';
+import { Batcher, type Work } from './batcher.ts';
 import { findBlamedParts, flowControlTurn, newRequestsTurn, watchesTurn } from './blamed-parts.ts';
-import type { CoreBundle } from './core-cast.ts';
+import type { CoreBundle } from './core-bundle.ts';
 import { CoreLost, type CoreProcess } from './core-process.ts';
 import { CoreStarter, type StartSettings } from './core-starter.ts';
+import { type CallExternal, sendWithExternalCalls } from './external-calls.ts';
 import { type NewRequest, RequestQueue, type StreamedAnswer } from './request-queue.ts';
 import { clusterNow } from './steady-clock.ts';
 import type { BookFile } from './store/book-file.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { buildCoreBundle, entryFile } from './core-cast.ts';
+import { buildCoreBundle, entryFile } from './core-bundle.ts';
 import { TakenFiles } from './taken-files.ts';
 
 const exercises = readCatalog(courseRoot).filter(({ id }) =>

@@ -9,7 +9,12 @@ import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { createCertificates } from '../certificates/certificates.ts';
 import { type HttpsServer, openHttpsServer } from './https-server.ts';
 import type { HttpReply } from './send-reply.ts';
-import { certificates, createKeepAliveAgent, sendAndRead, sendRequest } from './testing/ask.ts';
+import {
+  certificates,
+  createKeepAliveAgent,
+  sendAndRead,
+  sendRequest,
+} from './testing/https-client.ts';
 
 let server: HttpsServer;
 afterEach(() => {

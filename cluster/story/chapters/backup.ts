@@ -1,6 +1,6 @@
 import type { Job, Pod } from 'course/kit';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Chapter } from './scene.ts';
+import type { Chapter } from './chapter.ts';
 
 const name = 'backup';
 const [completions, parallelism] = [3, 2];

@@ -2,7 +2,7 @@ import type { Pod } from 'course/kit';
 import { listNames } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
-import { describePendingPods, listReadyPods, listWebPods, webName } from './view.ts';
+import { describePendingPods, listReadyPods, listWebPods, webName } from './web-state.ts';
 
 /** The IP of a client on node-1. No Pod in the story has it. */
 const clientIp = '10.244.1.250';

@@ -1,8 +1,8 @@
 import type { Pod } from 'course/kit';
 import { shortNameOf } from '#small-cluster';
+import type { Chapter } from './chapter.ts';
 import { describePendingDeployment } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { getMachine, listWebPods } from './view.ts';
+import { getMachine, listWebPods } from './web-state.ts';
 
 const crashes = 3;
 

@@ -1,5 +1,5 @@
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Chapter } from './scene.ts';
+import type { Chapter } from './chapter.ts';
 
 const selection = { labelSelector: 'app=db' };
 

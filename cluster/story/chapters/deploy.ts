@@ -1,7 +1,7 @@
+import type { Chapter } from './chapter.ts';
 import { describeConnections, describePendingDeployment } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { describePendingPods } from './view.ts';
-import { webDeployment, webService } from './web.ts';
+import { webDeployment, webService } from './web-objects.ts';
+import { describePendingPods } from './web-state.ts';
 
 export const deploy: Chapter = {
   title: 'You want three Pods',

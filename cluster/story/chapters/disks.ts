@@ -1,5 +1,5 @@
 import type { PersistentVolume } from 'course/kit';
-import type { Chapter } from './scene.ts';
+import type { Chapter } from './chapter.ts';
 
 const accessModes = ['ReadWriteOnce'];
 

@@ -1,11 +1,11 @@
 import { shortNameOf } from '#small-cluster';
+import type { Chapter } from './chapter.ts';
 import {
   describeConnections,
   describePendingConnections,
   describePendingDeployment,
 } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { getMachine, listReadyPods, listWebPods } from './view.ts';
+import { getMachine, listReadyPods, listWebPods } from './web-state.ts';
 
 export const hanging: Chapter = {
   title: 'A container hangs',

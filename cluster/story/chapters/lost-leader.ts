@@ -1,6 +1,6 @@
+import type { Chapter } from './chapter.ts';
 import { describePendingDeployment } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { editDeployment } from './view.ts';
+import { editDeployment } from './web-state.ts';
 
 export const lostLeader: Chapter = {
   title: 'etcd loses its leader',

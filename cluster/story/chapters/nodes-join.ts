@@ -1,5 +1,5 @@
 import { getReadyStatus } from '#small-cluster';
-import type { Chapter } from './scene.ts';
+import type { Chapter } from './chapter.ts';
 
 export const nodesJoin: Chapter = {
   title: 'Two machines become nodes',

@@ -2,7 +2,7 @@ import { countNoun, listNames } from '#simulation';
 import { getReadyStatus, imageOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import { listDestinations } from './connections.ts';
-import { listReadyPods, listWebPods, webName } from './view.ts';
+import { listReadyPods, listWebPods, webName } from './web-state.ts';
 
 /**
  * Summarizes the final state, leaving out anything that depends on the seed: names, placement and

@@ -1,7 +1,7 @@
+import type { Chapter } from './chapter.ts';
 import { describePendingDeployment } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { editDeployment, listReadyPods, listWebPods } from './view.ts';
-import { webDeployment } from './web.ts';
+import { webDeployment } from './web-objects.ts';
+import { editDeployment, listReadyPods, listWebPods } from './web-state.ts';
 
 const image = 'nginx:1.28';
 

@@ -7,9 +7,9 @@ import { buffer } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
 import { type HttpsServer, openHttpsServer } from '../../../cluster/servers/http/https-server.ts';
-import { certificates } from '../../../cluster/servers/http/testing/ask.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
 import { FakeMachine } from '../../../cluster/servers/http/testing/fake-machine.ts';
+import { certificates } from '../../../cluster/servers/http/testing/https-client.ts';
 import { handleKubectlRequest } from '../../../cluster/servers/http/testing/tiny-apiserver.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
 

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, inject, it } from 'vitest';
-import { getStoryOwner } from '../../../cluster/story/story-home.ts';
+import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
 

@@ -8,7 +8,7 @@ import { makeHarmless } from '../../../bin/commands/scene/make-harmless.ts';
 import { finaleId, loadScene, type SceneEvent } from '../../../cluster/index.ts';
 import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-scene.ts';
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
-import { getStoryOwner } from '../../../cluster/story/story-home.ts';
+import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
 import { publicFiles, readCatalog } from '../../../exercises/catalog.ts';
 import {
   applyMutant,

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { getStoryOwner } from '../../../cluster/story/story-home.ts';
+import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import {
   courseRoot,

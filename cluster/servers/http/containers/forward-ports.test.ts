@@ -4,8 +4,8 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { buffer, text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type HttpsServer, openHttpsServer } from '../https-server.ts';
-import { certificates } from '../testing/ask.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
+import { certificates } from '../testing/https-client.ts';
 import { SpdyClient } from '../testing/spdy-client.ts';
 import { handleKubectlRequest } from '../testing/tiny-apiserver.ts';
 import { upgradeToSpdy, upgradeToTunnel } from '../testing/upgrade.ts';

@@ -1,7 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { request } from 'node:https';
 import type { Duplex } from 'node:stream';
-import { certificates } from './ask.ts';
+import { certificates } from './https-client.ts';
 import { Tunnel } from './tunnel.ts';
 
 /** The result of an upgrade request. `socket` is set if the server accepted it. */

@@ -1,6 +1,6 @@
+import type { Chapter } from './chapter.ts';
 import { describePendingDeployment } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { editDeployment, listReadyPods, listWebPods } from './view.ts';
+import { editDeployment, listReadyPods, listWebPods } from './web-state.ts';
 
 const replicas = 9;
 /** Each node has two CPUs, and each Pod requests half of one. */

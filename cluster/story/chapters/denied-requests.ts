@@ -1,7 +1,7 @@
 import { ApiError } from 'course/kit';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Chapter } from './scene.ts';
-import { webName } from './view.ts';
+import type { Chapter } from './chapter.ts';
+import { webName } from './web-state.ts';
 
 export const deniedRequests: Chapter = {
   title: 'Two requests without permission',

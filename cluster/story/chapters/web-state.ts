@@ -1,7 +1,7 @@
 import { type DeploymentSpec, isPodReady, type Pod, type Stored } from 'course/kit';
 import { imageOf } from '#small-cluster';
-import type { StoryMachine } from '../machine.ts';
 import type { StoryCluster } from '../story-cluster.ts';
+import type { StoryMachine } from '../story-machine.ts';
 
 const namespace = 'default';
 /** The name of the story's Deployment and Service. */

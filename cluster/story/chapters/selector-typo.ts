@@ -1,6 +1,6 @@
+import type { Chapter } from './chapter.ts';
 import { describeConnections, listDestinations } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { webName } from './view.ts';
+import { webName } from './web-state.ts';
 
 export const selectorTypo: Chapter = {
   title: 'A typo in a selector',

@@ -1,10 +1,10 @@
+import type { Chapter } from './chapter.ts';
 import {
   describeConnections,
   describePendingConnections,
   describePendingDeployment,
 } from './connections.ts';
-import type { Chapter } from './scene.ts';
-import { listReadyPods, listWebPods } from './view.ts';
+import { listReadyPods, listWebPods } from './web-state.ts';
 
 const lostNode = 'node-2';
 

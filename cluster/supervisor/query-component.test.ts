@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { queryComponent } from './ask-component.ts';
+import { queryComponent } from './query-component.ts';
 
 it("returns a component's result, or rejects with its error message", async () => {
   const core = {

@@ -1,7 +1,7 @@
 import { type Deployment, isPodReady, type Pod, type PodSpec } from 'course/kit';
 import { getUnschedulableMessage } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Chapter } from './scene.ts';
+import type { Chapter } from './chapter.ts';
 
 const labels = { app: 'db' };
 const dedicatedTaint = { key: 'dedicated', value: 'db', effect: 'NoSchedule' };

@@ -1,6 +1,6 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
 import type { StoryCluster } from '../story-cluster.ts';
-import type { Chapter } from './scene.ts';
+import type { Chapter } from './chapter.ts';
 
 const [first, second] = ['store-0', 'store-1'] as const;
 const labels = { app: 'store' };

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { isFromCurrentUser } from './own-caller.ts';
+import { isFromCurrentUser } from './is-from-current-user.ts';
 
 const onLinux = process.platform === 'linux';
 const canSwitchUser = onLinux && process.getuid!() === 0;
