@@ -1,14 +1,14 @@
 // The parts of the terminal UI that the website reuses.
 
-export { contentPort } from './commands/launch/content-port.ts';
-export { graderPort } from './commands/launch/grader-port.ts';
-export { LearnerDesk } from './commands/launch/learner-desk.ts';
-export { progressPort } from './commands/launch/progress-port.ts';
-export { simulatorPort } from './commands/launch/simulator-port.ts';
-export { workspacePort } from './commands/launch/workspace-port.ts';
-export { findFailing } from './commands/scene/find-failing.ts';
-export { makeHarmless } from './commands/scene/make-harmless.ts';
-export { checking } from './commands/scene/wording.ts';
+export { createContentPort } from './commands/launch/content-port.ts';
+export { createGraderPort } from './commands/launch/grader-port.ts';
+export { LearnerContext } from './commands/launch/learner-desk.ts';
+export { createProgressPort } from './commands/launch/progress-port.ts';
+export { createSimulatorPort } from './commands/launch/simulator-port.ts';
+export { createWorkspacePort } from './commands/launch/workspace-port.ts';
+export { findFirstFailing } from './commands/scene/find-failing.ts';
+export { sanitizeSceneEvent } from './commands/scene/make-harmless.ts';
+export { checkingEvent } from './commands/scene/wording.ts';
 export { type AppState, frontScreen } from './tui/app-state.ts';
 export { minTerminalSize } from './tui/components/layout.ts';
 export { linesPerWheelNotch } from './tui/input/gesture.ts';

@@ -5,7 +5,7 @@ import { listExercisesWithGuide, listLanguages } from '../../exercises/index.ts'
 import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { courseOutline, itemsOf } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { candidates } from '../completion/candidates.ts';
+import { getCompletions } from '../completion/candidates.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
 
@@ -39,7 +39,7 @@ async function completeWords(program: Command, words: readonly string[]): Promis
     languages: listLanguages(courseRoot),
     guides: listExercisesWithGuide(catalog),
   };
-  return candidates(program, words, names)
+  return getCompletions(program, words, names)
     .map((each) => `${each}\n`)
     .join('');
 }

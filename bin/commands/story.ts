@@ -7,8 +7,13 @@ import { findCulprits } from './find-culprits.ts';
 import { chooseOwnParts, type OwnPartsOptions } from './own-parts.ts';
 import { printSimulation, reportMissingPart } from './print-simulation.ts';
 import { findDivergence } from './story/divergence.ts';
-import { countChapters, type PlayedStory, playStory, type StoryCast } from './story/play-story.ts';
-import { culpritText, divergenceText, howToSeeAll } from './story/wording.ts';
+import {
+  countChapters,
+  type PlayedStory,
+  playStory,
+  type StoryConfig,
+} from './story/play-story.ts';
+import { formatCulprits, formatDivergence, howToSeeAll } from './story/wording.ts';
 
 interface StoryOptions extends OwnPartsOptions {
   readonly bisect?: boolean;
@@ -29,13 +34,13 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
   try {
     const result = await playStory(cast);
     const info = { simulation: id, own: cast.own, seed: cast.seed };
-    const frames = result.moments.map((frame, step) => ({ step, did: null, frame }));
+    const frames = result.frames.map((frame, step) => ({ step, did: null, frame }));
     printSimulation({ ...info, title: result.title, about: result.about }, frames, {
       ...options,
       footer: howToSeeAll,
     });
-    if (!result.moments.at(-1)!.failed) return exitCode.success;
-    if (cast.own.length > 0) await explainFailure(cast, result.moments, options);
+    if (!result.frames.at(-1)!.failed) return exitCode.success;
+    if (cast.own.length > 0) await explainFailure(cast, result.frames, options);
     return exitCode.notPassed;
   } catch (error) {
     reportMissingPart(error);
@@ -45,18 +50,18 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
 
 /** Explains why the story stopped early. Writes to stderr so that --json output stays valid. */
 async function explainFailure(
-  cast: StoryCast,
-  moments: PlayedStory['moments'],
+  cast: StoryConfig,
+  moments: PlayedStory['frames'],
   { bisect }: StoryOptions,
 ): Promise<void> {
   const chapters = countChapters(moments);
   const referenceRun = await playStory({ ...cast, own: [] }, chapters);
-  const divergence = findDivergence(referenceRun.moments, moments);
-  if (divergence) printText(divergenceText(divergence, cast.own, bisect), process.stderr);
+  const divergence = findDivergence(referenceRun.frames, moments);
+  if (divergence) printText(formatDivergence(divergence, cast.own, bisect), process.stderr);
   if (!bisect) return;
   const failsWithin = (maxChapters?: number) => async (own: readonly string[]) =>
     // The full set is already known to fail.
-    own === cast.own || (await playStory({ ...cast, own }, maxChapters)).moments.at(-1)!.failed;
+    own === cast.own || (await playStory({ ...cast, own }, maxChapters)).frames.at(-1)!.failed;
   const hints = { suspect: divergence?.part ?? undefined, failsEarly: failsWithin(chapters) };
-  printText(culpritText(await findCulprits(cast.own, failsWithin(), hints)), process.stderr);
+  printText(formatCulprits(await findCulprits(cast.own, failsWithin(), hints)), process.stderr);
 }

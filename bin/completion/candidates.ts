@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
 import { shells } from './scripts.ts';
 
-/** Names that only the course's content knows. */
-export interface Names {
+/** The completion values that come from the course's content. */
+export interface CompletionNames {
   readonly exercises: readonly string[];
   readonly lessons: readonly string[];
   readonly goals: readonly string[];
-  /** What the kit exports; read only if it is asked for. */
+  /** Lists the kit's exports. It's a function so that they're only read when needed. */
   readonly types: () => Iterable<string>;
   readonly languages: readonly string[];
   readonly scenes: readonly string[];
@@ -14,41 +14,59 @@ export interface Names {
   readonly guides: readonly string[];
 }
 
-/** What can stand at the place of the last word, which may be begun. `words` are those behind `course`. */
-export function candidates(program: Command, words: readonly string[], names: Names): string[] {
-  const begun = words.at(-1) ?? '';
+/**
+ * Returns the completions for the last word, which may be partly typed. `words` are the arguments
+ * after `course`.
+ */
+export function getCompletions(
+  program: Command,
+  words: readonly string[],
+  names: CompletionNames,
+): string[] {
+  const prefix = words.at(-1) ?? '';
   const before = words.slice(0, -1);
-  return listPossible(program, before, begun, names)
-    .filter((each) => each.startsWith(begun))
+  return listCandidates(program, before, prefix, names)
+    .filter((each) => each.startsWith(prefix))
     .sort();
 }
 
-function listPossible(program: Command, before: readonly string[], begun: string, names: Names) {
-  const { command, rest } = commandOf(program, before);
-  const choices = choicesOfOption(command, rest.at(-1));
+function listCandidates(
+  program: Command,
+  before: readonly string[],
+  prefix: string,
+  names: CompletionNames,
+) {
+  const { command, rest } = resolveCommand(program, before);
+  const choices = getOptionChoices(command, rest.at(-1));
   if (choices) return choices;
-  if (begun.startsWith('-')) return optionsOf(command);
-  if (command.commands.length > 0) return command.commands.map((one) => one.name());
-  const place = rest.filter((word) => !word.startsWith('-')).length;
-  if (command.name() === 'guide') return place === 0 ? names.guides : [];
-  return namesFor(command.registeredArguments.at(place) ?? lastVariadic(command), names);
+  if (prefix.startsWith('-')) return listFlags(command);
+  if (command.commands.length > 0) return command.commands.map((subcommand) => subcommand.name());
+  const position = rest.filter((word) => !word.startsWith('-')).length;
+  if (command.name() === 'guide') return position === 0 ? names.guides : [];
+  return listArgumentValues(
+    command.registeredArguments.at(position) ?? lastVariadic(command),
+    names,
+  );
 }
 
-/** The command that the words lead to, and the words behind it. */
-function commandOf(program: Command, words: readonly string[]) {
+/** Returns the subcommand that the words select, and the remaining words. */
+function resolveCommand(program: Command, words: readonly string[]) {
   let command = program;
-  let at = 0;
+  let depth = 0;
   for (const word of words) {
-    const next = command.commands.find((one) => one.name() === word);
+    const next = command.commands.find((subcommand) => subcommand.name() === word);
     if (!next) break;
     command = next;
-    at += 1;
+    depth += 1;
   }
-  return { command, rest: words.slice(at) };
+  return { command, rest: words.slice(depth) };
 }
 
-/** The values of the option in front; an empty list where they are the shell's to know, such as folders. */
-function choicesOfOption(
+/**
+ * Returns the choices for the option named by `word`, or undefined if it takes no value. An empty
+ * array leaves the completion to the shell, as for directories.
+ */
+function getOptionChoices(
   command: Command,
   word: string | undefined,
 ): readonly string[] | undefined {
@@ -59,7 +77,7 @@ function choicesOfOption(
   return option.argChoices ?? [];
 }
 
-function optionsOf(command: Command): string[] {
+function listFlags(command: Command): string[] {
   return [...command.options.flatMap(({ long }) => long ?? []), '--help'];
 }
 
@@ -68,7 +86,10 @@ function lastVariadic(command: Command) {
   return last?.variadic ? last : undefined;
 }
 
-function namesFor(argument: Command['registeredArguments'][number] | undefined, names: Names) {
+function listArgumentValues(
+  argument: Command['registeredArguments'][number] | undefined,
+  names: CompletionNames,
+) {
   if (!argument) return [];
   if (argument.name() === 'shell') return shells;
   if (argument.name() === 'tag') return [...names.languages, 'auto'];

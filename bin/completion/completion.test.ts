@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { builtFile } from '../../grader/bundle/built-file.ts';
 import { createProgram } from '../program.ts';
-import { candidates } from './candidates.ts';
+import { getCompletions } from './candidates.ts';
 import { completionScript, type Shell, shells } from './scripts.ts';
 
 const names = {
@@ -16,14 +16,14 @@ const names = {
   scenes: ['etcd/watch', 'finale'],
 };
 const completeLine = (...words: string[]) =>
-  candidates(
+  getCompletions(
     createProgram(() => {}),
     words,
     names,
   );
 
-describe('at the end of a line the course offers', () => {
-  it('the scenes', () => {
+describe('tab completion offers', () => {
+  it('scenes', () => {
     expect(completeLine('scene', '')).toEqual(['etcd/watch', 'finale']);
   });
 
@@ -31,25 +31,24 @@ describe('at the end of a line the course offers', () => {
     expect(completeLine('guide', 'etcd/')).toEqual(['etcd/watch']);
   });
 
-  it('its commands', () => {
+  it('commands and subcommands', () => {
     expect(completeLine('re')).toEqual(['read', 'reset']);
     expect(completeLine('author', '')).toEqual(['check', 'mutate', 'new']);
   });
 
-  it('exercises and lessons, where a command wants one', () => {
+  it('exercises or lessons where a command takes one', () => {
     expect(completeLine('hint', 'etcd/')).toEqual(['etcd/mvcc-store', 'etcd/watch']);
     expect(completeLine('read', 'etcd/r')).toEqual(['etcd/revisions']);
     expect(completeLine('grade', 'etcd/watch', '--watch', 's')).toEqual(['scheduler/taints']);
     expect(completeLine('open', 'etcd/watch', '')).toEqual([]);
   });
 
-  it('the kit’s names and exercises for `types`', () => {
+  it('kit exports and exercises for `types`', () => {
     expect(completeLine('types', 'Txn')).toEqual(['TxnRequest']);
     expect(completeLine('types', 'sch')).toEqual(['scheduler/taints']);
   });
 
-  it('goals on the cluster', () =>
-    expect(completeLine('cluster', 'goal', 'b')).toEqual(['bakery']));
+  it('cluster goals', () => expect(completeLine('cluster', 'goal', 'b')).toEqual(['bakery']));
 
   it('options and their values', () => {
     expect(completeLine('grade', '--w')).toEqual(['--watch', '--workspace']);
@@ -57,46 +56,52 @@ describe('at the end of a line the course offers', () => {
     expect(completeLine('grade', '--workspace', '')).toEqual([]);
   });
 
-  it('the shells it knows', () =>
+  it('the supported shells', () =>
     expect(completeLine('completion', '')).toEqual([...shells].sort()));
 });
 
 const program = [process.execPath, builtFile('course.js')];
-/** What a person would see after Tab, in each shell's own words. */
+/** Returns a script that simulates pressing Tab in the given shell and prints the completions. */
 function pressTab(shell: Shell, ...words: string[]): string {
   const script = completionScript(shell, program);
-  const at = words.length;
+  const wordCount = words.length;
   switch (shell) {
     case 'bash':
-      return `${script}\nCOMP_WORDS=(${words.join(' ')}); COMP_CWORD=${at - 1}; _course; echo "\${COMPREPLY[@]}"`;
+      return `${script}\nCOMP_WORDS=(${words.join(' ')}); COMP_CWORD=${wordCount - 1}; _course; echo "\${COMPREPLY[@]}"`;
     case 'zsh':
-      return `compdef() {}; _files() {}; compadd() { shift; print -r -- \${(P)1} }\n${script}\nwords=(${words.join(' ')}); CURRENT=${at}; _course`;
+      return `compdef() {}; _files() {}; compadd() { shift; print -r -- \${(P)1} }\n${script}\nwords=(${words.join(' ')}); CURRENT=${wordCount}; _course`;
     case 'fish':
       return `${script}\ncomplete -C '${words.join(' ')}'`;
   }
 }
-/** From the folder above: a path from the root may hold blanks, which shells escape. */
-const above = join(import.meta.dirname, '..');
-const forFiles = pressTab('fish', 'course', 'grade', '--workspace', 'comp');
+/**
+ * File completion is tested with a relative path from the parent directory, because an absolute
+ * path may contain spaces, which shells escape.
+ */
+const parentDir = join(import.meta.dirname, '..');
+const fileCompletionScript = pressTab('fish', 'course', 'grade', '--workspace', 'comp');
 
 describe.each(shells)('the script for %s', (shell) => {
-  const isThere = spawnSync(shell, ['-c', 'exit 0']).status === 0;
-  if (!isThere)
+  const isInstalled = spawnSync(shell, ['-c', 'exit 0']).status === 0;
+  if (!isInstalled)
     console.error(`\n*** SKIPPED: ${shell} is not installed, so its script was not run ***\n`);
 
-  it.runIf(isThere).each([['course'], ['npx', 'course']])(
-    'offers what the course offers after %s %s',
+  it.runIf(isInstalled).each([['course'], ['npx', 'course']])(
+    'completes an exercise id after %s %s',
     (...start) => {
-      const pressed = pressTab(shell, ...start.filter(Boolean), 'grade', 'etcd/mv');
-      const { stdout, stderr } = spawnSync(shell, ['-c', pressed], { encoding: 'utf8' });
+      const tabScript = pressTab(shell, ...start.filter(Boolean), 'grade', 'etcd/mv');
+      const { stdout, stderr } = spawnSync(shell, ['-c', tabScript], { encoding: 'utf8' });
       expect({ stdout, stderr }).toEqual({ stdout: 'etcd/mvcc-store\n', stderr: '' });
     },
   );
 
-  // The other two do so by themselves.
+  // bash and zsh have this fallback built in.
   if (shell === 'fish')
-    it.runIf(isThere)('offers files where the course has nothing', () => {
-      const { stdout } = spawnSync(shell, ['-c', forFiles], { encoding: 'utf8', cwd: above });
+    it.runIf(isInstalled)('falls back to file names when the course has no suggestions', () => {
+      const { stdout } = spawnSync(shell, ['-c', fileCompletionScript], {
+        encoding: 'utf8',
+        cwd: parentDir,
+      });
       expect(stdout).toContain('completion/');
     });
 });

@@ -1,13 +1,14 @@
 import { quoteWord } from '../../platform/index.ts';
 
-/** The shells that have a script. */
+/** The shells that have a completion script. */
 export const shells = ['bash', 'zsh', 'fish'] as const;
 export type Shell = (typeof shells)[number];
 
 /**
- * The script that a shell loads. It completes `course` and `npx course`, and asks `program`, the course's own start, what fits:
- * so it is never out of date, and never waits for npx. Other uses of npx go on as they were.
- * People save it, because a shell that starts in the home folder would get another package for `npx course`, without a question.
+ * Returns a script that completes `course` and `npx course`, leaving other uses of npx alone. It
+ * gets its completions by running `program` (the course's entry point) directly, so it never goes
+ * stale or waits for npx. Users save it to a file, because in a shell that starts in the home
+ * directory, `npx course` would fetch an unrelated package without asking.
  */
 export function completionScript(shell: Shell, program: readonly string[]): string {
   return scripts[shell](program.map(quoteWord).join(' '));

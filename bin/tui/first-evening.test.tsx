@@ -7,8 +7,8 @@ import type { Exercise } from '../../exercises/catalog.ts';
 import { estimateMinutes } from '../../grader/author/effort.ts';
 import { courseRoot, type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/outline/course-outline.ts';
-import { contentPort } from '../commands/launch/content-port.ts';
-import { simulatorPort } from '../commands/launch/simulator-port.ts';
+import { createContentPort } from '../commands/launch/content-port.ts';
+import { createSimulatorPort } from '../commands/launch/simulator-port.ts';
 import { findExercise } from '../find-exercise.ts';
 import { expectGolden } from './testing/golden.ts';
 import { renderApp, small, type TestApp } from './testing/play.tsx';
@@ -64,9 +64,9 @@ const fewest = 'toSorted((a, b) => a.pods - b.pods)[0]?.name ?? null;';
 
 it('the first evening of a new learner: little to read and few keys before the first line of code', async () => {
   const desk = openDesk();
-  const content = contentPort(desk);
+  const content = createContentPort(desk);
   await content.prepare();
-  const real = { content, simulator: simulatorPort(desk) };
+  const real = { content, simulator: createSimulatorPort(desk) };
   stage = renderApp({ real, hasWorkspace: false, untouched: true }, small);
   onTestFinished(() => stage.unmount());
   const frames: string[] = [];
@@ -113,7 +113,7 @@ it('after the warm-up, little is read before the first step decides where a Pod 
   const [, first] = catalog
     .filter(({ heart }) => heart)
     .toSorted((a, b) => a.heartOrder! - b.heartOrder!) as [Exercise, Exercise];
-  const content = contentPort(openDesk());
+  const content = createContentPort(openDesk());
   await content.prepare();
   const lessons = await Promise.all([warmUp.lesson, first.lesson].map((id) => content.lesson(id)));
   const read = (name: string) => readFileSync(join(first.dir, name), 'utf8');

@@ -7,10 +7,10 @@ import { courseOutline } from '../../learner/outline/course-outline.ts';
 import { itemsOf } from '../../learner/outline/outline.ts';
 import { setLanguage } from '../../learner/progress/progress-state.ts';
 import { lineWidth, plainText } from '../../text/line.ts';
-import { contentPort } from '../commands/launch/content-port.ts';
-import { languagePort } from '../commands/launch/language-port.ts';
-import { openDesk } from '../commands/launch/launch-ui.ts';
-import { LearnerDesk } from '../commands/launch/learner-desk.ts';
+import { createContentPort } from '../commands/launch/content-port.ts';
+import { createLanguagePort } from '../commands/launch/language-port.ts';
+import { openLearnerContext } from '../commands/launch/launch-ui.ts';
+import { LearnerContext } from '../commands/launch/learner-desk.ts';
 import { frontScreen } from './app-state.ts';
 import { fixturePorts } from './fixture/ports.ts';
 import type { ItemRef } from './ports.ts';
@@ -23,19 +23,19 @@ import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
 
 let home: string;
-let workspace: LearnerDesk;
+let workspace: LearnerContext;
 let session: Session;
 
 beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'course-language-'));
   const cwd = process.cwd();
   process.chdir(home);
-  workspace = new LearnerDesk(await courseOutline(courseRoot, 'zh-CN'), undefined);
+  workspace = new LearnerContext(await courseOutline(courseRoot, 'zh-CN'), undefined);
   workspace.create();
   process.chdir(cwd);
-  const content = contentPort(workspace);
+  const content = createContentPort(workspace);
   await content.prepare();
-  const ports = { ...fixturePorts({}), content, language: languagePort(workspace, content) };
+  const ports = { ...fixturePorts({}), content, language: createLanguagePort(workspace, content) };
   const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
   const size = { columns: 80, rows: 24 };
   session = new Session(ports, terminal, {
@@ -104,7 +104,7 @@ it("pressing A switches the open lesson's language, keeps the quiz answers and s
   await switchLanguage('English');
   expect(currentPage().lines.map(plainText).join()).not.toMatch(/\p{sc=Han}/u);
   expect(listMarks()).toEqual(marks);
-  expect(workspace.sessionNow.progress.read().language).toBe('en');
+  expect(workspace.requiredSession.progress.read().language).toBe('en');
 });
 
 it.each(['墓碑', 'tombstone'])(
@@ -124,9 +124,9 @@ it('opens a multi-word term at the spelling that the lesson uses', () => {
 });
 
 it("restores a cloned workspace's language from its progress", async () => {
-  workspace.sessionNow.progress.update((before) => setLanguage(before, 'zh-CN'));
+  workspace.requiredSession.progress.update((before) => setLanguage(before, 'zh-CN'));
   rmSync(join(workspace.path, '.course'), { recursive: true });
-  expect((await openDesk(workspace.path)).course.wording?.language).toBe('zh-CN');
+  expect((await openLearnerContext(workspace.path)).course.wording?.language).toBe('zh-CN');
 });
 
 it('finds words typed without a space between them', () => {

@@ -1,4 +1,4 @@
-import { checking, findFailing, makeHarmless } from '../../bin/index.ts';
+import { checkingEvent, findFirstFailing, sanitizeSceneEvent } from '../../bin/index.ts';
 import { playPassed, playUnfinished } from '../../cluster/browser.ts';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { loadScene } from '../../cluster/index.ts';
@@ -13,8 +13,8 @@ export async function* playScene(
 ): AsyncIterable<SceneEvent> {
   const scene = await loadScene(id);
   const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
-  yield checking(exercises);
-  const failing = await findFailing(root, exercises, signal);
+  yield checkingEvent(exercises);
+  const failing = await findFirstFailing(root, exercises, signal);
   if (failing && exercises.length > 1) {
     const text = `The scene needs your file ${failing.file}, which doesn't pass at the moment. Open the exercise "${failing.title}" to see what fails.`;
     yield { kind: 'end', ok: false, text };
@@ -22,5 +22,5 @@ export async function* playScene(
   }
   yield { kind: 'preparing', text: 'Preparing the scene in your browser.' };
   const events = await (failing ? playUnfinished : playPassed)(scene, root, signal);
-  yield* events.map(makeHarmless);
+  yield* events.map(sanitizeSceneEvent);
 }

@@ -1,9 +1,9 @@
-import type { LearnerDesk, ProgressPort } from '../../bin/index.ts';
+import type { LearnerContext, ProgressPort } from '../../bin/index.ts';
 import { applyNotes, type KeptNote, listNotes, watchNotes } from './page-notes.ts';
 import { readStoredProgress } from './page-progress.ts';
 
 /** The workbench's progress, with all that was read and answered on pages. Notes wait until there is a workspace. */
-export function takeNotes(port: ProgressPort, desk: Pick<LearnerDesk, 'session'>): ProgressPort {
+export function takeNotes(port: ProgressPort, desk: Pick<LearnerContext, 'session'>): ProgressPort {
   const taken = new Set<string>();
   return {
     ...port,

@@ -1,8 +1,8 @@
-import type { LearnerDesk } from '../../bin/index.ts';
+import type { LearnerContext } from '../../bin/index.ts';
 import { courseContents, updateWorkspace } from '../../learner/index.ts';
 
 /** Does what `course update` does, because the page has no commands. Gives what the learner should know of it. */
-export function updateStubs({ session }: Pick<LearnerDesk, 'session'>): string | null {
+export function updateStubs({ session }: Pick<LearnerContext, 'session'>): string | null {
   if (!session) return null;
   const updates = updateWorkspace(session.workspace, courseContents(session.catalog));
   const tellOf = (kind: string, words: string) => {

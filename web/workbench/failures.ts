@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { LearnerDesk } from '../../bin/index.ts';
+import type { LearnerContext } from '../../bin/index.ts';
 import {
   evaluateSteps,
   getExerciseSteps,
@@ -17,9 +17,9 @@ export interface Failure {
 }
 
 /** The failures of a verdict that have a place, the first for each line. Those of later steps are left out, as on the screen. */
-export function listFailures(record: ResultRecord, desk: LearnerDesk): Failure[] {
+export function listFailures(record: ResultRecord, desk: LearnerContext): Failure[] {
   const steps = getExerciseSteps(desk.exercise(record.exercise));
-  const worked = workedSteps(desk.sessionNow.progress.read(), record.exercise, steps);
+  const worked = workedSteps(desk.requiredSession.progress.read(), record.exercise, steps);
   const judged = evaluateSteps(steps, record.tests, worked);
   const tests = maskLaterFailures(judged, record.tests).filter(isFailure);
   const placed = [...(record.problem ? [record.problem] : []), ...tests].flatMap(

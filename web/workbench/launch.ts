@@ -1,4 +1,4 @@
-import { LearnerDesk, runTerminalUi } from '../../bin/index.ts';
+import { LearnerContext, runTerminalUi } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/index.ts';
 import { CrashNote } from '../storage/crash-note.ts';
@@ -13,7 +13,7 @@ import { words } from './wording.ts';
 /** Opens the terminal UI beside the editor, and again whenever it is left. */
 export async function launch(): Promise<never> {
   const note = new CrashNote();
-  const desk = new LearnerDesk(
+  const desk = new LearnerContext(
     await courseOutline(courseRoot, document.documentElement.lang),
     undefined,
   );

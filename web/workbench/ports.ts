@@ -1,17 +1,17 @@
 import { basename } from 'node:path';
 import type {
   GraderPort,
-  LearnerDesk,
+  LearnerContext,
   Ports,
   ResultRecord,
   WorkspacePort,
 } from '../../bin/index.ts';
 import {
-  contentPort,
-  graderPort,
-  progressPort,
-  simulatorPort,
-  workspacePort,
+  createContentPort,
+  createGraderPort,
+  createProgressPort,
+  createSimulatorPort,
+  createWorkspacePort,
 } from '../../bin/index.ts';
 import { PicturePane } from '../scenes/picture-pane.ts';
 import { playScene } from '../scenes/play-scene.ts';
@@ -28,13 +28,13 @@ import { words } from './wording.ts';
 
 /** The ports of the installed course, with the page's editor, and refusals where a computer is needed. */
 export async function pagePorts(
-  desk: LearnerDesk,
+  desk: LearnerContext,
   editor: Editor,
   note: CrashNote,
 ): Promise<Ports> {
-  const content = contentPort(desk);
+  const content = createContentPort(desk);
   await content.prepare();
-  const installed = workspacePort(desk);
+  const installed = createWorkspacePort(desk);
   const updated = updateStubs(desk);
   const workspace = {
     ...installed,
@@ -44,8 +44,12 @@ export async function pagePorts(
     outdated: () => [],
     notice: () => installed.notice() ?? updated,
   };
-  const progress = countFairly(takeNotes(progressPort(desk), desk), editor);
-  const grader = holdAfterCrash(note, editor, { grader: graderPort(desk), progress, workspace });
+  const progress = countFairly(takeNotes(createProgressPort(desk), desk), editor);
+  const grader = holdAfterCrash(note, editor, {
+    grader: createGraderPort(desk),
+    progress,
+    workspace,
+  });
   return {
     ...refusals,
     cluster: {
@@ -59,7 +63,7 @@ export async function pagePorts(
     content: rewordExercises(content),
     workspace,
     progress,
-    simulator: rewordRefusals(simulatorPort(desk)),
+    simulator: rewordRefusals(createSimulatorPort(desk)),
     grader: followedGrader(grader, desk, workspace, editor),
     editor: {
       name: words.editor,
@@ -81,7 +85,7 @@ export async function pagePorts(
 /** The editor shows the exercise that is watched, and marks the failures of each verdict. */
 function followedGrader(
   grader: GraderPort,
-  desk: LearnerDesk,
+  desk: LearnerContext,
   workspace: WorkspacePort,
   editor: Editor,
 ): GraderPort {

@@ -81,7 +81,7 @@ function listResources({
       prefix: [discovery.singularResource, metadata.name].filter(Boolean).join('.'),
       group: metadata.name ?? '',
       version,
-      told: discovery,
+      discovery,
     })),
   );
 }

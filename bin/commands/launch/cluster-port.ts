@@ -3,23 +3,23 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import type { ClusterPort } from '../../tui/ports.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** The running cluster of the learner's workspace. */
-export function clusterPort(desk: Pick<LearnerDesk, 'path'>): ClusterPort {
+/** Gives the terminal UI access to the live cluster of the learner's workspace. */
+export function createClusterPort(context: Pick<LearnerContext, 'path'>): ClusterPort {
   return {
     connect: async (goal) =>
-      connectCluster(goal?.throwaway ? (await throwawayOf(desk.path)).root : desk.path),
-    score: () => readScore(desk.path),
+      connectCluster(goal?.throwaway ? (await throwawayOf(context.path)).root : context.path),
+    score: () => readScore(context.path),
     async *playScene(scene, signal) {
       const { playScene } = await import('../scene/play.ts');
-      yield* playScene(desk.path, scene, signal);
+      yield* playScene(context.path, scene, signal);
     },
     async start() {
       const own = chooseOwnParts(clusterTarget, readCatalog(courseRoot), {
-        workspace: desk.path,
+        workspace: context.path,
       }).own;
-      await startCluster({ root: desk.path, own });
+      await startCluster({ root: context.path, own });
     },
   };
 }

@@ -17,32 +17,36 @@ import { listKitImports } from '../../kit-types/kit-type.ts';
 import { readKitTypes } from '../../kit-types/read-kit-types.ts';
 import type { ContentPort, ExerciseText } from '../../tui/ports.ts';
 import { rememberLast } from '../../tui/text/remember-last.ts';
-import type { LearnerDesk } from './learner-desk.ts';
-import { searchTexts } from './search-texts.ts';
+import type { LearnerContext } from './learner-desk.ts';
+import { listSearchDocuments } from './search-texts.ts';
 
-/** A content port that can be told to get ready. */
+/** A content port whose lesson parser can be preloaded. */
 export interface PreparedContentPort extends ContentPort {
-  /** Loads what reads lessons; until then a lesson is a promise. */
+  /** Loads the lesson parser. Until it's loaded, `lesson()` returns a promise. */
   prepare(): Promise<void>;
 }
 
-/** Lessons and exercises for the screens; each lesson is read when it is first opened. */
-export function contentPort(desk: Pick<LearnerDesk, 'course' | 'exercise'>): PreparedContentPort {
-  const shelfFor = rememberLast((course: CourseOutline) => new Shelf(course));
-  const shelf = () => shelfFor(desk.course);
-  const texts = rememberLast(searchTexts);
+/**
+ * Provides lessons and exercises to the terminal UI. Each lesson is read when it's first opened.
+ */
+export function createContentPort(
+  context: Pick<LearnerContext, 'course' | 'exercise'>,
+): PreparedContentPort {
+  const cacheFor = rememberLast((course: CourseOutline) => new LessonCache(course));
+  const cache = () => cacheFor(context.course);
+  const texts = rememberLast(listSearchDocuments);
   const kit = rememberLast(readKitTypes);
   return {
-    prepare: () => shelf().prepare(),
-    outline: () => desk.course.outline,
+    prepare: () => cache().prepare(),
+    outline: () => context.course.outline,
     goals: () => readGoals(courseRoot),
-    lesson: (id) => shelf().open(id),
-    exercise: (id) => readExerciseText(desk.exercise(id), desk.course.wording),
-    texts: () => texts(desk.course.outline, shelf().glossary, desk.course.wording?.language),
+    lesson: (id) => cache().open(id),
+    exercise: (id) => readExerciseText(context.exercise(id), context.course.wording),
+    texts: () => texts(context.course.outline, cache().glossary, context.course.wording?.language),
     kitTypes: () => kit(kitTypes),
     kitImports: (id) =>
-      listKitImports(readFileSync(join(desk.exercise(id).dir, publicFiles.stub), 'utf8')),
-    definition: (term) => shelf().glossary?.find(term)?.definition,
+      listKitImports(readFileSync(join(context.exercise(id).dir, publicFiles.stub), 'utf8')),
+    definition: (term) => cache().glossary?.find(term)?.definition,
   };
 }
 
@@ -65,9 +69,12 @@ function readExerciseText(exercise: Exercise, wording: Wording | undefined): Exe
   };
 }
 
-/** The lessons and the glossary. They are YAML in part, and its parser is larger than all of our own screens. */
-class Shelf {
-  private readonly read = new Map<string, Lesson>();
+/**
+ * Loads the lessons and the glossary lazily. They contain YAML, and the YAML parser is larger than
+ * all our screens together.
+ */
+class LessonCache {
+  private readonly lessons = new Map<string, Lesson>();
   private readLesson: typeof readLesson | undefined;
   glossary: Glossary | undefined;
 
@@ -83,23 +90,25 @@ class Shelf {
     this.readLesson = readLesson;
   }
 
-  /** A promise until the shelf is prepared. Throws when there is no such lesson. */
+  /** Returns a promise until `prepare` has finished. Throws for an unknown lesson. */
   open(id: string): Lesson | Promise<Lesson> {
     if (!this.readLesson) return this.prepare().then(() => this.open(id));
-    const known = this.read.get(id);
-    if (known) return known;
+    const cached = this.lessons.get(id);
+    if (cached) return cached;
     const heads = itemsOf(this.course.outline).flatMap((item) =>
       item.kind === 'lesson' ? [item.lesson] : [],
     );
     const head = findLesson(heads, id);
-    const lesson = titleSimulations(this.readLesson(head, this.glossary!, readGoals(courseRoot)));
-    this.read.set(id, lesson);
+    const lesson = withSimulationTitles(
+      this.readLesson(head, this.glossary!, readGoals(courseRoot)),
+    );
+    this.lessons.set(id, lesson);
     return lesson;
   }
 }
 
-/** Simulations go by the titles that they give themselves. */
-function titleSimulations(lesson: Lesson): Lesson {
+/** Replaces the titles of the lesson's simulation blocks with the simulations' own titles. */
+function withSimulationTitles(lesson: Lesson): Lesson {
   const blocks = lesson.blocks.map((block) => {
     const title = block.type === 'simulation' ? getSimulationTitle(block.name) : undefined;
     return title === undefined ? block : { ...block, title };

@@ -1,12 +1,12 @@
 import type { DebuggerPort } from '../../tui/ports.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 import { courseCommand, runInTerminal } from './run-course.ts';
 
-/** Runs `course debug` in the terminal that the screens have lent. */
-export function debuggerPort(desk: LearnerDesk): DebuggerPort {
+/** Runs `course debug` while the terminal UI is suspended. */
+export function createDebuggerPort(context: LearnerContext): DebuggerPort {
   return {
     async run(exercise, test) {
-      const { dir } = desk.session!.workspace;
+      const { dir } = context.session!.workspace;
       await runInTerminal(
         courseCommand('debug', exercise, '--test', test, '--workspace', dir, '--stay'),
       );

@@ -2,12 +2,12 @@ import { chooseEditor, type Editor, openInEditor } from '../../../learner/index.
 import { UsageError } from '../../../platform/index.ts';
 import type { EditorPort } from '../../tui/ports.ts';
 
-/** The learner's editor for the screens; looked for when it is first asked about. */
-export function editorPort(env: NodeJS.ProcessEnv): EditorPort {
-  let found: { readonly editor: Editor | null } | undefined;
+/** Lets the terminal UI open files in the learner's editor, which is detected on first use. */
+export function createEditorPort(env: NodeJS.ProcessEnv): EditorPort {
+  let cached: { readonly editor: Editor | null } | undefined;
   const findEditor = () => {
-    found ??= { editor: editorIfAny(env) };
-    return found.editor;
+    cached ??= { editor: tryChooseEditor(env) };
+    return cached.editor;
   };
   return {
     get name() {
@@ -16,12 +16,12 @@ export function editorPort(env: NodeJS.ProcessEnv): EditorPort {
     get inTerminal() {
       return findEditor()?.inTerminal ?? false;
     },
-    open: async (path, place) =>
-      openInEditor(findEditor() ?? chooseEditor(env, path), path, place ?? undefined),
+    open: async (path, position) =>
+      openInEditor(findEditor() ?? chooseEditor(env, path), path, position ?? undefined),
   };
 }
 
-function editorIfAny(env: NodeJS.ProcessEnv): Editor | null {
+function tryChooseEditor(env: NodeJS.ProcessEnv): Editor | null {
   try {
     return chooseEditor(env);
   } catch (error) {

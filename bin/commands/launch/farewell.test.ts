@@ -2,34 +2,34 @@ import { expect, it } from 'vitest';
 import { fixtureOutline } from '../../tui/fixture/outline.ts';
 import { passAll, stars } from '../../tui/fixture/passes.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
-import { farewellText, nextTitle, wrapFarewell } from './farewell.ts';
+import { formatExitMessage, getNextTitle, wrapExitMessage } from './farewell.ts';
 
-const back = 'To continue: npx course launch';
+const resumeHint = 'To continue: npx course launch';
 
-it('who leaves reads one line: the verdict, what is next, how to come back', () => {
-  expect(farewellText(failedRecord, 'Watch', fixtureOutline)).toBe(
-    `etcd/mvcc-store: 30 of 100 points so far. ${back}`,
+it("the exit message is one line with the verdict, what's next and how to resume", () => {
+  expect(formatExitMessage(failedRecord, 'Watch', fixtureOutline)).toBe(
+    `etcd/mvcc-store: 30 of 100 points so far. ${resumeHint}`,
   );
-  expect(farewellText(passedRecord, 'Watch', fixtureOutline)).toBe(
-    `etcd/mvcc-store: ✓ passed, 100 of 100 points. Next: Watch. ${back}`,
+  expect(formatExitMessage(passedRecord, 'Watch', fixtureOutline)).toBe(
+    `etcd/mvcc-store: ✓ passed, 100 of 100 points. Next: Watch. ${resumeHint}`,
   );
-  expect(farewellText(null, 'Watch', fixtureOutline)).toBe(`Next: Watch. ${back}`);
-  expect(farewellText(passedRecord, null, fixtureOutline)).toBe(
-    `etcd/mvcc-store: ✓ passed, 100 of 100 points. ${back}`,
+  expect(formatExitMessage(null, 'Watch', fixtureOutline)).toBe(`Next: Watch. ${resumeHint}`);
+  expect(formatExitMessage(passedRecord, null, fixtureOutline)).toBe(
+    `etcd/mvcc-store: ✓ passed, 100 of 100 points. ${resumeHint}`,
   );
 });
 
-it('the end is next after the last ★, and not before', () => {
+it('the ending is next only after the last ★ exercise has passed', () => {
   const last = stars.at(-1)!;
-  expect(nextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the core path');
-  expect(nextTitle(fixtureOutline, passAll(stars.slice(1), last))).not.toContain('The end');
+  expect(getNextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the core path');
+  expect(getNextTitle(fixtureOutline, passAll(stars.slice(1), last))).not.toContain('The end');
 });
 
-it('a long farewell breaks between words, and not in the command', () => {
-  expect(wrapFarewell(`Next: A store that is the whole memory. ${back}`, 38)).toBe(
-    `Next: A store that is the whole\nmemory. ${back}\n`,
+it('a long exit message wraps between words, but not inside the command', () => {
+  expect(wrapExitMessage(`Next: A store that is the whole memory. ${resumeHint}`, 38)).toBe(
+    `Next: A store that is the whole\nmemory. ${resumeHint}\n`,
   );
-  expect(wrapFarewell(`Next: Watch the memory. ${back}`, 36)).toBe(
-    `Next: Watch the memory.\n${back}\n`,
+  expect(wrapExitMessage(`Next: Watch the memory. ${resumeHint}`, 36)).toBe(
+    `Next: Watch the memory.\n${resumeHint}\n`,
   );
 });

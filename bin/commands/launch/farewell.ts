@@ -19,25 +19,28 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { exitWithSighup } from '../../exit-with-sighup.ts';
 import { getTerminalInfo, printText } from '../../terminal.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** What stands on the normal screen once the UI is left: how far the learner is, and after a crash where the log is. */
-export function farewell(
+/**
+ * Prints the learner's progress to the normal screen after the UI exits, and the log's path after a
+ * crash. Returns the exit code.
+ */
+export function printExitSummary(
   { reason, lastVerdict, logPath }: ExitSummary,
-  desk: LearnerDesk,
+  context: LearnerContext,
 ): ExitCode {
-  if (desk.session) {
-    const { outline } = desk.course;
-    const progress = desk.session.progress.read();
-    const { workspace } = desk.session;
-    const next = isReadyToHandIn(outline, progress) ? null : nextTitle(outline, progress);
-    const way = outline.assignment?.leads
+  if (context.session) {
+    const { outline } = context.course;
+    const progress = context.session.progress.read();
+    const { workspace } = context.session;
+    const next = isReadyToHandIn(outline, progress) ? null : getNextTitle(outline, progress);
+    const progressLines = outline.assignment?.leads
       ? assignmentLines(outline, progress, (id) => keptVerdict(workspace, id))
       : [wayText(outline, progress)];
-    const text = [...way, farewellText(lastVerdict, next, outline)].join('\n');
-    printText(wrapFarewell(text, getTerminalInfo().columns));
+    const text = [...progressLines, formatExitMessage(lastVerdict, next, outline)].join('\n');
+    printText(wrapExitMessage(text, getTerminalInfo().columns));
   }
-  if (desk.session?.news.notice) printText(`${desk.session.news.notice}\n`, process.stderr);
+  if (context.session?.news.notice) printText(`${context.session.news.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.success;
   if ('signal' in reason) {
     if (reason.signal === constants.signals.SIGHUP) exitWithSighup();
@@ -50,42 +53,49 @@ export function farewell(
   return exitCode.internalError;
 }
 
-/** A scene starts the cluster without being asked, and it outlives the UI. Empty if it does not run, or if that cannot be found out. */
-export async function clusterFarewell(workspace: string): Promise<string> {
+/**
+ * Returns a reminder if the cluster is still running, because a scene starts it implicitly and it
+ * outlives the UI. Returns an empty string if it isn't running or its state is unknown.
+ */
+export async function getClusterReminder(workspace: string): Promise<string> {
   const cluster = await findCluster(workspace).catch(() => undefined);
   return cluster
     ? 'Your cluster is still running in the background.\nTo stop it: npx course cluster down\n'
     : '';
 }
 
-/** Breaks between words. The command moves to a row of its own before it would be broken. */
-export function wrapFarewell(text: string, columns: number): string {
-  const wrap = (whole: string) => printLines(wrapLine(line(whole), columns), {});
+/** Wraps at word boundaries. Moves the resume command to its own line rather than breaking it. */
+export function wrapExitMessage(text: string, columns: number): string {
+  const wrap = (message: string) => printLines(wrapLine(line(message), columns), {});
   const wrapped = wrap(text);
-  return wrapped.includes(comeBack) ? wrapped : wrap(text.replace(` ${comeBack}`, `\n${comeBack}`));
+  return wrapped.includes(resumeHint)
+    ? wrapped
+    : wrap(text.replace(` ${resumeHint}`, `\n${resumeHint}`));
 }
 
-const comeBack = 'To continue: npx course launch';
+const resumeHint = 'To continue: npx course launch';
 
-/** One line: the last verdict, what is next, how to come back. */
-export function farewellText(
+/** Formats one line with the last verdict, what's next and how to resume. */
+export function formatExitMessage(
   verdict: ResultRecord | null,
   next: string | null,
   outline: Outline,
 ): string {
-  const reached = verdict && scoreText(scoreRecord(outline, verdict));
-  const stands = verdict?.status === 'passed' ? '✓ passed, ' : '';
+  const score = verdict && scoreText(scoreRecord(outline, verdict));
+  const passedPrefix = verdict?.status === 'passed' ? '✓ passed, ' : '';
   return [
-    ...(verdict ? [`${verdict.exercise}: ${stands}${reached}${stands ? '' : ' so far'}.`] : []),
+    ...(verdict
+      ? [`${verdict.exercise}: ${passedPrefix}${score}${passedPrefix ? '' : ' so far'}.`]
+      : []),
     ...(next && verdict?.status !== 'failed' ? [`Next: ${next}.`] : []),
-    comeBack,
+    resumeHint,
   ].join(' ');
 }
 
-/** What the next start goes on with: the end of a way, or a lesson or an exercise. */
-export function nextTitle(outline: Outline, progress: Progress): string | null {
-  const end = findDueEnding(outline, progress);
-  if (end) return builtWords.endingTitles[end];
+/** Returns the title of what the next launch will open: an ending page, a lesson or an exercise. */
+export function getNextTitle(outline: Outline, progress: Progress): string | null {
+  const ending = findDueEnding(outline, progress);
+  if (ending) return builtWords.endingTitles[ending];
   const next = nextFromPlace(outline, progress);
   return next ? titleOf(next) : null;
 }

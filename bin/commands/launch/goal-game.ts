@@ -10,17 +10,17 @@ import {
 } from '../../../cluster/index.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
-import { lookOnce } from '../cluster/goal/follow-goal.ts';
-import { tellTrouble } from '../cluster/goal/goal.ts';
-import { requireNeeds } from '../cluster/goal/needs.ts';
+import { checkOnce } from '../cluster/goal/follow-goal.ts';
+import { withGoalErrors } from '../cluster/goal/goal.ts';
+import { requirePrerequisites } from '../cluster/goal/needs.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';
 
-/** The goals of one sitting: it sets them up, looks at them, and knows what stays behind. */
-export class GoalGame {
+/** Sets up and checks the goals of one UI session, and tracks what's left running when it ends. */
+export class GoalManager {
   private readonly closing = new AbortController();
-  private change: Promise<unknown> = Promise.resolve();
-  /** The goal that was last seen on the learner's own cluster. */
-  private standing: string | undefined;
+  private pendingOperation: Promise<unknown> = Promise.resolve();
+  /** The name of the goal last seen on the learner's own cluster. */
+  private activeGoal: string | undefined;
   private hasStartedOwn = false;
   private hasStartedThrowaway = false;
 
@@ -31,13 +31,13 @@ export class GoalGame {
 
   setUp(goal: Goal): Promise<void> {
     return this.run(async () => {
-      await requireNeeds(goal);
+      await requirePrerequisites(goal);
       if (goal.throwaway) this.hasStartedThrowaway = true;
-      else await this.startOwn();
+      else await this.startOwnCluster();
       const rules = await loadRules(goal.name);
-      if (!goal.throwaway) this.standing = undefined;
+      if (!goal.throwaway) this.activeGoal = undefined;
       await setUpGoal(goal, rules, await this.connect(), this.closing.signal);
-      if (!goal.throwaway) this.standing = goal.name;
+      if (!goal.throwaway) this.activeGoal = goal.name;
     });
   }
 
@@ -45,46 +45,52 @@ export class GoalGame {
     return this.run(async () => {
       if (goal.throwaway) return (await throwawayOf(this.workspace)).remove();
       await clearGoals(await this.connect());
-      this.standing = undefined;
+      this.activeGoal = undefined;
     });
   }
 
-  /** Undefined when the goal is not set up. While a throwaway cluster runs, shells reach only that one. */
-  async open({ name, throwaway: isApart }: Goal): Promise<GoalChecker | undefined> {
+  /**
+   * Returns the goal's checker, or undefined if the goal isn't set up. While a throwaway cluster
+   * runs, only its goal counts, because shells connect only to that cluster.
+   */
+  async open({ name, throwaway: usesThrowaway }: Goal): Promise<GoalChecker | undefined> {
     const throwaway = await throwawayOf(this.workspace);
-    const isThere = (await throwaway.isRunning())
+    const isAvailable = (await throwaway.isRunning())
       ? throwaway.goal === name
-      : !isApart && (await findCluster(this.workspace)) !== undefined;
-    if (!isThere) return undefined;
+      : !usesThrowaway && (await findCluster(this.workspace)) !== undefined;
+    if (!isAvailable) return undefined;
     const cluster = await openGoalCluster(name, await this.connect());
-    if (!isApart) {
-      if (!(await tellTrouble(isStanding(cluster)))) return undefined;
-      this.standing = name;
+    if (!usesThrowaway) {
+      if (!(await withGoalErrors(isStanding(cluster)))) return undefined;
+      this.activeGoal = name;
     }
     const { check } = await loadRules(name);
-    return () => lookOnce(() => check(cluster));
+    return () => checkOnce(() => check(cluster));
   }
 
-  /** Ends a set-up that is under way, and removes the throwaway cluster. Gives what stays behind, a line each. */
+  /**
+   * Aborts any setup in progress and removes the throwaway cluster. Returns lines that describe
+   * what's still running.
+   */
   async close(): Promise<string[]> {
     this.closing.abort();
-    await this.change;
+    await this.pendingOperation;
     if (this.hasStartedThrowaway) await (await throwawayOf(this.workspace)).remove();
     return [
-      ...(this.standing ? [`The goal "${this.standing}" is still set up.`, removeAdvice] : []),
+      ...(this.activeGoal ? [`The goal "${this.activeGoal}" is still set up.`, removeAdvice] : []),
       ...(this.hasStartedOwn
         ? ['Your cluster is still running. To stop it: npx course cluster down']
         : []),
     ];
   }
 
-  private run(change: () => Promise<void>): Promise<void> {
-    const done = tellTrouble(change());
-    this.change = done.catch(() => {});
+  private run(operation: () => Promise<void>): Promise<void> {
+    const done = withGoalErrors(operation());
+    this.pendingOperation = done.catch(() => {});
     return done;
   }
 
-  private async startOwn(): Promise<void> {
+  private async startOwnCluster(): Promise<void> {
     if (await findCluster(this.workspace)) return;
     await this.startCluster();
     this.hasStartedOwn = true;

@@ -2,42 +2,47 @@ import { formatCd } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printColored } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
-import type { GoalGame } from './goal-game.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { GoalManager } from './goal-game.ts';
+import type { LearnerContext } from './learner-desk.ts';
 import { courseCommand, runInTerminal } from './run-course.ts';
 
-/** A goal port that tidies up when the screens are left. */
-export interface ClosingGoalPort extends GoalPort {
-  /** Ends a set-up that is under way. Gives what stays behind and how to remove it, a line each. */
+/** A goal port that cleans up when the UI exits. */
+export interface ClosableGoalPort extends GoalPort {
+  /**
+   * Aborts any setup in progress. Returns lines that describe what's still running and how to
+   * remove it.
+   */
   close(): Promise<string[]>;
 }
 
-/** Goals for the screens. What plays them is loaded when the first goal opens. */
-export function goalPort(
-  desk: Pick<LearnerDesk, 'path'>,
+/** Provides goals to the terminal UI. The goal engine is loaded when the first goal opens. */
+export function createGoalPort(
+  context: Pick<LearnerContext, 'path'>,
   startCluster: () => Promise<void>,
   env: NodeJS.ProcessEnv,
-): ClosingGoalPort {
-  let loaded: Promise<GoalGame> | undefined;
-  const game = () => {
-    loaded ??= import('./goal-game.ts').then((file) => new file.GoalGame(desk.path, startCluster));
+): ClosableGoalPort {
+  let loaded: Promise<GoalManager> | undefined;
+  const getManager = () => {
+    loaded ??= import('./goal-game.ts').then(
+      (module) => new module.GoalManager(context.path, startCluster),
+    );
     return loaded;
   };
-  const shell = () => courseCommand('cluster', 'shell', '--workspace', desk.path);
+  const shell = () => courseCommand('cluster', 'shell', '--workspace', context.path);
   return {
-    setUp: async (goal) => (await game()).setUp(goal).catch(addFix),
-    leave: async (goal) => (await game()).leave(goal).catch(addFix),
+    setUp: async (goal) => (await getManager()).setUp(goal).catch(rethrowWithFix),
+    leave: async (goal) => (await getManager()).leave(goal).catch(rethrowWithFix),
     async open(goal) {
-      const look = await (await game()).open(goal).catch(addFix);
-      return look && (() => look().catch(addFix));
+      const check = await (await getManager()).open(goal).catch(rethrowWithFix);
+      return check && (() => check().catch(rethrowWithFix));
     },
     close: async () => (await loaded?.catch(() => undefined))?.close() ?? [],
-    shellCommand: () => `${formatCd(desk.path)} && npx course cluster shell`,
+    shellCommand: () => `${formatCd(context.path)} && npx course cluster shell`,
     async runShell(goal) {
-      const { namespaceText, setPage } = await import('../cluster/goal/wording.ts');
-      const back = 'Run `exit` to return to the goal screen.';
+      const { formatNamespaceNote, renderMarkdown } = await import('../cluster/goal/wording.ts');
+      const returnHint = 'Run `exit` to return to the goal screen.';
       printColored(
-        `\n${setPage(`# ${goal.title}\n\n${goal.task}${namespaceText(goal)}\n\n${back}`)}\n`,
+        `\n${renderMarkdown(`# ${goal.title}\n\n${goal.task}${formatNamespaceNote(goal)}\n\n${returnHint}`)}\n`,
       );
       if ((await runInTerminal(shell())) !== 0)
         throw new Error("Couldn't open the shell. Run “npx course cluster shell” to see why.");
@@ -50,8 +55,8 @@ export function goalPort(
   };
 }
 
-/** The screens show only the message of an error. */
-function addFix(error: Error): never {
+/** Appends a UsageError's fix to its message, because the UI shows only the message. */
+function rethrowWithFix(error: Error): never {
   if (!(error instanceof UsageError)) throw error;
   throw new Error(`${error.message}\n${error.fix}`, { cause: error });
 }

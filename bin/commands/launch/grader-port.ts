@@ -2,27 +2,27 @@ import { type Grader, openGrader, type ResultRecord } from '../../../grader/inde
 import { importWatcher, learnerFile, traceTest } from '../../../learner/index.ts';
 import type { EarlyFailureCallback, GraderPort } from '../../tui/ports.ts';
 import { createTypeCheck, withTypeErrors } from '../grade-exercise.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** A grader port that has to be closed at the end. */
+/** A grader port that must be closed when the UI exits. */
 export interface ClosableGraderPort extends GraderPort {
   close(): Promise<void>;
 }
 
-/** Grades for the screens. The grader is loaded when it is first needed and stays warm. */
-export function graderPort(desk: LearnerDesk): ClosableGraderPort {
+/** Grades exercises for the terminal UI. The grader is opened on first use and stays warm. */
+export function createGraderPort(context: LearnerContext): ClosableGraderPort {
   let opened: Promise<Grader> | undefined;
   const grader = () => {
     opened ??= openGrader();
     return opened;
   };
   const grade = async (id: string, signal: AbortSignal, onEarly?: EarlyFailureCallback) =>
-    (await grader()).grade({ exercise: desk.exercise(id), root: desk.path, signal, onEarly });
+    (await grader()).grade({ exercise: context.exercise(id), root: context.path, signal, onEarly });
 
   return {
     gradeNow: async (id, signal, onEarly) => withTypes(id, await grade(id, signal, onEarly)),
     watch: (id, listener) => {
-      const path = learnerFile(desk.sessionNow.workspace, desk.exercise(id));
+      const path = learnerFile(context.requiredSession.workspace, context.exercise(id));
       const work = {
         grade: (signal: AbortSignal, onEarly: EarlyFailureCallback) => grade(id, signal, onEarly),
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
@@ -34,32 +34,35 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
       );
     },
     trace: async (exercise, test) => {
-      const request = { exercise: desk.exercise(exercise), root: desk.path, test };
-      const found = await traceTest(await grader(), request);
-      return 'steps' in found ? found : null;
+      const request = { exercise: context.exercise(exercise), root: context.path, test };
+      const outcome = await traceTest(await grader(), request);
+      return 'steps' in outcome ? outcome : null;
     },
-    // One that could not be opened was told of when it was needed.
+    // Ignore a failure to open the grader, which was already reported when it was first used.
     close: async () => (await opened?.catch(() => undefined))?.close(),
   };
 
   async function withTypes(id: string, record: ResultRecord): Promise<ResultRecord> {
-    return withTypeErrors(record, createTypeCheck(desk.sessionNow, desk.exercise(id)));
+    return withTypeErrors(record, createTypeCheck(context.requiredSession, context.exercise(id)));
   }
 }
 
-/** Starts a watch once its code is there; the answer stops it, also before it began. */
-function startOnceLoaded<Code>(
-  code: Promise<Code>,
-  start: (code: Code) => { stop(): Promise<void> },
-  failed: (error: Error) => void,
+/**
+ * Starts a watcher once its module has loaded. The returned function stops it, even if it hasn't
+ * started yet.
+ */
+function startOnceLoaded<Module>(
+  module: Promise<Module>,
+  start: (module: Module) => { stop(): Promise<void> },
+  onError: (error: Error) => void,
 ): () => void {
   const stopping = new AbortController();
   const waitAndStart = async () => {
-    const loaded = await code;
+    const loaded = await module;
     if (stopping.signal.aborted) return;
     const watch = start(loaded);
     stopping.signal.addEventListener('abort', () => void watch.stop());
   };
-  waitAndStart().catch(failed);
+  waitAndStart().catch(onError);
   return () => stopping.abort();
 }

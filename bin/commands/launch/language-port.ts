@@ -5,21 +5,24 @@ import { originalLanguage } from '../../../text/index.ts';
 import { findCharsetLimitation } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
 import type { PreparedContentPort } from './content-port.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** Goes through the course's languages, and stores the one that is reached in the workspace. */
-export function languagePort(desk: LearnerDesk, content: PreparedContentPort): LanguagePort {
+/** Cycles through the course's languages and saves the selected one in the workspace. */
+export function createLanguagePort(
+  context: LearnerContext,
+  content: PreparedContentPort,
+): LanguagePort {
   return {
     async switchToNext() {
-      const trouble = findCharsetLimitation(process.env);
-      if (trouble) return `The course stays in English, because ${trouble}.`;
-      const all = listLanguages(courseRoot);
-      const at = all.indexOf(desk.course.wording?.language ?? originalLanguage);
-      const language = all[(at + 1) % all.length]!;
+      const limitation = findCharsetLimitation(process.env);
+      if (limitation) return `The course stays in English, because ${limitation}.`;
+      const languages = listLanguages(courseRoot);
+      const index = languages.indexOf(context.course.wording?.language ?? originalLanguage);
+      const language = languages[(index + 1) % languages.length]!;
       const course = await courseOutline(courseRoot, language);
-      desk.session?.progress.update((before) => setLanguage(before, language));
-      desk.course = course;
-      await desk.followAssignment();
+      context.session?.progress.update((before) => setLanguage(before, language));
+      context.course = course;
+      await context.followAssignment();
       await content.prepare();
       const note = process.env.COURSE_LANGUAGE
         ? ' COURSE_LANGUAGE will override this at the next launch.'

@@ -5,75 +5,81 @@ import type { ExitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { runTerminalUi } from '../../tui/launch.tsx';
 import type { ClockPort, ContentPort } from '../../tui/ports.ts';
-import { clusterPort } from './cluster-port.ts';
-import { contentPort } from './content-port.ts';
-import { debuggerPort } from './debugger-port.ts';
-import { editorPort } from './editor-port.ts';
-import { clusterFarewell, farewell } from './farewell.ts';
-import { goalPort } from './goal-port.ts';
-import { graderPort } from './grader-port.ts';
-import { languagePort } from './language-port.ts';
-import { LearnerDesk } from './learner-desk.ts';
-import { logPort } from './log-port.ts';
-import { progressPort } from './progress-port.ts';
-import { simulatorPort } from './simulator-port.ts';
-import { workspacePort } from './workspace-port.ts';
+import { createClusterPort } from './cluster-port.ts';
+import { createContentPort } from './content-port.ts';
+import { createDebuggerPort } from './debugger-port.ts';
+import { createEditorPort } from './editor-port.ts';
+import { getClusterReminder, printExitSummary } from './farewell.ts';
+import { createGoalPort } from './goal-port.ts';
+import { createGraderPort } from './grader-port.ts';
+import { createLanguagePort } from './language-port.ts';
+import { LearnerContext } from './learner-desk.ts';
+import { createLogPort } from './log-port.ts';
+import { createProgressPort } from './progress-port.ts';
+import { createSimulatorPort } from './simulator-port.ts';
+import { createWorkspacePort } from './workspace-port.ts';
 
 const clock: ClockPort = {
-  after: (ms, act) => {
-    const timer = setTimeout(act, ms);
+  after: (ms, callback) => {
+    const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);
   },
 };
 
-/** Opens the terminal UI; when it is left, prints the last verdict to the normal screen. */
+/** Runs the terminal UI, and prints the last verdict to the normal screen when it exits. */
 export async function launchUi(flag: string | undefined): Promise<ExitCode> {
-  const desk = await openDesk(flag);
-  const grader = graderPort(desk);
-  const log = logPort(desk);
-  const content = contentPort(desk);
-  const cluster = clusterPort(desk);
-  const goals = goalPort(desk, cluster.start, process.env);
+  const context = await openLearnerContext(flag);
+  const grader = createGraderPort(context);
+  const log = createLogPort(context);
+  const content = createContentPort(context);
+  const cluster = createClusterPort(context);
+  const goals = createGoalPort(context, cluster.start, process.env);
   const ports = {
     content,
-    language: languagePort(desk, content),
-    progress: progressPort(desk),
-    simulator: simulatorPort(desk),
+    language: createLanguagePort(context, content),
+    progress: createProgressPort(context),
+    simulator: createSimulatorPort(context),
     cluster,
     goals,
-    workspace: workspacePort(desk),
-    editor: editorPort(restoreEditor(process.env)),
-    debugger: debuggerPort(desk),
+    workspace: createWorkspacePort(context),
+    editor: createEditorPort(restoreEditor(process.env)),
+    debugger: createDebuggerPort(context),
   };
-  // A lesson that was open is part of the first picture; else it waits until that stands.
+  // If a lesson was open, the first frame needs it. Otherwise the lesson parser loads after the
+  // first frame.
   if (ports.progress.read().place.screen === 'lesson') await content.prepare();
-  const left = runTerminalUi({ ...ports, grader, clock, log });
+  const exited = runTerminalUi({ ...ports, grader, clock, log });
   await content.prepare();
-  readAhead(content, desk);
-  const summary = await left;
+  preloadNextLesson(content, context);
+  const summary = await exited;
   await grader.close();
   for (const line of await goals.close()) printText(`${line}\n`);
-  if (summary.reason === 'quit' && desk.session) printText(await clusterFarewell(desk.path));
-  return farewell(summary, desk);
+  if (summary.reason === 'quit' && context.session)
+    printText(await getClusterReminder(context.path));
+  return printExitSummary(summary, context);
 }
 
-/** The course in the learner's language, with the workspace and its assignment. */
-export async function openDesk(flag: string | undefined): Promise<LearnerDesk> {
-  const before = getCurrentLanguage(flag);
-  const desk = new LearnerDesk(await courseOutline(courseRoot, before), flag);
-  // The desk completes a clone, and the stored language comes back with the progress.
+/** Loads the course in the learner's language, along with the workspace and its assignment. */
+export async function openLearnerContext(flag: string | undefined): Promise<LearnerContext> {
+  const initialLanguage = getCurrentLanguage(flag);
+  const context = new LearnerContext(await courseOutline(courseRoot, initialLanguage), flag);
+  // Check again: the constructor repairs a cloned workspace, which restores the progress file and
+  // its language setting.
   const language = getCurrentLanguage(flag);
-  if (language !== before) desk.course = await courseOutline(courseRoot, language);
-  await desk.followAssignment();
-  return desk;
+  if (language !== initialLanguage) context.course = await courseOutline(courseRoot, language);
+  await context.followAssignment();
+  return context;
 }
 
-/** Reads the lesson that is probably opened next, while the learner looks at the first picture. */
-function readAhead(content: ContentPort, { course, session }: LearnerDesk): void {
+/**
+ * Preloads the lesson that's likely to be opened next, while the learner is looking at the first
+ * frame.
+ */
+function preloadNextLesson(content: ContentPort, { course, session }: LearnerContext): void {
   const next = nextItem(course.outline, session?.progress.read() ?? noProgress);
   try {
     if (next?.kind === 'lesson') content.lesson(next.id);
   } catch {
-    // Whoever opens it is told what is wrong with it.
+    // The error is reported if the learner opens the lesson.
   }
 }

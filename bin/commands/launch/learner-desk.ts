@@ -15,45 +15,51 @@ import {
 } from '../../../learner/index.ts';
 import { findExercise } from '../../find-exercise.ts';
 
-/** What every port of the terminal UI works on: the course, and the learner's session once there is a workspace. */
-export class LearnerDesk {
-  private opened: LearnerSession | undefined;
+/**
+ * The state that all of the terminal UI's ports share: the course and, once a workspace exists, the
+ * learner's session.
+ */
+export class LearnerContext {
+  private currentSession: LearnerSession | undefined;
 
-  /** Throws UsageError when `--workspace` or a workspace nearby cannot be used. */
+  /** Throws UsageError if the workspace named by `--workspace`, or found nearby, is unusable. */
   constructor(
     public course: CourseOutline,
     private readonly flag: string | undefined,
   ) {
     const search = { from: process.cwd(), flag, courseVersion };
     const completed = completeClone(search, () => course.catalog);
-    const found = completed?.workspace ?? tryFindWorkspace(search);
-    if (found) this.open(found, completed?.progressNews);
+    const workspace = completed?.workspace ?? tryFindWorkspace(search);
+    if (workspace) this.open(workspace, completed?.progressNews);
   }
 
-  /** Absolute path of the workspace, or of where it would be made. */
+  /** The absolute path of the workspace, or of where it would be created. */
   get path(): string {
-    return this.opened?.workspace.dir ?? resolve(this.flag ?? defaultWorkspace);
+    return this.currentSession?.workspace.dir ?? resolve(this.flag ?? defaultWorkspace);
   }
 
   get hasWorkspace(): boolean {
-    return this.opened !== undefined;
+    return this.currentSession !== undefined;
   }
 
-  /** Null as long as there is no workspace. */
+  /** Null until a workspace exists. */
   get session(): LearnerSession | null {
-    return this.opened ?? null;
+    return this.currentSession ?? null;
   }
 
-  /** The session; for what is only offered once there is a workspace. */
-  get sessionNow(): LearnerSession {
-    if (!this.opened) throw new Error('there is no workspace yet');
-    return this.opened;
+  /**
+   * The session, for features that are only available with a workspace. Throws if there is none.
+   */
+  get requiredSession(): LearnerSession {
+    if (!this.currentSession) throw new Error('there is no workspace yet');
+    return this.currentSession;
   }
 
-  /** Reads the workspace's assignment, if it has one. The screens open after this. */
+  /** Loads the workspace's assignment, if it has one. Call this before opening the UI. */
   async followAssignment(): Promise<void> {
     this.course = await followAssignment(this.course, this.path);
-    if (this.opened) this.opened = { ...this.opened, outline: this.course.outline };
+    if (this.currentSession)
+      this.currentSession = { ...this.currentSession, outline: this.course.outline };
   }
 
   create(): void {
@@ -64,7 +70,7 @@ export class LearnerDesk {
     return findExercise(this.course.catalog, id);
   }
 
-  private open(workspace: Workspace, news?: string): void {
-    this.opened = sessionWith(this.course, workspace, news);
+  private open(workspace: Workspace, notice?: string): void {
+    this.currentSession = sessionWith(this.course, workspace, notice);
   }
 }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { statePath } from '../../../learner/index.ts';
 import type { LogPort } from '../../tui/ports.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** Notes for us: in the workspace, or in the temporary folder as long as there is none. */
-export function logPort(desk: LearnerDesk): LogPort {
+/** Writes a debug log to the workspace, or to the temporary directory until a workspace exists. */
+export function createLogPort(context: LearnerContext): LogPort {
   const path = () =>
-    desk.hasWorkspace ? statePath(desk.path, 'log.txt') : join(tmpdir(), 'course-log.txt');
+    context.hasWorkspace ? statePath(context.path, 'log.txt') : join(tmpdir(), 'course-log.txt');
   return {
     get path() {
       return path();
@@ -18,7 +18,7 @@ export function logPort(desk: LearnerDesk): LogPort {
         mkdirSync(dirname(path()), { recursive: true });
         appendFileSync(path(), `${new Date().toISOString()} ${text}\n`);
       } catch {
-        // A note that cannot be kept must not end the course.
+        // A failure to log must not crash the course.
       }
     },
   };

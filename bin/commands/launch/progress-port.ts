@@ -17,36 +17,39 @@ import {
   setShowsAll,
 } from '../../../learner/index.ts';
 import type { ProgressPort } from '../../tui/ports.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
 type Change = (progress: Progress) => Progress;
 
-/** Progress for the screens, kept in the workspace; before there is one nothing is kept. */
-export function progressPort(desk: LearnerDesk): ProgressPort {
-  const update = (change: Change) => void desk.session?.progress.update(change);
+/**
+ * Reads and saves the learner's progress for the terminal UI. Nothing is saved until a workspace
+ * exists.
+ */
+export function createProgressPort(context: LearnerContext): ProgressPort {
+  const update = (change: Change) => void context.session?.progress.update(change);
   return {
-    read: () => desk.session?.progress.read() ?? noProgress,
+    read: () => context.session?.progress.read() ?? noProgress,
     keepPlace: (place) => update((before) => setPlace(before, place)),
     keepShowsAll: (all) => update((before) => setShowsAll(before, all)),
-    keepSeenEnd: (end) => update((before) => markEndSeen(before, end)),
+    keepSeenEnd: (ending) => update((before) => markEndSeen(before, ending)),
     keepPosition: (lesson, position) => update((before) => setPosition(before, lesson, position)),
     keepRead: (lesson) => update((before) => markLessonRead(before, lesson, Date.now())),
     keepAnswer: (lesson, question, choice) =>
       update((before) => answerQuestion(before, lesson, question, choice)),
     keepBrief: (exercise, position) =>
       update((before) => setBriefPosition(before, exercise, position)),
-    keepHint: (exercise, group, rungs) =>
-      update((before) => revealHint(before, exercise, group, rungs)),
+    keepHint: (exercise, group, level) =>
+      update((before) => revealHint(before, exercise, group, level)),
     keepSolutionSeen: (exercise) => update((before) => markSolutionSeen(before, exercise)),
     keepGoalHint: (goal, hints) => update((before) => revealGoalHint(before, goal, hints)),
     keepGoalReached: (goal) => update((before) => markGoalReached(before, goal, Date.now())),
     keepVerdict: (record, asked) => {
-      const { session } = desk;
+      const { session } = context;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)
         keepGrading(session, record, getExerciseSteps(exercise), { asked, now: Date.now() });
     },
     lastVerdict: (exercise) =>
-      desk.session ? lastVerdict(desk.session.workspace, exercise) : null,
+      context.session ? lastVerdict(context.session.workspace, exercise) : null,
   };
 }

@@ -3,21 +3,24 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { courseRoot } from '../../../grader/index.ts';
 
-/** The program and the arguments that run a command of the course. */
+/** Returns the argv that runs a `course` subcommand. */
 export function courseCommand(...args: string[]): [string, ...string[]] {
   return [process.execPath, join(courseRoot, 'dist', 'course.js'), ...args];
 }
 
-/** Runs a command in the terminal that the screens have lent, and gives its exit code. Ctrl+C ends the command, not the screens. */
+/**
+ * Runs a command while the terminal UI is suspended, and returns its exit code. Ctrl+C stops the
+ * command but not the UI.
+ */
 export async function runInTerminal([program, ...args]: [string, ...string[]]): Promise<
   number | null
 > {
-  const stay = () => {};
-  process.on('SIGINT', stay);
+  const ignoreSignal = () => {};
+  process.on('SIGINT', ignoreSignal);
   try {
     const [code] = await once(spawn(program, args, { stdio: 'inherit' }), 'exit');
     return code;
   } finally {
-    process.off('SIGINT', stay);
+    process.off('SIGINT', ignoreSignal);
   }
 }

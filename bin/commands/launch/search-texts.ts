@@ -4,8 +4,10 @@ import { readTextFile } from '../../../exercises/index.ts';
 import { itemsOf, type Outline, type OutlineItem } from '../../../learner/index.ts';
 import type { SearchDocument } from '../../tui/ports.ts';
 
-/** All that can be searched: the glossary, then lessons and briefs in the course's order. */
-export function searchTexts(
+/**
+ * Lists everything that can be searched: the glossary, then the lessons and briefs in course order.
+ */
+export function listSearchDocuments(
   outline: Outline,
   glossary: Glossary | undefined,
   language?: string,
@@ -19,10 +21,10 @@ export function searchTexts(
       text: definition,
     }),
   );
-  return [...terms, ...itemsOf(outline).map((item) => textOf(item, language))];
+  return [...terms, ...itemsOf(outline).map((item) => toSearchDocument(item, language))];
 }
 
-function textOf(item: OutlineItem, language?: string): SearchDocument {
+function toSearchDocument(item: OutlineItem, language?: string): SearchDocument {
   if (item.kind === 'lesson') {
     const { id, title, summary, file } = item.lesson;
     const body = readFileSync(file, 'utf8').replace(/^---\n[\s\S]*?\n---\n/, '');

@@ -6,11 +6,11 @@ import {
   openSimulation,
 } from '../../../grader/index.ts';
 import type { SimulatorPort } from '../../tui/ports.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** Plays simulations for the screens; the player is loaded when the first one opens. */
-export function simulatorPort(
-  desk: Pick<LearnerDesk, 'course' | 'exercise' | 'path'>,
+/** Runs simulations for the terminal UI. The simulator is loaded when the first one opens. */
+export function createSimulatorPort(
+  context: Pick<LearnerContext, 'course' | 'exercise' | 'path'>,
 ): SimulatorPort {
   const story = getStoryOwner(courseRoot);
   return {
@@ -18,9 +18,9 @@ export function simulatorPort(
     open: async (id, exercises) => {
       try {
         return await openSimulation({
-          owner: id === story.id ? story : desk.exercise(id),
-          catalog: desk.course.catalog,
-          ...(exercises.length > 0 && { own: { root: desk.path, exercises } }),
+          owner: id === story.id ? story : context.exercise(id),
+          catalog: context.course.catalog,
+          ...(exercises.length > 0 && { own: { root: context.path, exercises } }),
         });
       } catch (error) {
         if (error instanceof MissingPartError) throw new Error(`${error.message} ${error.fix}`);

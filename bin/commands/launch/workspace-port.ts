@@ -16,40 +16,45 @@ import {
 import { measureBuilt, renderBuiltPage, saveBuiltPage } from '../../built/built-page.ts';
 import type { WorkspacePort } from '../../tui/ports.ts';
 import { readReferenceSolution } from '../solution.ts';
-import type { LearnerDesk } from './learner-desk.ts';
+import type { LearnerContext } from './learner-desk.ts';
 
-/** The learner's folder for the screens. */
-export function workspacePort(desk: LearnerDesk): WorkspacePort {
-  const workspace = () => desk.sessionNow.workspace;
+/** Gives the terminal UI access to the learner's workspace. */
+export function createWorkspacePort(context: LearnerContext): WorkspacePort {
+  const workspace = () => context.requiredSession.workspace;
   return {
     get path() {
-      return desk.path;
+      return context.path;
     },
-    cd: () => formatCd(desk.path),
-    exists: () => desk.hasWorkspace,
-    create: () => desk.create(),
-    fileOf: (id) => learnerFile(workspace(), desk.exercise(id)),
-    pathOf: (file) => join(desk.path, ...file.split('/')),
+    cd: () => formatCd(context.path),
+    exists: () => context.hasWorkspace,
+    create: () => context.create(),
+    fileOf: (id) => learnerFile(workspace(), context.exercise(id)),
+    pathOf: (file) => join(context.path, ...file.split('/')),
     lineToEdit: (id, name, step) =>
-      lineToEdit(id, readFileSync(learnerFile(workspace(), desk.exercise(id)), 'utf8'), name, step),
-    isUntouched: (id) => isUntouched(workspace(), desk.exercise(id)),
+      lineToEdit(
+        id,
+        readFileSync(learnerFile(workspace(), context.exercise(id)), 'utf8'),
+        name,
+        step,
+      ),
+    isUntouched: (id) => isUntouched(workspace(), context.exercise(id)),
     diff: (id, against) => {
-      const exercise = desk.exercise(id);
+      const exercise = context.exercise(id);
       return against === 'stub'
         ? diffWithStub(workspace(), exercise)
         : diffWithText(workspace(), exercise, readReferenceSolution(exercise));
     },
-    solution: (id) => readReferenceSolution(desk.exercise(id)),
-    reset: (id) => void resetExercise(workspace(), desk.exercise(id)),
+    solution: (id) => readReferenceSolution(context.exercise(id)),
+    reset: (id) => void resetExercise(workspace(), context.exercise(id)),
     undo: (id) => undo(workspace(), id) !== null,
     canUndo: (id) => canUndo(workspace(), id),
-    measureBuilt: () => measureBuilt(desk.sessionNow),
-    saveBuilt: () => saveBuiltPage(workspace(), renderBuiltPage(desk.sessionNow)),
-    added: () => desk.session?.news.created ?? [],
-    notice: () => desk.session?.news.notice ?? null,
+    measureBuilt: () => measureBuilt(context.requiredSession),
+    saveBuilt: () => saveBuiltPage(workspace(), renderBuiltPage(context.requiredSession)),
+    added: () => context.session?.news.created ?? [],
+    notice: () => context.session?.news.notice ?? null,
     outdated: () =>
-      desk.hasWorkspace
-        ? planUpdate(workspace(), courseContents(desk.course.catalog)).map(
+      context.hasWorkspace
+        ? planUpdate(workspace(), courseContents(context.course.catalog)).map(
             ({ exercise }) => exercise.id,
           )
         : [],

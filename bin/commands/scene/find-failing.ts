@@ -1,8 +1,11 @@
 import type { Exercise } from '../../../exercises/index.ts';
 import { openGrader } from '../../../grader/index.ts';
 
-/** A file can have changed since it passed, so only a new grading tells. */
-export async function findFailing(
+/**
+ * Regrades the exercises and returns the first that fails, because a file may have changed since it
+ * passed.
+ */
+export async function findFirstFailing(
   root: string,
   exercises: readonly Exercise[],
   signal: AbortSignal,

@@ -1,14 +1,17 @@
 import type { SceneEvent } from '../../../cluster/index.ts';
 import { makeVisible } from '../../../text/index.ts';
 
-/** What a file answers can have any length. */
-const longestText = 400;
+/** Learner code can return strings of any length. */
+const maxStringLength = 400;
 
-/** Each text becomes one short line that cannot steer a terminal. */
-export function makeHarmless(event: SceneEvent): SceneEvent {
+/**
+ * Truncates every string in the event to one short line and escapes terminal control characters.
+ */
+export function sanitizeSceneEvent(event: SceneEvent): SceneEvent {
   return JSON.parse(JSON.stringify(event), (_, value) => {
     if (typeof value !== 'string') return value;
-    const short = value.length > longestText ? `${value.slice(0, longestText)}…` : value;
-    return makeVisible(short.replace(/\s+/g, ' '));
+    const truncated =
+      value.length > maxStringLength ? `${value.slice(0, maxStringLength)}…` : value;
+    return makeVisible(truncated.replace(/\s+/g, ' '));
   });
 }

@@ -10,16 +10,17 @@ import {
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
-import { findFailing } from './find-failing.ts';
-import { makeHarmless } from './make-harmless.ts';
+import { findFirstFailing } from './find-failing.ts';
+import { sanitizeSceneEvent } from './make-harmless.ts';
 import * as words from './wording.ts';
 
-type Tell = (event: SceneEvent) => void;
+type Emit = (event: SceneEvent) => void;
 
 /**
- * Plays a scene in the cluster of the workspace in the folder `root`, and starts the cluster if it must. A file that does not pass
- * plays on a simulated cluster. It never throws: the last
- * event is always `end`. After the signal, or when the reader leaves, it cleans up before it returns.
+ * Plays a scene (a narrated demo of the learner's code) on the cluster of the workspace at `root`,
+ * starting the cluster if needed. A file that doesn't pass plays on a simulated cluster instead.
+ * Never throws, and the last event is always `end`. Cleans up before returning if the signal aborts
+ * or the consumer stops iterating.
  */
 export async function* playScene(
   root: string,
@@ -27,16 +28,16 @@ export async function* playScene(
   signal?: AbortSignal,
 ): AsyncIterable<SceneEvent> {
   const events = new PassThrough({ objectMode: true });
-  const left = new AbortController();
-  const stop = signal ? AbortSignal.any([signal, left.signal]) : left.signal;
-  const tell: Tell = (event) => void events.write(makeHarmless(event));
-  const playing = play(root, sceneId, tell, stop)
-    .catch((error: Error) => (stop.aborted ? words.stopped : words.brokeOff(error)))
-    .then((end) => events.end(makeHarmless(end)));
+  const consumerGone = new AbortController();
+  const stopSignal = signal ? AbortSignal.any([signal, consumerGone.signal]) : consumerGone.signal;
+  const emit: Emit = (event) => void events.write(sanitizeSceneEvent(event));
+  const playing = play(root, sceneId, emit, stopSignal)
+    .catch((error: Error) => (stopSignal.aborted ? words.stoppedEvent : words.errorEvent(error)))
+    .then((end) => events.end(sanitizeSceneEvent(end)));
   try {
     yield* events.iterator({ destroyOnReturn: false });
   } finally {
-    left.abort();
+    consumerGone.abort();
     await playing;
   }
 }
@@ -44,23 +45,23 @@ export async function* playScene(
 async function play(
   root: string,
   id: string,
-  emit: Tell,
+  emit: Emit,
   signal: AbortSignal,
 ): Promise<SceneEvent> {
   const scene = await loadScene(id);
   const catalog = readCatalog(courseRoot);
   const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
-  emit(words.checking(exercises));
-  const failing = await findFailing(root, exercises, signal);
-  if (failing && exercises.length > 1) return words.notPassing(failing);
+  emit(words.checkingEvent(exercises));
+  const failing = await findFirstFailing(root, exercises, signal);
+  if (failing && exercises.length > 1) return words.notPassingEvent(failing);
   if (failing) return (await playUnfinished(scene, root, signal, emit)).at(-1)!;
   if (!(await findCluster(root))) {
-    emit(words.starting);
+    emit(words.startingEvent);
     const { own } = chooseOwnParts(clusterTarget, catalog, { workspace: root });
     try {
       await startCluster({ root, own, resumeParts: true });
     } catch (error) {
-      return words.notStarted(error as Error);
+      return words.startFailedEvent(error as Error);
     }
   }
   const cluster = await findCluster(root);

@@ -15,22 +15,22 @@ interface SceneOptions {
   readonly json?: boolean;
 }
 
-/** A person needs a moment for each event. */
-const readingMs = 600;
+/** The pause that gives the user time to read each event. */
+const readingPauseMs = 600;
 
-/** Plays a scene, and prints its events as they come. */
+/** Plays a scene and prints its events as they arrive. */
 export async function scene(name: string | undefined, options: SceneOptions): Promise<ExitCode> {
   const session = await openSession(options.workspace);
   const id = name === undefined ? findLastPassed(session) : findScene(session, name);
-  const stop = new AbortController();
-  const interrupt = () => stop.abort();
+  const controller = new AbortController();
+  const interrupt = () => controller.abort();
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
   let isOk = false;
   let picture: SceneEvent['picture'];
-  for await (const told of playScene(session.workspace.dir, id, stop.signal)) {
-    const event = addAdvice(told, id);
-    if (!options.json) await printEvent(event, picture, stop.signal);
-    // Programs know the kinds that have words, and the next of those brings its picture along.
+  for await (const rawEvent of playScene(session.workspace.dir, id, controller.signal)) {
+    const event = addAdvice(rawEvent, id);
+    if (!options.json) await printEvent(event, picture, controller.signal);
+    // JSON output skips picture-only events. The next event with text includes the picture anyway.
     else if (event.kind !== 'picture') printData(`${makeVisible(JSON.stringify(event))}\n`);
     picture = event.picture ?? picture;
     isOk = event.kind === 'end' && event.ok;
@@ -39,16 +39,19 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
   return isOk ? exitCode.success : exitCode.notPassed;
 }
 
-/** A scene on a simulated cluster ends with the way to the verdict. */
+/** Appends the grade command to the final event of a scene that ran on a simulated cluster. */
 function addAdvice(event: SceneEvent, id: string): SceneEvent {
   if (event.kind !== 'end' || !event.outcome) return event;
   return { ...event, text: `${event.text} To see what fails: npx course grade ${id}` };
 }
 
-/** Each step ends with the picture of what has come of it, which is `before` the next step or the end. */
+/**
+ * Prints an event. A step's resulting picture (`lastPicture`) is drawn just before the next step or
+ * the end.
+ */
 async function printEvent(
   event: SceneEvent,
-  before: SceneEvent['picture'],
+  lastPicture: SceneEvent['picture'],
   signal: AbortSignal,
 ): Promise<void> {
   if (event.kind === 'picture') return;
@@ -56,18 +59,19 @@ async function printEvent(
   const isBreak = event.kind === 'step' || event.kind === 'end';
   const lines = [
     ...(isBreak ? [[]] : []),
-    ...(isBreak && before ? [...drawPicture(before, width), []] : []),
+    ...(isBreak && lastPicture ? [...drawPicture(lastPicture, width), []] : []),
     ...sceneLines(event, width),
     ...(event.kind === 'step' ? event.commands.flatMap((each) => commandLines(each, width)) : []),
   ];
   printColored(printLines(lines, { color }));
-  const isRead = event.kind === 'step' || event.kind === 'call';
-  if (isRead && getTerminalInfo().interactive && !signal.aborted) await setTimeout(readingMs);
+  const shouldPause = event.kind === 'step' || event.kind === 'call';
+  if (shouldPause && getTerminalInfo().interactive && !signal.aborted)
+    await setTimeout(readingPauseMs);
 }
 
 function drawPicture(picture: NonNullable<SceneEvent['picture']>, columns: number): Line[] {
-  const setting = { columns, rows: 24, spoken: process.env.ACCESSIBLE === '1' };
-  const lines = scenePictureLines({ ...picture, call: undefined }, setting);
+  const layout = { columns, rows: 24, spoken: process.env.ACCESSIBLE === '1' };
+  const lines = scenePictureLines({ ...picture, call: undefined }, layout);
   return lines.filter((row) => plainText(row).trim() !== '');
 }
 

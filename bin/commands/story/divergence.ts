@@ -1,13 +1,15 @@
 import type { SimulationFrame } from '../../../grader/index.ts';
 
-/** Where two runs of the same story part. */
+/** The point where two runs of the same story first differ. */
 export interface Divergence {
-  /** Of the first sentence that differs, from 1. */
+  /** The number of the first sentence that differs, counting from 1. */
   readonly number: number;
-  /** Null where that run had ended. */
+  /** Null if that run had already ended. */
   readonly expected: string | null;
   readonly received: string | null;
-  /** The exercise whose part should have done what was expected or, if that says nothing, did what came instead. */
+  /**
+   * The exercise responsible for the expected sentence or, if there is none, for the received one.
+   */
   readonly part: string | null;
 }
 
@@ -16,23 +18,23 @@ interface Sentence {
   readonly part: string | undefined;
 }
 
-/** The first sentence that differs; undefined when all are the same. */
+/** Finds the first sentence that differs. Returns undefined if the runs are identical. */
 export function findDivergence(
-  references: readonly SimulationFrame[],
-  own: readonly SimulationFrame[],
+  referenceFrames: readonly SimulationFrame[],
+  learnerFrames: readonly SimulationFrame[],
 ): Divergence | undefined {
-  const [expected, received] = [sentences(references), sentences(own)];
+  const [expected, received] = [listSentences(referenceFrames), listSentences(learnerFrames)];
   const length = Math.max(expected.length, received.length);
-  const at = Array.from({ length }).findIndex((_, i) => expected[i]?.text !== received[i]?.text);
-  if (at < 0) return undefined;
+  const index = Array.from({ length }).findIndex((_, i) => expected[i]?.text !== received[i]?.text);
+  if (index < 0) return undefined;
   return {
-    number: at + 1,
-    expected: expected[at]?.text ?? null,
-    received: received[at]?.text ?? null,
-    part: expected[at]?.part ?? received[at]?.part ?? null,
+    number: index + 1,
+    expected: expected[index]?.text ?? null,
+    received: received[index]?.text ?? null,
+    part: expected[index]?.part ?? received[index]?.part ?? null,
   };
 }
 
-function sentences(moments: readonly SimulationFrame[]): Sentence[] {
-  return moments.flatMap(({ sentences, part }) => sentences.map((text) => ({ text, part })));
+function listSentences(frames: readonly SimulationFrame[]): Sentence[] {
+  return frames.flatMap(({ sentences, part }) => sentences.map((text) => ({ text, part })));
 }

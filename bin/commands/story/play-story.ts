@@ -7,46 +7,50 @@ import {
   type SimulationInput,
 } from '../../../grader/index.ts';
 
-/** With whose parts the story is played. */
-export interface StoryCast {
+/** Selects whose code runs in the story, a simulation of a whole cluster. */
+export interface StoryConfig {
   readonly catalog: readonly Exercise[];
-  /** Exercises whose file below `root` plays its part; references play all others. */
+  /**
+   * The exercises that use the learner's file under `root`. All others use the reference solutions.
+   */
   readonly own: readonly string[];
   readonly root: string | null;
   readonly seed: number;
 }
 
-/** The story's title, and its moments. */
+/** The story's title, description and frames. */
 export interface PlayedStory {
   readonly title: string;
   readonly about: string;
-  readonly moments: readonly SimulationFrame[];
+  readonly frames: readonly SimulationFrame[];
 }
 
-const stepsAtOnce: SimulationInput[] = Array.from({ length: 5 }, () => ({ do: 'step' }));
+const stepBatch: SimulationInput[] = Array.from({ length: 5 }, () => ({ do: 'step' }));
 
-/** Plays the story to its end, or until so many chapters are over. Throws PartMissing. */
+/**
+ * Runs the story to its end, or until `chapters` chapters have finished. Throws MissingPartError.
+ */
 export async function playStory(
-  { catalog, own, root, seed }: StoryCast,
+  { catalog, own, root, seed }: StoryConfig,
   chapters = Number.POSITIVE_INFINITY,
 ): Promise<PlayedStory> {
-  const player = await openSimulation({
+  const simulator = await openSimulation({
     owner: getStoryOwner(courseRoot),
     catalog,
     ...(root !== null && own.length > 0 && { own: { root, exercises: own } }),
   });
   try {
-    const { title, about } = player;
-    const moments = await player.begin(seed, stepsAtOnce);
-    while (moments.at(-1)!.over === null && countChapters(moments) <= chapters)
-      moments.push(...(await player.give(stepsAtOnce)));
-    return { title, about, moments };
+    const { title, about } = simulator;
+    const frames = await simulator.begin(seed, stepBatch);
+    while (frames.at(-1)!.over === null && countChapters(frames) <= chapters)
+      frames.push(...(await simulator.give(stepBatch)));
+    return { title, about, frames };
   } finally {
-    await player.close();
+    await simulator.close();
   }
 }
 
-/** How many chapters have begun in these moments. */
-export function countChapters(moments: readonly SimulationFrame[]): number {
-  return new Set(moments.map(({ chapter }) => chapter)).size;
+/** Counts the chapters that have started in these frames. */
+export function countChapters(frames: readonly SimulationFrame[]): number {
+  return new Set(frames.map(({ chapter }) => chapter)).size;
 }

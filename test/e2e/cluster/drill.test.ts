@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { planDrill } from '../../../bin/commands/cluster/drill/plan-drill.ts';
-import { findLacking } from '../../../bin/commands/cluster/goal/needs.ts';
+import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/needs.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readGoals } from '../../../cluster/index.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
@@ -20,7 +20,7 @@ const type = (input: string, ...args: string[]) =>
   spawnSync(process.execPath, words(...args), { cwd, env, input, encoding: 'utf8' });
 
 const goals = readGoals(courseRoot);
-const lacking = await findLacking(goals);
+const lacking = await findMissingPrerequisites(goals);
 
 /** The words of a drill that has only this goal. */
 function drillOf(name: string): string[] {

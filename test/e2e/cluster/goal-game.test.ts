@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { removeAdvice } from '../../../bin/commands/cluster/goal/wording.ts';
-import { GoalGame } from '../../../bin/commands/launch/goal-game.ts';
+import { GoalManager } from '../../../bin/commands/launch/goal-game.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import {
   findCluster,
@@ -21,7 +21,7 @@ const throwaway = await throwawayOf(workspace);
 const goalOf = (name: string) => readGoals(courseRoot).find((goal) => goal.name === name)!;
 const [harbor, castle] = [goalOf('harbor'), goalOf('castle')];
 const startOwn = async () => void (await startCluster({ root: workspace, own: [] }));
-const newGame = (start = startOwn) => new GoalGame(workspace, start);
+const newGame = (start = startOwn) => new GoalManager(workspace, start);
 
 beforeAll(() => void course(folder, ['init']));
 afterAll(async () => {

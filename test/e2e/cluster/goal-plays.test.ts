@@ -6,8 +6,8 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clusterEnvironment } from '../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../bin/commands/cluster/goal/connect-goal.ts';
-import { lookOnce } from '../../../bin/commands/cluster/goal/follow-goal.ts';
-import { findLacking } from '../../../bin/commands/cluster/goal/needs.ts';
+import { checkOnce } from '../../../bin/commands/cluster/goal/follow-goal.ts';
+import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/needs.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import { loadRules } from '../../../cluster/goals/engine/load-rules.ts';
 import { readGoals } from '../../../cluster/goals/engine/read-goals.ts';
@@ -59,7 +59,7 @@ afterAll(async () => {
 
 for (const goal of readGoals(courseRoot)) {
   const plays = readPlays(goal.name);
-  const lacking = await findLacking([goal]);
+  const lacking = await findMissingPrerequisites([goal]);
   if (lacking.length > 0) console.warn(`SKIPPED: the goal ${goal.name}, which needs ${lacking}`);
 
   describe.runIf(clients && lacking.length === 0 && plays.length > 0)(`${goal.name}:`, () => {
@@ -71,7 +71,7 @@ for (const goal of readGoals(courseRoot)) {
       it(`${reaches ? 'reaches' : 'misses'}: ${title}`, options, async () => {
         const rules = await loadRules(goal.name);
         const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }));
-        const look = async () => (await lookOnce(() => rules.check(cluster))) ?? 'reached';
+        const look = async () => (await checkOnce(() => rules.check(cluster))) ?? 'reached';
         expect(await look()).not.toBe('reached');
         await runScript(script, goal.name, goal.throwaway);
         if (reaches) return expect.poll(look, patiently).toBe('reached');

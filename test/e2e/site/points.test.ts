@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { makeHarmless } from '../../../bin/commands/scene/make-harmless.ts';
+import { sanitizeSceneEvent } from '../../../bin/commands/scene/make-harmless.ts';
 import { finaleId, loadScene, type SceneEvent } from '../../../cluster/index.ts';
 import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-scene.ts';
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
@@ -116,7 +116,7 @@ for (const [kind, options, ids] of [
       const events = ((await call('watch', id, files)) as SceneEvent[]).slice(2);
       const play = /^Your code runs/.test(Object(events[0]).text) ? playPassed : playUnfinished;
       const installed = await play(await loadScene(id), writeWorkspace(files));
-      expect(events).toEqual(installed.map(makeHarmless));
+      expect(events).toEqual(installed.map(sanitizeSceneEvent));
       return events;
     }
 

@@ -1,6 +1,6 @@
 // The fixture course with a mistake of ours in it: a lesson cannot be drawn.
-import { farewell } from '../../../bin/commands/launch/farewell.ts';
-import type { LearnerDesk } from '../../../bin/commands/launch/learner-desk.ts';
+import { printExitSummary } from '../../../bin/commands/launch/farewell.ts';
+import type { LearnerContext } from '../../../bin/commands/launch/learner-desk.ts';
 import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
 import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
@@ -10,4 +10,4 @@ const broken = { ...ports.content, lesson };
 const log = { path: '/home/ada/my-cluster/.course/log.txt', write: () => {} };
 const summary = await runTerminalUi({ ...ports, content: broken, log });
 // Nobody has a workspace here.
-process.exitCode = farewell(summary, { session: null } as unknown as LearnerDesk);
+process.exitCode = printExitSummary(summary, { session: null } as unknown as LearnerContext);

@@ -18,8 +18,8 @@ import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printColored } from '../../../terminal.ts';
 import { addWorkspaceFlag, type ClusterOptions, requireCluster } from '../current-cluster.ts';
 import { connectGoal } from '../goal/connect-goal.ts';
-import { tellTrouble } from '../goal/goal.ts';
-import { findLacking } from '../goal/needs.ts';
+import { withGoalErrors } from '../goal/goal.ts';
+import { findMissingPrerequisites } from '../goal/needs.ts';
 import type { DrillRequest, Round } from './drill-state.ts';
 import { planDrill } from './plan-drill.ts';
 import { type ActiveGoal, playDrill } from './play-drill.ts';
@@ -37,7 +37,7 @@ const pace = { now: () => performance.now(), pause: () => setTimeout(250) };
 export async function drill(options: DrillOptions): Promise<ExitCode> {
   const request = { ...options, seed: options.seed ?? randomInt(100_000) };
   const goals = readGoals(courseRoot);
-  const plan = planDrill(goals, request, await findLacking(goals));
+  const plan = planDrill(goals, request, await findMissingPrerequisites(goals));
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);
   await requireCluster(options, workspace.dir);
@@ -60,6 +60,9 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
 async function setUp(goal: Goal, options: ClusterOptions): Promise<ActiveGoal> {
   const rules = await loadRules(goal.name);
   const connection = await connectGoal(options);
-  const cluster = await tellTrouble(setUpGoal(goal, rules, connection));
-  return { check: () => rules.check(cluster), cleanUp: () => tellTrouble(clearGoals(connection)) };
+  const cluster = await withGoalErrors(setUpGoal(goal, rules, connection));
+  return {
+    check: () => rules.check(cluster),
+    cleanUp: () => withGoalErrors(clearGoals(connection)),
+  };
 }

@@ -7,7 +7,7 @@ import {
   isInDomain,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { lacksOf } from '../goal/goal-list.ts';
+import { getUnmetNeeds } from '../goal/goal-list.ts';
 import { drawGoals } from './draw-goals.ts';
 import type { Drill, DrillRequest } from './drill-state.ts';
 import { formatUnavailableGoals } from './wording.ts';
@@ -23,7 +23,7 @@ export function planDrill(
   const domains = findDomains(request);
   const candidates = allGoals
     .filter((goal) => domains.some((domain) => isInDomain(goal, domain)))
-    .map((goal) => ({ goal, lacks: lacksOf(goal, { lacking }) }));
+    .map((goal) => ({ goal, lacks: getUnmetNeeds(goal, { lacking }) }));
   const leftOut = candidates.filter(({ lacks }) => lacks.length > 0);
   const playable = candidates.filter((each) => !leftOut.includes(each)).map(({ goal }) => goal);
   const goals = drawGoals(playable, domains, request.goals, request.seed);

@@ -1,7 +1,7 @@
 import type { Goal } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { type Look, type Pace, watchGoal } from '../goal/follow-goal.ts';
-import { hintText } from '../goal/wording.ts';
+import { type GoalCheck, type PollClock, watchGoal } from '../goal/follow-goal.ts';
+import { formatGoalHint } from '../goal/wording.ts';
 import type { Outcome, Round, RoundPosition } from './drill-state.ts';
 import type { Player } from './player.ts';
 import {
@@ -14,7 +14,7 @@ import {
 
 /** A goal that has been set up on the cluster. */
 export interface ActiveGoal {
-  readonly check: Look;
+  readonly check: GoalCheck;
   /** Removes the goal's objects from the cluster. */
   cleanUp(): Promise<void>;
 }
@@ -22,7 +22,7 @@ export interface ActiveGoal {
 /** The drill's dependencies, which tests replace with fakes. */
 export interface DrillPorts {
   readonly player: Player;
-  readonly pace: Pace;
+  readonly pace: PollClock;
   /** Throws UsageError if the cluster can't run the goal. */
   setUp(goal: Goal): Promise<ActiveGoal>;
   /** Saves a finished round to the learner's progress. */
@@ -69,7 +69,7 @@ async function playRound(goal: Goal, position: RoundPosition, ports: DrillPorts)
 
 async function watchRound(
   goal: Goal,
-  check: Look,
+  check: GoalCheck,
   position: RoundPosition,
   { player, pace }: DrillPorts,
 ): Promise<Round> {
@@ -78,7 +78,7 @@ async function watchRound(
   let outcome: Outcome | undefined;
   const showHint = () => {
     hints = Math.min(hints + 1, goal.hints.length);
-    player.print(hintText(goal, hints));
+    player.print(formatGoalHint(goal, hints));
   };
   // The clock runs in its own loop, because checking a broken control plane can take a long time.
   const runClock = async () => {

@@ -2,7 +2,7 @@ import { clearLine, clearScreenDown, createInterface, cursorTo, moveCursor } fro
 import { handleSuspend } from '../../../suspend-prompt.ts';
 import { formatColored, isScreenReader, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
-import { missingText } from '../goal/wording.ts';
+import { formatMissing } from '../goal/wording.ts';
 
 /** The drill's terminal: output to the player and input from them. */
 export interface Player {
@@ -66,8 +66,8 @@ export function openPlayer(): Player & { close(): void } {
   return {
     print,
     showMissing(missing, before) {
-      if (canRedraw) status = missing && formatColored(missingText(missing));
-      else if (missing) print(missingText(missing, before));
+      if (canRedraw) status = missing && formatColored(formatMissing(missing));
+      else if (missing) print(formatMissing(missing, before));
       drawPrompt();
     },
     showClock(text) {

@@ -2,7 +2,12 @@ import { type Domain, type Exam, type Goal, isInDomain } from '../../../../clust
 import type { UsageError } from '../../../../platform/index.ts';
 import { makeVisible } from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
-import { asCode, namespaceText, setPage, solutionOffer } from '../goal/wording.ts';
+import {
+  formatNamespaceNote,
+  formatShellBlock,
+  renderMarkdown,
+  suggestModelSolution,
+} from '../goal/wording.ts';
 import type {
   Drill,
   DrillRequest,
@@ -51,7 +56,7 @@ export function formatDrillIntro(
     `${selectionNote}${shortageNote} In some you fix something, and in others you build something. The real ${name} also asks you to ${uncoveredTopics[exam]}.`,
     ...formatUnavailableGoals(leftOut),
     'Work in a second terminal, and keep it open for the whole drill:',
-    asCode(`${cd} && ${shellCommand}`),
+    formatShellBlock(`${cd} && ${shellCommand}`),
   );
 }
 
@@ -68,7 +73,7 @@ export function formatRoundStart(goal: Goal, position: RoundPosition): string {
   const throwawayNote = `This goal runs on a throwaway cluster. A shell opened with \`${shellCommand}\` switches to it automatically.`;
   return renderParagraphs(
     title,
-    goal.task + namespaceText(goal),
+    goal.task + formatNamespaceNote(goal),
     ...(goal.throwaway ? [throwawayNote] : []),
   );
 }
@@ -84,7 +89,7 @@ export function formatClock({ msLeft }: RoundPosition): string {
 export function formatUnknownInput(): string {
   return renderParagraphs(
     'This terminal only tracks the drill, and accepts `hint`, `skip` or `stop`. For your own commands, open a second terminal and run:',
-    asCode(shellCommand),
+    formatShellBlock(shellCommand),
   );
 }
 
@@ -111,7 +116,7 @@ export function formatDrillResult(drill: Drill, rounds: readonly Round[]): strin
       renderParagraphs(
         `## What happened in ${goal.name}`,
         goal.explanation,
-        solutionOffer(goal.name),
+        suggestModelSolution(goal.name),
       ),
     ),
     renderParagraphs(
@@ -172,5 +177,5 @@ function formatElapsed(ms: number): string {
 }
 
 function renderParagraphs(...paragraphs: string[]): string {
-  return `\n${setPage(paragraphs.join('\n\n')).trimEnd()}\n\n`;
+  return `\n${renderMarkdown(paragraphs.join('\n\n')).trimEnd()}\n\n`;
 }

@@ -11,45 +11,48 @@ import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../curre
 
 const pauseMs = 250;
 
-/** Asks the cluster for something. */
-type Reach = <T>(ask: (cluster: RunningCluster) => Promise<T>) => Promise<T>;
+/** Runs a request against one particular cluster. */
+type WithCluster = <T>(send: (cluster: RunningCluster) => Promise<T>) => Promise<T>;
 
 /**
- * Reaches the cluster in which the goal of this workspace is played: its own, or a throwaway cluster. Setting a goal up leads it to
- * the right one. A throwaway cluster goes when this process ends. Requests throw UsageError when the cluster does not run, or stops.
+ * Connects to the cluster where this workspace's goal runs: the learner's own or a throwaway one.
+ * Setting up a goal switches the connection to the right one. A throwaway cluster is removed when
+ * this process exits. Requests throw UsageError if the cluster isn't running or stops.
  */
 export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
   const throwaway = await throwawayOf(findWorkspaceRoot(options));
-  let reach = (await throwaway.isRunning()) ? reachThrowaway(throwaway) : reachOwn(options);
+  let withCluster = (await throwaway.isRunning())
+    ? withThrowawayCluster(throwaway)
+    : withOwnCluster(options);
   return {
-    ask: (request) => reach((cluster) => cluster.request(request)),
-    inside: (request) => reach((cluster) => cluster.accessContainer(request)),
+    ask: (request) => withCluster((cluster) => cluster.request(request)),
+    inside: (request) => withCluster((cluster) => cluster.accessContainer(request)),
     async findHttpsPort() {
-      const { addons } = await reach((cluster) => cluster.view());
+      const { addons } = await withCluster((cluster) => cluster.view());
       return addons.find(({ httpsPort }) => httpsPort)?.httpsPort;
     },
     pause: () => setTimeout(pauseMs),
     throwaway: {
       async start(goal, mistake) {
         await throwaway.start(goal, mistake);
-        reach = reachThrowaway(throwaway);
+        withCluster = withThrowawayCluster(throwaway);
       },
       async remove() {
-        const wasThere = throwaway.goal !== undefined;
+        const existed = throwaway.goal !== undefined;
         await throwaway.remove();
-        reach = reachOwn(options);
-        return wasThere;
+        withCluster = withOwnCluster(options);
+        return existed;
       },
       backUp: (name) => throwaway.backUp(name),
     },
   };
 }
 
-function reachOwn(options: ClusterOptions): Reach {
+function withOwnCluster(options: ClusterOptions): WithCluster {
   let cluster: ReturnType<typeof requireCluster> | undefined;
-  return async (ask) => {
+  return async (send) => {
     cluster ??= requireCluster(options, findWorkspaceRoot(options));
-    return ask(await cluster).catch(() => {
+    return send(await cluster).catch(() => {
       throw new UsageError(
         'Your cluster has stopped.',
         'To restart it, run: npx course cluster up',
@@ -58,14 +61,14 @@ function reachOwn(options: ClusterOptions): Reach {
   };
 }
 
-/** It looks for the cluster at each request, because a restore starts it again. */
-function reachThrowaway(throwaway: ThrowawayCluster): Reach {
+/** Looks up the cluster on every request, because restoring a snapshot restarts it. */
+function withThrowawayCluster(throwaway: ThrowawayCluster): WithCluster {
   const { goal, root } = throwaway;
-  return async (ask) => {
-    const answer = await findCluster(root)
-      .then((cluster) => cluster && ask(cluster))
+  return async (send) => {
+    const response = await findCluster(root)
+      .then((cluster) => cluster && send(cluster))
       .catch(() => undefined);
-    if (answer !== undefined) return answer;
+    if (response !== undefined) return response;
     if (throwaway.goal === goal) throw new Error("it isn't running right now");
     throw new UsageError(
       `The throwaway cluster for the "${goal}" goal no longer exists.`,

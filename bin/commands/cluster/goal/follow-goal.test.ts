@@ -1,49 +1,49 @@
 import { expect, it } from 'vitest';
-import { followGoal, hearLine, lookForAMoment } from './follow-goal.ts';
+import { checkUntilSettled, followGoal, handleInputLine } from './follow-goal.ts';
 
 let ms = 0;
-const pace = {
+const clock = {
   now: () => ms,
   pause: async () => {
     ms += 500;
   },
 };
 
-/** Gives one answer after the other, and the last one for ever. */
-function answers(...all: (string | undefined | Error)[]) {
+/** Creates a check that returns these results in order and then repeats the last one. */
+function fakeCheck(...results: (string | undefined | Error)[]) {
   return async () => {
-    const next = all.length > 1 ? all.shift() : all[0];
+    const next = results.length > 1 ? results.shift() : results[0];
     if (next instanceof Error) throw next;
     return next;
   };
 }
 
-it('whoever follows a goal hears each thing that is missing once, until it is reached', async () => {
-  const told: string[] = [];
+it("reports each change in what's missing once, until the goal is reached", async () => {
+  const reported: string[] = [];
   const listener = {
-    tellMissing: (text: string) => told.push(text),
+    tellMissing: (text: string) => reported.push(text),
     wantsHint() {},
     missesShell() {},
   };
-  const look = answers('0 of 2', '0 of 2', new Error('no leader'), '1 of 2', undefined);
-  expect(await followGoal(look, listener, pace)).toBe(true);
-  expect(told).toEqual(['0 of 2', 'The cluster returned an error: no leader', '1 of 2']);
+  const check = fakeCheck('0 of 2', '0 of 2', new Error('no leader'), '1 of 2', undefined);
+  expect(await followGoal(check, listener, clock)).toBe(true);
+  expect(reported).toEqual(['0 of 2', 'The cluster returned an error: no leader', '1 of 2']);
 });
 
-it('a check waits for what was just mended', async () => {
-  expect(await lookForAMoment(answers('0 of 2', '1 of 2', undefined), pace)).toBeUndefined();
+it('checkUntilSettled waits for a recent fix to take effect', async () => {
+  expect(await checkUntilSettled(fakeCheck('0 of 2', '1 of 2', undefined), clock)).toBeUndefined();
 });
 
-it('a check gives up when nothing changes any more', async () => {
-  expect(await lookForAMoment(answers('0 of 2', '1 of 2'), pace)).toBe('1 of 2');
+it('checkUntilSettled gives up once the status stops changing', async () => {
+  expect(await checkUntilSettled(fakeCheck('0 of 2', '1 of 2'), clock)).toBe('1 of 2');
 });
 
-it('only an empty line asks for a hint, and a command does not', () => {
-  const heard: string[] = [];
+it('treats an empty line as a hint request, but not a command', () => {
+  const events: string[] = [];
   const listener = {
-    wantsHint: () => heard.push('hint'),
-    missesShell: () => heard.push('shell'),
+    wantsHint: () => events.push('hint'),
+    missesShell: () => events.push('shell'),
   };
-  for (const line of ['', 'kubectl get pods', ' ']) hearLine(line, listener);
-  expect(heard).toEqual(['hint', 'shell', 'hint']);
+  for (const line of ['', 'kubectl get pods', ' ']) handleInputLine(line, listener);
+  expect(events).toEqual(['hint', 'shell', 'hint']);
 });

@@ -3,93 +3,108 @@ import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../../../platform/index.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 
-/** Gives what is still missing; undefined when the goal is reached. */
-export type Look = () => Promise<string | undefined>;
+/** Returns what the goal still needs, or undefined once it's reached. */
+export type GoalCheck = () => Promise<string | undefined>;
 
-interface Listener {
-  /** `before` is what was missing until now, or '' at first. */
+interface GoalListener {
+  /** `before` is the previous message, or an empty string the first time. */
   tellMissing(missing: string, before: string): void;
-  /** The player has pressed Enter. */
+  /** Called when the player presses Enter. */
   wantsHint(): void;
-  /** The player has typed a command here, where nothing reads it. */
+  /** Called when the player types a command into this terminal, which isn't a shell. */
   missesShell(): void;
 }
 
-/** How time passes between two looks. */
-export interface Pace {
+/** The clock and the delay between two checks, which tests replace. */
+export interface PollClock {
   now(): number;
   pause(): Promise<void>;
 }
 
-const usualPace: Pace = { now: () => Date.now(), pause: () => setTimeout(500) };
-/** What was just mended needs a moment: so long nothing may have changed before it counts as not reached. */
-const settledMs = 4000;
+const defaultClock: PollClock = { now: () => Date.now(), pause: () => setTimeout(500) };
+/**
+ * A fix takes a moment to have an effect, so a goal only counts as not reached once its status has
+ * been stable this long.
+ */
+const settleTimeMs = 4000;
 
-/** Looks until the goal is reached (true) or the player leaves (false), and tells what is missing whenever that changes. */
+/**
+ * Polls until the goal is reached (true) or the player quits (false), handling terminal input
+ * meanwhile. Reports what's missing whenever it changes.
+ */
 export async function followGoal(
-  look: Look,
-  listener: Listener,
-  pace = usualPace,
+  check: GoalCheck,
+  listener: GoalListener,
+  clock = defaultClock,
 ): Promise<boolean> {
-  const keys = process.stdin.isTTY ? createInterface({ input: process.stdin }) : undefined;
-  keys?.on('line', (line) => hearLine(line, listener));
+  const readline = process.stdin.isTTY ? createInterface({ input: process.stdin }) : undefined;
+  readline?.on('line', (line) => handleInputLine(line, listener));
   try {
-    return await watchGoal(look, listener, waitForInterrupt(), pace);
+    return await watchGoal(check, listener, waitForInterrupt(), clock);
   } finally {
-    keys?.close();
+    readline?.close();
   }
 }
 
-/** Looks until the goal is reached (true) or `end` comes (false). It reads no keys. */
+/** Polls until the goal is reached (true) or `end` resolves (false). Doesn't read any input. */
 export async function watchGoal(
-  look: Look,
-  listener: Pick<Listener, 'tellMissing'>,
+  check: GoalCheck,
+  listener: Pick<GoalListener, 'tellMissing'>,
   end: Promise<unknown>,
-  { pause } = usualPace,
+  { pause } = defaultClock,
 ): Promise<boolean> {
   let hasLeft = false;
-  const leaving = end.then(() => {
+  const ended = end.then(() => {
     hasLeft = true;
   });
-  for (let told = ''; !hasLeft; await Promise.race([leaving, pause()])) {
-    const missing = await Promise.race([leaving, lookOnce(look)]);
+  for (let lastMissing = ''; !hasLeft; await Promise.race([ended, pause()])) {
+    const missing = await Promise.race([ended, checkOnce(check)]);
     if (hasLeft) break;
     if (missing === undefined) return true;
-    if (missing !== told) listener.tellMissing(missing, told);
-    told = missing;
+    if (missing !== lastMissing) listener.tellMissing(missing, lastMissing);
+    lastMissing = missing;
   }
   return false;
 }
 
-/** Only an empty line asks for a hint: hints are few, and a command in the wrong terminal must not use them up. */
-export function hearLine(
+/**
+ * Only an empty line requests a hint. There are few hints, and a command typed into the wrong
+ * terminal shouldn't use one up.
+ */
+export function handleInputLine(
   line: string,
-  listener: Pick<Listener, 'wantsHint' | 'missesShell'>,
+  listener: Pick<GoalListener, 'wantsHint' | 'missesShell'>,
 ): void {
   if (line.trim() === '') listener.wantsHint();
   else listener.missesShell();
 }
 
-/** Looks until the goal is reached, or what is missing stays the same. */
-export async function lookForAMoment(
-  look: Look,
-  { now, pause } = usualPace,
+/**
+ * Polls until the goal is reached (undefined) or its status stops changing, and returns what's
+ * missing.
+ */
+export async function checkUntilSettled(
+  check: GoalCheck,
+  { now, pause } = defaultClock,
 ): Promise<string | undefined> {
-  let told: string | undefined;
+  let lastMissing: string | undefined;
   for (let since = now(); ; await pause()) {
-    const begun = now();
-    const missing = await lookOnce(look);
+    const checkedAt = now();
+    const missing = await checkOnce(check);
     if (missing === undefined) return undefined;
-    if (missing !== told) since = begun;
-    told = missing;
-    if (now() - since >= settledMs) return missing;
+    if (missing !== lastMissing) since = checkedAt;
+    lastMissing = missing;
+    if (now() - since >= settleTimeMs) return missing;
   }
 }
 
-/** A part of the learner's can answer with an error. Then the goal is not reached yet. */
-export async function lookOnce(look: Look): Promise<string | undefined> {
+/**
+ * Runs one check. The learner's own components may respond with errors, which only means that the
+ * goal isn't reached yet.
+ */
+export async function checkOnce(check: GoalCheck): Promise<string | undefined> {
   try {
-    return await look();
+    return await check();
   } catch (error) {
     if (error instanceof UsageError) throw error;
     return `The cluster returned an error: ${(error as Error).message}`;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Goal } from '../../../../cluster/index.ts';
 import { markGoalReached, noProgress } from '../../../../learner/progress/progress-state.ts';
-import { goalList, nextText } from './goal-list.ts';
+import { formatGoalList, suggestNextGoal } from './goal-list.ts';
 
-const texts = {
+const defaults = {
   order: 0,
   kind: 'repair' as const,
   task: '',
@@ -14,9 +14,9 @@ const texts = {
   objects: '',
 };
 const goals: Goal[] = [
-  { ...texts, name: 'mill', title: 'The mill stands still', level: 'easy', cka: 'storage' },
+  { ...defaults, name: 'mill', title: 'The mill stands still', level: 'easy', cka: 'storage' },
   {
-    ...texts,
+    ...defaults,
     name: 'inn',
     title: 'The inn is dark',
     level: 'easy',
@@ -24,7 +24,7 @@ const goals: Goal[] = [
     needs: ['helm'],
   },
   {
-    ...texts,
+    ...defaults,
     name: 'ferry',
     title: 'The ferry waits'.padEnd(90, ' and waits'),
     level: 'hard',
@@ -33,9 +33,9 @@ const goals: Goal[] = [
   },
 ];
 const player = { progress: markGoalReached(noProgress, 'mill', 1), lacking: ['helm' as const] };
-const list = (domain?: string) => goalList(goals, player, { width: 80 }, domain);
+const list = (domain?: string) => formatGoalList(goals, player, { width: 80 }, domain);
 
-it('shows level, domain and what is reached, in 80 columns', () => {
+it("shows each goal's level, domain and status within 80 columns", () => {
   expect(list().split('\n').slice(0, 7)).toEqual([
     'Easy: 1 of 2 reached',
     '✓ mill  storage         The mill stands still',
@@ -47,21 +47,21 @@ it('shows level, domain and what is reached, in 80 columns', () => {
   ]);
 });
 
-it('offers next a goal that this computer can play', () => {
+it('suggests a goal that can run on this machine', () => {
   expect(list()).toContain('1 of 3 reached. Next: npx course cluster goal ferry');
 });
 
 it('suggests the goal after the one just played, and wraps around at the end', () => {
   const fresh = { progress: noProgress, lacking: [] };
-  expect(goals.map((played) => nextText(goals, fresh, played).split(' ').at(-1))).toEqual([
+  expect(goals.map((played) => suggestNextGoal(goals, fresh, played).split(' ').at(-1))).toEqual([
     'inn',
     'ferry',
     'mill',
   ]);
-  expect(nextText(goals, player, goals[0])).toContain('ferry');
+  expect(suggestNextGoal(goals, player, goals[0])).toContain('ferry');
 });
 
-it('lists one domain of either exam, and refuses an unknown one', () => {
+it('lists one domain of either exam, and rejects an unknown domain', () => {
   expect(list('design')).toContain('0 of 1 reached. Next: npx course cluster goal ferry');
   expect(list('storage')).toContain('"Storage" is 10% of the CKA.');
   expect(() => list('disks')).toThrow('Unknown domain "disks".');

@@ -2,12 +2,12 @@ import { domains, exams, type Goal, type GoalNeed } from '../../../../cluster/in
 import { isReached, type Progress } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { cutAtWord, type Line, line, type PageStyle, printLines } from '../../../../text/index.ts';
-import { setPage } from './wording.ts';
+import { renderMarkdown } from './wording.ts';
 
-/** For whom a list is made. */
-export interface Player {
+/** The learner's progress and machine, which personalize the list. */
+export interface PlayerStatus {
   readonly progress: Progress;
-  /** What the player's computer lacks. */
+  /** The prerequisites that this machine is missing. */
   readonly lacking: readonly GoalNeed[];
 }
 
@@ -19,42 +19,53 @@ const sections = Object.entries(levels).flatMap(([level, title]) => [
 const domainNames = [...new Set(domains.map(({ name }) => name))];
 
 /**
- * The goals by level, or those of one domain. Throws UsageError for an unknown domain.
- * The list is longer than a terminal, so what a player needs first comes last.
+ * Lists the goals by level, optionally for one domain only. Throws UsageError for an unknown
+ * domain. The list is taller than a terminal, so the most useful lines come last.
  */
-export function goalList(
-  all: readonly Goal[],
-  player: Player,
+export function formatGoalList(
+  allGoals: readonly Goal[],
+  player: PlayerStatus,
   style: PageStyle,
   domain?: string,
 ): string {
-  const goals = domain === undefined ? all : selectDomain(all, domain);
+  const goals = domain === undefined ? allGoals : selectDomain(allGoals, domain);
   const rows = sections.flatMap(({ kind, level, title }) => {
-    const own = goals.filter((goal) => goal.kind === kind && goal.level === level);
-    if (own.length === 0) return [];
-    const head = line(`${title}: ${countText(own, player)}`, 'heading');
-    return [head, ...own.flatMap((goal) => goalLines(goal, all, player, domain)), []];
+    const sectionGoals = goals.filter((goal) => goal.kind === kind && goal.level === level);
+    if (sectionGoals.length === 0) return [];
+    const head = line(`${title}: ${formatReachedCount(sectionGoals, player)}`, 'heading');
+    return [
+      head,
+      ...sectionGoals.flatMap((goal) => formatGoalRow(goal, allGoals, player, domain)),
+      [],
+    ];
   });
   const table = printLines(
     rows.map((row) => cutAtWord(row, style.width)),
     style,
   );
-  const ending = [
+  const footer = [
     domain === undefined
       ? `In each goal, you use kubectl to fix or build something on your cluster. To list a single CKA or CKAD domain, add \`--domain\` with one of these: ${domainNames.join(', ')}.`
-      : weightText(domain),
-    `${countText(goals, player)}. ${nextText(goals, player)}`,
+      : formatDomainWeight(domain),
+    `${formatReachedCount(goals, player)}. ${suggestNextGoal(goals, player)}`,
   ];
-  return table + setPage(ending.join('\n\n'));
+  return table + renderMarkdown(footer.join('\n\n'));
 }
 
-/** The first goal that is open, and that the player's computer can play. The search starts after `played` and wraps around. */
-export function nextText(goals: readonly Goal[], player: Player, played?: Goal): string {
+/**
+ * Suggests the next unreached goal, preferring one that can run on this machine. The search starts
+ * after `played` and wraps around.
+ */
+export function suggestNextGoal(
+  goals: readonly Goal[],
+  player: PlayerStatus,
+  played?: Goal,
+): string {
   const start = goals.findIndex(({ name }) => name === played?.name) + 1;
-  const open = [...goals.slice(start), ...goals.slice(0, start)].filter(
+  const unreached = [...goals.slice(start), ...goals.slice(0, start)].filter(
     (goal) => !isReached(goal, player.progress),
   );
-  const next = open.find((goal) => lacksOf(goal, player).length === 0) ?? open[0];
+  const next = unreached.find((goal) => getUnmetNeeds(goal, player).length === 0) ?? unreached[0];
   return next ? `Next: npx course cluster goal ${next.name}` : 'You can repeat any goal.';
 }
 
@@ -67,29 +78,39 @@ function selectDomain(goals: readonly Goal[], domain: string): Goal[] {
   );
 }
 
-function goalLines(goal: Goal, all: readonly Goal[], player: Player, domain?: string): Line[] {
-  const widest = (names: readonly string[]) => Math.max(...names.map(({ length }) => length));
-  const name = goal.name.padEnd(widest(all.map((each) => each.name)));
-  const field =
-    domain === undefined ? (goal.cka ?? goal.ckad ?? '').padEnd(widest(domainNames) + 1) : '';
+function formatGoalRow(
+  goal: Goal,
+  allGoals: readonly Goal[],
+  player: PlayerStatus,
+  domain?: string,
+): Line[] {
+  const maxLength = (names: readonly string[]) => Math.max(...names.map(({ length }) => length));
+  const name = goal.name.padEnd(maxLength(allGoals.map((each) => each.name)));
+  const domainColumn =
+    domain === undefined ? (goal.cka ?? goal.ckad ?? '').padEnd(maxLength(domainNames) + 1) : '';
   const mark = isReached(goal, player.progress) ? line('✓', 'pass') : line('·');
-  const row = [...mark, ...line(` ${name} `), ...line(field, 'muted'), ...line(goal.title)];
-  const lacks = lacksOf(goal, player).join(' and ');
-  return lacks ? [row, line(`    needs ${lacks} (missing on this computer)`, 'warning')] : [row];
+  const row = [...mark, ...line(` ${name} `), ...line(domainColumn, 'muted'), ...line(goal.title)];
+  const unmetNeeds = getUnmetNeeds(goal, player).join(' and ');
+  return unmetNeeds
+    ? [row, line(`    needs ${unmetNeeds} (missing on this computer)`, 'warning')]
+    : [row];
 }
 
-function weightText(domain: string): string {
+function formatDomainWeight(domain: string): string {
   return domains
     .filter(({ name }) => name === domain)
     .map(({ exam, title, weight }) => `"${title}" is ${weight}% of the ${exam.toUpperCase()}.`)
     .join(' ');
 }
 
-function countText(goals: readonly Goal[], player: Player): string {
+function formatReachedCount(goals: readonly Goal[], player: PlayerStatus): string {
   return `${goals.filter((goal) => isReached(goal, player.progress)).length} of ${goals.length} reached`;
 }
 
-/** What a goal needs and the player's computer lacks. */
-export function lacksOf({ needs = [] }: Goal, { lacking }: Pick<Player, 'lacking'>): GoalNeed[] {
+/** Returns the goal's prerequisites that this machine is missing. */
+export function getUnmetNeeds(
+  { needs = [] }: Goal,
+  { lacking }: Pick<PlayerStatus, 'lacking'>,
+): GoalNeed[] {
   return needs.filter((need) => lacking.includes(need));
 }

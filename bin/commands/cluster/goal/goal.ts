@@ -27,18 +27,18 @@ import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 import { type ClusterOptions, findWorkspaceRoot } from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
-import { followGoal, lookForAMoment } from './follow-goal.ts';
-import { goalList, nextText } from './goal-list.ts';
-import { findLacking, requireNeeds } from './needs.ts';
+import { checkUntilSettled, followGoal } from './follow-goal.ts';
+import { formatGoalList, suggestNextGoal } from './goal-list.ts';
+import { findMissingPrerequisites, requirePrerequisites } from './needs.ts';
 import {
-  clearedText,
-  hintText,
-  leftText,
-  missingText,
-  reachedText,
-  solutionText,
-  taskText,
-  wrongTerminalText,
+  formatGoalHint,
+  formatGoalReached,
+  formatGoalTask,
+  formatMissing,
+  formatModelSolution,
+  formatQuitMessage,
+  formatWrongTerminal,
+  goalClearedMessage,
 } from './wording.ts';
 
 interface GoalOptions extends ClusterOptions {
@@ -50,37 +50,40 @@ interface GoalOptions extends ClusterOptions {
   readonly domain?: string;
 }
 
-/** Lists the goals, sets one up and follows it, gives a hint, looks whether it is reached, or removes it. */
+/**
+ * Depending on the flags, lists the goals, sets one up and tracks it, prints a hint, checks it or
+ * removes it. A goal is a kubectl task to solve on the live cluster.
+ */
 export async function goal(name: string | undefined, options: GoalOptions): Promise<ExitCode> {
   const goals = readGoals(courseRoot);
-  const wanted = name === undefined ? undefined : findGoal(goals, name);
+  const selected = name === undefined ? undefined : findGoal(goals, name);
   if (options.leave) return leaveGoal(options);
   const flag = (['check', 'solution'] as const).find((each) => options[each]);
-  if (!wanted && flag)
+  if (!selected && flag)
     throw new UsageError(
       `--${flag} needs the name of a goal.`,
       `For example: npx course cluster goal bakery --${flag}`,
     );
-  if (!wanted) return listGoals(goals, options);
+  if (!selected) return listGoals(goals, options);
   if (options.solution) {
-    print(solutionText(wanted));
+    print(formatModelSolution(selected));
     return exitCode.success;
   }
   const progress = openProgress(
     findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion }),
   );
   if (options.hint) {
-    giveHint(wanted, progress);
+    printNextHint(selected, progress);
     return exitCode.success;
   }
-  const isReached = await (options.check ? checkGoal : playGoal)(wanted, progress, options);
+  const isReached = await (options.check ? checkGoal : playGoal)(selected, progress, options);
   if (isReached === undefined) return exitCode.success;
   const isOver = isReached || !options.check;
-  if (wanted.throwaway && isOver) await (await throwawayOf(findWorkspaceRoot(options))).remove();
+  if (selected.throwaway && isOver) await (await throwawayOf(findWorkspaceRoot(options))).remove();
   if (!isReached) return exitCode.notPassed;
-  progress.update((before) => markGoalReached(before, wanted.name, Date.now()));
-  const player = { progress: progress.read(), lacking: await findLacking(goals) };
-  print(reachedText(wanted, nextText(goals, player, wanted)));
+  progress.update((before) => markGoalReached(before, selected.name, Date.now()));
+  const player = { progress: progress.read(), lacking: await findMissingPrerequisites(goals) };
+  print(formatGoalReached(selected, suggestNextGoal(goals, player, selected)));
   return exitCode.success;
 }
 
@@ -88,67 +91,72 @@ async function listGoals(
   goals: readonly Goal[],
   { workspace, domain }: GoalOptions,
 ): Promise<ExitCode> {
-  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const progress = found ? openProgress(found).read() : noProgress;
-  const player = { progress, lacking: await findLacking(goals) };
-  print(goalList(goals, player, getPageStyle(), domain?.toLowerCase()));
+  const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
+  const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
+  const player = { progress, lacking: await findMissingPrerequisites(goals) };
+  print(formatGoalList(goals, player, getPageStyle(), domain?.toLowerCase()));
   return exitCode.success;
 }
 
 async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
-  await tellTrouble(clearGoals(await connectGoal(options)));
-  print(clearedText);
+  await withGoalErrors(clearGoals(await connectGoal(options)));
+  print(goalClearedMessage);
   return exitCode.success;
 }
 
 function findGoal(goals: readonly Goal[], name: string): Goal {
-  const found = goals.find((each) => each.name === name);
-  if (found) return found;
-  const near = closestId(
+  const match = goals.find((each) => each.name === name);
+  if (match) return match;
+  const closest = closestId(
     name,
     goals.map((each) => each.name),
   );
   throw new UsageError(
     `Unknown goal "${name}".`,
-    `Did you mean ${near}? To list all goals, run \`npx course cluster goal\`.`,
+    `Did you mean ${closest}? To list all goals, run \`npx course cluster goal\`.`,
   );
 }
 
-function giveHint(wanted: Goal, progress: ProgressFile): void {
-  const seen = goalProgress(progress.read(), wanted.name).hints;
-  const number = Math.min(seen + 1, wanted.hints.length);
-  progress.update((before) => revealGoalHint(before, wanted.name, number));
-  print(hintText(wanted, number));
+function printNextHint(selected: Goal, progress: ProgressFile): void {
+  const seen = goalProgress(progress.read(), selected.name).hints;
+  const number = Math.min(seen + 1, selected.hints.length);
+  progress.update((before) => revealGoalHint(before, selected.name, number));
+  print(formatGoalHint(selected, number));
 }
 
-/** Sets the goal up. Gives whether it was reached while this command stayed; undefined if it did not stay. */
+/**
+ * Sets up the goal and tracks it. Returns whether it was reached, or undefined with `--no-wait`.
+ */
 async function playGoal(
-  wanted: Goal,
+  selected: Goal,
   progress: ProgressFile,
   { wait = true, ...options }: GoalOptions,
 ): Promise<boolean | undefined> {
-  await requireNeeds(wanted);
-  const rules = await loadRules(wanted.name);
+  await requirePrerequisites(selected);
+  const rules = await loadRules(selected.name);
   const connection = await connectGoal(options);
-  const cluster = await tellTrouble(setUpGoal(wanted, rules, connection, endOnInterrupt()));
-  progress.update((before) => revealGoalHint(before, wanted.name, 0));
+  const cluster = await withGoalErrors(setUpGoal(selected, rules, connection, abortOnInterrupt()));
+  progress.update((before) => revealGoalHint(before, selected.name, 0));
   const cd = formatCd(findWorkspaceRoot(options));
-  print(taskText(wanted, wait, cd));
-  if (!wait && wanted.throwaway) (await throwawayOf(findWorkspaceRoot(options))).detach();
+  print(formatGoalTask(selected, wait, cd));
+  if (!wait && selected.throwaway) (await throwawayOf(findWorkspaceRoot(options))).detach();
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
-    tellMissing: (missing, before) => print(missingText(missing, before)),
-    wantsHint: () => giveHint(wanted, progress),
-    missesShell: () => print(wrongTerminalText(cd)),
+    tellMissing: (missing, before) => print(formatMissing(missing, before)),
+    wantsHint: () => printNextHint(selected, progress),
+    missesShell: () => print(formatWrongTerminal(cd)),
   });
-  if (!isReached) print(leftText(wanted));
+  if (!isReached) print(formatQuitMessage(selected));
   return isReached;
 }
 
-/** A cluster whose parts do not work, or that is too small, is no mistake of the course. Throws UsageError. */
-export async function tellTrouble<T>(wanted: Promise<T>): Promise<T> {
+/**
+ * Rethrows any failure as a UsageError, because a cluster that is too small or has broken parts
+ * isn't a bug in the course.
+ */
+export async function withGoalErrors<T>(operation: Promise<T>): Promise<T> {
   try {
-    return await wanted;
+    return await operation;
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(
@@ -158,34 +166,37 @@ export async function tellTrouble<T>(wanted: Promise<T>): Promise<T> {
   }
 }
 
-/** Ctrl+C and kill give the set-up the time to remove what it has made. */
-function endOnInterrupt(): AbortSignal {
-  const setUp = new AbortController();
+/**
+ * Returns a signal that aborts on Ctrl+C or SIGTERM, which gives the setup time to remove what it
+ * has created.
+ */
+function abortOnInterrupt(): AbortSignal {
+  const controller = new AbortController();
   const reason = new UsageError(
     "You interrupted the goal's setup.",
     'Everything it had created has been removed.',
   );
-  void waitForInterrupt().then(() => setUp.abort(reason));
-  return setUp.signal;
+  void waitForInterrupt().then(() => controller.abort(reason));
+  return controller.signal;
 }
 
-/** Looks whether the goal is reached. */
-async function checkGoal(wanted: Goal, _: ProgressFile, options: GoalOptions): Promise<boolean> {
-  const { name } = wanted;
+/** Checks whether the goal is reached, and prints what's missing if it isn't. */
+async function checkGoal(selected: Goal, _: ProgressFile, options: GoalOptions): Promise<boolean> {
+  const { name } = selected;
   const { check } = await loadRules(name);
   const cluster = await openGoalCluster(name, await connectGoal(options));
   const throwaway = await throwawayOf(findWorkspaceRoot(options));
-  // The control plane of a throwaway cluster can be too broken to answer.
+  // A throwaway cluster's control plane may be too broken to respond, so don't query it.
   const isSetUp = (await throwaway.isRunning())
     ? throwaway.goal === name
-    : !wanted.throwaway && (await tellTrouble(isStanding(cluster)));
+    : !selected.throwaway && (await withGoalErrors(isStanding(cluster)));
   if (!isSetUp)
     throw new UsageError(
       `The "${name}" goal isn't set up on your cluster.`,
       `To start it, run: npx course cluster goal ${name}`,
     );
-  const missing = await lookForAMoment(() => check(cluster));
-  if (missing !== undefined) print(missingText(missing));
+  const missing = await checkUntilSettled(() => check(cluster));
+  if (missing !== undefined) print(formatMissing(missing));
   return missing === undefined;
 }
 

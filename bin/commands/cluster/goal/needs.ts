@@ -3,12 +3,12 @@ import { UsageError } from '../../../../platform/index.ts';
 import { isInstalled } from '../installed-programs.ts';
 import { getInstallCommand, type LessonTool } from '../lesson-tools.ts';
 
-interface Need {
+interface Prerequisite {
   isMet(): boolean | Promise<boolean>;
   readonly advice: string;
 }
 
-const needs: Record<GoalNeed, Need> = {
+const prerequisites: Record<GoalNeed, Prerequisite> = {
   bubblewrap: {
     isMet: () => canIsolatePods(),
     advice: 'bubblewrap only works on Linux. Run `npx course doctor` to see how to get it.',
@@ -17,31 +17,33 @@ const needs: Record<GoalNeed, Need> = {
     isMet: () => isInstalled('helm'),
     advice: 'Install Helm: https://helm.sh/docs/intro/install/',
   },
-  etcdctl: needTool('etcdctl'),
-  openssl: needTool('openssl'),
+  etcdctl: toolPrerequisite('etcdctl'),
+  openssl: toolPrerequisite('openssl'),
 };
 
-function needTool(tool: LessonTool): Need {
+function toolPrerequisite(tool: LessonTool): Prerequisite {
   return {
     isMet: () => isInstalled(tool),
     advice: `Install ${tool}: ${getInstallCommand([tool])}`,
   };
 }
 
-/** What these goals need and this computer lacks. */
-export async function findLacking(goals: readonly Pick<Goal, 'needs'>[]): Promise<GoalNeed[]> {
-  const lacking: GoalNeed[] = [];
+/** Returns the prerequisites of these goals that this machine is missing. */
+export async function findMissingPrerequisites(
+  goals: readonly Pick<Goal, 'needs'>[],
+): Promise<GoalNeed[]> {
+  const missing: GoalNeed[] = [];
   for (const need of new Set(goals.flatMap((goal) => goal.needs ?? [])))
-    if (!(await needs[need].isMet())) lacking.push(need);
-  return lacking;
+    if (!(await prerequisites[need].isMet())) missing.push(need);
+  return missing;
 }
 
-/** Throws UsageError if this computer cannot play the goal. */
-export async function requireNeeds(goal: Pick<Goal, 'name' | 'needs'>): Promise<void> {
-  const lacking = await findLacking([goal]);
-  if (lacking.length === 0) return;
+/** Throws UsageError if this machine is missing any of the goal's prerequisites. */
+export async function requirePrerequisites(goal: Pick<Goal, 'name' | 'needs'>): Promise<void> {
+  const missing = await findMissingPrerequisites([goal]);
+  if (missing.length === 0) return;
   throw new UsageError(
-    `The "${goal.name}" goal needs ${lacking.join(' and ')}, which this computer doesn't have.`,
-    lacking.map((need) => needs[need].advice).join('\n'),
+    `The "${goal.name}" goal needs ${missing.join(' and ')}, which this computer doesn't have.`,
+    missing.map((need) => prerequisites[need].advice).join('\n'),
   );
 }

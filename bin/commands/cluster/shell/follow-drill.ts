@@ -5,19 +5,21 @@ import { quoteWord } from '../../../../platform/index.ts';
 import { isInstalled } from '../installed-programs.ts';
 
 /**
- * What lets one shell reach the throwaway cluster while there is one, and else the workspace's own. kubectl and Helm take the
- * first kubeconfig that exists. etcdctl has no such list, so a script in `folder` asks the course at each call.
+ * Returns the variables that make a shell follow a drill: it targets the throwaway cluster while
+ * one exists, and the workspace's own cluster otherwise. kubectl and Helm use the first kubeconfig
+ * that exists. etcdctl has no such fallback, so a script in `folder` runs `cluster env` on every
+ * call.
  */
 export async function followDrill(
   root: string,
-  own: Pick<RunningCluster, 'kubeconfig'>,
+  ownCluster: Pick<RunningCluster, 'kubeconfig'>,
   folder: string,
 ): Promise<{ readonly KUBECONFIG: string }> {
-  const env = [process.execPath, process.argv[1]!, 'cluster', 'env', '--workspace', root];
+  const envCommand = [process.execPath, process.argv[1]!, 'cluster', 'env', '--workspace', root];
   const script = `#!/bin/sh
 PATH=${quoteWord(process.env.PATH ?? '')}
-settings=$(${env.map(quoteWord).join(' ')}) && eval "$settings" && exec etcdctl "$@"
+settings=$(${envCommand.map(quoteWord).join(' ')}) && eval "$settings" && exec etcdctl "$@"
 `;
   if (isInstalled('etcdctl')) writeFileSync(join(folder, 'etcdctl'), script, { mode: 0o755 });
-  return { KUBECONFIG: [(await throwawayOf(root)).link, own.kubeconfig].join(delimiter) };
+  return { KUBECONFIG: [(await throwawayOf(root)).link, ownCluster.kubeconfig].join(delimiter) };
 }

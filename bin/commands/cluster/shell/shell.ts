@@ -11,9 +11,9 @@ import { getNoProxyVariables } from '../no-proxy.ts';
 import { formatShellGreeting } from '../wording.ts';
 import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import { followDrill } from './follow-drill.ts';
-import { startShell } from './start-shell.ts';
+import { prepareShell } from './start-shell.ts';
 
-/** Opens the person's own shell, in which kubectl and etcdctl speak to the cluster. */
+/** Opens the user's shell with kubectl and etcdctl connected to the cluster. */
 export async function shell(options: ClusterOptions & { readonly drill?: boolean }): Promise<void> {
   const root = options.drill ? findWorkspaceRoot(options) : undefined;
   const cluster = await requireCluster(options, root);
@@ -26,13 +26,13 @@ export async function shell(options: ClusterOptions & { readonly drill?: boolean
   const folder = mkdtempSync(join(tmpdir(), 'course-shell-'));
   try {
     const { args, env } = root
-      ? startShell(
+      ? prepareShell(
           program,
           { ...variables, ...(await followDrill(root, cluster, folder)) },
           folder,
           folder,
         )
-      : startShell(program, variables, folder, wrapEtcdctl(cluster));
+      : prepareShell(program, variables, folder, wrapEtcdctl(cluster));
     const child = spawn(program, args, { stdio: 'inherit', env: { ...process.env, ...env } });
     await new Promise((resolve, reject) => {
       child.once('exit', resolve);

@@ -3,68 +3,85 @@ import { basename, join } from 'node:path';
 import { quoteWord } from '../../../../platform/index.ts';
 import { prependPath } from '../environment.ts';
 
-/** How a shell is started. */
-export interface ShellStart {
+/** The arguments and environment for starting a shell. */
+export interface ShellInvocation {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
 }
 
 /**
- * Starts a shell in which these variables hold even where the person's own settings say otherwise, or a program that sets variables
- * at each prompt, such as direnv. Many people set KUBECONFIG so, and their commands would reach another cluster, perhaps one that
- * others need. `folder` is for files of the shell. `programs` is a folder that comes first in its PATH.
+ * Prepares a shell in which these variables override both the user's rc files and tools such as
+ * direnv that set variables at each prompt. Many users set KUBECONFIG that way, and their commands
+ * would otherwise hit another cluster, possibly a shared one. The generated rc files go in
+ * `folder`, and `binDir` is put first on the PATH.
  */
-export function startShell(
+export function prepareShell(
   shell: string,
   variables: Readonly<Record<string, string>>,
   folder: string,
-  programs?: string,
-): ShellStart {
+  binDir?: string,
+): ShellInvocation {
   const exports = Object.entries(variables).map(
     ([name, value]) => `export ${name}=${quoteWord(value)}`,
   );
-  const keep = `__course_keep() { local code=$?; ${exports.join('; ')}; return $code; }`;
-  const path = programs ? prependPath(programs) : '';
+  const restoreFunction = `__course_keep() { local code=$?; ${exports.join('; ')}; return $code; }`;
+  const path = binDir ? prependPath(binDir) : '';
   const name = basename(shell);
   if (name === 'bash') {
     const file = join(folder, 'bashrc');
-    writeFileSync(file, ['[ -f ~/.bashrc ] && . ~/.bashrc', path, keep, lastInBash, ''].join('\n'));
+    writeFileSync(
+      file,
+      ['[ -f ~/.bashrc ] && . ~/.bashrc', path, restoreFunction, bashHook, ''].join('\n'),
+    );
     return { args: ['--rcfile', file], env: variables };
   }
   if (name === 'zsh') {
-    writeFileSync(join(folder, '.zshenv'), takeOver('.zshenv', folder));
+    writeFileSync(join(folder, '.zshenv'), sourceUserZshFile('.zshenv', folder));
     writeFileSync(
       join(folder, '.zshrc'),
-      [takeOver('.zshrc'), 'unset COURSE_ZDOTDIR', path, keep, lastInZsh, ''].join('\n'),
+      [
+        sourceUserZshFile('.zshrc'),
+        'unset COURSE_ZDOTDIR',
+        path,
+        restoreFunction,
+        zshHook,
+        '',
+      ].join('\n'),
     );
-    const home = process.env.ZDOTDIR;
+    const userZdotdir = process.env.ZDOTDIR;
     return {
       args: [],
-      env: { ...variables, ZDOTDIR: folder, ...(home && { COURSE_ZDOTDIR: home }) },
+      env: { ...variables, ZDOTDIR: folder, ...(userZdotdir && { COURSE_ZDOTDIR: userZdotdir }) },
     };
   }
   if (name === 'fish') {
     const events = '--on-event fish_prompt --on-event fish_preexec --on-variable PWD';
-    const keepInFish = `function __course_keep ${events}; ${exports.join('; ')}; end; __course_keep; ${path}`;
-    return { args: ['-C', keepInFish], env: variables };
+    const fishInit = `function __course_keep ${events}; ${exports.join('; ')}; end; __course_keep; ${path}`;
+    return { args: ['-C', fishInit], env: variables };
   }
   return {
     args: [],
-    env: { ...variables, ...(programs && { PATH: `${programs}:${process.env.PATH}` }) },
+    env: { ...variables, ...(binDir && { PATH: `${binDir}:${process.env.PATH}` }) },
   };
 }
 
-/** Behind all that happens at a prompt. Newer versions of bash have a list of commands for it, others one text. */
-const lastInBash = `if [ "\${#PROMPT_COMMAND[@]}" -gt 1 ]; then PROMPT_COMMAND+=(__course_keep)
+/**
+ * Runs the hook after all other prompt commands. PROMPT_COMMAND can be an array in newer versions
+ * of bash, and is a string in older ones.
+ */
+const bashHook = `if [ "\${#PROMPT_COMMAND[@]}" -gt 1 ]; then PROMPT_COMMAND+=(__course_keep)
 else PROMPT_COMMAND="\${PROMPT_COMMAND:-:}"$'\\n'__course_keep; fi
 __course_keep`;
 
-/** Also when a folder is entered, and before each command. */
-const lastInZsh = `precmd_functions+=(__course_keep); chpwd_functions+=(__course_keep); preexec_functions+=(__course_keep)
+/** In zsh, the hook also runs on directory changes and before each command. */
+const zshHook = `precmd_functions+=(__course_keep); chpwd_functions+=(__course_keep); preexec_functions+=(__course_keep)
 __course_keep`;
 
-/** Reads the person's own file of zsh, and then goes on with those in `next`, if there are more. */
-function takeOver(file: string, next?: string): string {
+/**
+ * Returns zsh code that sources the user's own startup file, then continues with the files in
+ * `next`, if given.
+ */
+function sourceUserZshFile(file: string, next?: string): string {
   return [
     'ZDOTDIR="$COURSE_ZDOTDIR"; [ -n "$ZDOTDIR" ] || ZDOTDIR="$HOME"',
     `[ -f "$ZDOTDIR/${file}" ] && . "$ZDOTDIR/${file}"`,
