@@ -2,12 +2,12 @@
 
 export { createContentPort } from './commands/launch/content-port.ts';
 export { createGraderPort } from './commands/launch/grader-port.ts';
-export { LearnerContext } from './commands/launch/learner-desk.ts';
+export { LearnerContext } from './commands/launch/learner-context.ts';
 export { createProgressPort } from './commands/launch/progress-port.ts';
 export { createSimulatorPort } from './commands/launch/simulator-port.ts';
 export { createWorkspacePort } from './commands/launch/workspace-port.ts';
-export { findFirstFailing } from './commands/scene/find-failing.ts';
-export { sanitizeSceneEvent } from './commands/scene/make-harmless.ts';
+export { findFirstFailing } from './commands/scene/find-first-failing.ts';
+export { sanitizeSceneEvent } from './commands/scene/sanitize-scene-event.ts';
 export { checkingEvent } from './commands/scene/wording.ts';
 export { type AppState, frontScreen } from './tui/app-state.ts';
 export { minTerminalSize } from './tui/components/layout.ts';

@@ -5,7 +5,7 @@ import { listExercisesWithGuide, listLanguages } from '../../exercises/index.ts'
 import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { courseOutline, itemsOf } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { getCompletions } from '../completion/candidates.ts';
+import { getCompletions } from '../completion/get-completions.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { builtFile } from '../../grader/bundle/built-file.ts';
 import { createProgram } from '../program.ts';
-import { getCompletions } from './candidates.ts';
+import { getCompletions } from './get-completions.ts';
 import { completionScript, type Shell, shells } from './scripts.ts';
 
 const names = {

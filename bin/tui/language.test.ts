@@ -10,7 +10,7 @@ import { lineWidth, plainText } from '../../text/line.ts';
 import { createContentPort } from '../commands/launch/content-port.ts';
 import { createLanguagePort } from '../commands/launch/language-port.ts';
 import { openLearnerContext } from '../commands/launch/launch-ui.ts';
-import { LearnerContext } from '../commands/launch/learner-desk.ts';
+import { LearnerContext } from '../commands/launch/learner-context.ts';
 import { frontScreen } from './app-state.ts';
 import { fixturePorts } from './fixture/ports.ts';
 import type { ItemRef } from './ports.ts';

@@ -3,7 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import type { ClusterPort } from '../../tui/ports.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 /** Gives the terminal UI access to the live cluster of the learner's workspace. */
 export function createClusterPort(context: Pick<LearnerContext, 'path'>): ClusterPort {

@@ -17,8 +17,8 @@ import { listKitImports } from '../../kit-types/kit-type.ts';
 import { readKitTypes } from '../../kit-types/read-kit-types.ts';
 import type { ContentPort, ExerciseText } from '../../tui/ports.ts';
 import { rememberLast } from '../../tui/text/remember-last.ts';
-import type { LearnerContext } from './learner-desk.ts';
-import { listSearchDocuments } from './search-texts.ts';
+import type { LearnerContext } from './learner-context.ts';
+import { listSearchDocuments } from './search-documents.ts';
 
 /** A content port whose lesson parser can be preloaded. */
 export interface PreparedContentPort extends ContentPort {

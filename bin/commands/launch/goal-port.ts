@@ -2,8 +2,8 @@ import { formatCd } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printColored } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
-import type { GoalManager } from './goal-game.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { GoalManager } from './goal-manager.ts';
+import type { LearnerContext } from './learner-context.ts';
 import { courseCommand, runInTerminal } from './run-course.ts';
 
 /** A goal port that cleans up when the UI exits. */
@@ -23,7 +23,7 @@ export function createGoalPort(
 ): ClosableGoalPort {
   let loaded: Promise<GoalManager> | undefined;
   const getManager = () => {
-    loaded ??= import('./goal-game.ts').then(
+    loaded ??= import('./goal-manager.ts').then(
       (module) => new module.GoalManager(context.path, startCluster),
     );
     return loaded;

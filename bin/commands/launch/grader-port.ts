@@ -2,7 +2,7 @@ import { type Grader, openGrader, type ResultRecord } from '../../../grader/inde
 import { importWatcher, learnerFile, traceTest } from '../../../learner/index.ts';
 import type { EarlyFailureCallback, GraderPort } from '../../tui/ports.ts';
 import { createTypeCheck, withTypeErrors } from '../grade-exercise.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 /** A grader port that must be closed when the UI exits. */
 export interface ClosableGraderPort extends GraderPort {

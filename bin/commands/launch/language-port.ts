@@ -5,7 +5,7 @@ import { originalLanguage } from '../../../text/index.ts';
 import { findCharsetLimitation } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
 import type { PreparedContentPort } from './content-port.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 /** Cycles through the course's languages and saves the selected one in the workspace. */
 export function createLanguagePort(

@@ -17,7 +17,7 @@ import {
   setShowsAll,
 } from '../../../learner/index.ts';
 import type { ProgressPort } from '../../tui/ports.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 type Change = (progress: Progress) => Progress;
 

@@ -6,7 +6,7 @@ import {
   openSimulation,
 } from '../../../grader/index.ts';
 import type { SimulatorPort } from '../../tui/ports.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 /** Runs simulations for the terminal UI. The simulator is loaded when the first one opens. */
 export function createSimulatorPort(

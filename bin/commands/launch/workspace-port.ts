@@ -16,7 +16,7 @@ import {
 import { measureBuilt, renderBuiltPage, saveBuiltPage } from '../../built/built-page.ts';
 import type { WorkspacePort } from '../../tui/ports.ts';
 import { readReferenceSolution } from '../solution.ts';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 /** Gives the terminal UI access to the learner's workspace. */
 export function createWorkspacePort(context: LearnerContext): WorkspacePort {

@@ -10,8 +10,8 @@ import {
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
-import { findFirstFailing } from './find-failing.ts';
-import { sanitizeSceneEvent } from './make-harmless.ts';
+import { findFirstFailing } from './find-first-failing.ts';
+import { sanitizeSceneEvent } from './sanitize-scene-event.ts';
 import * as words from './wording.ts';
 
 type Emit = (event: SceneEvent) => void;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { planDrill } from '../../../bin/commands/cluster/drill/plan-drill.ts';
-import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/needs.ts';
+import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/prerequisites.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readGoals } from '../../../cluster/index.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { removeAdvice } from '../../../bin/commands/cluster/goal/wording.ts';
-import { GoalManager } from '../../../bin/commands/launch/goal-game.ts';
+import { GoalManager } from '../../../bin/commands/launch/goal-manager.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import {
   findCluster,

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clusterEnvironment } from '../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../bin/commands/cluster/goal/connect-goal.ts';
 import { checkOnce } from '../../../bin/commands/cluster/goal/follow-goal.ts';
-import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/needs.ts';
+import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/prerequisites.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import { loadRules } from '../../../cluster/goals/engine/load-rules.ts';
 import { readGoals } from '../../../cluster/goals/engine/read-goals.ts';

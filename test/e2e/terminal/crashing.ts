@@ -1,6 +1,6 @@
 // The fixture course with a mistake of ours in it: a lesson cannot be drawn.
-import { printExitSummary } from '../../../bin/commands/launch/farewell.ts';
-import type { LearnerContext } from '../../../bin/commands/launch/learner-desk.ts';
+import { printExitSummary } from '../../../bin/commands/launch/exit-summary.ts';
+import type { LearnerContext } from '../../../bin/commands/launch/learner-context.ts';
 import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
 import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 

@@ -19,7 +19,7 @@ import { printColored } from '../../../terminal.ts';
 import { addWorkspaceFlag, type ClusterOptions, requireCluster } from '../current-cluster.ts';
 import { connectGoal } from '../goal/connect-goal.ts';
 import { withGoalErrors } from '../goal/goal.ts';
-import { findMissingPrerequisites } from '../goal/needs.ts';
+import { findMissingPrerequisites } from '../goal/prerequisites.ts';
 import type { DrillRequest, Round } from './drill-state.ts';
 import { planDrill } from './plan-drill.ts';
 import { type ActiveGoal, playDrill } from './play-drill.ts';

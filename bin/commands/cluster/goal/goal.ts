@@ -29,7 +29,7 @@ import { type ClusterOptions, findWorkspaceRoot } from '../current-cluster.ts';
 import { connectGoal } from './connect-goal.ts';
 import { checkUntilSettled, followGoal } from './follow-goal.ts';
 import { formatGoalList, suggestNextGoal } from './goal-list.ts';
-import { findMissingPrerequisites, requirePrerequisites } from './needs.ts';
+import { findMissingPrerequisites, requirePrerequisites } from './prerequisites.ts';
 import {
   formatGoalHint,
   formatGoalReached,

@@ -11,7 +11,7 @@ import { getNoProxyVariables } from '../no-proxy.ts';
 import { formatShellGreeting } from '../wording.ts';
 import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import { followDrill } from './follow-drill.ts';
-import { prepareShell } from './start-shell.ts';
+import { prepareShell } from './prepare-shell.ts';
 
 /** Opens the user's shell with kubectl and etcdctl connected to the cluster. */
 export async function shell(options: ClusterOptions & { readonly drill?: boolean }): Promise<void> {

@@ -19,7 +19,7 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { exitWithSighup } from '../../exit-with-sighup.ts';
 import { getTerminalInfo, printText } from '../../terminal.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
-import type { LearnerContext } from './learner-desk.ts';
+import type { LearnerContext } from './learner-context.ts';
 
 /**
  * Prints the learner's progress to the normal screen after the UI exits, and the log's path after a

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fixtureOutline } from '../../tui/fixture/outline.ts';
 import { passAll, stars } from '../../tui/fixture/passes.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
-import { formatExitMessage, getNextTitle, wrapExitMessage } from './farewell.ts';
+import { formatExitMessage, getNextTitle, wrapExitMessage } from './exit-summary.ts';
 
 const resumeHint = 'To continue: npx course launch';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { quoteWord } from '../../../../platform/shell-quote.ts';
-import { prepareShell } from './start-shell.ts';
+import { prepareShell } from './prepare-shell.ts';
 
 let home: string;
 beforeEach(() => {

@@ -12,7 +12,7 @@ import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
 import { checkOnce } from '../cluster/goal/follow-goal.ts';
 import { withGoalErrors } from '../cluster/goal/goal.ts';
-import { requirePrerequisites } from '../cluster/goal/needs.ts';
+import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';
 
 /** Sets up and checks the goals of one UI session, and tracks what's left running when it ends. */
