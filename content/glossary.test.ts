@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { AuthorError } from '../exercises/validate-content.ts';
 import { checkTerm } from './check-term.ts';
 import { parseGlossary, readGlossary } from './glossary.ts';
-import { lessonFolder } from './testing/lesson-folder.ts';
+import { createLessonFolder } from './testing/lesson-folder.ts';
 
 const glossary = parseGlossary(
   'lease: A time limit.\nRevision: A number.\nproxy: In between.\nproperty: What one has.\n',
@@ -30,7 +30,7 @@ it.each([
 });
 
 it('is read in the language asked for, else in English, else it is empty', () => {
-  const root = lessonFolder({
+  const root = createLessonFolder({
     'glossary.en.yaml': 'lease: A time limit.\nkey: A name.',
     'glossary.zh.yaml': 'lease: { term: 租约, also: [租期], definition: 时限。 }',
   });
@@ -38,7 +38,7 @@ it('is read in the language asked for, else in English, else it is empty', () =>
   const found = ['租约', '租期', 'Leases', 'key'].map((word) => find(word)?.definition);
   expect(found).toEqual(['时限。', '时限。', '时限。', 'A name.']);
   expect(readGlossary(root, 'nn').find('lease')?.definition).toBe('A time limit.');
-  expect(readGlossary(lessonFolder({})).entries).toEqual([]);
+  expect(readGlossary(createLessonFolder({})).entries).toEqual([]);
 });
 
 it.each([

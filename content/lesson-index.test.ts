@@ -5,10 +5,10 @@ import { buildLessonIndex } from './build-lesson-index.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readLessonIndex } from './lesson-index.ts';
 import { readIndexedHeads } from './read-indexed-heads.ts';
-import { frontMatter, lessonFolder } from './testing/lesson-folder.ts';
+import { createLessonFolder, frontMatter } from './testing/lesson-folder.ts';
 
 function buildIndex(): { root: string; lesson: string } {
-  const root = lessonFolder({
+  const root = createLessonFolder({
     'etcd/01-revisions/en.md': `${frontMatter}Hello.\n`,
     'etcd/01-revisions/zh.md': `${frontMatter.replace('Revisions', 'Revisions 修订')}你好\n`,
     'README.md': 'no lesson',

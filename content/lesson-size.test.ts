@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findWrongSize, measureLesson, minutesToRead } from './lesson-size.ts';
 import { readLessons } from './lessons.ts';
-import { frontMatter, lessonFolder } from './testing/lesson-folder.ts';
+import { createLessonFolder, frontMatter } from './testing/lesson-folder.ts';
 
 const simulation = '\n\n```simulation\netcd/watch\n```\n\n';
 const words = (count: number) => Array.from({ length: count }, () => 'word').join(' ');
@@ -9,7 +9,7 @@ const words = (count: number) => Array.from({ length: count }, () => 'word').joi
 /** The only lesson of a course, with this text. */
 function makeLesson(text: string, minutes = 2) {
   const head = frontMatter.replace(/minutes: \d+/, `minutes: ${minutes}`);
-  return readLessons(lessonFolder({ 'etcd/01-watch/en.md': `${head}${text}` }))[0]!;
+  return readLessons(createLessonFolder({ 'etcd/01-watch/en.md': `${head}${text}` }))[0]!;
 }
 
 const said = (text: string, minutes?: number) =>

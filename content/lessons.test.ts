@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { AuthorError } from '../exercises/validate-content.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readLessons } from './lessons.ts';
-import { frontMatter, lessonFolder, lessonWith } from './testing/lesson-folder.ts';
+import { createLesson, createLessonFolder, frontMatter } from './testing/lesson-folder.ts';
 
 const text = `${frontMatter}Hello.\n`;
 const ids = (files: Readonly<Record<string, string>>) =>
-  readLessons(lessonFolder(files)).map(({ id }) => id);
+  readLessons(createLessonFolder(files)).map(({ id }) => id);
 
 describe('lessons', () => {
   it('come in the order of the course: by component, then by number', () => {
@@ -23,7 +23,7 @@ describe('lessons', () => {
   });
 
   it('are none in a course without any', () => {
-    expect(readLessons(lessonFolder({}))).toEqual([]);
+    expect(readLessons(createLessonFolder({}))).toEqual([]);
   });
 
   it('say what their front matter says', () => {
@@ -40,7 +40,7 @@ describe('lessons', () => {
       '---',
       'Two words.',
     ].join('\n');
-    const root = lessonFolder({ 'etcd/01-revisions/en.md': facts });
+    const root = createLessonFolder({ 'etcd/01-revisions/en.md': facts });
     expect(readLessons(root)[0]).toMatchObject({
       id: 'etcd/revisions',
       component: 'etcd',
@@ -61,7 +61,7 @@ describe('lessons', () => {
   });
 
   it('come in the language asked for, in English where they are not translated', () => {
-    const root = lessonFolder({
+    const root = createLessonFolder({
       'etcd/01-revisions/en.md': text,
       'etcd/01-revisions/zh.md': `---\ntitle: 版本号\nsummary: 概要\n---\n${'字，'.repeat(600)}${' word'.repeat(100)}`,
       'wording.zh.yaml': '{ name: 中文, notice: 译文, pace: { words: 100, characters: 200 } }',
@@ -96,7 +96,7 @@ describe('lessons', () => {
       '|---|---|',
       '| c | d e |',
     ].join('\n');
-    expect(lessonWith(body, 'lease: a time limit').words).toBe(2 + 7 + 2 + 5);
+    expect(createLesson(body, 'lease: a time limit').words).toBe(2 + 7 + 2 + 5);
   });
 });
 
@@ -152,13 +152,13 @@ describe('an author is told', () => {
     ],
   ];
   it.each(wrong)('%s', (_, files, message) => {
-    const read = () => readLessons(lessonFolder(files));
+    const read = () => readLessons(createLessonFolder(files));
     expect(read).toThrow(AuthorError);
     expect(read).toThrow(message);
   });
 
   it('of an empty lesson folder', () => {
-    const root = lessonFolder({ 'etcd/01-a/en.md': text });
+    const root = createLessonFolder({ 'etcd/01-a/en.md': text });
     mkdirSync(join(root, 'lessons/etcd/02-b'));
     expect(() => readLessonHeads(root)).toThrow(/02-b\/en\.md: is missing/);
   });

@@ -1,4 +1,9 @@
-import { parseMarkdown, printedSetting, typesetAll, withNotice } from '../../content/index.ts';
+import {
+  createPrintOptions,
+  parseMarkdown,
+  typesetAll,
+  withTranslationNotice,
+} from '../../content/index.ts';
 import { readCatalog, readTextFile } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { printLines } from '../../text/index.ts';
@@ -16,6 +21,8 @@ export async function brief(name: string): Promise<void> {
 /** Renders Markdown in the given language, with each link's URL after its text. */
 export async function printMarkdown(text: string, language: string): Promise<void> {
   const style = getPageStyle();
-  const layout = printedSetting(style, await loadWording(language));
-  printColored(printLines(withNotice(typesetAll(parseMarkdown(text), layout), layout), style));
+  const layout = createPrintOptions(style, await loadWording(language));
+  printColored(
+    printLines(withTranslationNotice(typesetAll(parseMarkdown(text), layout), layout), style),
+  );
 }

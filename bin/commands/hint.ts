@@ -1,5 +1,10 @@
 import type { Wording } from '../../content/index.ts';
-import { parseMarkdown, printedSetting, typesetAll, withNotice } from '../../content/index.ts';
+import {
+  createPrintOptions,
+  parseMarkdown,
+  typesetAll,
+  withTranslationNotice,
+} from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../exercises/index.ts';
 import { isGroupPassed } from '../../grader/index.ts';
@@ -101,8 +106,8 @@ function formatHint(
   const style = getPageStyle();
   const footer =
     level < rungs.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
-  const layout = printedSetting(style, wording);
-  const text = withNotice(typesetAll(parseMarkdown(rungs[level - 1]!), layout), layout);
+  const layout = createPrintOptions(style, wording);
+  const text = withTranslationNotice(typesetAll(parseMarkdown(rungs[level - 1]!), layout), layout);
   const title = line(`${group}, hint ${level} of ${rungs.length}`);
   return printLines(separatePieces([[title], text, [line(footer)]]), style);
 }

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { readGlossary } from '../glossary.ts';
 import { readLessonHeads } from '../lesson-heads.ts';
 import { readLesson } from '../lessons.ts';
-import { everything, itsGlossary } from '../testing/everything.ts';
-import { lessonFolder, lessonWith } from '../testing/lesson-folder.ts';
+import { kitchenSinkGlossary, kitchenSinkLesson } from '../testing/everything.ts';
+import { createLesson, createLessonFolder } from '../testing/lesson-folder.ts';
 import { lessonText } from './lesson-text.ts';
 import { answerText, questionText, quizAnswersText, quizText } from './quiz-text.ts';
 
@@ -13,9 +13,9 @@ import { answerText, questionText, quizAnswersText, quizText } from './quiz-text
 const golden = (name: string) => `./golden/${name}.txt`;
 
 function lesson() {
-  const root = lessonFolder({
-    'etcd/01-revisions/en.md': everything,
-    'glossary.en.yaml': itsGlossary,
+  const root = createLessonFolder({
+    'etcd/01-revisions/en.md': kitchenSinkLesson,
+    'glossary.en.yaml': kitchenSinkGlossary,
   });
   return readLesson(readLessonHeads(root)[0]!, readGlossary(root));
 }
@@ -53,7 +53,7 @@ describe('a lesson as text', () => {
   });
 
   it('leaves out what it does not have', () => {
-    expect(lessonText(lessonWith('Only this.\n'), { width: 80 })).toBe(
+    expect(lessonText(createLesson('Only this.\n'), { width: 80 })).toBe(
       [
         'Revisions',
         '=========',
@@ -95,6 +95,6 @@ describe('a quiz as text', () => {
   });
 
   it('is empty for a lesson without one', () => {
-    expect(quizText(lessonWith('Hello.\n'), { width: 80 })).toBe('');
+    expect(quizText(createLesson('Hello.\n'), { width: 80 })).toBe('');
   });
 });

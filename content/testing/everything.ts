@@ -1,5 +1,5 @@
-/** A lesson with everything that a lesson may hold. */
-export const everything = `---
+/** A sample lesson that uses every supported feature. */
+export const kitchenSinkLesson = `---
 title: Revisions, or why etcd never forgets
 summary: Every change gets a number, and the number is what watchers, locks and resource versions rest on.
 minutes: 12
@@ -88,5 +88,5 @@ The end.
 \`\`\`
 `;
 
-/** The words that it marks. */
-export const itsGlossary = 'lease: A time limit that must be renewed.\n';
+/** The glossary for the terms that the sample lesson marks. */
+export const kitchenSinkGlossary = 'lease: A time limit that must be renewed.\n';

@@ -7,12 +7,15 @@ import type { Lesson } from '../lesson.ts';
 import { readLessonHeads } from '../lesson-heads.ts';
 import { readLesson } from '../lessons.ts';
 
-/** Front matter with all that must be there. */
+/** Front matter with all the required fields. */
 export const frontMatter =
   '---\ntitle: Revisions\nsummary: Every change has a number.\nminutes: 12\nsources: [the manual]\n---\n';
 
-/** A course's folder with these files below lessons/, path -> text; it goes when the test ends. */
-export function lessonFolder(files: Readonly<Record<string, string>>): string {
+/**
+ * Creates a temporary course directory with the given files (path to content) under lessons/. It's
+ * removed when the test finishes.
+ */
+export function createLessonFolder(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(join(tmpdir(), 'course-lessons-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [file, text] of Object.entries(files)) {
@@ -23,9 +26,9 @@ export function lessonFolder(files: Readonly<Record<string, string>>): string {
   return root;
 }
 
-/** A lesson `etcd/revisions` with this body, and a glossary. */
-export function lessonWith(body: string, glossary = ''): Lesson {
-  const root = lessonFolder({
+/** Creates and parses the lesson `etcd/revisions` with the given body and glossary. */
+export function createLesson(body: string, glossary = ''): Lesson {
+  const root = createLessonFolder({
     'etcd/01-revisions/en.md': frontMatter + body,
     'glossary.en.yaml': glossary,
   });

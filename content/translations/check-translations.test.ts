@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { listLanguages, readTextFile } from '../../exercises/translations.ts';
 import { readLessons } from '../lessons.ts';
-import { lessonFolder } from '../testing/lesson-folder.ts';
+import { createLessonFolder } from '../testing/lesson-folder.ts';
 import { checkTranslations } from './check-translations.ts';
 
 const lesson = 'lessons/etcd/01-leases/zh-CN.md';
@@ -94,12 +94,12 @@ function edit(path: string, from: string | RegExp, to: string): void {
   write(path, read(path).replace(from, to));
 }
 
-/** Translates each original, by putting the language's words in the place of some English ones. */
+/** Writes a fake translation of every original by replacing a few English words. */
 function addLanguage(tag: string, [leases, lease, look]: readonly string[]): void {
   for (const [path, text] of Object.entries(originals)) {
     const hash = createHash('sha256').update(text).digest('hex').slice(0, 12);
     const stamp = `translated by a model from ${basename(path)} ${hash}`;
-    const own = text
+    const translated = text
       .replace('Leases', leases!)
       .replace('[[lease]]', `[[${lease}]]`)
       .replace('Look', look!)
@@ -107,68 +107,72 @@ function addLanguage(tag: string, [leases, lease, look]: readonly string[]): voi
       .replace(/^lease: (.*)/m, `lease: { term: ${lease}, definition: $1 }`)
       .replace(/^watch: (.*)/m, 'watch: { term: watch, definition: $1 }');
     const file = path.replace(/(?:\ben\.)?(\w+)$/, `${tag}.$1`);
-    if (path === english) write(file, own.replace('\n', `\n# ${stamp}\n`));
-    else write(file, path.endsWith('.md') ? `<!-- ${stamp} -->\n\n${own}` : `# ${stamp}\n${own}`);
+    if (path === english) write(file, translated.replace('\n', `\n# ${stamp}\n`));
+    else
+      write(
+        file,
+        path.endsWith('.md') ? `<!-- ${stamp} -->\n\n${translated}` : `# ${stamp}\n${translated}`,
+      );
   }
 }
 
 beforeEach(() => {
-  root = lessonFolder({});
+  root = createLessonFolder({});
   for (const [path, text] of Object.entries(originals)) write(path, text);
   addLanguage('zh-CN', ['租约', '租约', '请看']);
 });
 
-it('accepts faithful translations, also with the line ends of Windows', () => {
+it('accepts faithful translations, including those with Windows line endings', () => {
   expect(check()).toEqual([]);
   for (const path of [english, lesson]) edit(path, /\n/g, '\r\n');
   expect(check()).toEqual([]);
 });
 
-// biome-ignore format: one drift a line
+// biome-ignore format: one case per line
 it.each<[string, string, string | RegExp, string, string]>([
-  ['a lost stamp', lesson, /# translated.*\n/, '', ':2: is not a valid translation stamp'],
-  ['a stamp that would be shown', brief, /<!-- (.*) -->/, '# $1', ':1: is not a valid translation stamp'],
-  ['wrong front matter', lesson, 'summary', 'minutes: 3\nsummary', ':1: minutes is'],
-  ['a lost entry of outdated', lesson, /outdated:\n.*\n/, '', ': is missing the outdated entry'],
-  ['a lost heading', lesson, '## Time\n', '', ': is missing the heading ## at en.md:10'],
-  ['a translated More', lesson, '## More', '## 更多', ':46: this heading ## lacks "## More"'],
-  ['a lost paragraph', lesson, 'It is **short**.', '', ': is missing the paragraph at en.md:14'],
-  ['an added item', lesson, '- Two', '- Two\n- `x`', ':19: this list item is not in en.md'],
-  ['a lost row', lesson, '| C | D |\n', '', ': is missing the table row at en.md:23'],
-  ['a lost cell', lesson, '| C | D |', '| C |', ': is missing the table cell at en.md:23'],
-  ['another callout', lesson, 'NOTE', 'WARNING', ':24: this quote has "[!WARNING]" and lacks "[!NOTE]"'],
-  ['another link', lesson, 'io/a', 'io/b', ':15: this paragraph has "https://etcd.io/b"'],
+  ['a missing stamp', lesson, /# translated.*\n/, '', ':2: is not a valid translation stamp'],
+  ['a stamp that would be rendered', brief, /<!-- (.*) -->/, '# $1', ':1: is not a valid translation stamp'],
+  ['invalid front matter', lesson, 'summary', 'minutes: 3\nsummary', ':1: minutes is'],
+  ['a missing outdated entry', lesson, /outdated:\n.*\n/, '', ': is missing the outdated entry'],
+  ['a missing heading', lesson, '## Time\n', '', ': is missing the heading ## at en.md:10'],
+  ['a translated More heading', lesson, '## More', '## 更多', ':46: this heading ## lacks "## More"'],
+  ['a missing paragraph', lesson, 'It is **short**.', '', ': is missing the paragraph at en.md:14'],
+  ['an extra list item', lesson, '- Two', '- Two\n- `x`', ':19: this list item is not in en.md'],
+  ['a missing table row', lesson, '| C | D |\n', '', ': is missing the table row at en.md:23'],
+  ['a missing table cell', lesson, '| C | D |', '| C |', ': is missing the table cell at en.md:23'],
+  ['a changed callout type', lesson, 'NOTE', 'WARNING', ':24: this quote has "[!WARNING]" and lacks "[!NOTE]"'],
+  ['a changed link', lesson, 'io/a', 'io/b', ':15: this paragraph has "https://etcd.io/b"'],
   ['an unmarked term', lesson, '[[租约]]', '租约', ':11: this paragraph lacks "[[lease]]", unlike en.md:12'],
-  ['another term', lesson, '[[租约]]', '[[watch]]', ':11: this paragraph has "[[watch]]"'],
+  ['a changed term', lesson, '[[租约]]', '[[watch]]', ':11: this paragraph has "[[watch]]"'],
   ['an unknown term', lesson, '[[租约]]', '[[租期]]', ':11: [[租期]] is not in the glossary'],
-  ['another code span', lesson, '`ttl`', '`TTL`', ':11: this paragraph has "`TTL`" and lacks "`ttl`"'],
-  ['other code', lesson, 'revoke(1)', 'revoke(2)', ':29: this line of code has "revoke(2);"'],
+  ['a changed code span', lesson, '`ttl`', '`TTL`', ':11: this paragraph has "`TTL`" and lacks "`ttl`"'],
+  ['a changed code block', lesson, 'revoke(1)', 'revoke(2)', ':29: this line of code has "revoke(2);"'],
   ['HTML', lesson, 'It is', '<b> is', ':13: this paragraph has "<b>"'],
-  ['bold that does not end', lesson, '**short**.', '**很短。**所以', ':13: has a ** that does not render as bold'],
+  ['unterminated bold text', lesson, '**short**.', '**很短。**所以', ':13: has a ** that does not render as bold'],
   ['a wide diagram', lesson, 'key --> end', '键'.repeat(39), ':32: the diagram, line 1 is 78 columns wide'],
-  ['a quiz that is no YAML', lesson, 'When?', 'a: b', ':38: the quiz is not valid YAML'],
-  ['another id', lesson, 'id: ends', 'id: end', ':39: this question has "id: end" and lacks "id: ends"'],
-  ['another answer', lesson, /Early(.*\n.*), correct: true/, 'Early, correct: true$1', ':42: this choice has "correct: true"'],
-  ['another number of a rule', brief, '2. Two', '3. Two', ':10: this list item has "3." and lacks "2."'],
-  ['another step', brief, 'step 1', 'step 2', ':5: this paragraph has "**Granting** (step 2:"'],
+  ['a quiz that is not valid YAML', lesson, 'When?', 'a: b', ':38: the quiz is not valid YAML'],
+  ['a changed question id', lesson, 'id: ends', 'id: end', ':39: this question has "id: end" and lacks "id: ends"'],
+  ['a changed correct answer', lesson, /Early(.*\n.*), correct: true/, 'Early, correct: true$1', ':42: this choice has "correct: true"'],
+  ['a changed rule number', brief, '2. Two', '3. Two', ':10: this list item has "3." and lacks "2."'],
+  ['a changed step number', brief, 'step 1', 'step 2', ':5: this paragraph has "**Granting** (step 2:"'],
   ['a translated step', brief, 'Granting', '授予', ':5: this paragraph has "**授予** (step 1:"'],
-  ['bold that takes the rules from their step', brief, 'Begin', '**开始**', ':7: this paragraph has "**开始**", unlike brief.md:5. Fix: start a line with bold text only'],
+  ['bold text that separates rules from their step', brief, 'Begin', '**开始**', ':7: this paragraph has "**开始**", unlike brief.md:5. Fix: start a line with bold text only'],
   ['a translated keyword', brief, 'Out of scope', '范围', ':12: this heading ## lacks "## Out of scope"'],
   ['a translated group', hints, 'Granting', '授予', ':3: this heading ## has "## 授予"'],
-  ['a lost hint', hints, '3. Three\n', '', ': is missing the list item at hints.md:5'],
-  ['a hint at another rule', hints, 'rules 1 and 2', '规则 1 和 3', ':5: this paragraph lacks a number from "rules 1 and 2"'],
+  ['a missing hint', hints, '3. Three\n', '', ': is missing the list item at hints.md:5'],
+  ['a hint that cites a different rule', hints, 'rules 1 and 2', '规则 1 和 3', ':5: this paragraph lacks a number from "rules 1 and 2"'],
   ['an answer that is not hidden', guide, 'The answer', '答案', ':5: this heading ## has "## 答案"'],
-  ['a lost entry', glossary, /watch.*\n/, '', ': is missing the key "watch" at glossary.en.yaml:2'],
+  ['a missing glossary entry', glossary, /watch.*\n/, '', ': is missing the key "watch" at glossary.en.yaml:2'],
   ['an entry without its term', glossary, 'term: watch,', '', ': watch.term is'],
   ['an unknown phrase', wording, '  More:', '  Less: x\n  More:', ':6: this key "phrases.Less" is not in wording.en.yaml'],
-  ['a wording without a pace', wording, /pace.*\n/, '', ': pace is'],
-  ['a lost placeholder', words, '{count}', '{数量}', ':3: this key "left" lacks "{count}"'],
-])('finds %s', (_, path, from, to, finding) => {
+  ['a wording file without a pace', wording, /pace.*\n/, '', ': pace is'],
+  ['a missing placeholder', words, '{count}', '{数量}', ':3: this key "left" lacks "{count}"'],
+])('reports %s', (_, path, from, to, finding) => {
   edit(path, from, to);
   expect(check()[0]).toContain(path + finding);
 });
 
-it('lists all findings at once, and a lost paragraph only once', () => {
+it('reports all problems at once, and a missing paragraph only once', () => {
   edit(lesson, /A \[\[.*/, '');
   edit(lesson, 'io/a', 'io/b');
   edit(lesson, 'When?', 'a: b');
@@ -178,16 +182,21 @@ it('lists all findings at once, and a lost paragraph only once', () => {
   expect(check('exercises/etcd/lease')).toEqual([expect.stringContaining(hints)]);
 });
 
-it.each(Object.keys(originals))('names the translation of %s when that has changed', (path) => {
-  edit(path, /\n$/, '\n\n');
-  const [finding, ...others] = check();
-  expect(others).toEqual([]);
-  const [, file, stamp] = /^(.*?):\d: is stale: .*git log -p .* write "(.*)" here/.exec(finding!)!;
-  edit(file!, /^.*translated by.*/m, stamp!);
-  expect(check()).toEqual([]);
-});
+it.each(Object.keys(originals))(
+  'reports the translation of %s as stale when the original changes',
+  (path) => {
+    edit(path, /\n$/, '\n\n');
+    const [finding, ...others] = check();
+    expect(others).toEqual([]);
+    const [, file, stamp] = /^(.*?):\d: is stale: .*git log -p .* write "(.*)" here/.exec(
+      finding!,
+    )!;
+    edit(file!, /^.*translated by.*/m, stamp!);
+    expect(check()).toEqual([]);
+  },
+);
 
-it('gives a command that shows all that has changed since', () => {
+it('suggests a git command that shows every change since the translation', () => {
   const run = (command: string) => execSync(command, { cwd: root, encoding: 'utf8' });
   const commit = 'git -c user.name=a -c user.email=a@example.com commit --no-gpg-sign -qam text';
   run(`git init -q && git add . && ${commit}`);
@@ -207,12 +216,12 @@ it.each([
   [guide, 'guides.zh-CN.md', 'has no original guides.md'],
   [guide, 'guide-zh-CN.md', 'is never read. Fix: rename it to guide.zh-CN.md'],
   [words, 'words.zh-CN.yml', 'is never read. Fix: rename it to words.zh-CN.yaml'],
-])('names %s when it is called %s', (path, name, problem) => {
+])('reports %s when it is misnamed %s', (path, name, problem) => {
   renameSync(join(root, path), join(root, dirname(path), name));
   expect(check()).toEqual([expect.stringContaining(`${name}: ${problem}`)]);
 });
 
-it('needs only files for a third language', () => {
+it('supports a third language without code changes', () => {
   addLanguage('qaa', ['Lizoj', 'lizo', 'Vidu']);
   expect(check()).toEqual([]);
   expect(listLanguages(root)).toEqual(['en', 'qaa', 'zh-CN']);

@@ -4,9 +4,9 @@ import { AuthorError, listLanguages } from '../../exercises/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { type Glossary, readGlossary } from '../glossary.ts';
 import { readWording } from '../read-wording.ts';
-import { comparePieces } from './compare-pieces.ts';
+import { compareSegments } from './compare-pieces.ts';
 import { findTranslations, type Translation } from './find-translations.ts';
-import { PieceReader } from './read-pieces.ts';
+import { SegmentReader } from './read-pieces.ts';
 import { checkStamp } from './stamp.ts';
 
 /** All that is wrong with the translations in a folder of the course in `root`, in every language. */
@@ -68,8 +68,8 @@ function checkContent(
 ): AuthorError[] {
   const { kind, file, original, language } = translation;
   if (kind === 'manual') return [];
-  const english = new PieceReader(original, kind, glossaryOf(originalLanguage));
-  const own = new PieceReader(file, kind, glossaryOf(language));
-  const differences = comparePieces(translation, english.read(true), own.read(false));
-  return [...own.mistakes, ...differences];
+  const english = new SegmentReader(original, kind, glossaryOf(originalLanguage));
+  const own = new SegmentReader(file, kind, glossaryOf(language));
+  const differences = compareSegments(translation, english.read(true), own.read(false));
+  return [...own.errors, ...differences];
 }

@@ -3,76 +3,90 @@ import { diffArrays } from 'diff';
 import { AuthorError } from '../../exercises/index.ts';
 import { listNames } from '../../text/words.ts';
 import type { Translation } from './find-translations.ts';
-import type { Piece } from './read-pieces.ts';
+import type { Segment } from './read-pieces.ts';
 
-type Pieces = readonly Piece[];
-type Pair = readonly [english?: Piece, own?: Piece];
-type Key = (piece: Piece) => string;
+type Segments = readonly Segment[];
+type Pair = readonly [english?: Segment, localized?: Segment];
+type MatchKey = (segment: Segment) => string;
 
-const byKind: Key = ({ kind }) => kind;
-const byMarks: Key = ({ kind, marks, parts = [] }) => [kind, marks, parts.map(byMarks)].join();
+const byKind: MatchKey = ({ kind }) => kind;
+const byInvariants: MatchKey = ({ kind, marks: invariants, parts = [] }) =>
+  [kind, invariants, parts.map(byInvariants)].join();
 
-/** `rule 3`, `rules 1 to 5`, `steps 2, 3 and 4`. */
-const citation = /\b(?:rule|step)s? \d+(?:(?:,| and| or| to) \d+)*/gi;
+/** Matches references such as `rule 3`, `rules 1 to 5` and `steps 2, 3 and 4`. */
+const citationPattern = /\b(?:rule|step)s? \d+(?:(?:,| and| or| to) \d+)*/gi;
 
-const keepTitle =
+const boldTitleFix =
   'start a line with bold text only where the original does, and keep that text in English: it names the tests for the rules below';
 
-/** Where a translation departs from its original. What cannot be read is not compared. */
-export function comparePieces(
+/**
+ * Reports where a translation's structure differs from its original. Skips anything that couldn't
+ * be parsed.
+ */
+export function compareSegments(
   translation: Translation,
-  originals: Pieces | undefined,
-  translated: Pieces | undefined,
+  originals: Segments | undefined,
+  translated: Segments | undefined,
 ): AuthorError[] {
   if (!originals || !translated) return [];
-  return align(originals, translated, [byMarks, byKind]).flatMap(([english, own]) => {
-    const place = own ? `${translation.file}:${own.line}` : translation.file;
+  return align(originals, translated, [byInvariants, byKind]).flatMap(([english, localized]) => {
+    const location = localized ? `${translation.file}:${localized.line}` : translation.file;
     const source = `${basename(translation.original)}${english ? `:${english.line}` : ''}`;
-    const wrong = (problem: string, fix: string) => [new AuthorError(place, '', problem, fix)];
-    if (!own) return wrong(`is missing the ${english!.kind} at ${source}`, 'add it');
-    if (!english) return wrong(`this ${own.kind} is not in ${source}`, 'remove it');
-    const differences = tellDifferences(english, own);
-    const problem = `this ${own.kind} ${differences}, unlike ${source}`;
-    const fix = differences.includes('"**') ? keepTitle : 'make it match the original';
+    const toErrors = (problem: string, fix: string) => [
+      new AuthorError(location, '', problem, fix),
+    ];
+    if (!localized) return toErrors(`is missing the ${english!.kind} at ${source}`, 'add it');
+    if (!english) return toErrors(`this ${localized.kind} is not in ${source}`, 'remove it');
+    const differences = describeDifferences(english, localized);
+    const problem = `this ${localized.kind} ${differences}, unlike ${source}`;
+    const fix = differences.includes('"**') ? boldTitleFix : 'make it match the original';
     return [
-      ...(differences ? wrong(problem, fix) : []),
-      ...comparePieces(translation, english.parts, own.parts),
+      ...(differences ? toErrors(problem, fix) : []),
+      ...compareSegments(translation, english.parts, localized.parts),
     ];
   });
 }
 
-function tellDifferences(english: Piece, own: Piece): string {
+function describeDifferences(english: Segment, localized: Segment): string {
   const numbersIn = (text = ''): string[] => text.match(/\d+/g) ?? [];
-  const uncited = (english.prose?.match(citation) ?? []).filter((cited) =>
-    numbersIn(cited).some((number) => !numbersIn(own.prose).includes(number)),
+  const uncited = (english.prose?.match(citationPattern) ?? []).filter((cited) =>
+    numbersIn(cited).some((number) => !numbersIn(localized.prose).includes(number)),
   );
-  const only = (one: Piece, other: Piece) =>
+  const difference = (one: Segment, other: Segment) =>
     one.marks.filter((mark) => !other.marks.includes(mark));
-  const tell = (verb: string, marks: readonly string[]) =>
-    marks.length > 0 ? [`${verb} ${listNames(marks.map((mark) => `"${mark}"`))}`] : [];
+  const formatClause = (verb: string, invariants: readonly string[]) =>
+    invariants.length > 0 ? [`${verb} ${listNames(invariants.map((mark) => `"${mark}"`))}`] : [];
   return listNames([
-    ...tell('has', only(own, english)),
-    ...tell('lacks', only(english, own)),
-    ...tell('lacks a number from', uncited),
+    ...formatClause('has', difference(localized, english)),
+    ...formatClause('lacks', difference(english, localized)),
+    ...formatClause('lacks a number from', uncited),
   ]);
 }
 
-/** Pairs what is alike by the first key, and what lies between by the next. So one lost piece is one finding. */
-function align(english: Pieces, own: Pieces, [key, ...weaker]: readonly Key[]): Pair[] {
-  if (english.map(byKind).join() === own.map(byKind).join())
-    return english.map((piece, index) => [piece, own[index]]);
-  if (!key) return [...english.map((a): Pair => [a]), ...own.map((b): Pair => [undefined, b])];
-  const [left, right] = [[...english], [...own]];
+/**
+ * Pairs segments that match on the first key, then aligns the gaps using the next key, so that one
+ * missing segment produces only one error.
+ */
+function align(
+  english: Segments,
+  localized: Segments,
+  [key, ...fallbackKeys]: readonly MatchKey[],
+): Pair[] {
+  if (english.map(byKind).join() === localized.map(byKind).join())
+    return english.map((segment, index) => [segment, localized[index]]);
+  if (!key)
+    return [...english.map((a): Pair => [a]), ...localized.map((b): Pair => [undefined, b])];
+  const [left, right] = [[...english], [...localized]];
   const pairs: Pair[] = [];
-  let [lost, extra] = [0, 0];
-  for (const { added, removed, count } of diffArrays(english.map(key), own.map(key))) {
-    if (removed) lost += count;
+  let [missing, extra] = [0, 0];
+  for (const { added, removed, count } of diffArrays(english.map(key), localized.map(key))) {
+    if (removed) missing += count;
     else if (added) extra += count;
     else {
-      pairs.push(...align(left.splice(0, lost), right.splice(0, extra), weaker));
+      pairs.push(...align(left.splice(0, missing), right.splice(0, extra), fallbackKeys));
       pairs.push(...align(left.splice(0, count), right.splice(0, count), []));
-      [lost, extra] = [0, 0];
+      [missing, extra] = [0, 0];
     }
   }
-  return [...pairs, ...align(left, right, weaker)];
+  return [...pairs, ...align(left, right, fallbackKeys)];
 }

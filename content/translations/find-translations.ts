@@ -1,17 +1,20 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
-/** A file whose name says that it is a translation. Neither its language nor its original has to exist. */
+/**
+ * A file that is named like a translation. Its language may be unknown, and its original may not
+ * exist.
+ */
 export interface Translation {
-  readonly kind: (typeof namings)[number]['kind'];
+  readonly kind: (typeof namePatterns)[number]['kind'];
   readonly language: string;
-  /** Absolute, as is `original`. */
+  /** An absolute path, like `original`. */
   readonly file: string;
   readonly original: string;
 }
 
-/** The first name that fits counts. Its groups are what stands before the tag, and the tag. */
-const namings = [
+/** The first matching pattern wins. Group 1 is the prefix, and group 2 is the language tag. */
+const namePatterns = [
   { kind: 'lesson', name: /^(lessons\/[^/]+\/[^/]+\/)([^./][^/]*)\.md$/, original: '$1en.md' },
   { kind: 'glossary', name: /^(lessons\/glossary)[._-](.+)\.ya?ml$/, original: '$1.en.yaml' },
   { kind: 'wording', name: /^(lessons\/wording)[._-](.+)\.ya?ml$/, original: '$1.en.yaml' },
@@ -24,21 +27,21 @@ const namings = [
 
 const folders = ['lessons', 'exercises', 'web', 'docs'];
 
-/** The translations of the course in `root`, in all languages, by their names alone. */
+/** Finds the translations under `root` in all languages, based only on file names. */
 export function findTranslations(root: string): Translation[] {
-  const below = folders
+  const nestedPaths = folders
     .filter((folder) => existsSync(join(root, folder)))
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
         (path) => `${folder}/${path.replaceAll(sep, '/')}`,
       ),
     );
-  return [...readdirSync(root), ...below].sort().flatMap((path) => {
-    const naming = namings.find(({ name }) => name.test(path));
-    if (!naming) return [];
+  return [...readdirSync(root), ...nestedPaths].sort().flatMap((path) => {
+    const pattern = namePatterns.find(({ name }) => name.test(path));
+    if (!pattern) return [];
     const file = join(root, path);
-    const original = join(root, path.replace(naming.name, naming.original));
-    const language = path.replace(naming.name, '$2');
-    return file === original ? [] : [{ kind: naming.kind, language, file, original }];
+    const original = join(root, path.replace(pattern.name, pattern.original));
+    const language = path.replace(pattern.name, '$2');
+    return file === original ? [] : [{ kind: pattern.kind, language, file, original }];
   });
 }

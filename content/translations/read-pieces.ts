@@ -10,28 +10,37 @@ import { readYaml } from '../yaml.ts';
 import type { Translation } from './find-translations.ts';
 import { readText } from './stamp.ts';
 
-/** A part of a text, with what must be the same in each language. */
-export interface Piece {
-  /** As a finding calls it: `paragraph`, `list item`. */
+/**
+ * A structural element of a text, such as a paragraph or table row, for comparing a translation
+ * with its original.
+ */
+export interface Segment {
+  /** The label used in error messages, such as `paragraph` or `list item`. */
   readonly kind: string;
   readonly line: number;
-  /** Code spans, addresses, terms by their English word, keywords and placeholders. */
+  /**
+   * What must be identical in every language: code spans, URLs, glossary terms (in English),
+   * keywords and placeholders.
+   */
   readonly marks: readonly string[];
   readonly prose?: string;
-  /** Absent also where they cannot be read. */
-  readonly parts?: readonly Piece[];
+  /** Undefined if there are no child segments or they couldn't be parsed. */
+  readonly parts?: readonly Segment[];
 }
 
-/** What programs find in a text. In a brief, bold words at the beginning of a line name the tests of the rules below. */
+/**
+ * Patterns that the course parses, so they must stay in English. In a brief, bold text at the start
+ * of a line names the tests for the rules below it.
+ */
 const keywords: Partial<Record<Translation['kind'], RegExp>> = {
   brief: /^## (?:Upstream source|Out of scope)$|^\*\*.+?\*\*(?: \(step \d+:?)?/gm,
   hints: /^## .*/gm,
   guide: /^## .*/gm,
 };
 
-/** Cuts an original or a translation into pieces, and goes on after a mistake. */
-export class PieceReader {
-  readonly mistakes: AuthorError[] = [];
+/** Splits an original or a translation into segments, collecting errors instead of throwing. */
+export class SegmentReader {
+  readonly errors: AuthorError[] = [];
   private readonly lines: readonly string[];
   private line = 1;
 
@@ -43,8 +52,8 @@ export class PieceReader {
     this.lines = readText(file).split('\n');
   }
 
-  /** Undefined if the file as a whole cannot be read. */
-  read(isOriginal: boolean): Piece[] | undefined {
+  /** Returns undefined if the whole file is unparsable. */
+  read(isOriginal: boolean): Segment[] | undefined {
     const text = this.lines.join('\n');
     if (this.file.endsWith('.yaml'))
       return this.attempt(() => this.readKeys(readYaml(text, this.file, 'the file'), []));
@@ -62,7 +71,7 @@ export class PieceReader {
     return [head, ...this.readBlocks(lex(this.lines.slice(end).join('\n')))];
   }
 
-  private readKeys(value: unknown, path: readonly string[]): Piece[] {
+  private readKeys(value: unknown, path: readonly string[]): Segment[] {
     const kind = `key "${path.join('.')}"`;
     const isEntry = this.kind === 'glossary' && path.length === 1;
     const text = isEntry ? String(Object(value).definition ?? value) : value;
@@ -76,17 +85,17 @@ export class PieceReader {
       .sort((a, b) => a.kind.localeCompare(b.kind, 'en'));
   }
 
-  private readBlocks(tokens: readonly Token[]): Piece[] {
+  private readBlocks(tokens: readonly Token[]): Segment[] {
     return tokens
       .filter(({ type, raw }) => type !== 'space' && !raw.startsWith('<!--'))
       .map((token) => {
-        const piece = this.readBlock(token);
-        this.line = piece.line + token.raw.trimEnd().split('\n').length;
-        return piece;
+        const segment = this.readBlock(token);
+        this.line = segment.line + token.raw.trimEnd().split('\n').length;
+        return segment;
       });
   }
 
-  private readBlock(token: Token): Piece {
+  private readBlock(token: Token): Segment {
     const { type, raw } = token;
     if (type === 'code') return this.readFence(token as Tokens.Code);
     if (type === 'list') {
@@ -94,29 +103,29 @@ export class PieceReader {
       return { ...list, parts: this.readBlocks(token.items) };
     }
     if (type === 'list_item' || type === 'blockquote') {
-      const marks = raw.match(/^\d+[.)]|(?<=^> *)\[!\w+\]/) ?? [];
-      const piece = this.locate(type === 'list_item' ? 'list item' : 'quote', raw);
-      return { ...piece, marks, parts: this.readBlocks(token.tokens ?? []) };
+      const invariants = raw.match(/^\d+[.)]|(?<=^> *)\[!\w+\]/) ?? [];
+      const segment = this.locate(type === 'list_item' ? 'list item' : 'quote', raw);
+      return { ...segment, marks: invariants, parts: this.readBlocks(token.tokens ?? []) };
     }
     if (type === 'table') return this.readTable(token as Tokens.Table);
     const kind = type === 'heading' ? `heading ${'#'.repeat(token.depth)}` : 'paragraph';
     const pattern = type === 'text' ? undefined : keywords[this.kind];
-    const marks = isMoreHeading(token) ? [raw.trim()] : pattern && raw.match(pattern);
-    return this.readProse(kind, [token], raw, marks);
+    const invariants = isMoreHeading(token) ? [raw.trim()] : pattern && raw.match(pattern);
+    return this.readProse(kind, [token], raw, invariants);
   }
 
-  private readTable({ header, rows, raw }: Tokens.Table): Piece {
+  private readTable({ header, rows, raw }: Tokens.Table): Segment {
     const table = this.locate('table', raw);
     const parts = [header, ...rows].map((cells, index) => {
       this.line = table.line + index + Math.sign(index);
-      const filled = cells.filter(({ text }) => text);
-      const parts = filled.map(({ tokens }) => this.readProse('table cell', tokens));
+      const nonEmpty = cells.filter(({ text }) => text);
+      const parts = nonEmpty.map(({ tokens }) => this.readProse('table cell', tokens));
       return { ...this.locate('table row'), parts };
     });
     return { ...table, parts };
   }
 
-  private readFence(token: Tokens.Code): Piece {
+  private readFence(token: Tokens.Code): Segment {
     const fence = fenceOf(token);
     const block = this.locate(`${fence || 'code'} block`, token.raw);
     if (fence === 'quiz') return { ...block, parts: this.attempt(() => this.readQuestions(token)) };
@@ -130,13 +139,13 @@ export class PieceReader {
     return { ...block, parts };
   }
 
-  private readQuestions({ text }: Tokens.Code): Piece[] {
+  private readQuestions({ text }: Tokens.Code): Segment[] {
     return readQuiz(text, this.file, 'the quiz').map(({ id, question, choices }) => ({
       ...this.readProse('question', lex(question), `id: ${id}`, [`id: ${id}`]),
       parts: choices.map(({ text, why, correct }) => {
         this.line += 1;
-        const marks = correct ? ['correct: true'] : [];
-        return this.readProse('choice', lex(`${text}\n\n${why}`), 'text:', marks);
+        const invariants = correct ? ['correct: true'] : [];
+        return this.readProse('choice', lex(`${text}\n\n${why}`), 'text:', invariants);
       }),
     }));
   }
@@ -145,21 +154,24 @@ export class PieceReader {
     kind: string,
     tokens: readonly Token[],
     start = '',
-    found?: readonly string[] | null,
-  ): Piece {
-    const piece = this.locate(kind, start);
-    const marks = [...new Set([...(found ?? []), ...this.readMarks(tokens)])].sort();
-    return { ...piece, marks, prose: plainOf(tokens) };
+    extraInvariants?: readonly string[] | null,
+  ): Segment {
+    const segment = this.locate(kind, start);
+    const invariants = [
+      ...new Set([...(extraInvariants ?? []), ...this.readInvariants(tokens)]),
+    ].sort();
+    return { ...segment, marks: invariants, prose: plainOf(tokens) };
   }
 
-  private readMarks(tokens: readonly Token[]): string[] {
+  private readInvariants(tokens: readonly Token[]): string[] {
     return tokens.flatMap((token): string[] => {
       if (token.type === 'codespan') return [`\`${token.text}\``];
       if (token.type === 'html') return token.raw.match(/<[^>]*>/g) ?? [];
       if (token.type === 'term') return [`[[${this.findTerm(token.text)}]]`];
-      const inner = 'tokens' in token && token.tokens ? this.readMarks(token.tokens) : undefined;
+      const inner =
+        'tokens' in token && token.tokens ? this.readInvariants(token.tokens) : undefined;
       if (!inner && token.raw.includes('**'))
-        this.note(
+        this.addError(
           '',
           'has a ** that does not render as bold',
           'move punctuation outside the ** markers',
@@ -171,12 +183,15 @@ export class PieceReader {
   private findTerm(word: string): string {
     const entry = this.glossary.find(word);
     if (entry) return entry.original ?? entry.term;
-    this.note(`[[${word}]]`, 'is not in the glossary', 'use its `term`, or add it to `also`');
+    this.addError(`[[${word}]]`, 'is not in the glossary', 'use its `term`, or add it to `also`');
     return word;
   }
 
-  /** Marked and YAML's values know no lines. So this goes on to the next line that has the beginning of a piece. */
-  private locate(kind: string, start = '', isKey = false): Piece {
+  /**
+   * Marked tokens and YAML values have no line numbers, so this advances to the next line that
+   * contains `start` and returns an empty segment at that line.
+   */
+  private locate(kind: string, start = '', isKey = false): Segment {
     const first = start.split('\n')[0]!.trim();
     const has = (line: string) =>
       isKey ? line.replace(/^[\s"'-]+/, '').startsWith(first) : line.includes(first);
@@ -189,12 +204,12 @@ export class PieceReader {
       return read();
     } catch (error) {
       if (!(error instanceof AuthorError)) throw error;
-      this.note(error.field, error.problem, error.fix);
+      this.addError(error.field, error.problem, error.fix);
       return undefined;
     }
   }
 
-  private note(field: string, problem: string, fix: string): void {
-    this.mistakes.push(new AuthorError(`${this.file}:${this.line}`, field, problem, fix));
+  private addError(field: string, problem: string, fix: string): void {
+    this.errors.push(new AuthorError(`${this.file}:${this.line}`, field, problem, fix));
   }
 }

@@ -6,31 +6,35 @@ import { AuthorError } from '../../exercises/index.ts';
 import { quoteWord } from '../../platform/index.ts';
 import type { Translation } from './find-translations.ts';
 
-/** A text with the line ends that Git stores, whatever the system has made of them. */
+/** Reads a text file with its line endings normalized to LF, as Git stores them. */
 export function readText(file: string): string {
   return readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
 }
 
-/** What is wrong with the line that says from which state of its original a file was translated. */
+/**
+ * Validates a translation's stamp, the header line that records which version of the original it
+ * was translated from.
+ */
 export function checkStamp({ kind, file, original }: Translation): AuthorError[] {
   const line = kind === 'lesson' ? 2 : 1;
-  const written = readText(file).split('\n')[line - 1] ?? '';
-  const [, by = 'a model', hash] = /translated by (.+) from \S+ ([\da-f]{12})/.exec(written) ?? [];
-  const stampOf = (state: string) => {
-    const words = `translated by ${by} from ${basename(original)} ${state}`;
-    return kind === 'lesson' || file.endsWith('.yaml') ? `# ${words}` : `<!-- ${words} -->`;
+  const actual = readText(file).split('\n')[line - 1] ?? '';
+  const [, translator = 'a model', hash] =
+    /translated by (.+) from \S+ ([\da-f]{12})/.exec(actual) ?? [];
+  const formatStamp = (version: string) => {
+    const text = `translated by ${translator} from ${basename(original)} ${version}`;
+    return kind === 'lesson' || file.endsWith('.yaml') ? `# ${text}` : `<!-- ${text} -->`;
   };
-  const now = stampOf(hashText(readText(original)));
-  if (written === now) return [];
-  const wrong = (problem: string, first: string) => [
-    new AuthorError(`${file}:${line}`, '', problem, `${first}, then write "${now}" here`),
+  const expected = formatStamp(hashText(readText(original)));
+  if (actual === expected) return [];
+  const toErrors = (problem: string, firstStep: string) => [
+    new AuthorError(`${file}:${line}`, '', problem, `${firstStep}, then write "${expected}" here`),
   ];
-  if (!hash || written !== stampOf(hash))
-    return wrong(
+  if (!hash || actual !== formatStamp(hash))
+    return toErrors(
       'is not a valid translation stamp',
       `check that the text matches the current ${basename(original)}`,
     );
-  return wrong(
+  return toErrors(
     `is stale: ${basename(original)} has changed since it was translated`,
     `review the change with "${findDiffCommand(original, hash)}", update the translation`,
   );
@@ -40,7 +44,10 @@ function hashText(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 12);
 }
 
-/** Looks in Git for the state that was translated. A shallow clone can lack it. */
+/**
+ * Builds a Git command that shows what changed since the translated version. Falls back to
+ * `git log` if that version is missing, as it can be in a shallow clone.
+ */
 function findDiffCommand(original: string, hash: string): string {
   const git = (...args: string[]): string =>
     execaSync('git', args, { cwd: dirname(original), reject: false, stripFinalNewline: false })

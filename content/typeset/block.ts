@@ -1,33 +1,33 @@
 import type { Line } from '../../text/index.ts';
 import type { TryStep } from '../lesson.ts';
 
-/** What a callout is about; it decides its word and its color. */
+/** The type of a callout, which determines its label and color. */
 export type Tone = 'note' | 'warning' | 'history';
 
-export const toneWords: Readonly<Record<Tone, string>> = {
+export const toneLabels: Readonly<Record<Tone, string>> = {
   note: 'Note',
   warning: 'Warning',
   history: 'History',
 };
 
-/** One item of a list; `done` is set where the author wrote a check box. */
-export interface Item {
+/** A list item. `done` is set only if the item has a checkbox. */
+export interface ListItem {
   readonly blocks: readonly Block[];
   readonly done?: boolean;
 }
 
 export type Align = 'left' | 'right' | 'center';
 
-/** A piece of a text that stands for itself, as the author wrote it and before it has a width. */
+/** A block-level Markdown element, parsed but not yet laid out. */
 export type Block =
   | { readonly kind: 'heading'; readonly level: number; readonly text: Line }
   | { readonly kind: 'paragraph'; readonly text: Line }
   | {
       readonly kind: 'list';
-      /** Number of the first item; null where they have none. */
+      /** The number of the first item, or null for a bulleted list. */
       readonly first: number | null;
-      readonly items: readonly Item[];
-      /** Did the author leave an empty line between the items? */
+      readonly items: readonly ListItem[];
+      /** Whether the source has blank lines between items. */
       readonly loose?: boolean;
     }
   | {

@@ -1,52 +1,59 @@
 import { widthOf } from '../../text/index.ts';
 
-/** A place where a command can go on in the next row: the text before it, and what the shell needs there. */
-interface Piece {
+/** A piece of a command after which a line break is safe. */
+interface Chunk {
   readonly text: string;
-  /** ` \` outside of quotes. In quotes nothing: there the shell hands the line break on, and it does no harm. */
-  readonly joint: ' \\' | '';
+  /**
+   * What to append before a break: ` \` outside quotes, and nothing inside them, where the shell
+   * passes the newline through harmlessly.
+   */
+  readonly continuation: ' \\' | '';
 }
 
 /**
- * A command in rows of at most `width` columns that run when they are copied together. In quotes it breaks only behind signs
- * after which YAML, JSON, sed and the shell take a line break for a blank. A longer word stays whole.
+ * Wraps a shell command to `width` columns so that it still runs when pasted. Inside quotes, it
+ * breaks only after `,`, `;` or `:`, where YAML, JSON, sed and the shell treat a newline as a
+ * space. Overlong words aren't split.
  */
 export function breakCommand(command: string, width: number): string[] {
-  return widthOf(command) <= width ? [command] : fillRows(piecesOf(command), width);
+  return widthOf(command) <= width ? [command] : fillRows(splitIntoChunks(command), width);
 }
 
-/** The same, but never in quotes: for a command with paths or names, of which a line break would become a part. */
+/**
+ * Wraps like `breakCommand`, but never inside quotes. Use it for commands with quoted paths or
+ * names, which a newline would corrupt.
+ */
 export function breakOutsideQuotes(command: string, width: number): string[] {
   const words = command.match(/(?:'[^']*'|\\.|\S)+/g) ?? [];
-  const pieces = words.map((text): Piece => ({ text, joint: ' \\' }));
-  return fillRows(pieces, width);
+  const chunks = words.map((text): Chunk => ({ text, continuation: ' \\' }));
+  return fillRows(chunks, width);
 }
 
-function fillRows(pieces: readonly Piece[], width: number): string[] {
+function fillRows(chunks: readonly Chunk[], width: number): string[] {
   const rows: string[] = [];
   let row = '';
-  let joint = '';
-  for (const piece of pieces) {
-    const longer = row === '' ? piece.text : `${row} ${piece.text}`;
-    if (row !== '' && widthOf(longer) + piece.joint.length > width) {
-      rows.push(row + joint);
-      row = `  ${piece.text}`;
-    } else row = longer;
-    joint = piece.joint;
+  let continuation = '';
+  for (const chunk of chunks) {
+    const candidate = row === '' ? chunk.text : `${row} ${chunk.text}`;
+    if (row !== '' && widthOf(candidate) + chunk.continuation.length > width) {
+      rows.push(row + continuation);
+      row = `  ${chunk.text}`;
+    } else row = candidate;
+    continuation = chunk.continuation;
   }
   return [...rows, row];
 }
 
-function piecesOf(command: string): Piece[] {
-  const pieces: Piece[] = [];
+function splitIntoChunks(command: string): Chunk[] {
+  const chunks: Chunk[] = [];
   let quote = '';
   let text = '';
-  for (const sign of command) {
-    const canBreak = sign === ' ' && (quote === '' || /[,;:]$/.test(text));
-    if (canBreak) pieces.push({ text, joint: quote === '' ? ' \\' : '' });
-    text = canBreak ? '' : text + sign;
-    if (quote === '' && /['"]/.test(sign)) quote = sign;
-    else if (sign === quote) quote = '';
+  for (const char of command) {
+    const canBreak = char === ' ' && (quote === '' || /[,;:]$/.test(text));
+    if (canBreak) chunks.push({ text, continuation: quote === '' ? ' \\' : '' });
+    text = canBreak ? '' : text + char;
+    if (quote === '' && /['"]/.test(char)) quote = char;
+    else if (char === quote) quote = '';
   }
-  return [...pieces, { text, joint: '' }];
+  return [...chunks, { text, continuation: '' }];
 }

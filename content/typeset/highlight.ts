@@ -14,14 +14,17 @@ for (const [name, language] of Object.entries({ bash, go, json, typescript, yaml
   api.registerLanguage(name, language);
 api.registerAliases(['console', 'shell'], { languageName: 'bash' });
 
-/** Colors code, line by line; null for a language that it does not know. This file is loaded only when a text opens. */
+/**
+ * Returns syntax-highlighted lines, or null for an unknown language. This module is loaded lazily,
+ * when a document is opened.
+ */
 export function highlight(code: string, language: string): Line[] | null {
   if (!api.getLanguage(language)) return null;
-  return linesOf(api.highlight(code, { language, ignoreIllegals: true }).value);
+  return parseHighlightedHtml(api.highlight(code, { language, ignoreIllegals: true }).value);
 }
 
-/** Kinds of the highlighter -> our meanings; what is not named here stays as it is. */
-const kinds: Readonly<Record<string, Meaning>> = {
+/** Maps highlight.js scopes to our span styles. Other scopes are left unstyled. */
+const stylesByScope: Readonly<Record<string, Meaning>> = {
   keyword: 'keyword',
   literal: 'number',
   number: 'number',
@@ -36,15 +39,21 @@ const kinds: Readonly<Record<string, Meaning>> = {
   meta: 'comment',
 };
 
-/** The highlighter answers with HTML: nested `<span class="hljs-keyword">`, and five entities. */
-function linesOf(html: string): Line[] {
+/**
+ * Parses highlight.js output, which is HTML with nested `<span class="hljs-keyword">` tags and five
+ * entities.
+ */
+function parseHighlightedHtml(html: string): Line[] {
   const spans: Span[] = [];
-  const open: (Meaning | undefined)[] = [];
+  const openStyles: (Meaning | undefined)[] = [];
   for (const [, kind, close, text] of html.matchAll(/<span class="([^"]*)">|(<\/span>)|([^<]+)/g)) {
-    if (kind !== undefined) open.push(kinds[kind.replace('hljs-', '').split(' ')[0]!]);
-    else if (close) open.pop();
+    if (kind !== undefined)
+      openStyles.push(stylesByScope[kind.replace('hljs-', '').split(' ')[0]!]);
+    else if (close) openStyles.pop();
     else
-      spans.push(span(unescapeEntities(text!), ...open.filter((as) => as !== undefined).slice(-1)));
+      spans.push(
+        span(unescapeEntities(text!), ...openStyles.filter((as) => as !== undefined).slice(-1)),
+      );
   }
   return hardLines(spans);
 }

@@ -1,12 +1,15 @@
 import type { LessonBlock } from '../lesson.ts';
 import type { Block } from './block.ts';
-import { blocksOf } from './parse.ts';
+import { tokensToBlocks } from './parse.ts';
 
-/** A part of a lesson as blocks to be typeset. A quiz is none: it is asked question by question. */
+/**
+ * Converts a lesson block to blocks for typesetting. Quizzes are excluded because they're shown one
+ * question at a time.
+ */
 export function lessonBlocks(block: Exclude<LessonBlock, { type: 'quiz' }>): Block[] {
   switch (block.type) {
     case 'markdown':
-      return blocksOf(block.tokens);
+      return tokensToBlocks(block.tokens);
     case 'diagram':
       return [{ kind: 'diagram', alt: block.alt, text: block.lines.join('\n') }];
     case 'simulation':

@@ -1,9 +1,9 @@
 import { type Line, line } from '../../text/index.ts';
-import type { Setting } from './setting.ts';
+import type { TypesetOptions } from './setting.ts';
 import { typesetText } from './typeset-text.ts';
 
-/** The lines of a text. Above a translation stands the notice that a model made it. */
-export function withNotice(lines: readonly Line[], setting: Setting): Line[] {
-  if (!setting.wording) return [...lines];
-  return [...typesetText(line(setting.wording.notice, 'muted'), setting), [], ...lines];
+/** Prepends the notice that a model translated the text, if the text is a translation. */
+export function withTranslationNotice(lines: readonly Line[], options: TypesetOptions): Line[] {
+  if (!options.wording) return [...lines];
+  return [...typesetText(line(options.wording.notice, 'muted'), options), [], ...lines];
 }

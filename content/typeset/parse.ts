@@ -1,26 +1,26 @@
 import type { Token, Tokens } from 'marked';
 import type { Line } from '../../text/index.ts';
 import { fenceOf, lex } from '../markdown/markdown.ts';
-import type { Align, Block, Item, Tone } from './block.ts';
+import type { Align, Block, ListItem, Tone } from './block.ts';
 import { readSpans } from './read-spans.ts';
 
-/** Reads Markdown into blocks. What a terminal cannot show (HTML, comments) is left out. */
+/** Parses Markdown into blocks, dropping what a terminal can't show (HTML and comments). */
 export function parseMarkdown(text: string): Block[] {
-  return blocksOf(lex(text.replaceAll('\t', '  ')));
+  return tokensToBlocks(lex(text.replaceAll('\t', '  ')));
 }
 
-/** Reads one paragraph of Markdown. */
+/** Parses a single paragraph of Markdown. */
 export function inlineMarkdown(text: string): Line {
   const [first] = parseMarkdown(text);
   return first?.kind === 'paragraph' ? first.text : [{ text }];
 }
 
-/** Blocks from the tokens of marked's lexer. */
-export function blocksOf(tokens: readonly Token[]): Block[] {
-  return tokens.flatMap((token) => blockOf(token) ?? []);
+/** Converts tokens from marked's lexer to blocks. */
+export function tokensToBlocks(tokens: readonly Token[]): Block[] {
+  return tokens.flatMap((token) => tokenToBlock(token) ?? []);
 }
 
-function blockOf(token: Token): Block | undefined {
+function tokenToBlock(token: Token): Block | undefined {
   switch (token.type) {
     case 'heading':
       return { kind: 'heading', level: token.depth, text: readSpans(token.tokens ?? []) };
@@ -28,22 +28,22 @@ function blockOf(token: Token): Block | undefined {
     case 'text':
       return { kind: 'paragraph', text: readSpans(token.tokens ?? [token]) };
     case 'list':
-      return listOf(token as Tokens.List);
+      return readList(token as Tokens.List);
     case 'table':
-      return tableOf(token as Tokens.Table);
+      return readTable(token as Tokens.Table);
     case 'code':
       return readFence(token as Tokens.Code);
     case 'blockquote':
-      return quoteOf(token as Tokens.Blockquote);
+      return readQuote(token as Tokens.Blockquote);
     case 'hr':
       return { kind: 'rule' };
   }
 }
 
-function listOf(token: Tokens.List): Block {
+function readList(token: Tokens.List): Block {
   const items = token.items.map(
-    (item): Item => ({
-      blocks: blocksOf(item.tokens),
+    (item): ListItem => ({
+      blocks: tokensToBlocks(item.tokens),
       ...(item.task ? { done: item.checked === true } : {}),
     }),
   );
@@ -51,7 +51,7 @@ function listOf(token: Tokens.List): Block {
   return { kind: 'list', first, items, loose: token.loose };
 }
 
-function tableOf(token: Tokens.Table): Block {
+function readTable(token: Tokens.Table): Block {
   return {
     kind: 'table',
     header: token.header.map((cell) => readSpans(cell.tokens)),
@@ -60,17 +60,20 @@ function tableOf(token: Tokens.Table): Block {
   };
 }
 
-/** A fence's language says what stands in it: a diagram, a quiz, a simulation, or code. */
+/**
+ * Converts a fenced block to a diagram, quiz, simulation or code block, depending on its language
+ * tag.
+ */
 function readFence(token: Tokens.Code): Block {
   const language = fenceOf(token);
   if (language === 'quiz') return { kind: 'quiz', text: token.text };
   if (language === 'simulation')
     return { kind: 'simulation', id: token.text.trim(), title: token.text.trim() };
-  if (language === 'diagram') return diagramOf(token.text);
+  if (language === 'diagram') return readDiagram(token.text);
   return { kind: 'code', language, text: token.text };
 }
 
-function diagramOf(text: string): Block {
+function readDiagram(text: string): Block {
   const [, alt, drawing] = /^alt:\s*(.*)\n\n?([\s\S]*)$/.exec(text) ?? [];
   return { kind: 'diagram', alt: alt?.trim() ?? '', text: drawing ?? text };
 }
@@ -84,10 +87,10 @@ const tones: Readonly<Record<string, Tone>> = {
   HISTORY: 'history',
 };
 
-function quoteOf(token: Tokens.Blockquote): Block {
-  const [mark, word] = /^\s*\[!([A-Z]+)\]\s*/.exec(token.text) ?? [];
-  const tone = word ? tones[word] : undefined;
-  if (!mark || !tone) return { kind: 'quote', blocks: blocksOf(token.tokens) };
-  const blocks = blocksOf(lex(token.text.slice(mark.length)));
+function readQuote(token: Tokens.Blockquote): Block {
+  const [marker, calloutType] = /^\s*\[!([A-Z]+)\]\s*/.exec(token.text) ?? [];
+  const tone = calloutType ? tones[calloutType] : undefined;
+  if (!marker || !tone) return { kind: 'quote', blocks: tokensToBlocks(token.tokens) };
+  const blocks = tokensToBlocks(lex(token.text.slice(marker.length)));
   return { kind: 'callout', tone, blocks };
 }

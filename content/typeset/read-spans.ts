@@ -3,40 +3,44 @@ import type { Meaning } from '../../text/index.ts';
 import { type Line, pickable, type Span } from '../../text/index.ts';
 import { unescapeEntities } from '../markdown/prose.ts';
 
-/** The text of a paragraph, a heading or a cell, as spans. */
+/** Converts the inline tokens of a paragraph, heading or table cell to styled spans. */
 export function readSpans(
   tokens: readonly Token[],
-  as: readonly Meaning[] = [],
+  styles: readonly Meaning[] = [],
   href?: string,
 ): Line {
-  return tokens.flatMap((token) => spansOf(token, as, href));
+  return tokens.flatMap((token) => tokenToSpans(token, styles, href));
 }
 
-const wraps: Readonly<Record<string, Meaning>> = { strong: 'strong', em: 'emphasis', del: 'muted' };
+const stylesByTokenType: Readonly<Record<string, Meaning>> = {
+  strong: 'strong',
+  em: 'emphasis',
+  del: 'muted',
+};
 
-function spansOf(token: Token, as: readonly Meaning[], href?: string): Line {
-  const wrapped = wraps[token.type];
-  if (wrapped) return readSpans(childrenOf(token), [...as, wrapped], href);
+function tokenToSpans(token: Token, styles: readonly Meaning[], href?: string): Line {
+  const style = stylesByTokenType[token.type];
+  if (style) return readSpans(childrenOf(token), [...styles, style], href);
   switch (token.type) {
     case 'link':
-      return readSpans(childrenOf(token), [...as, 'link'], token.href);
+      return readSpans(childrenOf(token), [...styles, 'link'], token.href);
     case 'codespan':
-      return [piece(token.text, [...as, 'code'], href)];
+      return [createSpan(token.text, [...styles, 'code'], href)];
     case 'term':
       return pickable(
-        [piece(token.text, [...as, 'term'], href)],
+        [createSpan(token.text, [...styles, 'term'], href)],
         'term',
         token.text.replace(/\s+/g, ' '),
       );
     case 'br':
-      return [piece('\n', as, href)];
-    // The mark of a list's item tells whether its box is checked.
+      return [createSpan('\n', styles, href)];
+    // The checkbox is drawn as part of the list marker.
     case 'checkbox':
     case 'html':
       return [];
     default:
-      if (childrenOf(token).length > 0) return readSpans(childrenOf(token), as, href);
-      return [piece('text' in token ? String(token.text) : token.raw, as, href)];
+      if (childrenOf(token).length > 0) return readSpans(childrenOf(token), styles, href);
+      return [createSpan('text' in token ? String(token.text) : token.raw, styles, href)];
   }
 }
 
@@ -44,11 +48,11 @@ function childrenOf(token: Token): readonly Token[] {
   return ('tokens' in token && token.tokens) || [];
 }
 
-function piece(text: string, as: readonly Meaning[], href?: string): Span {
-  const unbroken = text === '\n' ? text : unescapeEntities(text.replace(/\s*\n\s*/g, ' '));
+function createSpan(text: string, styles: readonly Meaning[], href?: string): Span {
+  const normalized = text === '\n' ? text : unescapeEntities(text.replace(/\s*\n\s*/g, ' '));
   return {
-    text: unbroken,
-    ...(as.length > 0 ? { as } : {}),
+    text: normalized,
+    ...(styles.length > 0 ? { as: styles } : {}),
     ...(href ? { href } : {}),
   };
 }

@@ -1,39 +1,43 @@
 import type { Line, PageStyle } from '../../text/index.ts';
 import type { Wording } from '../wording.ts';
-import { printedSigns, screenSigns } from './signs.ts';
+import { printGlyphs, screenGlyphs } from './signs.ts';
 
-/** What typesetting depends on beside the text. */
-export interface Setting {
+/** Controls how Markdown blocks are laid out for a terminal. */
+export interface TypesetOptions {
   readonly width: number;
-  /** Columns for a command, where it can be wider than the text. */
+  /** The width available to commands, which may exceed the text width. */
   readonly commandWidth?: number;
-  /** Colors code; null while the highlighter is not loaded, or when it does not know the language. */
+  /**
+   * The syntax highlighter, or null until it has loaded. It returns null for an unknown language.
+   */
   readonly highlight?: ((code: string, language: string) => readonly Line[] | null) | null;
-  /** Code inside a sentence keeps its backticks, where no color tells it. */
+  /** Keeps the backticks around inline code, for output without color. */
   readonly ticks?: boolean;
-  /** For people who listen: sentences in the place of drawings. */
+  /** Screen reader mode, which replaces drawings with text. */
   readonly spoken?: boolean;
-  /** For pagers and pipes, where text is copied and nothing can be clicked: links show their addresses, and code keeps its lines. */
+  /**
+   * Print mode, for pagers and pipes, where text gets copied and nothing is clickable. Links show
+   * their URLs, and code isn't wrapped.
+   */
   readonly printed?: boolean;
-  /** The command that takes a second terminal to the workspace. */
+  /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd?: () => string;
-  /** Set where the reader has no shell for the course's commands. */
+  /** Set if the reader has no shell in which to run course commands. */
   readonly noShell?: string;
-  /** Set for a translated text. */
+  /** Set only for translated text. */
   readonly wording?: Wording | undefined;
 }
 
-/** The setting of a text that is printed. */
-export function printedSetting({ width, color }: PageStyle, wording?: Wording): Setting {
+/** Returns the options for output to a pager or pipe. */
+export function createPrintOptions({ width, color }: PageStyle, wording?: Wording): TypesetOptions {
   return { width, ticks: !color, printed: true, wording };
 }
 
-/** The signs that a text is drawn with. */
-export function signsOf({ printed }: Setting) {
-  return printed ? printedSigns : screenSigns;
+export function getGlyphs({ printed }: TypesetOptions) {
+  return printed ? printGlyphs : screenGlyphs;
 }
 
-/** The same setting inside of something that takes columns for itself. */
-export function narrowSetting(setting: Setting, columns: number): Setting {
-  return { ...setting, width: Math.max(8, setting.width - columns) };
+/** Reduces the width by `columns`, for nested content. */
+export function reduceWidth(options: TypesetOptions, columns: number): TypesetOptions {
+  return { ...options, width: Math.max(8, options.width - columns) };
 }

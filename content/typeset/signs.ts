@@ -1,41 +1,44 @@
-/** With what the parts of a text are drawn. */
-interface Signs {
-  /** Below headings of the first, the second and every deeper level; an empty one draws nothing. */
+/** The characters used to draw headings, lists, quotes and tables. */
+interface Glyphs {
+  /**
+   * Underlines for headings of level 1, level 2, and level 3 or deeper. An empty string means no
+   * underline.
+   */
   readonly underlines: readonly [string, string, string];
   readonly rule: string;
   readonly bullet: string;
-  /** Stands before a check box. */
-  readonly box: string;
+  /** The prefix before a checkbox. */
+  readonly checkboxPrefix: string;
   readonly quote: string;
   readonly callout: string;
   readonly code: string;
-  /** Between the columns of a table, and where its rule crosses that. */
+  /** The separator between table columns. `junction` is where the header rule crosses it. */
   readonly gap: string;
-  readonly crossing: string;
+  readonly junction: string;
 }
 
-/** For the screens of the terminal UI. */
-export const screenSigns: Signs = {
+/** Glyphs for the terminal UI. */
+export const screenGlyphs: Glyphs = {
   underlines: ['═', '─', ''],
   rule: '─',
   bullet: '•',
-  box: '',
+  checkboxPrefix: '',
   quote: '│ ',
   callout: '┃ ',
   code: '│ ',
   gap: ' │ ',
-  crossing: '─┼─',
+  junction: '─┼─',
 };
 
-/** For printed text: letters that every pager, printer and search knows. */
-export const printedSigns: Signs = {
+/** ASCII glyphs for printed output, which work in any pager, printer or search. */
+export const printGlyphs: Glyphs = {
   underlines: ['=', '-', '~'],
   rule: '-',
   bullet: '-',
-  box: '- ',
+  checkboxPrefix: '- ',
   quote: '| ',
   callout: '| ',
   code: '    ',
   gap: '  ',
-  crossing: '  ',
+  junction: '  ',
 };

@@ -1,16 +1,19 @@
 import { type Line, line, lineWidth, span, wrapLine } from '../../text/index.ts';
-import { type Setting, signsOf } from './setting.ts';
+import { getGlyphs, type TypesetOptions } from './setting.ts';
 
-const again = span('↪ ', 'muted');
+const continuationMarker = span('↪ ', 'muted');
 
-/** Code behind a bar. On a screen a line that is too long goes on below, marked. */
-export function typesetCode(text: string, language: string, setting: Setting): Line[] {
-  const colored = setting.highlight?.(text, language) ?? text.split('\n').map((row) => line(row));
-  if (setting.spoken) return [...colored];
-  const bar = span(signsOf(setting).code, 'border');
-  const rows = setting.printed
+/**
+ * Lays out a code block with a bar in the gutter. On screen, long lines wrap with a continuation
+ * marker.
+ */
+export function typesetCode(text: string, language: string, options: TypesetOptions): Line[] {
+  const colored = options.highlight?.(text, language) ?? text.split('\n').map((row) => line(row));
+  if (options.spoken) return [...colored];
+  const bar = span(getGlyphs(options).code, 'border');
+  const rows = options.printed
     ? colored
-    : colored.flatMap((row) => wrapCode(row, setting.width - bar.text.length));
+    : colored.flatMap((row) => wrapCode(row, options.width - bar.text.length));
   return rows.map((row) => [bar, ...row]);
 }
 
@@ -19,6 +22,8 @@ function wrapCode(row: Line, width: number): Line[] {
   const [first, ...rest] = wrapLine(row, width);
   return [
     first!,
-    ...rest.flatMap((part) => wrapLine(part, width - 2)).map((part) => [again, ...part]),
+    ...rest
+      .flatMap((part) => wrapLine(part, width - 2))
+      .map((part) => [continuationMarker, ...part]),
   ];
 }

@@ -1,38 +1,40 @@
 import { sum } from '../../platform/index.ts';
 import { fillLine, type Line, line, lineWidth, meaning, span, wrapLine } from '../../text/index.ts';
 import type { Align, Block } from './block.ts';
-import { type Setting, signsOf } from './setting.ts';
-import { spellOut } from './typeset-text.ts';
+import { getGlyphs, type TypesetOptions } from './setting.ts';
+import { addPlainTextMarkup } from './typeset-text.ts';
 
-/** A table as the author wrote it. */
 type Table = Extract<Block, { kind: 'table' }>;
 
-const narrowest = 6;
+const minColumnWidth = 6;
 
-/** A table as wide as its cells need; where that is too wide, its widest columns wrap. */
-export function typesetTable({ header, rows, align }: Table, setting: Setting): Line[] {
-  const { gap, rule, crossing } = signsOf(setting);
+/** Lays out a table sized to its content. If it doesn't fit, the widest columns wrap. */
+export function typesetTable({ header, rows, align }: Table, options: TypesetOptions): Line[] {
+  const { gap, rule, junction } = getGlyphs(options);
   const [titles = [], ...cells] = [header, ...rows].map((row) =>
-    row.map((cell) => spellOut(cell, setting)),
+    row.map((cell) => addPlainTextMarkup(cell, options)),
   );
-  const widths = columnWidths([titles, ...cells], setting.width, gap.length);
+  const widths = columnWidths([titles, ...cells], options.width, gap.length);
   const draw = (row: readonly Line[]) => rowLines(row, widths, align, span(gap, 'border'));
   const drawn = cells.map(draw);
-  const tall = drawn.some((lines) => lines.length > 1) && !setting.printed;
+  const separateRows = drawn.some((lines) => lines.length > 1) && !options.printed;
   return [
     ...draw(titles.map((cell) => meaning(cell, 'strong'))),
-    line(widths.map((width) => rule.repeat(width)).join(crossing), 'border'),
-    ...drawn.flatMap((lines, index) => [...(tall && index > 0 ? draw([]) : []), ...lines]),
+    line(widths.map((width) => rule.repeat(width)).join(junction), 'border'),
+    ...drawn.flatMap((lines, index) => [...(separateRows && index > 0 ? draw([]) : []), ...lines]),
   ];
 }
 
-/** Each column its widest cell; while the sum is too wide, the widest column gives one up. */
+/**
+ * Sizes each column to its widest cell, then repeatedly shrinks the widest column until the table
+ * fits.
+ */
 function columnWidths(rows: readonly (readonly Line[])[], width: number, gap: number): number[] {
   const widths = rows[0]!.map((_, column) =>
     Math.max(...rows.map((row) => lineWidth(row[column] ?? []))),
   );
-  const room = width - gap * (widths.length - 1);
-  while (sum(widths) > room && Math.max(...widths) > narrowest)
+  const availableWidth = width - gap * (widths.length - 1);
+  while (sum(widths) > availableWidth && Math.max(...widths) > minColumnWidth)
     widths[widths.indexOf(Math.max(...widths))]! -= 1;
   return widths;
 }
@@ -54,8 +56,8 @@ function rowLines(
 }
 
 function alignText(text: Line, width: number, align: Align): Line {
-  const missing = width - lineWidth(text);
-  if (align === 'left' || missing <= 0) return fillLine(text, width);
-  const before = align === 'right' ? missing : Math.floor(missing / 2);
+  const padding = width - lineWidth(text);
+  if (align === 'left' || padding <= 0) return fillLine(text, width);
+  const before = align === 'right' ? padding : Math.floor(padding / 2);
   return fillLine([span(' '.repeat(before)), ...text], width);
 }

@@ -13,109 +13,126 @@ import {
   widthOf,
 } from '../../text/index.ts';
 import { phrase } from '../wording.ts';
-import type { Block, Item, Tone } from './block.ts';
-import { toneWords } from './block.ts';
-import { narrowSetting, type Setting, signsOf } from './setting.ts';
+import type { Block, ListItem, Tone } from './block.ts';
+import { toneLabels } from './block.ts';
+import { getGlyphs, reduceWidth, type TypesetOptions } from './setting.ts';
 import { typesetCode } from './typeset-code.ts';
 import { typesetTable } from './typeset-table.ts';
 import { typesetText } from './typeset-text.ts';
-import { noteCommands, typesetTry } from './typeset-try.ts';
+import { appendInstallNote, typesetTry } from './typeset-try.ts';
 
-/** The lines of one block; between blocks stands an empty line, which is not part of them. */
-export function typeset(block: Block, setting: Setting): Line[] {
+/** Lays out one Markdown block as terminal lines, without surrounding blank lines. */
+export function typeset(block: Block, options: TypesetOptions): Line[] {
   switch (block.kind) {
     case 'heading':
-      return typesetHeading(block.text, block.level, setting);
+      return typesetHeading(block.text, block.level, options);
     case 'paragraph':
-      return typesetText(noteCommands(block.text, setting), setting);
+      return typesetText(appendInstallNote(block.text, options), options);
     case 'list':
-      return typesetList(block, setting);
+      return typesetList(block, options);
     case 'table':
-      return typesetTable(block, setting);
+      return typesetTable(block, options);
     case 'code':
-      return typesetCode(block.text, block.language, setting);
+      return typesetCode(block.text, block.language, options);
     case 'diagram':
-      return typesetDiagram(block.alt, block.text, setting);
+      return typesetDiagram(block.alt, block.text, options);
     case 'callout':
-      return typesetCallout(block.blocks, block.tone, setting);
+      return typesetCallout(block.blocks, block.tone, options);
     case 'quote':
-      return addBar(typesetAll(block.blocks, narrowSetting(setting, 2)), [
-        span(signsOf(setting).quote, 'border'),
+      return addBar(typesetAll(block.blocks, reduceWidth(options, 2)), [
+        span(getGlyphs(options).quote, 'border'),
       ]);
     case 'simulation':
-      return typesetSimulation(block.id, block.title, setting);
+      return typesetSimulation(block.id, block.title, options);
     case 'try':
-      return typesetTry(block.steps, setting);
+      return typesetTry(block.steps, options);
     case 'quiz':
       return [];
     case 'rule':
-      return [typesetRule(setting)];
+      return [typesetRule(options)];
   }
 }
 
-/** The lines of several blocks with an empty line between them. */
-export function typesetAll(blocks: readonly Block[], setting: Setting): Line[] {
-  return separatePieces(blocks.map((block) => typeset(block, setting)));
+/** Lays out several blocks, separated by blank lines. */
+export function typesetAll(blocks: readonly Block[], options: TypesetOptions): Line[] {
+  return separatePieces(blocks.map((block) => typeset(block, options)));
 }
 
-/** The same behind a mark, such as a number. */
-export function typesetBehindMark(mark: string, blocks: readonly Block[], setting: Setting) {
-  return indentLines(typesetAll(blocks, narrowSetting(setting, widthOf(mark))), mark);
+/** Lays out blocks with a hanging indent after a marker, such as a number. */
+export function typesetWithMarker(
+  marker: string,
+  blocks: readonly Block[],
+  options: TypesetOptions,
+) {
+  return indentLines(typesetAll(blocks, reduceWidth(options, widthOf(marker))), marker);
 }
 
-function typesetHeading(text: Line, level: number, setting: Setting): Line[] {
-  const title = phrase(plainText(text), setting.wording);
+function typesetHeading(text: Line, level: number, options: TypesetOptions): Line[] {
+  const title = phrase(plainText(text), options.wording);
   const shown = title === plainText(text) ? text : line(title);
-  const lines = typesetText(meaning(shown, 'heading'), setting);
-  const sign = signsOf(setting).underlines[Math.min(level, 3) - 1]!;
-  if (!sign) return lines;
-  return [...lines, line(sign.repeat(Math.max(...lines.map(lineWidth))), 'border')];
+  const lines = typesetText(meaning(shown, 'heading'), options);
+  const underline = getGlyphs(options).underlines[Math.min(level, 3) - 1]!;
+  if (!underline) return lines;
+  return [...lines, line(underline.repeat(Math.max(...lines.map(lineWidth))), 'border')];
 }
 
-/** On a screen the drawing alone; in print a sentence about it stands above. */
-function typesetDiagram(alt: string, text: string, setting: Setting): Line[] {
-  if (setting.spoken) return typesetText(line(alt), setting);
+/** Shows only the drawing on screen. In print, its alt text comes first as a caption. */
+function typesetDiagram(alt: string, text: string, options: TypesetOptions): Line[] {
+  if (options.spoken) return typesetText(line(alt), options);
   const drawing = text.split('\n').map((row) => line(row));
-  if (!setting.printed) return drawing;
-  const caption = typesetText(line(phrase('Diagram: ', setting.wording) + alt), setting);
+  if (!options.printed) return drawing;
+  const caption = typesetText(line(phrase('Diagram: ', options.wording) + alt), options);
   return [...caption, [], ...indentLines(drawing, '  ')];
 }
 
-function typesetList({ items, first, loose }: Extract<Block, { kind: 'list' }>, setting: Setting) {
-  const marks = items.map((item, index) => markOf(item, index, first, setting));
-  const widest = Math.max(...marks.map((mark) => mark.length));
+function typesetList(
+  { items, first, loose }: Extract<Block, { kind: 'list' }>,
+  options: TypesetOptions,
+) {
+  const markers = items.map((item, index) => getListMarker(item, index, first, options));
+  const widest = Math.max(...markers.map((marker) => marker.length));
   return items.flatMap((item, index): Line[] => {
-    const mark = first === null ? marks[index]! : marks[index]!.padStart(widest);
-    const air = setting.printed ? loose : isLong(item) || isLong(items[index - 1]);
-    const lines = itemLines(item, narrowSetting(setting, mark.length + 1));
-    return [...(index > 0 && air ? [[]] : []), ...indentLines(lines, line(`${mark} `, 'accent'))];
+    const marker = first === null ? markers[index]! : markers[index]!.padStart(widest);
+    const isSpaced = options.printed
+      ? loose
+      : hasMultipleParagraphs(item) || hasMultipleParagraphs(items[index - 1]);
+    const lines = itemLines(item, reduceWidth(options, marker.length + 1));
+    return [
+      ...(index > 0 && isSpaced ? [[]] : []),
+      ...indentLines(lines, line(`${marker} `, 'accent')),
+    ];
   });
 }
 
-/** An item of several paragraphs has air around it. */
-function isLong(item: Item | undefined): boolean {
+/** Returns whether an item has several paragraphs, in which case it gets blank lines around it. */
+function hasMultipleParagraphs(item: ListItem | undefined): boolean {
   return (item?.blocks.filter((block) => block.kind !== 'list').length ?? 0) > 1;
 }
 
-function markOf(item: Item, index: number, first: number | null, setting: Setting): string {
-  const { bullet, box } = signsOf(setting);
-  if (item.done !== undefined) return `${box}${item.done ? '[x]' : '[ ]'}`;
+function getListMarker(
+  item: ListItem,
+  index: number,
+  first: number | null,
+  options: TypesetOptions,
+): string {
+  const { bullet, checkboxPrefix } = getGlyphs(options);
+  if (item.done !== undefined) return `${checkboxPrefix}${item.done ? '[x]' : '[ ]'}`;
   return first === null ? bullet : `${first + index}.`;
 }
 
-/** A list inside an item follows its sentence without an empty line. */
-function itemLines(item: Item, setting: Setting): Line[] {
+/** Lays out a list item. A nested list follows its parent's text without a blank line. */
+function itemLines(item: ListItem, options: TypesetOptions): Line[] {
   return item.blocks.flatMap((block, index) => [
     ...(index > 0 && block.kind !== 'list' ? [[]] : []),
-    ...typeset(block, setting),
+    ...typeset(block, options),
   ]);
 }
 
-function typesetCallout(blocks: readonly Block[], tone: Tone, setting: Setting): Line[] {
-  const lines = typesetAll(blocks, narrowSetting(setting, 2));
+function typesetCallout(blocks: readonly Block[], tone: Tone, options: TypesetOptions): Line[] {
+  const lines = typesetAll(blocks, reduceWidth(options, 2));
   return addBar(
-    [line(phrase(toneWords[tone], setting.wording), tone, 'strong'), ...lines],
-    [span(signsOf(setting).callout, tone)],
+    [line(phrase(toneLabels[tone], options.wording), tone, 'strong'), ...lines],
+    [span(getGlyphs(options).callout, tone)],
   );
 }
 
@@ -123,27 +140,27 @@ function addBar(lines: readonly Line[], bar: Line): Line[] {
   return lines.map((text) => [...bar, ...text]);
 }
 
-/** On a screen something to press, not to read. */
-function typesetSimulation(id: string, title: string, setting: Setting): Line[] {
-  const { width, spoken, printed } = setting;
-  if (printed) return typesetText([span('Simulation: '), span(commandFor(id), 'code')], setting);
+/** Draws a simulation as a button on screen, or as the command that runs it in print. */
+function typesetSimulation(id: string, title: string, options: TypesetOptions): Line[] {
+  const { width, spoken, printed } = options;
+  if (printed)
+    return typesetText([span('Simulation: '), span(getSimulationCommand(id), 'code')], options);
   const text = [span('Simulation: ', 'accent'), span(title, 'strong'), span('   ')];
-  const how = [span('press ', 'muted'), span('p', 'key')];
-  if (spoken) return typesetText([...text, ...how], setting);
+  const keyHint = [span('press ', 'muted'), span('p', 'key')];
+  if (spoken) return typesetText([...text, ...keyHint], options);
   const rule = (left: string, right: string) =>
     line(`${left}${'─'.repeat(width - 2)}${right}`, 'border');
-  const inner = fillLine([span('▶ ', 'accent'), ...text, ...how], width - 4);
+  const inner = fillLine([span('▶ ', 'accent'), ...text, ...keyHint], width - 4);
   const middle = [span('│ ', 'border'), ...inner, span(' │', 'border')];
   return [rule('╭', '╮'), middle, rule('╰', '╯')].map((row) => pickable(row, 'simulation', id));
 }
 
-/** What plays it in a shell. */
-function commandFor(id: string): string {
+function getSimulationCommand(id: string): string {
   return id === storyId ? 'npx course story' : `npx course simulate ${id}`;
 }
 
-/** Across a screen; a short one is enough in print. */
-function typesetRule(setting: Setting): Line {
-  const width = setting.printed ? Math.min(setting.width, 20) : setting.width;
-  return line(signsOf(setting).rule.repeat(width), 'border');
+/** Draws a horizontal rule: full width on screen, and short in print. */
+function typesetRule(options: TypesetOptions): Line {
+  const width = options.printed ? Math.min(options.width, 20) : options.width;
+  return line(getGlyphs(options).rule.repeat(width), 'border');
 }

@@ -1,8 +1,8 @@
 // The typesetter for pages. That for terminals is content/typeset/typeset.ts, and both take the same blocks.
 
 import stringWidth from 'string-width';
-import type { Block, Item, TryStep } from '../../content/index.ts';
-import { highlight, phrase, showLate, toneWords } from '../../content/index.ts';
+import type { Block, ListItem, TryStep } from '../../content/index.ts';
+import { deferBackgroundOutput, highlight, phrase, toneLabels } from '../../content/index.ts';
 import { getSimulationTitle } from '../../grader/index.ts';
 import { type Line, Markup, markup, plainText } from '../../text/index.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
@@ -25,7 +25,7 @@ export function typeset(block: Block, setting: Setting): Markup {
     case 'diagram':
       return markup`<pre class="diagram" tabindex="0" role="img" aria-label="${block.alt}">\n${alignSigns(block.text)}</pre>`;
     case 'callout':
-      return markup`<div class="callout ${block.tone}" role="note"><strong>${phrase(toneWords[block.tone], setting.wording)}</strong>${typesetAll(block.blocks, setting)}</div>`;
+      return markup`<div class="callout ${block.tone}" role="note"><strong>${phrase(toneLabels[block.tone], setting.wording)}</strong>${typesetAll(block.blocks, setting)}</div>`;
     case 'quote':
       return markup`<blockquote>${typesetAll(block.blocks, setting)}</blockquote>`;
     case 'simulation':
@@ -79,7 +79,7 @@ function withInstallLink(key: string, { words, link }: Setting): Markup {
 }
 
 function typesetTry(steps: readonly TryStep[], setting: Setting): Markup {
-  const rows = showLate(steps).map(
+  const rows = deferBackgroundOutput(steps).map(
     ({ command, shows }) =>
       markup`<code class="command">${command}</code>${shows.length > 0 && markup`<samp>${shows.join('\n')}</samp>`}`,
   );
@@ -109,7 +109,7 @@ function typesetList({ first, items }: Of<'list'>, setting: Setting): Markup {
   return first === null ? markup`<ul>${rows}</ul>` : markup`<ol start="${first}">${rows}</ol>`;
 }
 
-function typesetItem({ blocks, done }: Item, setting: Setting): Markup {
+function typesetItem({ blocks, done }: ListItem, setting: Setting): Markup {
   const box = done !== undefined && markup` class="${done ? 'checked' : 'unchecked'}"`;
   return markup`<li${box}>${typesetAll(blocks, setting)}</li>`;
 }

@@ -1,4 +1,4 @@
-import type { Setting } from '../../../content/index.ts';
+import type { TypesetOptions } from '../../../content/index.ts';
 import type { StatsByExercise } from '../../built/built.ts';
 import type {
   ClusterView,
@@ -63,7 +63,7 @@ export type Action =
   | { readonly type: 'solution-read'; readonly exercise: string; readonly text: string }
   | { readonly type: 'trace-made'; readonly exercise: string; readonly trace: TestTrace }
   | { readonly type: 'progress-changed'; readonly progress: Progress }
-  | { readonly type: 'highlighter-loaded'; readonly highlight: Setting['highlight'] }
+  | { readonly type: 'highlighter-loaded'; readonly highlight: TypesetOptions['highlight'] }
   | { readonly type: 'simulation-ready'; readonly runId: number; readonly info: SimulationInfo }
   /** All moments of a newly started run. */
   | {

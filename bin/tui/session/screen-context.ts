@@ -1,5 +1,5 @@
 import { storyId } from '../../../cluster/index.ts';
-import type { Setting } from '../../../content/index.ts';
+import type { TypesetOptions } from '../../../content/index.ts';
 import { warmUp } from '../../../content/index.ts';
 import { getExerciseSteps } from '../../../grader/index.ts';
 import type { VerdictOf } from '../../../learner/index.ts';
@@ -81,7 +81,7 @@ export interface ScreenContext {
   /** Whether the embedded editor has focus, so that keys would be typed into the file. */
   readonly isTyping?: boolean;
   /** The syntax highlighter, once it has loaded. */
-  readonly highlight: Setting['highlight'];
+  readonly highlight: TypesetOptions['highlight'];
   /** Whether inline code keeps its backticks, because no color sets it apart. */
   readonly ticks: boolean;
   /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */

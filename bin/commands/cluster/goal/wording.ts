@@ -1,5 +1,5 @@
 import type { Goal } from '../../../../cluster/index.ts';
-import { parseMarkdown, printedSetting, typesetAll } from '../../../../content/index.ts';
+import { createPrintOptions, parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { makeVisible, printLines } from '../../../../text/index.ts';
 import { getPageStyle } from '../../../terminal.ts';
 
@@ -110,5 +110,5 @@ export function formatShellBlock(commands: string): string {
 
 export function renderMarkdown(markdown: string): string {
   const style = getPageStyle();
-  return printLines(typesetAll(parseMarkdown(markdown), printedSetting(style)), style);
+  return printLines(typesetAll(parseMarkdown(markdown), createPrintOptions(style)), style);
 }

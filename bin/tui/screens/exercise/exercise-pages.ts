@@ -1,5 +1,5 @@
 import type { Block } from '../../../../content/index.ts';
-import { parseMarkdown, typeset, withNotice } from '../../../../content/index.ts';
+import { parseMarkdown, typeset, withTranslationNotice } from '../../../../content/index.ts';
 import { getExerciseSteps, parseRules, translateRules } from '../../../../grader/index.ts';
 import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
 import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
@@ -47,7 +47,7 @@ function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
     text,
     lookUpExercise(context.outline, id)?.title,
   ).map((part) => part.map((block) => typeset(block, setting))) as [Line[][], Line[][]];
-  const blocks = [withNotice(separatePieces([...head, first]), setting), ...rest];
+  const blocks = [withTranslationNotice(separatePieces([...head, first]), setting), ...rest];
   typesetBriefs.set(text, { key, blocks });
   return pageOf(blocks, height);
 }

@@ -1,5 +1,5 @@
 import type { Wording } from '../../../../content/index.ts';
-import { parseMarkdown, typesetAll, withNotice } from '../../../../content/index.ts';
+import { parseMarkdown, typesetAll, withTranslationNotice } from '../../../../content/index.ts';
 import type { Meaning } from '../../../../text/index.ts';
 import {
   clickable,
@@ -69,7 +69,7 @@ function hintBlocks(
   const footer =
     remaining > 0 ? `${remaining} more. Press h for the next hint.` : 'That was the last hint.';
   const [first = [], ...others] = shown;
-  return [withNotice(first, setting), ...others, [line(footer, 'muted')]];
+  return [withTranslationNotice(first, setting), ...others, [line(footer, 'muted')]];
 }
 
 function guideBlocks(
@@ -82,7 +82,7 @@ function guideBlocks(
   const setting = { ...context, width: Math.min(width, 84), wording };
   const typeset = (markdown: string) => typesetAll(parseMarkdown(markdown), setting);
   return [
-    withNotice(typeset(text), setting),
+    withTranslationNotice(typeset(text), setting),
     ...(context.noShell ? [] : [wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width)]),
     isAnswerShown
       ? typeset(answer)

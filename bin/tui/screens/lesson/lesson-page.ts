@@ -1,4 +1,4 @@
-import type { Block, Setting } from '../../../../content/index.ts';
+import type { Block, TypesetOptions } from '../../../../content/index.ts';
 import {
   lessonBlocks,
   moreTitle,
@@ -174,7 +174,7 @@ function withSimulationTitle(
 /** Caches each block's lines until the width changes or the highlighter loads. */
 const typesetBlocks = new WeakMap<Block, { key: string; lines: Line[] }>();
 
-function typesetCached(block: Block, setting: Setting): Line[] {
+function typesetCached(block: Block, setting: TypesetOptions): Line[] {
   const key = `${setting.width} ${setting.commandWidth} ${setting.wording?.language} ${setting.highlight ? 'colored' : ''}`;
   const cached = typesetBlocks.get(block);
   if (cached?.key === key) return cached.lines;
