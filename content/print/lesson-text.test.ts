@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readGlossary } from '../glossary.ts';
 import { readLessonHeads } from '../lesson-heads.ts';
 import { readLesson } from '../lessons.ts';
-import { kitchenSinkGlossary, kitchenSinkLesson } from '../testing/everything.ts';
+import { kitchenSinkGlossary, kitchenSinkLesson } from '../testing/kitchen-sink-lesson.ts';
 import { createLesson, createLessonFolder } from '../testing/lesson-folder.ts';
 import { lessonText } from './lesson-text.ts';
 import { answerText, questionText, quizAnswersText, quizText } from './quiz-text.ts';

@@ -1,10 +1,10 @@
 import { type Line, line, type PageStyle, printLines, separatePieces } from '../../text/index.ts';
 import { type Lesson, type LessonBlock, type Question, questionsOf } from '../lesson.ts';
 import { lessonBlocks } from '../typeset/lesson-blocks.ts';
-import { withTranslationNotice } from '../typeset/notice.ts';
 import { inlineMarkdown, parseMarkdown } from '../typeset/parse.ts';
-import { createPrintOptions, type TypesetOptions } from '../typeset/setting.ts';
+import { withTranslationNotice } from '../typeset/translation-notice.ts';
 import { typeset, typesetAll, typesetWithMarker } from '../typeset/typeset.ts';
+import { createPrintOptions, type TypesetOptions } from '../typeset/typeset-options.ts';
 import { typesetText } from '../typeset/typeset-text.ts';
 import { phrase } from '../wording.ts';
 import { questionLines } from './quiz-text.ts';

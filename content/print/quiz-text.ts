@@ -6,10 +6,14 @@ import {
   separatePieces,
 } from '../../text/index.ts';
 import { type Lesson, type Question, questionsOf } from '../lesson.ts';
-import { withTranslationNotice } from '../typeset/notice.ts';
 import { parseMarkdown } from '../typeset/parse.ts';
-import { createPrintOptions, reduceWidth, type TypesetOptions } from '../typeset/setting.ts';
+import { withTranslationNotice } from '../typeset/translation-notice.ts';
 import { typesetWithMarker } from '../typeset/typeset.ts';
+import {
+  createPrintOptions,
+  reduceWidth,
+  type TypesetOptions,
+} from '../typeset/typeset-options.ts';
 
 /** All questions of a lesson as text, without their answers; empty when it has none. */
 export function quizText(lesson: Lesson, style: PageStyle): string {

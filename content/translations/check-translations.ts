@@ -4,9 +4,9 @@ import { AuthorError, listLanguages } from '../../exercises/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { type Glossary, readGlossary } from '../glossary.ts';
 import { readWording } from '../read-wording.ts';
-import { compareSegments } from './compare-pieces.ts';
+import { compareSegments } from './compare-segments.ts';
 import { findTranslations, type Translation } from './find-translations.ts';
-import { SegmentReader } from './read-pieces.ts';
+import { SegmentReader } from './read-segments.ts';
 import { checkStamp } from './stamp.ts';
 
 /** All that is wrong with the translations in a folder of the course in `root`, in every language. */

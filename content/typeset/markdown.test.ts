@@ -4,8 +4,8 @@ import { expectGolden } from '../../bin/tui/testing/golden.ts';
 import { lineWidth, plainText } from '../../text/line.ts';
 import { highlight } from './highlight.ts';
 import { parseMarkdown } from './parse.ts';
-import type { TypesetOptions } from './setting.ts';
 import { typesetAll } from './typeset.ts';
+import type { TypesetOptions } from './typeset-options.ts';
 
 const folder = import.meta.dirname;
 const sample = readFileSync(`${folder}/golden/sample.md`, 'utf8');

@@ -1,5 +1,5 @@
 import { type Line, line, lineWidth, span, wrapLine } from '../../text/index.ts';
-import { getGlyphs, type TypesetOptions } from './setting.ts';
+import { getGlyphs, type TypesetOptions } from './typeset-options.ts';
 
 const continuationMarker = span('↪ ', 'muted');
 

@@ -1,7 +1,7 @@
 import { sum } from '../../platform/index.ts';
 import { fillLine, type Line, line, lineWidth, meaning, span, wrapLine } from '../../text/index.ts';
 import type { Align, Block } from './block.ts';
-import { getGlyphs, type TypesetOptions } from './setting.ts';
+import { getGlyphs, type TypesetOptions } from './typeset-options.ts';
 import { addPlainTextMarkup } from './typeset-text.ts';
 
 type Table = Extract<Block, { kind: 'table' }>;

@@ -1,5 +1,5 @@
 import { type Line, span, wrapLine } from '../../text/index.ts';
-import type { TypesetOptions } from './setting.ts';
+import type { TypesetOptions } from './typeset-options.ts';
 
 /** Wraps a paragraph. URLs are never broken in printed output, so they can be copied. */
 export function typesetText(text: Line, options: TypesetOptions): Line[] {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainText } from '../../text/line.ts';
-import type { TypesetOptions } from './setting.ts';
+import type { TypesetOptions } from './typeset-options.ts';
 import { typesetTry } from './typeset-try.ts';
 
 /** Renders the steps, checks the caption and returns the rows below it. */

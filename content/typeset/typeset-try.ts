@@ -2,8 +2,8 @@ import { type Line, plainText, span } from '../../text/index.ts';
 import type { TryStep } from '../lesson.ts';
 import { phrase } from '../wording.ts';
 import { breakCommand } from './break-command.ts';
-import type { TypesetOptions } from './setting.ts';
 import { typesetCode } from './typeset-code.ts';
+import type { TypesetOptions } from './typeset-options.ts';
 import { typesetText } from './typeset-text.ts';
 
 /**

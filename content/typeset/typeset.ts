@@ -15,8 +15,8 @@ import {
 import { phrase } from '../wording.ts';
 import type { Block, ListItem, Tone } from './block.ts';
 import { toneLabels } from './block.ts';
-import { getGlyphs, reduceWidth, type TypesetOptions } from './setting.ts';
 import { typesetCode } from './typeset-code.ts';
+import { getGlyphs, reduceWidth, type TypesetOptions } from './typeset-options.ts';
 import { typesetTable } from './typeset-table.ts';
 import { typesetText } from './typeset-text.ts';
 import { appendInstallNote, typesetTry } from './typeset-try.ts';

@@ -1,5 +1,5 @@
 import { type Line, line } from '../../text/index.ts';
-import type { TypesetOptions } from './setting.ts';
+import type { TypesetOptions } from './typeset-options.ts';
 import { typesetText } from './typeset-text.ts';
 
 /** Prepends the notice that a model translated the text, if the text is a translation. */

@@ -3,7 +3,7 @@ import { diffArrays } from 'diff';
 import { AuthorError } from '../../exercises/index.ts';
 import { listNames } from '../../text/words.ts';
 import type { Translation } from './find-translations.ts';
-import type { Segment } from './read-pieces.ts';
+import type { Segment } from './read-segments.ts';
 
 type Segments = readonly Segment[];
 type Pair = readonly [english?: Segment, localized?: Segment];

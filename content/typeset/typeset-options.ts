@@ -1,6 +1,6 @@
 import type { Line, PageStyle } from '../../text/index.ts';
 import type { Wording } from '../wording.ts';
-import { printGlyphs, screenGlyphs } from './signs.ts';
+import { printGlyphs, screenGlyphs } from './glyphs.ts';
 
 /** Controls how Markdown blocks are laid out for a terminal. */
 export interface TypesetOptions {
