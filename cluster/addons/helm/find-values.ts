@@ -23,7 +23,7 @@ export async function findValues(
   const tables = files.map(readValues);
   const isNew =
     tables.some((table) => Object.keys(table).length > 0) || settings.some(({ text }) => text);
-  const values = await api.ask({
+  const values = await api.callExercise({
     about: 'values',
     chart: plainChart(chart),
     settings,

@@ -30,7 +30,7 @@ let api: ClusterApi;
 beforeEach(async () => {
   const village = new Village(parts);
   await village.pass(2);
-  connection = { ask: (request) => village.ask(request as GoalRequest) };
+  connection = { request: (request) => village.ask(request as GoalRequest) };
   api = new ClusterApi(connection);
 });
 

@@ -48,7 +48,7 @@ export async function installChart(
   const { namespace, name = chart.name, resetValues, dryRun } = request;
   validateReleaseName(name);
   const api = new ClusterApi(connection);
-  const kinds = await KnownKinds.ask(api);
+  const kinds = await KnownKinds.discover(api);
   const store = new ReleaseStore(api, namespace);
   const before = await store.list(name);
   const revision = (before[0]?.version ?? 0) + 1;
@@ -91,7 +91,7 @@ async function bring(
   record: (problem?: string) => Promise<void>,
 ): Promise<void> {
   await checkNamespace(api, namespace);
-  const plan = await api.ask({
+  const plan = await api.callExercise({
     about: 'upgrade',
     installed: listInstalledObjects(before, kinds),
     wanted: objects.map(({ object }) => withDefaultNamespace(object, kinds, namespace)),

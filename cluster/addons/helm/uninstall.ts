@@ -21,9 +21,9 @@ export async function uninstallRelease(
       `There is no release "${name}" in the "${namespace}" namespace.`,
       'To list all releases, run: npx course cluster get secrets -A -l owner=helm',
     );
-  const kinds = await KnownKinds.ask(api);
+  const kinds = await KnownKinds.discover(api);
   const installed = listInstalledObjects(revisions, kinds);
-  const plan = await api.ask({ about: 'upgrade', installed, wanted: [] });
+  const plan = await api.callExercise({ about: 'upgrade', installed, wanted: [] });
   const executor = new PlanExecutor(api, kinds, release);
   // Delete in reverse order of creation.
   await executor.execute({ ...plan, deleted: plan.deleted.toReversed() });

@@ -6,7 +6,7 @@ import { HelmError } from '../helm-error.ts';
 
 /** Sends requests to a cluster as its admin. */
 export interface ClusterConnection {
-  ask(request: NewRequest): Promise<CoreResponse>;
+  request(request: NewRequest): Promise<CoreResponse>;
 }
 
 /** A request to the apiserver. */
@@ -40,7 +40,7 @@ export class ClusterApi {
     const { method, url, body, type = 'json', accept = 'application/json' } = request;
     const headers = { accept: [accept], 'content-type': [`application/${type}`] };
     const text = body ? Buffer.from(JSON.stringify(body)).toString('latin1') : '';
-    const response = await this.#connection.ask({ web: { method, url, headers, body: text } });
+    const response = await this.#connection.request({ web: { method, url, headers, body: text } });
     if (!('web' in response)) throw toHelmError(response);
     const { status } = response.web;
     if (status === 404 && method !== 'POST') return undefined;
@@ -53,8 +53,8 @@ export class ClusterApi {
   }
 
   /** Calls the cluster's implementation of the addons/helm-values exercise. */
-  async ask<Q extends HelmRequest>(query: Q): Promise<HelmResponses[Q['about']]> {
-    const response = await this.#connection.ask({ question: { to: 'helm', about: query } });
+  async callExercise<Q extends HelmRequest>(query: Q): Promise<HelmResponses[Q['about']]> {
+    const response = await this.#connection.request({ question: { to: 'helm', about: query } });
     if ('told' in response) return response.told as HelmResponses[Q['about']];
     throw toHelmError(response);
   }

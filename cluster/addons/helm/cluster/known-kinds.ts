@@ -38,7 +38,7 @@ export class KnownKinds {
     this.names = new Set([...kinds.keys()].flatMap((name) => [name, versionOf(name)]));
   }
 
-  static async ask(api: ClusterApi): Promise<KnownKinds> {
+  static async discover(api: ClusterApi): Promise<KnownKinds> {
     const fetchGroups = (url: string) =>
       api.request<APIGroupDiscoveryList>({ method: 'GET', url, accept });
     const lists = await Promise.all([fetchGroups('/api'), fetchGroups('/apis')]);
