@@ -41,7 +41,7 @@ import type { Similarities } from './similarity/find-similarities.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
 import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
-import type { ClassDemand } from './workers/refusal.ts';
+import type { ClassRequirements } from './workers/refusal.ts';
 
 /** How a class is graded. */
 export interface GradeClassOptions {
@@ -272,7 +272,7 @@ export class CourseClass extends OpenedClass {
 
   /** Other computers look at it before they take part. */
   private async tellDemand(sandbox: SandboxPolicy): Promise<void> {
-    const demand: ClassDemand = { course: courseVersion, sandbox };
+    const demand: ClassRequirements = { course: courseVersion, sandbox };
     await this.store.data.setMetadata('demand', JSON.stringify(demand));
   }
 

@@ -1,8 +1,8 @@
-// The only door of the live cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
+// The live cluster's public API, for `bin`. Heavy modules are imported on first use.
 import type { Scene } from '#scene';
 import type { AuthorError, Exercise } from '../exercises/index.ts';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
-import type { Installed, InstallRequest } from './addons/helm/install.ts';
+import type { InstallRequest, InstallResult } from './addons/helm/install.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
 import type { ObjectOutcome } from './addons/helm/releases/plan-executor.ts';
 import type { LineReader, LineWish } from './addons/log-collector/line-reader.ts';
@@ -58,7 +58,7 @@ export { getStoryOwner, storyId } from './story/story-owner.ts';
 export type {
   AreaReport,
   DiagnosisReport,
-  Installed,
+  InstallResult,
   LiveCluster,
   ObjectOutcome,
   PodReport,
@@ -69,27 +69,39 @@ export type {
   ThrowawayCluster,
 };
 
-/** The cluster of a workspace; undefined when it does not run. Throws MachineFault when no command reaches it. */
+/**
+ * Returns a workspace's cluster, or undefined if it isn't running. Throws MachineFault if it's
+ * unreachable.
+ */
 export async function findCluster(workspace: string): Promise<RunningCluster | undefined> {
   return (await import('./daemon/running-cluster.ts')).findCluster(workspace);
 }
 
-/** Stops the cluster of a workspace, wherever it runs. Gives false if it does not run. */
+/** Stops a workspace's cluster, wherever it's running. Returns false if it isn't running. */
 export async function stopCluster(workspace: string): Promise<boolean> {
   return (await import('./daemon/stop-cluster.ts')).stopCluster(workspace);
 }
 
-/** Deletes all that the cluster of a workspace has left on disk. It must not run. Its kubeconfigs stay, and lead nowhere. */
+/**
+ * Deletes everything that a workspace's stopped cluster left on disk, except its kubeconfigs, which
+ * no longer work.
+ */
 export async function deleteCluster(workspace: string): Promise<void> {
   return (await import('./daemon/delete-cluster.ts')).deleteCluster(workspace);
 }
 
-/** The same, followed by a screen. */
+/**
+ * Connects to a workspace's cluster for live updates in the UI. Returns undefined if it isn't
+ * running.
+ */
 export async function connectCluster(workspace: string): Promise<LiveCluster | undefined> {
   return (await import('./daemon/control/connect-cluster.ts')).connectCluster(workspace);
 }
 
-/** Starts the cluster of a workspace in the background, unless it runs. Resolves when it answers. */
+/**
+ * Starts a workspace's cluster in the background unless it's already running. Resolves once it
+ * responds.
+ */
 export async function startCluster(request: StartClusterOptions): Promise<StartedCluster> {
   demandUnix();
   return (await import('./daemon/start-cluster.ts')).startInBackground(request);
@@ -97,55 +109,76 @@ export async function startCluster(request: StartClusterOptions): Promise<Starte
 
 export { demandUnix };
 
-/** The cluster in which a workspace plays the goals that break the control plane, whether there is one now or not. */
-export async function throwawayOf(workspace: string): Promise<ThrowawayCluster> {
+/**
+ * Returns a handle to the temporary cluster for goals that break the control plane, whether or not
+ * it exists yet.
+ */
+export async function getThrowawayCluster(workspace: string): Promise<ThrowawayCluster> {
   return new (await import('./daemon/throwaway-cluster.ts')).ThrowawayCluster(workspace);
 }
 
-/** What a file of `etcdctl snapshot save` holds; undefined if it is no whole one. */
+/**
+ * Parses a file from `etcdctl snapshot save`. Returns undefined if it isn't a complete snapshot.
+ */
 export async function readSnapshotFile(file: Buffer): Promise<SnapshotContents | undefined> {
   return (await import('./servers/etcd/snapshot/read-snapshot-file.ts')).readSnapshotFile(file);
 }
 
-/** Stops the cluster of a workspace, and starts it with these parts from a snapshot. */
+/**
+ * Stops a workspace's cluster and restarts it from a snapshot, using the learner's files for
+ * `learnerParts`.
+ */
 export async function restoreCluster(
   workspace: string,
-  own: readonly string[],
+  learnerParts: readonly string[],
   contents: SnapshotContents,
 ): Promise<void> {
-  return (await import('./daemon/restore-cluster.ts')).restoreCluster(workspace, own, contents);
+  return (await import('./daemon/restore-cluster.ts')).restoreCluster(
+    workspace,
+    learnerParts,
+    contents,
+  );
 }
 
-/** Starts a real kube-apiserver on the etcd of a workspace's cluster. Resolves when it is ready. Throws MachineFault. */
+/**
+ * Starts a real kube-apiserver on the etcd of a workspace's cluster. Resolves once it's ready.
+ * Throws MachineFault.
+ */
 export async function startRealApiserver(
   workspace: string,
   cluster: RunningCluster,
-  program: string,
+  binary: string,
 ): Promise<RealApiserver> {
   const { startRealApiserver } = await import('./real-apiserver/start-real-apiserver.ts');
-  return startRealApiserver(workspace, cluster, program);
+  return startRealApiserver(workspace, cluster, binary);
 }
 
-/** Starts a Pod without a cluster, to see how Pods fare on this computer. */
+/** Starts a Pod without a cluster to check how well Pods work on this machine. */
 export async function examinePods(): Promise<PodReport> {
   return (await import('./daemon/examine-pods.ts')).examinePods();
 }
 
-/** Finds lines that containers of a workspace's cluster have printed, also when it does not run. Throws SelectorSyntaxError. */
-export async function findCollectedLines(workspace: string, wish: LineWish): Promise<LineReader> {
+/**
+ * Returns a reader for the collected container logs of a workspace's cluster, even if it isn't
+ * running. Throws SelectorSyntaxError.
+ */
+export async function findCollectedLines(workspace: string, query: LineWish): Promise<LineReader> {
   const { LineReader } = await import('./addons/log-collector/line-reader.ts');
-  return new LineReader(workspace, wish);
+  return new LineReader(workspace, query);
 }
 
-/** Installs a chart on a cluster, or upgrades its release. Rejects with an error that has a `fix` if the chart or its values are wrong. */
+/**
+ * Installs a Helm chart or upgrades its release. If the chart or its values are invalid, rejects
+ * with an error that has a `fix`.
+ */
 export async function installChart(
   cluster: ClusterConnection,
   request: InstallRequest,
-): Promise<Installed> {
+): Promise<InstallResult> {
   return (await import('./addons/helm/install.ts')).installChart(cluster, request);
 }
 
-/** Deletes a release with its objects. Rejects in the same way. */
+/** Deletes a Helm release and its objects. Rejects like `installChart`. */
 export async function uninstallRelease(
   cluster: ClusterConnection,
   release: ReleaseName,
@@ -153,7 +186,7 @@ export async function uninstallRelease(
   return (await import('./addons/helm/uninstall.ts')).uninstallRelease(cluster, release);
 }
 
-/** Sets a goal up from the start, in a namespace of its own. What an earlier goal has left is removed. */
+/** Sets up a goal from scratch in its own namespace, removing anything left by an earlier goal. */
 export async function setUpGoal(
   goal: Goal,
   rules: GoalRules,
@@ -164,18 +197,21 @@ export async function setUpGoal(
   return setUpGoal(goal, rules, connection, signal);
 }
 
-/** Whether Pods get their own network and files on this computer. */
+/** Checks whether Pods get their own network and file system on this machine. */
 export async function canIsolatePods(): Promise<boolean> {
   return (await import('./runtime/isolation/find-isolation.ts')).findIsolation().isAvailable;
 }
 
-/** Removes all that goals have made, also after a set-up that was cut off. If there is a throwaway cluster, only that goes. */
+/**
+ * Removes everything that goals created, even after an interrupted setup. If there's a throwaway
+ * cluster, removes only that.
+ */
 export async function clearGoals(connection: GoalConnection): Promise<void> {
   if (await connection.throwaway?.remove()) return;
   return (await import('./goals/engine/clear-goals.ts')).clearGoals(connection);
 }
 
-/** The cluster as the goal of this name sees it. */
+/** Returns the named goal's view of the cluster. */
 export async function openGoalCluster(
   name: string,
   connection: GoalConnection,
@@ -184,21 +220,30 @@ export async function openGoalCluster(
   return new GoalCluster(name, connection);
 }
 
-/** Runs the scheduler in a real cluster, until the signal. Gives the problem that has ended it before. */
+/**
+ * Runs the scheduler against a real cluster until the signal aborts. Returns the problem if it
+ * stopped earlier.
+ */
 export async function joinCluster(request: JoinRequest): Promise<JoinProblem | undefined> {
   return (await import('./join/join.ts')).join(request);
 }
 
-/** Plays a scene in a live cluster. Gives its end, or rejects with what has stopped it. */
+/**
+ * Plays a scene on a live cluster. Resolves with its ending, or rejects with the error that stopped
+ * it.
+ */
 export async function playLive(
   scene: Scene,
-  place: LiveWorkspace,
-  audience: SceneListener,
+  workspace: LiveWorkspace,
+  listener: SceneListener,
 ): Promise<SceneEnd> {
-  return (await import('./scenes/play-live.ts')).playLive(scene, place, audience);
+  return (await import('./scenes/play-live.ts')).playLive(scene, workspace, listener);
 }
 
-/** Plays a scene on a simulated cluster, with the files of the workspace `root` as they are. Gives all events. */
+/**
+ * Plays a scene on a simulated cluster with the current files of the workspace at `root`, and
+ * returns all events.
+ */
 export async function playUnfinished(
   scene: Scene,
   root: string,
@@ -208,44 +253,57 @@ export async function playUnfinished(
   return (await import('./scenes/rehearse-scene.ts')).playUnfinished(scene, root, signal, onEvent);
 }
 
-/** Plays the scene of an exercise on a simulated cluster, and says what is wrong with it. */
-export async function checkSceneOf(exercise: Exercise): Promise<AuthorError[]> {
+/** Plays an exercise's scene on a simulated cluster and returns its authoring errors. */
+export async function checkExerciseScene(exercise: Exercise): Promise<AuthorError[]> {
   return (await import('./scenes/check-scene.ts')).checkExerciseScene(exercise);
 }
 
-/** The same for the finale, which must show each exercise of the core path that is a part of the cluster. */
+/**
+ * Checks the finale scene, which must show every core-path exercise that's a part of the cluster.
+ */
 export async function checkFinale(catalog: readonly Exercise[]): Promise<AuthorError[]> {
   return (await import('./scenes/check-scene.ts')).checkFinale(catalog);
 }
 
-/** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */
+/**
+ * Starts a cluster from the learner's files and reference solutions, and tests it as a client
+ * would. Returns undefined if it works.
+ */
 export async function diagnoseParts(
   request: DiagnosisOptions,
 ): Promise<DiagnosisReport | undefined> {
   return (await import('./diagnosis/diagnose-parts.ts')).diagnoseParts(request);
 }
 
-/** What a tour looks at: each check, and the part that is to blame most of the time if it fails. */
+/** Lists the diagnosis checks, each with the part that's usually at fault when it fails. */
 export async function listDiagnosisChecks(): Promise<
   readonly Pick<DiagnosisCheck, 'name' | 'suspect'>[]
 > {
   return (await import('./diagnosis/diagnosis.ts')).diagnosisChecks;
 }
 
-/** Starts a new cluster beside a workspace's own, with its files of these exercises. */
+/**
+ * Starts a second cluster next to the workspace's own, using the learner's files for
+ * `learnerParts`.
+ */
 export async function startFreshCluster(
   workspace: string,
-  own: readonly string[],
+  learnerParts: readonly string[],
 ): Promise<FreshCluster> {
-  return (await import('./conformance/fresh-cluster.ts')).startFreshCluster(workspace, own);
+  return (await import('./conformance/fresh-cluster.ts')).startFreshCluster(
+    workspace,
+    learnerParts,
+  );
 }
 
-/** Tries what the official conformance tests of Kubernetes ask for on the running cluster of a workspace. */
+/**
+ * Runs checks modeled on the Kubernetes conformance tests against a workspace's running cluster.
+ */
 export async function checkCluster(request: CheckRequest): Promise<AreaReport[]> {
   return (await import('./conformance/check-cluster.ts')).checkCluster(request);
 }
 
-/** The areas of the official tests: `sig-node`. */
+/** Lists the areas of the conformance tests, such as `sig-node`. */
 export async function listConformanceAreas(): Promise<readonly string[]> {
   return (await import('./conformance/areas.ts')).conformanceAreas.map(({ name }) => name);
 }

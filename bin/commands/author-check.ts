@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { checkFinale, checkSceneOf } from '../../cluster/index.ts';
+import { checkExerciseScene, checkFinale } from '../../cluster/index.ts';
 import type { Lesson } from '../../content/index.ts';
 import {
   checkTranslations,
@@ -78,7 +78,7 @@ export async function authorCheck(
     const options = { record, mutants, grader };
     const findings = await checkExercise(exercise, options).finally(() => idleGraders.push(grader));
     const translationFindings = withLessons ? [] : checkTranslations(courseRoot, exercise.dir);
-    return [...translationFindings, ...findings, ...(await checkSceneOf(exercise))];
+    return [...translationFindings, ...findings, ...(await checkExerciseScene(exercise))];
   });
   for (const [index, findings] of checks.entries()) report(selected[index]!.id, await findings);
   if (ids.length === 0) report('finale', await checkFinale(catalog));

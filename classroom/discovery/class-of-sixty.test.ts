@@ -13,7 +13,12 @@ import { createNameClues } from '../matching/find-learner.ts';
 import { matchLearners } from '../matching/match-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { Files } from '../testing/made-archives.ts';
-import { type DownloadShape, handedIn, type Person, shapes } from '../testing/made-downloads.ts';
+import {
+  type DownloadPlatform,
+  downloadWriters,
+  type Person,
+  submittedAt,
+} from '../testing/made-downloads.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
 import { discoverSubmissions } from './discover-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
@@ -102,14 +107,14 @@ const rosters: Readonly<Record<string, (person: Person) => readonly string[]>> =
   ],
 };
 
-describe.each(Object.keys(shapes) as DownloadShape[])(
+describe.each(Object.keys(downloadWriters) as DownloadPlatform[])(
   'a class of 60 downloaded from %s',
   (shape) => {
     const root = mkdtempSync(join(tmpdir(), 'class of sixty '));
     const dir = join(root, 'in');
     beforeAll(async () => {
       mkdirSync(dir);
-      await shapes[shape](dir, [...people, ...dropouts]);
+      await downloadWriters[shape](dir, [...people, ...dropouts]);
     });
     afterAll(() => rmSync(root, { recursive: true, force: true }));
 
@@ -126,10 +131,10 @@ describe.each(Object.keys(shapes) as DownloadShape[])(
       const times = discovered.learners.flatMap(({ attempts }) =>
         attempts.map(({ time }) => time && Math.floor(time.ms / 1000) * 1000),
       );
-      const minute = Math.floor(Date.parse(handedIn) / 60_000) * 60_000;
+      const minute = Math.floor(Date.parse(submittedAt) / 60_000) * 60_000;
       const expectedMs = { canvas: null, moodle: null, brightspace: minute }[shape as string];
       expect([...new Set(times)]).toEqual([
-        expectedMs === undefined ? Date.parse(handedIn) : expectedMs,
+        expectedMs === undefined ? Date.parse(submittedAt) : expectedMs,
       ]);
     });
 

@@ -7,7 +7,7 @@ import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import type { UnreadValue } from '../unparsed/unread-value.ts';
+import type { UnparsedValue } from '../unparsed/unread-value.ts';
 
 /** A submission attempt whose files have been read and matched to exercises. */
 export interface LoadedAttempt extends Attempt {
@@ -68,7 +68,7 @@ export interface ClassSubmissions {
   readonly skipped: readonly string[];
   /** Those files with their contents, except for the ones that can't affect a grade. */
   readonly looseFiles: readonly SideFile[];
-  readonly unparsed: readonly UnreadValue[];
+  readonly unparsed: readonly UnparsedValue[];
   readonly partners: readonly Partner[];
   /** Entries whose names aren't UTF-8. */
   readonly nonUtf8Names: readonly DecodedName[];

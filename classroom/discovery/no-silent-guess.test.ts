@@ -9,7 +9,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { git, makeRepository, writeZip } from '../testing/made-archives.ts';
+import { createRepository, git, writeZip } from '../testing/made-archives.ts';
 import type { GroupMeaning } from './class-submissions.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -269,9 +269,9 @@ describe('a file or folder name', () => {
     rename('b/sub', 'b/L\x94sung');
     rename('b', 'J\x81rgen M\x81ller');
     const date = '2020-11-17T00:00:00Z';
-    makeRepository(join(dir, 'c'), { 'lease.ts': 'clone' }, date);
+    createRepository(join(dir, 'c'), { 'lease.ts': 'clone' }, date);
     rename('c', 'Ren\xe9 Roux');
-    makeRepository(join(root, 'repository'), { 'lease.ts': 'bundle' }, date);
+    createRepository(join(root, 'repository'), { 'lease.ts': 'bundle' }, date);
     git(join(root, 'repository'), date, 'bundle', 'create', join(dir, 'd'), 'HEAD');
     rename('d', 'Zo\xeb Zorn.bundle');
     const { notes } = await enroll([

@@ -9,7 +9,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { git, makeRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
+import { createRepository, git, writeFiles, writeZip } from '../testing/made-archives.ts';
 import type { Findings } from './findings.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -84,26 +84,26 @@ const ungradable: Readonly<Record<string, readonly [WriteSubmission, RegExp]>> =
   ],
   'other-branch': [
     (path) => {
-      makeRepository(path, { 'README.md': '1' }, date);
+      createRepository(path, { 'README.md': '1' }, date);
       git(path, date, 'switch', '--quiet', '--create', 'week-1');
-      makeRepository(path, { 'etcd/lease.ts': solution }, date);
+      createRepository(path, { 'etcd/lease.ts': solution }, date);
       git(path, date, 'switch', '--quiet', 'main');
     },
     /only on the branch "week-1"/,
   ],
   'branch-with-stub': [
     (path) => {
-      makeRepository(path, { 'etcd/lease.ts': stub }, date);
+      createRepository(path, { 'etcd/lease.ts': stub }, date);
       git(path, date, 'switch', '--quiet', '--create', 'week-1');
-      makeRepository(path, { 'etcd/lease.ts': solution }, date);
+      createRepository(path, { 'etcd/lease.ts': solution }, date);
       git(path, date, 'switch', '--quiet', 'main');
     },
     /only on the branch "week-1"/,
   ],
   submodule: [
     (path) => {
-      makeRepository(join(root, 'part'), { 'lease.ts': solution }, date);
-      makeRepository(path, { 'README.md': '1' }, date);
+      createRepository(join(root, 'part'), { 'lease.ts': solution }, date);
+      createRepository(path, { 'README.md': '1' }, date);
       git(
         path,
         date,
@@ -157,7 +157,7 @@ const gradable: Readonly<Record<string, WriteSubmission>> = {
     writeFileSync(join(path, 'lease.ts'), Buffer.from(`\ufeff${solution}`, 'utf16le'));
   },
   'not-checked-out': (path) => {
-    makeRepository(join(root, 'source'), { 'etcd/lease.ts': solution }, date);
+    createRepository(join(root, 'source'), { 'etcd/lease.ts': solution }, date);
     git(root, date, 'clone', '--quiet', '--no-checkout', join(root, 'source'), path);
   },
 };

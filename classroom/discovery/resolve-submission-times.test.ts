@@ -7,7 +7,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { makeRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
+import { createRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const due = '2026-11-29T23:59:00+01:00';
@@ -118,7 +118,7 @@ describe('a class saved by a version that treated all file times as submission t
   });
 
   it('prefers the commit time of the graded files to a stored time', async () => {
-    makeRepository(join(dir, 'ben'), {}, '2026-11-28T10:00:00Z');
+    createRepository(join(dir, 'ben'), {}, '2026-11-28T10:00:00Z');
     await storeTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
     expect((await enroll()).penalties).toEqual([0, 0]);
   });

@@ -8,7 +8,7 @@ import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { makeRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
+import { createRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const { id: exercise, answerKey, dir } = catalog.find(({ id }) => id === 'start/warm-up')!;
@@ -53,7 +53,7 @@ beforeAll(async () => {
     'broken/warm-up.ts': 'export function chooseNode() {',
     'corrupt.zip': 'PK',
   });
-  makeRepository(join(submissions, 'commit'), solved, '2020-11-13T12:00:00Z');
+  createRepository(join(submissions, 'commit'), solved, '2020-11-13T12:00:00Z');
   await writeZip(join(submissions, 'archive.zip'), solved, {}, new Date('2020-11-12T00:30:00Z'));
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
   course = await CourseClass.begin(join(root, 'out'), catalog);

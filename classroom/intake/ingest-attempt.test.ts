@@ -16,9 +16,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import {
+  createRepository,
   type Files,
   git,
-  makeRepository,
   writeFiles,
   writeTarGz,
   writeZip,
@@ -88,7 +88,7 @@ PATH='${PATH}' exec git "$@"
   }
 
   beforeEach(() => {
-    makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
+    createRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'HEAD');
   });
 
@@ -120,7 +120,7 @@ describe('every kind of entry yields the same files', () => {
     [
       'ada.bundle',
       (target) => {
-        makeRepository(join(root, 'repo'), work, date);
+        createRepository(join(root, 'repo'), work, date);
         git(join(root, 'repo'), date, 'bundle', 'create', '--quiet', target, 'HEAD');
       },
     ],
@@ -129,7 +129,7 @@ describe('every kind of entry yields the same files', () => {
       (target) => {
         mkdirSync(join(root, 'repo'));
         git(join(root, 'repo'), date, 'init', '--quiet', '--object-format=sha256');
-        makeRepository(join(root, 'repo'), work, date);
+        createRepository(join(root, 'repo'), work, date);
         git(join(root, 'repo'), date, 'bundle', 'create', '--quiet', target, 'HEAD');
       },
     ],
@@ -138,7 +138,7 @@ describe('every kind of entry yields the same files', () => {
       (target) => {
         git(root, date, 'init', '--quiet', '--bare', '--object-format=sha256', target);
         git(root, date, 'init', '--quiet', '--object-format=sha256', join(root, 'repo'));
-        makeRepository(join(root, 'repo'), work, date);
+        createRepository(join(root, 'repo'), work, date);
         // The server's HEAD points to a branch that was never pushed.
         git(join(root, 'repo'), date, 'push', '--quiet', target, 'HEAD:week-1');
       },
@@ -146,7 +146,7 @@ describe('every kind of entry yields the same files', () => {
     [
       'ada.git',
       (target) => {
-        makeRepository(join(root, 'repo'), work, date);
+        createRepository(join(root, 'repo'), work, date);
         git(root, date, 'clone', '--quiet', '--bare', join(root, 'repo'), target);
       },
     ],
@@ -225,7 +225,7 @@ describe('the submission time', () => {
   const commitMs = Date.parse('2026-11-03T10:00:00Z');
 
   it('is the commit time in a working copy, unless files were modified', async () => {
-    makeRepository(join(dir, 'ada'), work, '2026-11-03T10:00:00Z');
+    createRepository(join(dir, 'ada'), work, '2026-11-03T10:00:00Z');
     writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '1;'.replace('\n', '\r\n') });
     expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs, source: 'commit' });
     writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '2;' });
@@ -241,7 +241,7 @@ describe('the submission time', () => {
   );
 
   it('is the commit time in a repository', async () => {
-    makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
+    createRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'main');
     expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs, source: 'commit' });
   });
@@ -328,7 +328,7 @@ describe('intake skips', () => {
     const date = '2026-11-03T10:00:00Z';
     mkdirSync(join(root, 'repo'));
     symlinkSync('/etc/passwd', join(root, 'repo', 'l.ts'));
-    makeRepository(join(root, 'repo'), work, date);
+    createRepository(join(root, 'repo'), work, date);
     git(join(root, 'repo'), date, 'bundle', 'create', '--quiet', join(dir, 'ada.bundle'), 'HEAD');
     const contents = await ingestOnlyAttempt();
     expect([...contents.files.keys()]).toEqual(paths);
@@ -403,7 +403,7 @@ describe('an unreadable or unsafe submission', () => {
       if (name.endsWith('zip')) await writeZip(path, work);
       else if (name.endsWith('gz')) await writeTarGz(path, work);
       else {
-        makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
+        createRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
         git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', path, 'HEAD');
       }
       truncateSync(path, 100);
@@ -430,7 +430,7 @@ describe('an unreadable or unsafe submission', () => {
     const repo = join(dir, 'ada.git');
     git(root, '', 'init', '--quiet', '--bare', repo);
     await expectProblem('unborn', /its HEAD doesn't point to a commit/);
-    makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
+    createRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     rmSync(repo, { recursive: true });
     git(root, '', 'clone', '--quiet', '--bare', '--shared', join(root, 'repo'), repo);
     await expectProblem('alternates', /objects are stored in another repository/);
@@ -438,7 +438,7 @@ describe('an unreadable or unsafe submission', () => {
 
   it("never runs a program named in a repository's config", async () => {
     const repo = join(dir, 'ada.git');
-    makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
+    createRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     git(root, '', 'clone', '--quiet', '--bare', join(root, 'repo'), repo);
     const markerFile = join(root, 'ran');
     writeFileSync(

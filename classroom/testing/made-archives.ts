@@ -6,10 +6,10 @@ import { createGzip } from 'node:zlib';
 import { pack } from 'tar-stream';
 import { ZipFile } from 'yazl';
 
-/** Files by path. */
+/** File contents by path. */
 export type Files = Readonly<Record<string, string>>;
 
-/** Writes files below a folder. */
+/** Writes files under `dir`, creating folders as needed. */
 export function writeFiles(dir: string, files: Files): void {
   mkdirSync(dir, { recursive: true });
   for (const [path, text] of Object.entries(files)) {
@@ -18,7 +18,7 @@ export function writeFiles(dir: string, files: Files): void {
   }
 }
 
-/** Writes a zip archive; `links` are symbolic links. */
+/** Writes a zip archive. `links` maps symlink names to their targets. */
 export async function writeZip(
   path: string,
   files: Readonly<Record<string, string | Buffer>>,
@@ -34,42 +34,41 @@ export async function writeZip(
   await pipeline(zip.outputStream, createWriteStream(path));
 }
 
-/** A file in a tar archive that is not an ordinary one. */
-export interface OddEntry {
+/** A tar entry that isn't a regular file. */
+export interface SpecialEntry {
   readonly name: string;
   readonly type: 'symlink' | 'link' | 'character-device' | 'fifo';
   readonly linkname?: string;
 }
 
-/** Writes a tar.gz archive. */
 export async function writeTarGz(
   path: string,
   files: Readonly<Record<string, string | Buffer>>,
-  odd: readonly OddEntry[] = [],
+  specialEntries: readonly SpecialEntry[] = [],
   mtime: Date = new Date(),
 ): Promise<void> {
   const tar = pack();
   for (const [name, text] of Object.entries(files)) tar.entry({ name, mtime }, text);
-  for (const entry of odd) tar.entry({ ...entry, size: 0 });
+  for (const entry of specialEntries) tar.entry({ ...entry, size: 0 });
   tar.finalize();
   await pipeline(tar, createGzip({ level: 1 }), createWriteStream(path));
 }
 
-/** Makes a repository with one commit in `dir`, made at `date`. */
-export function makeRepository(dir: string, files: Files, date: string): void {
+/** Creates a Git repository in `dir` with a single commit dated `date`. */
+export function createRepository(dir: string, files: Files, date: string): void {
   writeFiles(dir, files);
   git(dir, date, 'init', '--quiet', '--initial-branch=main');
   git(dir, date, 'add', '--all');
   git(dir, date, 'commit', '--quiet', '--message=work');
 }
 
-/** Runs git with an author of its own and no configuration. */
+/** Runs git with a fixed author and date, ignoring the user's and the system's configuration. */
 export function git(dir: string, date: string, ...args: string[]): void {
   const person = { NAME: 'learner', EMAIL: 'learner@example.org', DATE: date };
   const env = Object.fromEntries(
-    Object.entries(person).flatMap(([what, value]) => [
-      [`GIT_AUTHOR_${what}`, value],
-      [`GIT_COMMITTER_${what}`, value],
+    Object.entries(person).flatMap(([field, value]) => [
+      [`GIT_AUTHOR_${field}`, value],
+      [`GIT_COMMITTER_${field}`, value],
     ]),
   );
   execFileSync('git', args, {

@@ -1,24 +1,25 @@
 import { join } from 'node:path';
-import { type Files, makeRepository, writeFiles, writeZip } from './made-archives.ts';
+import { createRepository, type Files, writeFiles, writeZip } from './made-archives.ts';
 
-/** A learner as every school system knows them. */
+/** A student, with their identifiers on every platform. */
 export interface Person {
-  /** The school's number, with zeros before it. */
+  /** The school's student number, with leading zeros. */
   readonly number: string;
   readonly login: string;
   readonly first: string;
   readonly last: string;
-  /** Canvas' own number, and Moodle's of the participant. */
+  /** Canvas's internal user id. `participant` is Moodle's. */
   readonly canvas: number;
   readonly participant: number;
   readonly github: string;
-  /** Handed in; null: nothing. */
+  /** The submitted files, or null if there's no submission. */
   readonly files: Files | null;
 }
 
-export type DownloadShape = keyof typeof shapes;
+export type DownloadPlatform = keyof typeof downloadWriters;
 
-export const shapes = {
+/** Writers that imitate each platform's download of a class's submissions. */
+export const downloadWriters = {
   canvas: writeCanvas,
   moodle: writeMoodle,
   gradescope: writeGradescope,
@@ -28,22 +29,27 @@ export const shapes = {
   sakai: writeSakai,
 } as const;
 
-/** When everybody handed in, as far as a download tells. */
-export const handedIn = '2026-11-02T10:11:12Z';
+/** The submission time of every student, on platforms that record one. */
+export const submittedAt = '2026-11-02T10:11:12Z';
 
-/** Every file by itself, or a zip archive where there are folders. Canvas leaves signs out of names and counts files. */
+/**
+ * Writes each file separately, or one zip archive if there are folders. Canvas strips punctuation
+ * from names and numbers the files.
+ */
 async function writeCanvas(dir: string, people: readonly Person[]): Promise<void> {
   let serial = 600_000;
   const files: Record<string, string> = {};
-  for (const { first, last, canvas, files: own } of people) {
+  for (const { first, last, canvas, files: submitted } of people) {
     const name = `${last}${first}`.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
-    const start = () => {
+    const nextPrefix = () => {
       serial += 1;
       return `${name}_${canvas}_${serial}`;
     };
-    if (own && Object.keys(own).some((path) => path.includes('/')))
-      await writeZip(join(dir, `${start()}_my-cluster.zip`), own);
-    else for (const [path, text] of Object.entries(own ?? {})) files[`${start()}_${path}`] = text;
+    if (submitted && Object.keys(submitted).some((path) => path.includes('/')))
+      await writeZip(join(dir, `${nextPrefix()}_my-cluster.zip`), submitted);
+    else
+      for (const [path, text] of Object.entries(submitted ?? {}))
+        files[`${nextPrefix()}_${path}`] = text;
   }
   writeFiles(dir, files);
 }
@@ -73,12 +79,12 @@ async function writeGradescope(dir: string, people: readonly Person[]): Promise<
 
 async function writeGithub(dir: string, people: readonly Person[]): Promise<void> {
   for (const { github, files } of people)
-    if (files) makeRepository(join(dir, `week-1-${github}`), files, handedIn);
+    if (files) createRepository(join(dir, `week-1-${github}`), files, submittedAt);
 }
 
-/** The names have the time of this computer, without seconds. */
+/** Folder names contain the local time, without seconds. */
 async function writeBrightspace(dir: string, people: readonly Person[]): Promise<void> {
-  const date = new Date(handedIn);
+  const date = new Date(submittedAt);
   const day = date.toLocaleDateString('en', { dateStyle: 'medium' });
   const time = date
     .toLocaleTimeString('en', { timeStyle: 'short' })
@@ -92,22 +98,22 @@ async function writeBrightspace(dir: string, people: readonly Person[]): Promise
 async function writeSakai(dir: string, people: readonly Person[]): Promise<void> {
   for (const { login, first, last, files } of people) {
     if (!files) continue;
-    const own = join(dir, 'Week 1', `${last}, ${first}(${login})`);
-    writeFiles(join(own, 'Submission attachment(s)'), files);
-    writeFiles(own, { 'timestamp.txt': handedIn });
+    const folder = join(dir, 'Week 1', `${last}, ${first}(${login})`);
+    writeFiles(join(folder, 'Submission attachment(s)'), files);
+    writeFiles(folder, { 'timestamp.txt': submittedAt });
   }
 }
 
 async function writeBlackboard(dir: string, people: readonly Person[]): Promise<void> {
   for (const { login, first, last, files } of people) {
     if (!files) continue;
-    const start = `Week 1_${login}_attempt_2026-11-02-11-11-12`;
+    const prefix = `Week 1_${login}_attempt_2026-11-02-11-11-12`;
     const receipt = `Name: ${first} ${last} (${login})
 Assignment: Week 1
 Date Submitted: Monday, November 2, 2026 11:11:12 AM CET
 Current Grade: Needs Grading
 `;
-    writeFiles(dir, { [`${start}.txt`]: receipt });
-    await writeZip(join(dir, `${start}_my-cluster.zip`), files);
+    writeFiles(dir, { [`${prefix}.txt`]: receipt });
+    await writeZip(join(dir, `${prefix}_my-cluster.zip`), files);
   }
 }

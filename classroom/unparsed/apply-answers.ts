@@ -7,7 +7,7 @@ import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
 import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
-import type { UnreadValue } from './unread-value.ts';
+import type { UnparsedValue } from './unread-value.ts';
 
 /**
  * Collects the input that no parser consumed and applies the teacher's answers about it. `trees` is
@@ -32,7 +32,7 @@ export function applyAnswers(
           : interpret(meaning, value, learner, assignment);
       if (results.length !== 1 || (value.isShared && meaning !== 'ignore')) continue;
       byId.set(value.learner, results[0]!);
-      return { ...value, isSettled: true };
+      return { ...value, isResolved: true };
     }
     return value;
   });
@@ -48,10 +48,10 @@ export function applyAnswers(
  * in another column.
  */
 function getImpliedAnswer(
-  { origin, label, aside }: UnreadValue,
+  { origin, label, noteKind }: UnparsedValue,
   { person }: LearnerSubmissions,
 ): { meaning: Meaning; isListed?: boolean }[] {
-  if (origin !== 'roster' || aside || person.extension || !findDurationUnit(label)) return [];
+  if (origin !== 'roster' || noteKind || person.extension || !findDurationUnit(label)) return [];
   const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));
   const isUnambiguous =
     words.length === 2 && words.some((word) => getColumnKind(word) === 'extension');

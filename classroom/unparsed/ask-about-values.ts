@@ -13,10 +13,10 @@ import {
   type Candidate,
   type Concern,
   findConcern,
-  listLinked,
+  listLinkedLearners,
   listPlausibleMeanings,
 } from './rules.ts';
-import type { UnreadValue } from './unread-value.ts';
+import type { UnparsedValue } from './unread-value.ts';
 
 const adviceByConcern: Record<Concern, string> = {
   formula: calculateAdvice,
@@ -31,7 +31,7 @@ const adviceByConcern: Record<Concern, string> = {
 
 /** An unparsed value that could change a student's grade. */
 interface ValueFinding {
-  readonly value: UnreadValue;
+  readonly value: UnparsedValue;
   readonly learner: LearnerSubmissions;
   /** The answers that would resolve it. */
   readonly offers: readonly Meaning[];
@@ -72,9 +72,9 @@ export function askAboutValues(submissions: ClassSubmissions, assignment: Assign
   return toQuestions(issues);
 }
 
-function describeValue({ text, aside }: UnreadValue): string {
-  if (aside === 'uncalculated') return `no result for ${text}`;
-  return `"${abbreviate(text)}"${aside?.startsWith('struck') ? ' struck through' : ''}`;
+function describeValue({ text, noteKind }: UnparsedValue): string {
+  if (noteKind === 'uncalculated') return `no result for ${text}`;
+  return `"${abbreviate(text)}"${noteKind?.startsWith('struck') ? ' struck through' : ''}`;
 }
 
 function listFindings(submissions: ClassSubmissions, assignment: Assignment): ValueFinding[] {
@@ -89,10 +89,10 @@ function listFindings(submissions: ClassSubmissions, assignment: Assignment): Va
     const hint = /^(?:days|hours|until)$/.test(answer) ? 'extension' : answer;
     const labelSuffix = hint === 'extension' || hint === 'submitted' ? ` ${hint}` : '';
     return values.flatMap((original) => {
-      if (original.isSettled) return [];
+      if (original.isResolved) return [];
       const value = { ...original, label: original.label + labelSuffix };
       const candidate = { value, learner: byId.get(value.learner)!, column, assignment };
-      const linked = listLinked(candidate, byId).map(([meaning, learner]) => {
+      const linked = listLinkedLearners(candidate, byId).map(([meaning, learner]) => {
         return { value, learner, offers: [meaning] };
       });
       return [...linked, ...evaluateCandidate(candidate, submissions)].filter(
@@ -155,13 +155,13 @@ function dropRedundant(
   findings: readonly ValueFinding[],
   { unparsed, partners }: ClassSubmissions,
 ): ValueFinding[] {
-  const key = ({ source }: UnreadValue, learner: string) => `${source}\n${learner}`;
+  const key = ({ source }: UnparsedValue, learner: string) => `${source}\n${learner}`;
   const isVague = ({ value, concern, offers }: ValueFinding) =>
     value.origin === 'list' &&
     (concern === 'remark' || concern === 'excuse' || offers.join() === 'excused');
   const covered = new Set([
     ...unparsed
-      .filter((one) => one.isSettled && !one.isSentence)
+      .filter((one) => one.isResolved && !one.isSentence)
       .map((one) => key(one, one.learner)),
     ...findings.filter((one) => !isVague(one)).map((one) => key(one.value, one.learner.person.id)),
     ...partners.map(({ subject, learner }) => `${subject.replace(/: names$/, '')}\n${learner}`),

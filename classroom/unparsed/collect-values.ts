@@ -20,7 +20,7 @@ import { listUngradedFiles } from './ask-about-ungraded-files.ts';
 import { toNamePattern } from './file-patterns.ts';
 import { type Field, readFields, readSubmittedFields, rowOf } from './read-fields.ts';
 import { thresholds } from './thresholds.ts';
-import { parseContent, type UnreadValue } from './unread-value.ts';
+import { parseContent, type UnparsedValue } from './unread-value.ts';
 
 /** The question subject for times in the names of entries, folders and files. */
 const fileNamesSubject = 'names of files';
@@ -51,7 +51,7 @@ export function collectValues(
   { learners, looseFiles, answers }: Pick<ClassSubmissions, 'learners' | 'looseFiles' | 'answers'>,
   search: NameSearch,
   assignment: Assignment,
-): UnreadValue[] {
+): UnparsedValue[] {
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
   const context = { byId, search, assignment, answers };
   const inSubmissions = keepLatest(learners.flatMap((one) => readSubmission(one, context)));
@@ -67,8 +67,8 @@ export function collectValues(
 function readRoster(
   learners: readonly LearnerSubmissions[],
   { search, assignment }: Context,
-): UnreadValue[] {
-  const create = (learner: string, subject: string, label: string, text: string): UnreadValue => {
+): UnparsedValue[] {
+  const create = (learner: string, subject: string, label: string, text: string): UnparsedValue => {
     const content = parseContent(label, text, assignment);
     return { subject, source: subject, origin: 'roster', label, text, learner, ...content };
   };
@@ -76,14 +76,16 @@ function readRoster(
     Object.entries(unparsedCells).map(([column, text]) => ({
       ...create(id, column, column, text),
       // A number below 100 is more often a score than a partner's id.
-      named: search.inCell(text, mentions(column, 'group', 'team')).filter((one) => one !== id),
+      mentionedIds: search
+        .inCell(text, mentions(column, 'group', 'team'))
+        .filter((one) => one !== id),
     })),
   );
   const byText = groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
   const notes = learners.flatMap(({ person }) =>
     (person.rosterNotes ?? []).map(({ kind, column = '', text, isShared }) => ({
       ...create(person.id, noteSubjects[kind], column, text),
-      aside: kind,
+      noteKind: kind,
       isShared,
     })),
   );
@@ -94,7 +96,7 @@ function readRoster(
   return [...withPeers, ...notes];
 }
 
-function readLooseFile({ name, text }: SideFile, context: Context): UnreadValue[] {
+function readLooseFile({ name, text }: SideFile, context: Context): UnparsedValue[] {
   const { byId, search } = context;
   const fields = readFields(name, text ?? '');
   const isGeneral = !isExpectedFile(name) && search.inRow([name]).length === 0;
@@ -137,12 +139,12 @@ function readLooseFile({ name, text }: SideFile, context: Context): UnreadValue[
     const value = { subject: source, source, label, text: row.join(' ').trim(), isShared };
     return ids
       .filter((learner) => !recognized.has(learner) || mentions(label, 'excused'))
-      .map((learner): UnreadValue => ({ ...value, ...content, origin: 'list', learner }));
+      .map((learner): UnparsedValue => ({ ...value, ...content, origin: 'list', learner }));
   });
   return [...rows, ...values];
 }
 
-function readSubmission(learner: LearnerSubmissions, context: Context): UnreadValue[] {
+function readSubmission(learner: LearnerSubmissions, context: Context): UnparsedValue[] {
   const { byId, search } = context;
   const entry = learner.attempts[0]?.path;
   // In a team's file, each member may have their own deadline.
@@ -182,7 +184,7 @@ function readField(
   owners: readonly LearnerSubmissions[],
   { search, assignment, answers }: Context,
   row: readonly string[] = [],
-): UnreadValue | null {
+): UnparsedValue | null {
   const source = toNamePattern(file, owners);
   const key = search.inCell(label).length > 0 ? '' : label;
   const subject = key ? `${source}: ${key}` : source;
@@ -200,7 +202,7 @@ function readField(
 }
 
 /** Checks whether a parser or a keyword matches anything in the value. */
-function isRecognized(value: UnreadValue, label: string): boolean {
+function isRecognized(value: UnparsedValue, label: string): boolean {
   const { text, isNearDeadline, duration, late } = value;
   if (mentions(label, 'chosenAttempt')) return true;
   if (isBlankValue(text)) return false;
@@ -246,11 +248,11 @@ function findAttempt(
  * Keeps the latest of several times for one attempt, as in a log, so that a student gains nothing
  * by adding one.
  */
-function keepLatest(values: readonly UnreadValue[]): UnreadValue[] {
-  const magnitude = ({ date, duration }: UnreadValue) =>
+function keepLatest(values: readonly UnparsedValue[]): UnparsedValue[] {
+  const magnitude = ({ date, duration }: UnparsedValue) =>
     date ? date.days[0]! + (date.timeMs ?? 0) : getExtendedDueMs(0, duration?.length ?? null)!;
-  const kind = (one: UnreadValue) => (one.isNearDeadline ? 'time' : one.duration ? '' : one.text);
-  const key = (one: UnreadValue) => [one.subject, one.learner, one.attempt, kind(one)].join('\n');
+  const kind = (one: UnparsedValue) => (one.isNearDeadline ? 'time' : one.duration ? '' : one.text);
+  const key = (one: UnparsedValue) => [one.subject, one.learner, one.attempt, kind(one)].join('\n');
   const sorted = values.toSorted((a, b) => magnitude(a) - magnitude(b));
   return [...new Map(sorted.map((value) => [key(value), value])).values()];
 }
@@ -260,14 +262,14 @@ function keepLatest(values: readonly UnreadValue[]): UnreadValue[] {
  * template or from the download itself.
  */
 function separateReceipts(
-  values: UnreadValue[],
+  values: UnparsedValue[],
   learners: readonly LearnerSubmissions[],
-): UnreadValue[] {
+): UnparsedValue[] {
   const submitterCount = learners.filter(hasAttempts).length;
-  const count = (subset: UnreadValue[]) => new Set(subset.map(learnerOf)).size;
-  const isInMost = (subset: UnreadValue[]) =>
+  const count = (subset: UnparsedValue[]) => new Set(subset.map(learnerOf)).size;
+  const isInMost = (subset: UnparsedValue[]) =>
     count(subset) > submitterCount * thresholds.sparseShare;
-  const isRepeated = (subset: UnreadValue[]) =>
+  const isRepeated = (subset: UnparsedValue[]) =>
     isInMost(subset) &&
     count(subset) >= Math.max(2, Math.min(submitterCount, thresholds.sparseCount + 1));
   const byText = [...groupBy(values, ({ text }) => text).values()];
@@ -277,6 +279,6 @@ function separateReceipts(
   return isInMost(values) ? values.map((value) => ({ ...value, origin: 'receipt' })) : values;
 }
 
-function learnerOf({ learner }: UnreadValue): string {
+function learnerOf({ learner }: UnparsedValue): string {
   return learner;
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { thresholds } from './thresholds.ts';
-import type { UnreadValue } from './unread-value.ts';
+import type { UnparsedValue } from './unread-value.ts';
 
 /** Statistics over all values of one subject. A field in a file counts as a column too. */
 export interface ColumnProfile {
@@ -26,15 +26,15 @@ export interface ColumnProfile {
 }
 
 export function profileColumn(
-  values: readonly UnreadValue[],
+  values: readonly UnparsedValue[],
   learners: readonly LearnerSubmissions[],
 ): ColumnProfile {
   const submitterIds = new Set(
     learners.flatMap((one) => (one.attempts.length ? one.person.id : [])),
   );
-  const count = (subset: readonly UnreadValue[]) =>
+  const count = (subset: readonly UnparsedValue[]) =>
     new Set(subset.map(({ learner }) => learner)).size;
-  const withWork = (subset: readonly UnreadValue[]) =>
+  const withWork = (subset: readonly UnparsedValue[]) =>
     subset.filter((one) => submitterIds.has(one.learner));
   const filled = values.filter(({ text }) => !isBlankValue(text));
   const shared = [...groupBy(values, ({ text }) => text).values()].filter(

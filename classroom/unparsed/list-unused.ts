@@ -20,7 +20,7 @@ export function listUnused(
   questions: readonly Question[],
 ): string[] {
   const isAsked = (subject: string) => questions.some((question) => question.subject === subject);
-  const covered = unparsed.filter(({ isSettled, subject }) => isSettled || isAsked(subject));
+  const covered = unparsed.filter(({ isResolved, subject }) => isResolved || isAsked(subject));
   const settled = new Set(covered.map(({ source }) => source));
   const columns = unparsed
     .filter(({ origin, text }) => origin === 'roster' && !isBlankValue(text))

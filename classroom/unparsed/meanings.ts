@@ -8,7 +8,7 @@ import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submi
 import { getAttemptKey } from '../discovery/format-learner.ts';
 import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
 import { thresholds } from './thresholds.ts';
-import type { UnreadValue } from './unread-value.ts';
+import type { UnparsedValue } from './unread-value.ts';
 
 /** The answers that a teacher can give about a column or a field. */
 export const meanings = {
@@ -34,11 +34,11 @@ const endOfDayMs = 86_400_000 - 1000;
  */
 export function interpret(
   meaning: Meaning,
-  value: UnreadValue,
+  value: UnparsedValue,
   learner: LearnerSubmissions,
   assignment: Assignment,
 ): LearnerSubmissions[] {
-  const { text, label, named = [], peers = [] } = value;
+  const { text, label, mentionedIds = [], peers = [] } = value;
   const durationIn = (unit?: DurationUnit) =>
     value.date ? [] : (findDuration(text, unit ?? findDurationUnit(label))?.length ?? []);
   const deadlines = () =>
@@ -69,7 +69,7 @@ export function interpret(
       return isBlankValue(text) ? [] : extend(durationIn(meaning));
     // Teams are formed while the roster is read, before any work is matched.
     case 'partner':
-      return named.length > 0 || learner.person.team === 'by-answer' ? [learner] : [];
+      return mentionedIds.length > 0 || learner.person.team === 'by-answer' ? [learner] : [];
     case 'team':
       return peers.length > 1 ? [learner] : [];
     case 'excused':
@@ -83,26 +83,26 @@ export function interpret(
  * A value's own words override the answer for its column: "2 days late" isn't an extension, and
  * "extension until 3 May" isn't a submission time.
  */
-function contradicts({ text, late }: UnreadValue, meaning: Meaning): boolean {
+function contradicts({ text, late }: UnparsedValue, meaning: Meaning): boolean {
   const isExtension = mentions(text, 'extension', 'deadline');
   const isSubmission = late !== undefined || mentions(text, 'submitted');
   if (meaning === 'submitted' || meaning === 'late') return isExtension && !isSubmission;
   return /^(?:extension|until|days|hours)$/.test(meaning) && isSubmission && !isExtension;
 }
 
-export function excuse(learner: LearnerSubmissions, value: UnreadValue): LearnerSubmissions {
+export function excuse(learner: LearnerSubmissions, value: UnparsedValue): LearnerSubmissions {
   return withPerson(learner, value, { excused: true });
 }
 
 /** Describes the value's column or file, as in `the roster's "Status" column`. */
-export function describeSource({ subject, origin, aside }: UnreadValue): string {
+export function describeSource({ subject, origin, noteKind }: UnparsedValue): string {
   if (origin !== 'roster') return `the values in "${subject}"`;
-  return aside ? `the roster's ${subject}` : `the roster's "${subject}" column`;
+  return noteKind ? `the roster's ${subject}` : `the roster's "${subject}" column`;
 }
 
 function withPerson(
   learner: LearnerSubmissions,
-  value: UnreadValue,
+  value: UnparsedValue,
   change: Partial<RosterLearner>,
 ): LearnerSubmissions {
   return { ...learner, person: withSource(learner.person, describeSource(value), change) };
@@ -113,7 +113,7 @@ function withPerson(
  * value must state a reason.
  */
 function isExcuse(
-  { origin, label, text, subject, source }: UnreadValue,
+  { origin, label, text, subject, source }: UnparsedValue,
   learner: LearnerSubmissions,
 ): boolean {
   if (isBlankValue(text)) return false;
@@ -126,7 +126,7 @@ function isExcuse(
  * has none.
  */
 export function listTimes(
-  { date }: UnreadValue,
+  { date }: UnparsedValue,
   defaults: readonly number[],
   { clockZone = null }: Assignment,
 ): number[] {
@@ -142,7 +142,7 @@ export function listTimes(
 /** Applies an extension, unless it would shorten one that the student already has. */
 function withExtension(
   learner: LearnerSubmissions,
-  value: UnreadValue,
+  value: UnparsedValue,
   extension: Extension,
   assignment: Assignment,
 ): LearnerSubmissions {
@@ -160,7 +160,7 @@ function withExtension(
 /** A time in the roster overrides the platform's, and the platform's overrides a time in a file. */
 function withTime(
   learner: LearnerSubmissions,
-  value: UnreadValue,
+  value: UnparsedValue,
   ms: number,
 ): LearnerSubmissions[] {
   if (learner.attempts.length === 0) return [];
@@ -171,7 +171,7 @@ function withTime(
 
 function withAttempt(
   learner: LearnerSubmissions,
-  value: UnreadValue,
+  value: UnparsedValue,
   change: Partial<LoadedAttempt>,
 ): LearnerSubmissions {
   const { person, attempts } = learner;

@@ -24,8 +24,8 @@ const rules = {
   late: { percentPerDay: 10 },
 };
 const people = ['nholt,Nora Holt', 'pvance,Piet Vance', 'rsato,Rin Sato', 'tobi,Tom Obi'];
-/** Piet handed in nothing, and Rin is two days late. */
-const usual = '10 0 8 10';
+/** The totals without any extra columns: Piet submitted nothing, and Rin is two days late. */
+const baseline = '10 0 8 10';
 const root = mkdtempSync(join(tmpdir(), 'whole roster '));
 const dir = join(root, 'in');
 
@@ -41,12 +41,20 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-/** The points of right work for each learner: `?` waits for an answer, `-` is excused. */
-async function grade(text: string, given = {}, changed = {}, annotations: CellAnnotation[] = []) {
-  const assignment = parseAssignment(JSON.stringify({ ...rules, ...changed }), 'a.json', catalog);
+/**
+ * Returns each student's total, assuming correct work. `?` is waiting for an answer, and `-` is
+ * excused.
+ */
+async function grade(
+  text: string,
+  input0 = {},
+  overrides = {},
+  annotations: CellAnnotation[] = [],
+) {
+  const assignment = parseAssignment(JSON.stringify({ ...rules, ...overrides }), 'a.json', catalog);
   const { dueMs, timeZone } = assignment;
   const sheet = await findRosterSheet({ bytes: Buffer.from(text), path: 'r.csv' });
-  const answers = new Answers().withChanges(given, []);
+  const answers = new Answers().withChanges(input0, []);
   const roster = parseRoster(sheet.text, 'r.csv', timeZone, 'Week 1', timeZone, {
     answers,
     dueMs,
@@ -54,10 +62,13 @@ async function grade(text: string, given = {}, changed = {}, annotations: CellAn
     annotations,
   });
   const input = { dir, roster, answers, catalog, timeZone, trees: join(root, 'trees') };
-  const arrivals = resolveSubmissionTimes(await discoverSubmissions(input, assignment), assignment);
-  const { questions, notes } = listFindings(arrivals, assignment);
+  const submissions = resolveSubmissionTimes(
+    await discoverSubmissions(input, assignment),
+    assignment,
+  );
+  const { questions, notes } = listFindings(submissions, assignment);
   answers.rejectUnused(new Answers());
-  const totals = arrivals.learners.map((learner) => {
+  const totals = submissions.learners.map((learner) => {
     const { person } = learner;
     if (questions.some(({ learners }) => learners.includes(person.id))) return '?';
     if (person.excused) return '-';
@@ -66,21 +77,30 @@ async function grade(text: string, given = {}, changed = {}, annotations: CellAn
   return { totals: totals.join(' '), questions, notes };
 }
 
-/** A column's name, and its cells between bars. */
+/** A column's header and its cells, separated by `|`. */
 type Column = readonly [name: string, cells: string, ...rest: unknown[]];
 
 function rosterWith(...columns: readonly Column[]): string {
-  const rows = people.map((who, at) => [
-    who,
-    ...columns.map(([, cells]) => `"${cells.split('|')[at]}"`),
+  const rows = people.map((person, index) => [
+    person,
+    ...columns.map(([, cells]) => `"${cells.split('|')[index]}"`),
   ]);
   return [['id,name', ...columns.map(([name]) => name)], ...rows]
     .map((row) => row.join())
     .join('\n');
 }
 
-/** A column, who waits for it, its meaning, and the right totals. */
-const telling: [name: string, cells: string, asked: string, answer: string, totals: string][] = [
+/**
+ * Columns that affect grades: the header, the cells, the totals before the answer, the answer, and
+ * the totals after it.
+ */
+const relevantColumns: [
+  name: string,
+  cells: string,
+  asked: string,
+  answer: string,
+  totals: string,
+][] = [
   ['Extra days', '1||3|', '10 0 ? 10', 'extension', '10 0 10 10'],
   ['Slip days', '1|2|1|1', '10 0 ? 10', 'extension', '10 0 9 10'],
   ['More', '0|0|48|0', '10 0 ? 10', 'hours', '10 0 10 10'],
@@ -112,13 +132,13 @@ const telling: [name: string, cells: string, asked: string, answer: string, tota
     'excused:in hospital, back in May',
     '10 - 8 10',
   ],
-  ['Comment', '||may hand in on Monday|', '10 0 ? 10', 'ignore', usual],
+  ['Comment', '||may hand in on Monday|', '10 0 ? 10', 'ignore', baseline],
   ['Partner', 'Vance, Piet|||', '10 ? 8 10', 'partner', '10 10 8 10'],
   ['With', '|nholt||', '10 ? 8 10', 'partner', '10 10 8 10'],
   ['Project', 'Team 1|Team 1|Team 2|Team 3', '10 ? 8 10', 'team', '10 10 8 10'],
 ];
 
-const harmless: Column[] = [
+const irrelevantColumns: Column[] = [
   ['Date of birth', '2001-03-04|2002-11-22|1999-01-01|2000-05-06'],
   ['Syntynyt', '4.3.2001|22.11.2002|1.1.1999|6.5.2000'],
   ['Ilmoittautunut', '2020-11-02|2020-11-03|2020-11-02|2020-11-09'],
@@ -134,8 +154,8 @@ const harmless: Column[] = [
   ['Days for others', '2|||1'],
 ];
 
-describe('a column that the course does not know', () => {
-  it.each(telling)(
+describe('an unknown column', () => {
+  it.each(relevantColumns)(
     'holds only the grades that it could change: %s',
     async (name, cells, asked, answer, totals) => {
       const before = await grade(rosterWith([name, cells]));
@@ -147,38 +167,43 @@ describe('a column that the course does not know', () => {
         },
       ]);
       expect((await grade(rosterWith([name, cells]), { [name]: answer })).totals).toBe(totals);
-      expect((await grade(rosterWith([name, cells]), { [name]: 'ignore' })).totals).toBe(usual);
+      expect((await grade(rosterWith([name, cells]), { [name]: 'ignore' })).totals).toBe(baseline);
     },
   );
 
-  const others = fc.shuffledSubarray(harmless);
+  const otherColumns = fc.shuffledSubarray(irrelevantColumns);
   const settings = { seed: 65, numRuns: 60 };
 
-  it('changes no total and needs no answer if it is harmless', () =>
+  it('changes no total and raises no question if it is irrelevant', () =>
     fc.assert(
-      fc.asyncProperty(others, async (columns) => {
-        expect(await grade(rosterWith(...columns))).toMatchObject({ totals: usual, questions: [] });
+      fc.asyncProperty(otherColumns, async (columns) => {
+        expect(await grade(rosterWith(...columns))).toMatchObject({
+          totals: baseline,
+          questions: [],
+        });
       }),
       settings,
     ));
 
-  it('gives the right total or a question, in any language and among any others', () => {
+  it('gives the right total or a question, in any language and among any other columns', () => {
     const word = fc.string({ unit: fc.constantFrom(...'აბგდევზთიკ'), minLength: 3 });
-    // Where all have a small number, only the name tells days from a score.
-    const byCells = fc.constantFrom(...telling.filter(([name]) => name !== 'Slip days'));
+    // If everyone has a small number, only the header distinguishes days from a score.
+    const detectableByCells = fc.constantFrom(
+      ...relevantColumns.filter(([name]) => name !== 'Slip days'),
+    );
     return fc.assert(
       fc.asyncProperty(
-        byCells,
+        detectableByCells,
         word,
-        others,
+        otherColumns,
         fc.nat(),
-        async ([, cells, , , right], name, columns, place) => {
-          const all = columns.toSpliced(place % (columns.length + 1), 0, [name, cells]);
+        async ([, cells, , , expected], name, columns, position) => {
+          const all = columns.toSpliced(position % (columns.length + 1), 0, [name, cells]);
           const { totals, questions, notes } = await grade(rosterWith(...all));
-          const wrong = totals
+          const mismatches = totals
             .split(' ')
-            .filter((one, at) => one !== '?' && one !== right.split(' ')[at]);
-          expect(wrong).toEqual([]);
+            .filter((one, index) => one !== '?' && one !== expected.split(' ')[index]);
+          expect(mismatches).toEqual([]);
           expect([...questions.map(({ text }) => text), ...notes].join()).toContain(name);
         },
       ),
@@ -186,12 +211,12 @@ describe('a column that the course does not know', () => {
     );
   });
 
-  it('is left out by an answer for all, unless it is plain', async () => {
+  it('is skipped by "*=ignore" unless its meaning is unambiguous', async () => {
     const text = rosterWith(['Extension (days)', '||1|'], ['Role', '|staff||']);
     expect((await grade(text, { '*': 'ignore' })).totals).toBe('10 0 9 10');
   });
 
-  it('is read after an answer, even if it looks harmless', async () => {
+  it('is used after an answer, even if it looks irrelevant', async () => {
     const { totals } = await grade(rosterWith(['Credit', '||1|']), { credit: 'days' });
     expect(totals).toBe('10 0 9 10');
     const excused = await grade(rosterWith(['Level', 'a|b|a|a']), { Level: 'excused:b' });
@@ -201,8 +226,8 @@ describe('a column that the course does not know', () => {
   it.each([
     [{ Days: 'weeks' }, /"weeks" isn't a valid answer for "Days"/],
     [{ Days: 'excused:all' }, /No student has "all" in "Days"/],
-  ])('refuses the answer %j', (given, message) =>
-    expect(grade(rosterWith(['Days', '||some|']), given)).rejects.toThrow(message),
+  ])('rejects the answer %j', (answerArgs, message) =>
+    expect(grade(rosterWith(['Days', '||some|']), answerArgs)).rejects.toThrow(message),
   );
 });
 
@@ -211,21 +236,21 @@ it.each<[string, ...Column[]]>([
   ['10 0 ? 10', ['Xyz', '1|0|2|0']],
   ['10 0 ? 10', ['Penalty waived', 'yes||yes|']],
   ['? 0 8 10', ['Notes', 'do not grade|||']],
-  [usual, ['Groupe TD', 'TD1|TD1|TD1|TD2']],
+  [baseline, ['Groupe TD', 'TD1|TD1|TD1|TD2']],
   ['10 0 ? 10', ['extension', '||1h|'], ['Extension (days)', '||3|']],
   ['10 10 8 10', ['group', '-|||'], ['team', 'Red|Red||']],
   [
-    usual,
+    baseline,
     ['commit', `${'a1'.repeat(20)}||${'b2'.repeat(20)}|${'c3'.repeat(20)}`],
     ['extension', '|||1h'],
   ],
   ['10 0 9 10', ['Verlängerung in Stunden', '||24|']],
-  [usual, ['group', '-|-|B|-']],
-  [usual, ['team', 'No group|No group|n/a|n/a']],
-  [usual, ['group', '0|0|1|0']],
+  [baseline, ['group', '-|-|B|-']],
+  [baseline, ['team', 'No group|No group|n/a|n/a']],
+  [baseline, ['group', '0|0|1|0']],
   ['10 ? ? ?', ['team', '0|0|1|1']],
   ['10 ? 8 10', ['group', 'Tuesday|Tuesday|Friday|Monday']],
-  [usual, ['Language', 'English|Welsh|English|English']],
+  [baseline, ['Language', 'English|Welsh|English|English']],
   ['10 10 8 10', ['team', 'Red|Red|Blue|']],
   ['10 10 8 10', ['group', 'Team 1|Team 1|Team 2|']],
   ['10 ? 8 10', ['group', 'A|B|C|D'], ['team', 'Red|Red||']],
@@ -242,25 +267,36 @@ it.each<[Column, object, RegExp]>([
   [['Room', 'a|a|b|b'], {}, /Unused in the roster: "Room"/],
   [['extension', '2019-11-23 12:00|||'], {}, /before the deadline.*Nora Holt/],
   [['extension', '2d|||'], { due: undefined, late: undefined }, /no "due".*Nora Holt/],
-])('what has no effect is told: %j', async (column, changed, note) => {
-  const { questions, notes } = await grade(rosterWith(column), {}, changed);
+])('reports a column that has no effect: %j', async (column, overrides, note) => {
+  const { questions, notes } = await grade(rosterWith(column), {}, overrides);
   expect([questions, notes.join()]).toEqual([[], expect.stringMatching(note)]);
 });
 
-/** A header, and the row of each learner, in which ID, FIRST and LAST stand for theirs. The first row also goes for the rest. */
-function shape(header: string, ...rows: readonly string[]): string {
-  const lines = people.map((who, at) => {
-    const [id, first, last] = who.split(/[, ]/);
-    const own: Record<string, unknown> = { ID: id, FIRST: first, LAST: last, NUMBER: 900100 + at };
-    return (rows[at] ?? rows[0]!).replace(/ID|FIRST|LAST|NUMBER/g, (key) => `${own[key]}`);
+/**
+ * Builds a roster from a header and row templates, in which ID, FIRST, LAST and NUMBER are replaced
+ * per student. Students without a template use the first one.
+ */
+function buildRoster(header: string, ...rows: readonly string[]): string {
+  const lines = people.map((person, index) => {
+    const [id, first, last] = person.split(/[, ]/);
+    const placeholders: Record<string, unknown> = {
+      ID: id,
+      FIRST: first,
+      LAST: last,
+      NUMBER: 900100 + index,
+    };
+    return (rows[index] ?? rows[0]!).replace(
+      /ID|FIRST|LAST|NUMBER/g,
+      (key) => `${placeholders[key]}`,
+    );
   });
   return [header, ...lines].join('\n');
 }
 
 const moodle = (cutOff: string, status: string, due: string) => {
-  const row = (told: string, day: string, sent: string) =>
-    `Participant NUMBER,FIRST LAST,ID@uni.example,"${told}","Monday, 2 November 2020, 8:00 AM","${day} November 2020, 11:59 PM","${cutOff}",,10,Yes,"${sent}",-`;
-  return shape(
+  const row = (statusText: string, day: string, submittedAt: string) =>
+    `Participant NUMBER,FIRST LAST,ID@uni.example,"${statusText}","Monday, 2 November 2020, 8:00 AM","${day} November 2020, 11:59 PM","${cutOff}",,10,Yes,"${submittedAt}",-`;
+  return buildRoster(
     'Identifier,Full name,Email address,Status,Allow submissions from,Due date,Cut-off date,Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade)',
     row('Submitted for grading', '20', 'Tuesday, 17 November 2020, 9:00 AM'),
     row('No submission - Assignment is overdue by: 9 days', '25', '-'),
@@ -271,41 +307,45 @@ const cutOff = 'Monday, 30 November 2020, 11:59 PM';
 const granted = ' - Extension granted until: Saturday, 21 November 2020, 11:59 PM';
 
 it.each([
-  ['Moodle with a cut-off date', usual, moodle(cutOff, '', '20')],
+  ['Moodle with a cut-off date', baseline, moodle(cutOff, '', '20')],
   ['Moodle with an override', '10 0 10 10', moodle(cutOff, '', '23')],
   ['Moodle with an extension', '10 0 9 10', moodle('', granted, '20')],
   [
-    'Moodle without a due date for one',
+    'Moodle with one due date missing',
     '10 0 ? 10',
     moodle('', '', '21').replace('21 November 2020, 11:59 PM', ''),
   ],
-  ['a row of dashes', usual, `${rosterWith()}\n-,-`],
-  ['a fence', usual, `Here it is:\n\`\`\`csv\n${rosterWith()}\n\`\`\`\nAnything else?`],
+  ['a row of dashes', baseline, `${rosterWith()}\n-,-`],
+  ['a code fence', baseline, `Here it is:\n\`\`\`csv\n${rosterWith()}\n\`\`\`\nAnything else?`],
   [
     'a Markdown table',
-    usual,
-    shape('# Class\n| **id** | name |\n|:--|---|', '| `ID` | FIRST LAST |'),
+    baseline,
+    buildRoster('# Class\n| **id** | name |\n|:--|---|', '| `ID` | FIRST LAST |'),
   ],
   ['a remark above the table', '10 0 ? 10', `Rin Sato has until Monday\n${rosterWith()}`],
   [
     'a header of two rows',
     '10 0 10 10',
-    shape('Login,Name,,Extension\n,Last,First,days', 'ID,LAST,FIRST,2'),
+    buildRoster('Login,Name,,Extension\n,Last,First,days', 'ID,LAST,FIRST,2'),
   ],
-  ['names in the lower row', usual, shape('Login,,\n,Last name,First name', 'ID,LAST,FIRST')],
-  // The headers below are those in public code. The course has no reader for them.
+  [
+    'names in the lower row',
+    baseline,
+    buildRoster('Login,,\n,Last name,First name', 'ID,LAST,FIRST'),
+  ],
+  // The headers below come from these platforms' public code. We have no dedicated parser for them.
   [
     'Autolab',
-    usual,
-    shape(
+    baseline,
+    buildRoster(
       'Semester,email,last_name,first_name,school,major,year,grading_policy,courseNumber,courseLecture,section',
       'F20,ID@uni.example,LAST,FIRST,SCS,CS,2,L,15213,1,A',
     ),
   ],
   [
     'Submitty',
-    usual,
-    shape(
+    baseline,
+    buildRoster(
       'username,first name,last name,email,registration section',
       'ID,FIRST,LAST,ID@uni.example,1',
     ),
@@ -313,7 +353,7 @@ it.each([
   [
     'PrairieLearn',
     '10 ? 8 10',
-    shape(
+    buildRoster(
       'UID,UIN,Username,Name,Role,Assessment',
       'ID@uni.example,NUMBER,ID,FIRST LAST,Student,HW1',
       'ID@uni.example,NUMBER,ID,FIRST LAST,Staff,HW1',
@@ -322,7 +362,7 @@ it.each([
   [
     'nbgrader',
     '? 0 8 ?',
-    shape(
+    buildRoster(
       'assignment,duedate,timestamp,student_id,last_name,first_name,email,raw_score,late_submission_penalty,score,max_score',
       'ps1,2020-11-20 23:59:00,2020-11-22 10:00:00.123456,ID,LAST,FIRST,,0.0,0.0,0.0,10.0',
       'ps1,2020-11-20 23:59:00,,ID,LAST,FIRST,,0.0,0.0,0.0,10.0',
@@ -331,7 +371,7 @@ it.each([
   [
     'Banner',
     '10 ? 8 10',
-    shape(
+    buildRoster(
       'Summary Class List\nStudent Name,ID,Registration Status,Level,Credit Hours,Class',
       '"LAST, FIRST",ID,Web Registered,Undergraduate,4,Junior',
       '"LAST, FIRST",ID,Course Withdrawal,Undergraduate,0,Senior',
@@ -339,8 +379,8 @@ it.each([
   ],
   [
     'Blackboard',
-    usual,
-    shape(
+    baseline,
+    buildRoster(
       'Last Name,First Name,Username,Student ID,Last Access,Availability',
       'LAST,FIRST,ID,NUMBER,2020-11-25 00:15:38,Yes',
       'LAST,FIRST,ID,NUMBER,,Yes',
@@ -349,7 +389,7 @@ it.each([
   [
     'Gradescope',
     '? 0 8 ?',
-    shape(
+    buildRoster(
       'First Name,Last Name,SID,Email,Total Score,Max Points,Status,Submission ID,Submission Time,Lateness (H:M:S),View Count,Submission Count',
       'FIRST,LAST,NUMBER,ID@uni.example,,10,Ungraded,7NUMBER,2020-11-22 01:00:00 -0800,34:01:00,0,1',
       'FIRST,LAST,NUMBER,ID@uni.example,,10,Missing,,,,,',
@@ -357,8 +397,8 @@ it.each([
   ],
   [
     'a list from China',
-    usual,
-    shape(
+    baseline,
+    buildRoster(
       '学校,姓名,学号/工号,学院,专业,行政班级,报名时间,报名状态',
       '某大学,FIRST LAST,ID,信息学院,软件,2班,2020-09-01 10:00,已报名',
     ),
@@ -366,18 +406,18 @@ it.each([
   [
     'a sheet of late days',
     '10 0 ? 10',
-    shape(
+    buildRoster(
       'user,extra_late_days,late_days_used,late_days_remaining',
       'ID,0,0,3',
       'ID,0,0,3',
       'ID,0,2,1',
     ),
   ],
-])('a roster like %s gives %s', async (_, totals, text) => {
+])('a roster like %s gives the totals %s', async (_, totals, text) => {
   expect((await grade(text)).totals).toBe(totals);
 });
 
-it('a tutorial is no team, although most learners are in no group', async () => {
+it("doesn't assume that a tutorial group is a team when most students have no group", async () => {
   const text = `${rosterWith(['group', 'Tue 10|Tue 10||'])}\nuvo,Una Vo,`;
   expect((await grade(text)).totals).toBe('10 ? 8 10 0');
 });
@@ -396,7 +436,7 @@ it.each([
   expect((await grade(text, { Agreed: meaning })).totals).toBe('10 0 10 10');
 });
 
-/** The answers that the questions offer, as a shell would pass them on. */
+/** Returns the answers that the questions offer, unquoted as a shell would. */
 const listOffers = (questions: readonly { remedy: string }[]) =>
   questions.flatMap(({ remedy }) =>
     [...remedy.matchAll(/--answer '(.*)=(.*)' {2}/g)].map(([, subject, answer]) => [
@@ -414,9 +454,9 @@ describe('an answer', () => {
     [['late', 'excused:Excused'], '9 - 8 10'],
     [['excused:Excused', 'late'], '9 - 8 10'],
     [['excused:Excused', 'ignore:Turned in late'], '10 - 8 10'],
-    [['ignore:Excused', 'ignore:Turned in late'], usual],
-    [['excused:Excused', 'ignore'], usual],
-  ])('settles only the values that it explains: %j', async (answers, totals) => {
+    [['ignore:Excused', 'ignore:Turned in late'], baseline],
+    [['excused:Excused', 'ignore'], baseline],
+  ])('resolves only the values that it explains: %j', async (answers, totals) => {
     expect((await grade(status, { Status: answers })).totals).toBe(totals);
   });
 
@@ -426,11 +466,11 @@ describe('an answer', () => {
     [['Status', '2 days late||extension until 23.11.2020|'], 'extension', '? 0 10 10'],
     [['Status', '2 days late||extension of 2 days|'], 'late', '8 0 ? 10'],
     [['Notes', 'Tom Obi|in hospital||'], 'partner', '10 ? 8 10'],
-  ])('leaves a value that it cannot read open: %j', async (column, answer, totals) => {
+  ])("leaves a value unresolved if it can't be parsed: %j", async (column, answer, totals) => {
     expect((await grade(rosterWith(column), { [column[0]]: answer })).totals).toBe(totals);
   });
 
-  it('works whenever it is offered, until no question is left', () => {
+  it('that is offered always makes progress, until no question is left', () => {
     const header = fc.constantFrom('Xyz', 'Status', 'Late', 'Due date', 'Handed in', 'Slip days');
     const cell = fc.constantFrom(
       ...['', '', '2', '48h', '26:10:00', '2020-11-23', '2020-11-21 12:00', '11/12/2020', 'yes'],
@@ -439,8 +479,8 @@ describe('an answer', () => {
     );
     const cells = fc.array(cell, { minLength: 4, maxLength: 4 });
     return fc.assert(
-      fc.asyncProperty(header, cells, fc.infiniteStream(fc.nat()), async (name, own, picks) => {
-        const text = rosterWith([name, own.join('|')]);
+      fc.asyncProperty(header, cells, fc.infiniteStream(fc.nat()), async (name, values, picks) => {
+        const text = rosterWith([name, values.join('|')]);
         const answers: string[] = [];
         let { questions } = await grade(text);
         while (listOffers(questions).length > 0) {
@@ -474,8 +514,8 @@ describe('a workbook', () => {
     ],
     ['cell comments=excused:in hospital', annotate(3, 3, 'comment', 'in hospital'), '10 - 8 10'],
     ['struck-through rows=excused:tobi', annotate(5, 0, 'struck-through', 'tobi'), '10 0 8 -'],
-    ['struck-through cells=ignore', annotate(4, 2, 'struck-through', '2d'), usual],
-    ['formulas without a result=ignore', annotate(4, 2, 'uncalculated', '=E4'), usual],
+    ['struck-through cells=ignore', annotate(4, 2, 'struck-through', '2d'), baseline],
+    ['formulas without a result=ignore', annotate(4, 2, 'uncalculated', '=E4'), baseline],
   ])('raises a question that offers %s', async (offer, annotations, totals) => {
     const [subject, answer] = offer.split('=');
     const { questions } = await grade(text, {}, {}, annotations);
@@ -488,26 +528,26 @@ describe('a workbook', () => {
     [annotate(2, 2, 'uncalculated', '=E2')],
     [annotate(4, 3, 'uncalculated', '=SUM(E4:F4)')],
   ])('raises no question where no grade can change: %j', async (annotations) => {
-    expect((await grade(text, {}, {}, annotations)).totals).toBe(usual);
+    expect((await grade(text, {}, {}, annotations)).totals).toBe(baseline);
   });
 
-  it('is rejected with the cause if an id has no result', () =>
+  it("is rejected with an explanation if an id's formula has no result", () =>
     expect(grade(text, {}, {}, annotate(2, 0, 'uncalculated', '=B2'))).rejects.toThrow(
       'cell A2 has the formula =B2, but no result',
     ));
 });
 
 it.each([
-  ['a footer', `${shape('No.,id,name', '1,ID,FIRST LAST')}\nPrinted on 22 November 2020,,`],
+  ['a footer', `${buildRoster('No.,id,name', '1,ID,FIRST LAST')}\nPrinted on 22 November 2020,,`],
   ['a footer among the ids', `${rosterWith()}\nPrinted on 22 November 2020,`],
-  ['a line to sign', `${rosterWith()}\n任课教师签字：,日期：\n共 4 人,`],
+  ['a signature line', `${rosterWith()}\n任课教师签字：,日期：\n共 4 人,`],
   ['an average without values', `${rosterWith()}\n,Average`],
   ['a sentence', `${rosterWith()}\nPlease return this list to the office.,`],
-  ['a heading', shape('No.,id,name\nLab A,,', '1,ID,FIRST LAST')],
+  ['a heading', buildRoster('No.,id,name\nLab A,,', '1,ID,FIRST LAST')],
   ["Canvas' test student", `${rosterWith()}\n9001,"Student, Test"`],
   ["Blackboard's preview user", `${rosterWith()}\nklee_previewuser,Kim Lee`],
 ])('skips %s in the roster', async (_, text) => {
-  expect((await grade(text)).totals).toBe(usual);
+  expect((await grade(text)).totals).toBe(baseline);
 });
 
 it.each([
@@ -515,21 +555,21 @@ it.each([
   ['Everyone gets an extension of one day', '10 0 ? 10'],
   ['Piet is in hospital', '10 ? 8 10'],
   ['Rin has until Monday; Piet is in hospital.', '10 ? ? 10'],
-  ['Instructor: Dr. Sato', usual],
+  ['Instructor: Dr. Sato', baseline],
 ])('reads the footer "%s"', async (line, totals) => {
-  expect((await grade(`${shape('No.,id,name', '1,ID,FIRST LAST')}\n${line},,`)).totals).toBe(
+  expect((await grade(`${buildRoster('No.,id,name', '1,ID,FIRST LAST')}\n${line},,`)).totals).toBe(
     totals,
   );
 });
 
-it('treats tutorial groups whose members hand in on their own as sections', async () => {
+it('treats tutorial groups whose members submit individually as sections', async () => {
   const groups = 'Tutorial Mon 10:00|Tutorial Mon 10:00|Tutorial Tue 14:00|Tutorial Tue 14:00';
   const { totals, notes } = await grade(rosterWith(['Group', groups]));
-  expect([totals, notes.join()]).toEqual([usual, expect.stringContaining('--groups teams')]);
+  expect([totals, notes.join()]).toEqual([baseline, expect.stringContaining('--groups teams')]);
   expect((await grade(rosterWith(['Group', 'A|A|B|B']))).totals).toBe('10 ? ? ?');
 });
 
-it('asks about a learner whose status says that missing work was handed in', async () => {
+it('asks about a student with no work whose status says it was submitted', async () => {
   const { totals } = await grade(rosterWith(['Status', Array(4).fill('Turned in').join('|')]));
   expect(totals).toBe('10 ? 8 10');
 });

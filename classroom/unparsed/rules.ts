@@ -1,4 +1,5 @@
-// Decides which unread values raise a question. docs/questions.md describes these rules in the same order.
+// Decides which unparsed values raise a question for the teacher. docs/questions.md describes these
+// rules in the same order.
 
 import type { Assignment } from '../assignment/assignment.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
@@ -9,58 +10,64 @@ import type { ColumnProfile } from './column-profile.ts';
 import { isLate } from './grade-issues.ts';
 import { listTimes, type Meaning } from './meanings.ts';
 import { thresholds } from './thresholds.ts';
-import type { UnreadValue } from './unread-value.ts';
+import type { UnparsedValue } from './unread-value.ts';
 
-/** A value, and all that the rules may know about it. */
+/** A value and the context that the rules need. */
 export interface Candidate {
-  readonly value: UnreadValue;
+  readonly value: UnparsedValue;
   readonly learner: LearnerSubmissions;
   readonly column: ColumnProfile;
   readonly assignment: Assignment;
 }
 
-/** The meanings to try for a value. It raises a question if one of them would change the grade. */
+/**
+ * Returns the meanings to try for a value. The value raises a question if any of them would change
+ * the grade.
+ */
 export function listPlausibleMeanings(candidate: Candidate): Meaning[] {
   const { value, learner, column } = candidate;
-  if (value.aside === 'struck-row') return ['excused'];
-  if (value.aside === 'struck-through' || value.aside === 'uncalculated') return [];
+  if (value.noteKind === 'struck-row') return ['excused'];
+  if (value.noteKind === 'struck-through' || value.noteKind === 'uncalculated') return [];
   if (!hasAttempts(learner)) return explainsAbsence(candidate) ? ['excused'] : [];
-  if (value.origin === 'note') return meaningsOfNote(candidate);
-  const named = meaningsByWords(value);
-  return named.length > 0 || column.isConstant ? named : meaningsByShape(candidate);
+  if (value.origin === 'note') return meaningsFromNote(candidate);
+  const fromKeywords = meaningsFromKeywords(value);
+  return fromKeywords.length > 0 || column.isConstant
+    ? fromKeywords
+    : meaningsFromFormat(candidate);
 }
 
-function meaningsByWords(value: UnreadValue): Meaning[] {
+function meaningsFromKeywords(value: UnparsedValue): Meaning[] {
   const { label, text, origin, late } = value;
   const isAllowance = mentions(label, 'allowance');
-  const isExtension = saysExtension(value) || isAllowance;
-  const saysLate = late !== undefined || mentions(label, 'late');
-  // A sentence inside a submission can be about any late or exempt thing.
+  const isExtension = mentionsExtension(value) || isAllowance;
+  const mentionsLate = late !== undefined || mentions(label, 'late');
+  // A sentence inside a submission may say "late" or "exempt" about anything.
   const isOffTopic =
     isInSubmission(value) && value.isSentence && !mentions(text, 'submitted', 'apology');
   return select({
     submitted:
-      mentions(label, 'submitted') || (!isExtension && (saysLate || mentions(text, 'submitted'))),
+      mentions(label, 'submitted') ||
+      (!isExtension && (mentionsLate || mentions(text, 'submitted'))),
     extension: isExtension,
-    // In a roster, "late days" are days that a learner may spend.
-    late: isAllowance ? origin !== 'roster' : saysLate && !isOffTopic,
-    excused: saysExcused(value) && !isOffTopic,
+    // In a roster, "late days" are an allowance that a student can spend.
+    late: isAllowance ? origin !== 'roster' : mentionsLate && !isOffTopic,
+    excused: mentionsExcuse(value) && !isOffTopic,
   });
 }
 
-function meaningsByShape({ value, learner, column, assignment }: Candidate): Meaning[] {
+function meaningsFromFormat({ value, learner, column, assignment }: Candidate): Meaning[] {
   const { label, origin, date, duration, isNumber } = value;
   if (date) {
     const times = listTimes(value, [0], assignment);
-    const known = learner.attempts.at(-1)!.time;
-    // If even learners without work have a time, it's something like the last login.
+    const knownTime = learner.attempts.at(-1)!.time;
+    // If even students without work have a time, it's something like the last login.
     const isForEveryone = origin === 'roster' && column.isFull && column.hasAbsentees;
     const isEnrollment = date.timeMs === null && times.every((ms) => ms <= assignment.dueMs!);
     const repeatsKnown = times.some(
-      (ms) => known && Math.abs(ms - known.ms) < thresholds.sameTimeMs,
+      (ms) => knownTime && Math.abs(ms - knownTime.ms) < thresholds.sameTimeMs,
     );
     return select({
-      submitted: known?.source !== 'platform' && !isForEveryone && !isEnrollment,
+      submitted: knownTime?.source !== 'platform' && !isForEveryone && !isEnrollment,
       extension: !mentions(label, 'modified') && !repeatsKnown,
     });
   }
@@ -77,49 +84,56 @@ function meaningsByShape({ value, learner, column, assignment }: Candidate): Mea
   return select({ extension: column.isSparse && column.hasSmallNumbers && !/\d/.test(label) });
 }
 
-/** A learner's notes are full of dates and durations, so they count only if they clearly speak of handing in. */
-function meaningsOfNote({ value, learner, assignment }: Candidate): Meaning[] {
+/**
+ * A student's notes are full of dates and durations, so they only count if they're clearly about
+ * submitting.
+ */
+function meaningsFromNote({ value, learner, assignment }: Candidate): Meaning[] {
   const { label, text, source, date, isSentence } = value;
-  const named = meaningsByWords(value);
+  const fromKeywords = meaningsFromKeywords(value);
   const now = Date.now();
   const isFuture =
     assignment.dueMs! < now && listTimes(value, [0], assignment).some((ms) => ms > now);
   // In an unpacked folder, a script or an assistant may have left a timestamp.
-  const isStamp =
+  const isTimestamp =
     date?.timeMs != null &&
     learner.attempts.some(({ kind }) => kind === 'folder') &&
     !(
       isSentence ||
       notesFilePattern.test(source) ||
       mentions(text, 'irrelevant') ||
-      saysExtension(value)
+      mentionsExtension(value)
     );
   return select({
-    submitted: (named.includes('submitted') || isStamp) && !isFuture,
-    extension: saysExtension(value),
-    late: named.includes('late') && (value.late !== undefined || mentions(label, 'late')),
+    submitted: (fromKeywords.includes('submitted') || isTimestamp) && !isFuture,
+    extension: mentionsExtension(value),
+    late: fromKeywords.includes('late') && (value.late !== undefined || mentions(label, 'late')),
   });
 }
 
-/** For a learner without work: a reason in so many words, or an unusual value that no learner with work has. */
+/**
+ * Checks whether a value could explain why a student has no work: it's an explicit reason, or an
+ * unusual value that no student with work has.
+ */
 function explainsAbsence({ value, column }: Candidate): boolean {
-  const { label, text, origin, aside } = value;
-  if (saysExcused(value) || mentions(text, 'noGrade')) return true;
+  const { label, text, origin, noteKind } = value;
+  if (mentionsExcuse(value) || mentions(text, 'noGrade')) return true;
   if (mentions(`${label} ${text}`, 'noWork') || mentions(text, 'team', 'hasWork')) return false;
   if (!value.isShared && (column.valuesWithWork.has(text) || column.isConstant)) return false;
   if (isBlankValue(text) && isBlankValue(column.typicalValue ?? '')) return false;
   if (origin === 'roster' && mentions(label, 'status')) return true;
-  if (origin === 'roster' && !aside && (isOtherTopic(label) || saysExtension(value))) return false;
+  if (origin === 'roster' && !noteKind && (isOtherTopic(label) || mentionsExtension(value)))
+    return false;
   const hasNorm = column.isSparse || (origin === 'roster' && column.typicalValue !== undefined);
   return hasNorm && (hasWords(text) || column.hasFlags || mentions(label, 'noGrade'));
 }
 
-/** Learners without work whom a roster cell links with somebody who has work. */
-export function listLinked(
+/** Lists the students without work whom a roster cell links to someone who has work. */
+export function listLinkedLearners(
   { value, learner, column }: Candidate,
   byId: ReadonlyMap<string, LearnerSubmissions>,
 ): [Meaning, LearnerSubmissions][] {
-  const { label, text, named = [], peers = [] } = value;
+  const { label, text, mentionedIds = [], peers = [] } = value;
   const link = (meaning: Meaning, ids: readonly string[]): [Meaning, LearnerSubmissions][] => {
     const team = ids.map((id) => byId.get(id)!);
     return team.some(hasAttempts)
@@ -135,21 +149,23 @@ export function listLinked(
       mentions(words, 'team') ||
       (mentions(words, 'group') && !mentions(words, 'section')));
   return [
-    ...link('partner', [learner.person.id, ...named]),
+    ...link('partner', [learner.person.id, ...mentionedIds]),
     ...link('team', canBeTeam ? peers : []),
   ];
 }
 
-/** Why a value needs the teacher even though no answer can apply it. */
+/** Why a value needs the teacher's attention even though no answer can apply it. */
 export type Concern = 'formula' | 'struck' | 'work' | 'attempt' | 'time' | 'excuse' | 'remark';
 
 export function findConcern(candidate: Candidate): Concern | undefined {
   const { value, learner, assignment } = candidate;
-  const { label, text, origin, aside } = value;
-  if (aside === 'struck-through') return 'struck';
-  if (aside === 'uncalculated') {
-    const losesPoints = hasAttempts(learner) ? isLate(learner, assignment) : !saysExtension(value);
-    return losesPoints || isOtherTopic(label) || saysExcused(value) ? 'formula' : undefined;
+  const { label, text, origin, noteKind } = value;
+  if (noteKind === 'struck-through') return 'struck';
+  if (noteKind === 'uncalculated') {
+    const losesPoints = hasAttempts(learner)
+      ? isLate(learner, assignment)
+      : !mentionsExtension(value);
+    return losesPoints || isOtherTopic(label) || mentionsExcuse(value) ? 'formula' : undefined;
   }
   if (!hasAttempts(learner)) {
     const hasTime = value.isNearDeadline && mentions(label, 'submitted');
@@ -168,18 +184,18 @@ function isLastAttempt(number: string, { attempts }: LearnerSubmissions): boolea
   return !/^-?\d+$/.test(number) || numbers.map(Number).includes(Number(number));
 }
 
-/** Words beside a late penalty, such as "doctor's note", that might be an extension. */
+/** Checks for text that might excuse a late submission, such as "doctor's note". */
 function isRemark({ value, column }: Candidate): boolean {
   const { label, text, isSentence } = value;
   if (mentions(text, 'extension')) return true;
   if (isInSubmission(value)) return !isParsed(value) && mentions(label, 'extension');
   if (mentions(text, 'noGrade')) return true;
   if (isParsed(value) && !isSentence) return mentions(text, 'approval');
-  if (saysExtension(value) || mentions(label, 'allowance')) return !column.isConstant;
+  if (mentionsExtension(value) || mentions(label, 'allowance')) return !column.isConstant;
   return column.isSparse && !isOtherTopic(label) && hasWords(text);
 }
 
-/** The label promises a time or a lateness, but the value can't be parsed. */
+/** Checks whether the label suggests a time or lateness but the value can't be parsed. */
 function isUnparsedTime({ value, learner, assignment }: Candidate): boolean {
   const { label, text, origin } = value;
   const isKnown = learner.attempts.at(-1)!.time?.source === 'platform';
@@ -188,13 +204,13 @@ function isUnparsedTime({ value, learner, assignment }: Candidate): boolean {
   return origin === 'roster' && mentions(label, 'submitted') && /\d[:/]\d/.test(text);
 }
 
-function saysExtension({ label, text, origin }: UnreadValue): boolean {
-  // Learners write "due" and "until" about all kinds of things.
+function mentionsExtension({ label, text, origin }: UnparsedValue): boolean {
+  // Students write "due" and "until" about all kinds of things.
   const hasDeadline = mentions(origin === 'note' ? label : `${label} ${text}`, 'deadline');
   return hasDeadline || mentions(`${label} ${text}`, 'extension');
 }
 
-function saysExcused({ label, text }: UnreadValue): boolean {
+function mentionsExcuse({ label, text }: UnparsedValue): boolean {
   return !isBlankValue(text) && (mentions(label, 'excused') || mentions(text, 'excused'));
 }
 
@@ -202,11 +218,11 @@ function isOtherTopic(label: string): boolean {
   return mentions(label, 'submitted', 'late', 'team', 'group');
 }
 
-function isParsed({ date, duration, isNumber, late }: UnreadValue): boolean {
+function isParsed({ date, duration, isNumber, late }: UnparsedValue): boolean {
   return date !== null || duration !== null || isNumber || late !== undefined;
 }
 
-function isInSubmission({ origin }: UnreadValue): boolean {
+function isInSubmission({ origin }: UnparsedValue): boolean {
   return origin === 'note' || origin === 'receipt';
 }
 

@@ -6,40 +6,46 @@ import { mentions, parseLateMark } from '../assignment/vocabulary.ts';
 import { findDate, type WrittenDate } from '../assignment/written-date.ts';
 import { thresholds } from './thresholds.ts';
 
-/** Something in the class's input that concerns one learner, and that no reader has used. */
-export interface UnreadValue extends Content {
+/**
+ * A value in the class's input, such as a cell in an unknown roster column, that concerns one
+ * student and that no parser consumed.
+ */
+export interface UnparsedValue extends ParsedContent {
   /** What the teacher's answer refers to: a column, or a field in one kind of file. Classes store it, so it must not change. */
   readonly subject: string;
   /** The column or the kind of file. */
   readonly source: string;
   /**
-   * A `list` is beside the submissions. A `receipt` is inside most submissions, so the platform added it. A `note` is the
-   * learner's own.
+   * A `list` is a file next to the submissions. A `receipt` is inside most submissions, so the
+   * platform must have added it. A `note` is the student's own.
    */
   readonly origin: 'roster' | 'list' | 'receipt' | 'note';
   /** The header, key or file name that says what the value is. */
   readonly label: string;
   readonly text: string;
   readonly learner: string;
-  /** `keyOfAttempt` of the attempt that it's about; by default the last one. */
+  /** The `getAttemptKey` of the attempt that the value is about. Defaults to the last attempt. */
   readonly attempt?: string | undefined;
-  readonly aside?: RosterNote['kind'];
-  /** The text is about several learners, so no answer can tell which part is whose. */
+  readonly noteKind?: RosterNote['kind'];
+  /**
+   * Whether the text is about several students, so that no answer can tell which part applies to
+   * whom.
+   */
   readonly isShared?: boolean;
-  /** In a roster column: the other learners that the cell names, and those who have the same value. */
-  readonly named?: readonly string[];
+  /** For a roster cell, the other students that it names. `peers` are those with the same value. */
+  readonly mentionedIds?: readonly string[];
   readonly peers?: readonly string[];
-  /** An answer has explained it. */
-  readonly isSettled?: boolean;
+  /** Whether one of the teacher's answers has explained the value. */
+  readonly isResolved?: boolean;
 }
 
-/** What the parsers find in a value. A sentence can hold several of these. */
-export interface Content {
+/** What the parsers found in a value. A sentence can contain several of these. */
+export interface ParsedContent {
   readonly date: WrittenDate | null;
   readonly isNearDeadline: boolean;
   readonly duration: FoundDuration | null;
   readonly isNumber: boolean;
-  /** Whether it calls the work late or on time. */
+  /** True if the value says "late", false if it says "on time". */
   readonly late: boolean | undefined;
   readonly isSentence: boolean;
 }
@@ -48,19 +54,19 @@ const dayMs = 86_400_000;
 /** Bounds the time spent on a line of an untrusted file. */
 const maxParsedLength = 300;
 
-export function parseContent(label: string, value: string, { dueMs }: Assignment): Content {
+export function parseContent(label: string, value: string, { dueMs }: Assignment): ParsedContent {
   const text = isBlankValue(value) ? '' : value.slice(0, maxParsedLength);
-  const found = /\d/.test(text) && dueMs !== null ? findDate(text, dueMs) : null;
-  const nearDays = found?.days.filter(
+  const date = /\d/.test(text) && dueMs !== null ? findDate(text, dueMs) : null;
+  const nearDays = date?.days.filter(
     (ms) =>
       ms > dueMs! - thresholds.daysBeforeDeadline * dayMs &&
       ms < dueMs! + thresholds.daysAfterDeadline * dayMs,
   );
-  // AM, CET and the like are part of a time.
+  // AM, CET and the like are part of a time, so they don't count as words.
   const words = text.replace(/GMT.*|\b[A-Z]{2,4}\b/g, '').match(/\p{L}{2,}/gu) ?? [];
   const isNearDeadline = Boolean(nearDays?.length);
   return {
-    date: isNearDeadline ? { ...found!, days: nearDays! } : found,
+    date: isNearDeadline ? { ...date!, days: nearDays! } : date,
     isNearDeadline,
     duration: isNearDeadline ? null : findDuration(text, findDurationUnit(label)),
     isNumber: /^\+?\d{1,7}(?:[.,]\d+)?$|^\d+:\d\d$/.test(text),

@@ -6,23 +6,26 @@ import { getOwnerId, isOwnerAlive } from '../grading/owner.ts';
 const prefix = 'course-work-';
 
 /**
- * Makes a folder for the submissions that this process grades. It is named by the process, so that those of killed ones are found
- * and removed: they hold learners' work.
+ * Creates a temporary folder for the submissions that this process grades. It's named after the
+ * process, so that folders left by killed workers, which contain students' work, can be found and
+ * removed.
  */
-export function makeWorkFolder(parent = tmpdir()): string {
+export function createWorkFolder(parent = tmpdir()): string {
   for (const name of readdirSync(parent))
-    if (name.startsWith(prefix) && !isOwnerAlive(readOwner(name))) removeOthers(join(parent, name));
+    if (name.startsWith(prefix) && !isOwnerAlive(parseOwner(name))) tryRemove(join(parent, name));
   const folder = join(parent, `${prefix}${encodeURIComponent(getOwnerId())}`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   return folder;
 }
 
-function readOwner(name: string): string {
+function parseOwner(name: string): string {
   return decodeURIComponent(name.slice(prefix.length));
 }
 
-/** Another user's cannot be removed, and its owner will do it. */
-function removeOthers(folder: string): void {
+/**
+ * Ignores errors: another user's folder can't be removed, and that user's next worker will do it.
+ */
+function tryRemove(folder: string): void {
   try {
     rmSync(folder, { recursive: true, force: true });
   } catch {}

@@ -9,46 +9,57 @@ import { pollProgress } from '../grading/poll-progress.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ClassProgress } from '../store/job-queue.ts';
 import { ClassDatabase, type ClassInfo } from '../store/postgres/class-database.ts';
-import { type ClassDemand, ClassRefused, examineDemand, examineJob } from './refusal.ts';
-import { makeWorkFolder } from './work-folder.ts';
+import {
+  type ClassRequirements,
+  checkJobSuite,
+  checkRequirements,
+  IncompatibleWorkerError,
+} from './refusal.ts';
+import { createWorkFolder } from './work-folder.ts';
 
-/** How a computer takes part. */
-export interface WorkOptions {
-  /** The database's address. */
+export interface WorkerOptions {
+  /** The PostgreSQL connection URL. */
   readonly database: string;
   readonly exercises: readonly Exercise[];
-  readonly lanes: number;
+  readonly concurrency: number;
   readonly sandbox: SandboxPolicy;
-  /** Stops after the gradings under way. */
+  /** Aborting stops the worker once the jobs in progress finish. */
   readonly signal: AbortSignal;
-  /** Hears what people should know: a class begins, one is refused, the database is gone. */
+  /**
+   * Receives status messages: grading starts on a class, a class is rejected, or the database is
+   * down.
+   */
   readonly log: (line: string) => void;
-  /** How far the class is that is worked on, by all computers together. */
-  readonly progress: (progress: ClassProgress) => void;
+  /** Receives the current class's progress across all machines. */
+  readonly onProgress: (progress: ClassProgress) => void;
 }
 
-/** What this computer did. */
-export interface WorkDone {
+/** A summary of what this worker did. */
+export interface WorkerSummary {
   readonly graded: number;
-  /** False: it was stopped while there was work for it. */
+  /** False if the worker was stopped while there was still work to do. */
   readonly isDone: boolean;
-  /** Classes that it must not grade. */
-  readonly refused: readonly string[];
+  /** The ids of the classes that this machine can't grade. */
+  readonly rejected: readonly string[];
 }
 
-/** Grades what the classes of a database need, until nothing is left that could be graded. */
-export async function workOnClasses(options: WorkOptions): Promise<WorkDone> {
+/**
+ * Runs a worker that grades the classes in a shared database until there's nothing left that it can
+ * grade.
+ */
+export async function workOnClasses(options: WorkerOptions): Promise<WorkerSummary> {
   const database = await ClassDatabase.open(options.database, options);
   const worker = new Worker(options, database);
   try {
     let isDone = false;
     while (!isDone && !options.signal.aborted) {
       const before = worker.graded;
-      isDone = !(await worker.visitAll());
-      // What is left is in the hands of others. They can go, and then it is free again.
+      isDone = !(await worker.gradeAll());
+      // Other workers hold the remaining jobs. Keep polling, because their jobs are released if
+      // they die.
       if (!isDone && worker.graded === before) await pause(options.signal);
     }
-    return { graded: worker.graded, isDone, refused: [...worker.refused] };
+    return { graded: worker.graded, isDone, rejected: [...worker.rejected] };
   } finally {
     worker.close();
     await database.close();
@@ -57,68 +68,78 @@ export async function workOnClasses(options: WorkOptions): Promise<WorkDone> {
 
 class Worker {
   graded = 0;
-  readonly refused = new Set<string>();
-  readonly #told = new Set<string>();
-  readonly #options: WorkOptions;
+  readonly rejected = new Set<string>();
+  readonly #announced = new Set<string>();
+  readonly #options: WorkerOptions;
   readonly #database: ClassDatabase;
   readonly #exercises: ReadonlyMap<string, Exercise>;
-  readonly #trees = makeWorkFolder();
+  readonly #trees = createWorkFolder();
 
-  constructor(options: WorkOptions, database: ClassDatabase) {
+  constructor(options: WorkerOptions, database: ClassDatabase) {
     this.#options = options;
     this.#database = database;
     this.#exercises = new Map(options.exercises.map((each) => [each.id, each]));
   }
 
-  /** Does what can be done now for each class. True while one of them has open jobs. */
-  async visitAll(): Promise<boolean> {
-    const open = await this.#listOpen();
-    for (const entry of open) {
+  /**
+   * Grades whatever is available in each class. Returns true if any class still has unfinished
+   * jobs.
+   */
+  async gradeAll(): Promise<boolean> {
+    const unfinished = await this.#listUnfinished();
+    for (const entry of unfinished) {
       if (this.#options.signal.aborted) break;
-      await this.#visit(entry, open.length === 1).catch((error) => this.#leave(entry, error));
+      await this.#gradeClass(entry, unfinished.length === 1).catch((error) =>
+        this.#handleClassError(entry, error),
+      );
     }
-    return (await this.#listOpen()).length > 0;
+    return (await this.#listUnfinished()).length > 0;
   }
 
-  async #visit(entry: ClassInfo, isOnly: boolean): Promise<void> {
+  async #gradeClass(entry: ClassInfo, isOnlyClass: boolean): Promise<void> {
     const store = await this.#database.open(entry.id);
     try {
-      await this.#workOn(entry, store, isOnly);
+      await this.#gradeStore(entry, store, isOnlyClass);
     } finally {
       await store.close();
     }
   }
 
-  /** Goes on without a class that refuses this computer, or that somebody has deleted: a preview deletes its copy when it ends. */
-  async #leave({ id, title }: ClassInfo, error: unknown): Promise<void> {
-    if (error instanceof ClassRefused) {
-      this.refused.add(id);
+  /**
+   * Skips a class that this machine can't grade or that was deleted, as a preview's copy is when it
+   * ends. Rethrows other errors.
+   */
+  async #handleClassError({ id, title }: ClassInfo, error: unknown): Promise<void> {
+    if (error instanceof IncompatibleWorkerError) {
+      this.rejected.add(id);
       this.#options.log(`This computer can't grade "${title}": ${error.message}`);
     } else if (await this.#database.has(id)) throw error;
   }
 
-  async #listOpen(): Promise<ClassInfo[]> {
-    const open = await this.#database.unfinishedClasses();
-    return open.filter(({ id }) => !this.refused.has(id));
+  async #listUnfinished(): Promise<ClassInfo[]> {
+    const unfinished = await this.#database.unfinishedClasses();
+    return unfinished.filter(({ id }) => !this.rejected.has(id));
   }
 
   close(): void {
     rmSync(this.#trees, { recursive: true, force: true });
   }
 
-  async #workOn(
+  async #gradeStore(
     entry: ClassInfo,
     { data, queue, submissions }: ClassStore,
-    isOnly: boolean,
+    isOnlyClass: boolean,
   ): Promise<void> {
-    const { lanes: concurrency, sandbox, signal, log, progress } = this.#options;
-    const demand = JSON.parse((await data.getMetadata('demand')) ?? 'null') as ClassDemand | null;
-    // It is being begun.
-    if (!demand) return;
-    examineDemand(demand, getSandboxReport().strength);
-    if (!this.#told.has(entry.id)) log(`Grading "${entry.title}" (${entry.id}).`);
-    this.#told.add(entry.id);
-    const stop = pollProgress(data, progress, 'worker');
+    const { concurrency, sandbox, signal, log, onProgress } = this.#options;
+    const requirements = JSON.parse(
+      (await data.getMetadata('demand')) ?? 'null',
+    ) as ClassRequirements | null;
+    // The class is still being set up.
+    if (!requirements) return;
+    checkRequirements(requirements, getSandboxReport().strength);
+    if (!this.#announced.has(entry.id)) log(`Grading "${entry.title}" (${entry.id}).`);
+    this.#announced.add(entry.id);
+    const stop = pollProgress(data, onProgress, 'worker');
     await gradeJobs({
       queue,
       concurrency,
@@ -127,10 +148,10 @@ class Worker {
       exercises: this.#exercises,
       trees: this.#trees,
       fetchTree: (tree) => fetchTree(submissions!, this.#trees, tree),
-      shouldWait: isOnly ? () => data.hasUnfinishedJobs() : undefined,
-      validateJob: (job) => examineJob(job, this.#exercises),
-      onSettled: (_, how) => {
-        if (how !== 'not-yours') this.graded += 1;
+      shouldWait: isOnlyClass ? () => data.hasUnfinishedJobs() : undefined,
+      validateJob: (job) => checkJobSuite(job, this.#exercises),
+      onSettled: (_, outcome) => {
+        if (outcome !== 'not-yours') this.graded += 1;
       },
     }).finally(stop);
   }

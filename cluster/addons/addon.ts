@@ -1,28 +1,37 @@
 import type { ClusterMachines } from '../daemon/cluster-machines.ts';
 
-/** What the outer half of an add-on works with. */
-export interface AddonSurroundings {
-  /** Asks a component of the cluster, of which the learner's file can be a part. Rejects when that throws. */
-  ask(component: string, question: unknown): Promise<unknown>;
+/** What an add-on receives when it's opened. */
+export interface AddonContext {
+  /**
+   * Sends a request to a cluster component, which may include the learner's code. Rejects if the
+   * component throws.
+   */
+  callComponent(component: string, request: unknown): Promise<unknown>;
   readonly machines: ClusterMachines;
-  /** For what it keeps from one start to the next. It exists. */
+  /** An existing directory for state that persists across restarts. */
   readonly folder: string;
 }
 
-/** An add-on that works. */
-export interface OpenAddon {
-  /** How people reach it from this computer, in a line: `dig @127.96.0.10 web.default.svc.cluster.local`. */
+/** A running add-on. */
+export interface RunningAddon {
+  /**
+   * A one-line example of how to reach it from this machine, such as `dig @127.96.0.10
+   * web.default.svc.cluster.local`.
+   */
   readonly use: string;
-  /** Where it serves HTTPS on 127.0.0.1, if it does. */
+  /** Its HTTPS port on 127.0.0.1, if it has one. */
   readonly httpsPort?: number;
   close(): Promise<void> | void;
 }
 
-/** The half of an add-on that has sockets and files. What it is asked, the other half in the cluster's core answers. */
+/**
+ * The host side of a cluster add-on such as DNS or ingress. It owns the sockets and files, and
+ * forwards requests to its counterpart in the cluster's sandboxed core.
+ */
 export interface Addon {
-  /** For people: `Names`. */
+  /** The display name, such as `Names`. */
   readonly name: string;
-  /** Its folder. */
+  /** The name of its state directory. */
   readonly id: string;
-  open(given: AddonSurroundings): Promise<OpenAddon>;
+  open(context: AddonContext): Promise<RunningAddon>;
 }

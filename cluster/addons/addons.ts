@@ -4,5 +4,5 @@ import { helm } from './helm/addon.ts';
 import { ingressRouter } from './ingress-router/addon.ts';
 import { logCollector } from './log-collector/addon.ts';
 
-/** All that a live cluster has, in the order in which people are told of them. */
+/** The live cluster's add-ons, in display order. */
 export const addons: readonly Addon[] = [clusterDns, ingressRouter, helm, logCollector];

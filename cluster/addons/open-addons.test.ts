@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Addon, AddonSurroundings } from './addon.ts';
+import type { Addon, AddonContext } from './addon.ts';
 import { openAddons } from './open-addons.ts';
 
 let folder: string;
@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it('one add-on that cannot be opened is told, and the others work', async () => {
+it('reports an add-on that fails to open and still opens the others', async () => {
   const closed: string[] = [];
   const names: Addon = {
     name: 'Names',
@@ -23,8 +23,8 @@ it('one add-on that cannot be opened is told, and the others work', async () => 
     id: 'logs',
     open: () => Promise.reject(new Error('The disk is full.')),
   };
-  const given = { folder } as AddonSurroundings;
-  const opened = await openAddons([broken, names], given);
+  const context = { folder } as AddonContext;
+  const opened = await openAddons([broken, names], context);
   expect(opened.views).toEqual([{ name: 'Names', use: 'dig web' }]);
   expect(opened.remarks).toEqual(['Logs is unavailable. The disk is full.']);
   expect(existsSync(join(folder, 'names'))).toBe(true);

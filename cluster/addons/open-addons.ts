@@ -1,34 +1,37 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Addon, AddonSurroundings, OpenAddon } from './addon.ts';
+import type { Addon, AddonContext, RunningAddon } from './addon.ts';
 
-/** How people use an add-on. */
+/** An add-on's name and usage example, for display. */
 export interface AddonView {
   readonly name: string;
   readonly use: string;
   readonly httpsPort?: number | undefined;
 }
 
-/** Add-ons that work. */
-export interface OpenAddons {
+/** The add-ons that opened successfully. */
+export interface RunningAddons {
   readonly views: readonly AddonView[];
-  /** Why others do not. */
+  /** Why the others failed to open. */
   readonly remarks: readonly string[];
   close(): Promise<void>;
 }
 
-/** Opens all of them. A cluster works without those that cannot be opened. */
+/**
+ * Opens the add-ons. Failures are reported rather than thrown, because a cluster works without
+ * them.
+ */
 export async function openAddons(
   addons: readonly Addon[],
-  { folder, ...given }: AddonSurroundings,
-): Promise<OpenAddons> {
-  const [open, views, remarks]: [OpenAddon[], AddonView[], string[]] = [[], [], []];
+  { folder, ...context }: AddonContext,
+): Promise<RunningAddons> {
+  const [running, views, remarks]: [RunningAddon[], AddonView[], string[]] = [[], [], []];
   for (const addon of addons)
     try {
-      const own = join(folder, addon.id);
-      mkdirSync(own, { recursive: true, mode: 0o700 });
-      const opened = await addon.open({ ...given, folder: own });
-      open.push(opened);
+      const addonFolder = join(folder, addon.id);
+      mkdirSync(addonFolder, { recursive: true, mode: 0o700 });
+      const opened = await addon.open({ ...context, folder: addonFolder });
+      running.push(opened);
       views.push({ name: addon.name, use: opened.use, httpsPort: opened.httpsPort });
     } catch (error) {
       remarks.push(`${addon.name} is unavailable. ${(error as Error).message}`);
@@ -37,7 +40,7 @@ export async function openAddons(
     views,
     remarks,
     async close() {
-      for (const each of open) await each.close();
+      for (const runningAddon of running) await runningAddon.close();
     },
   };
 }

@@ -6,7 +6,7 @@ import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import type { DebugPort } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { addons } from '../addons/addons.ts';
-import { type OpenAddons, openAddons } from '../addons/open-addons.ts';
+import { openAddons, type RunningAddons } from '../addons/open-addons.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
@@ -72,7 +72,7 @@ export interface OpenCluster {
   readonly admin: AdminClient;
   readonly web: HttpsServer;
   readonly etcd: EtcdServer;
-  readonly addons: OpenAddons;
+  readonly addons: RunningAddons;
   readonly debugServer?: DebugPort | undefined;
   readonly activity: ActivityLog;
   readonly faults: Faults;
@@ -208,7 +208,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const openedAddons = await openAddons(addons, {
     machines,
     folder: folder.addons,
-    ask: (component, query) => queryComponent(startedCore, component, query),
+    callComponent: (component, query) => queryComponent(startedCore, component, query),
   });
   return {
     exercises,

@@ -27,23 +27,23 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
   await requireSandbox(options.sandbox);
   const stop = listenForStop();
   const progress = createProgressReporter();
-  const { graded, refused, isDone } = await workOnClasses({
+  const { graded, rejected, isDone } = await workOnClasses({
     database: options.database,
     sandbox: options.sandbox,
     signal: stop.signal,
     exercises: await listExercises(options.assignment),
-    lanes: options.jobs ?? availableParallelism(),
+    concurrency: options.jobs ?? availableParallelism(),
     log(line) {
       progress.end();
       logStatus(line);
     },
-    progress: progress.show,
+    onProgress: progress.show,
   });
   progress.end();
   stop.release();
-  printText(`${describeOutcome(graded, isDone, refused.length > 0)}\n`);
+  printText(`${describeOutcome(graded, isDone, rejected.length > 0)}\n`);
   // A job scheduler restarts only the workers that exit with a failure.
-  return isDone && refused.length === 0 ? exitCode.success : exitCode.notPassed;
+  return isDone && rejected.length === 0 ? exitCode.success : exitCode.notPassed;
 }
 
 function describeOutcome(graded: number, isDone: boolean, hasRejectedJobs: boolean): string {

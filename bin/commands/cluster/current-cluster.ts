@@ -1,9 +1,9 @@
 import { delimiter, resolve } from 'node:path';
 import {
   findCluster,
+  getThrowawayCluster,
   type RunningCluster,
   type ThrowawayCluster,
-  throwawayOf,
 } from '../../../cluster/index.ts';
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
 import { findWorkspace, quotePath } from '../../../learner/index.ts';
@@ -47,7 +47,7 @@ export function addWorkspaceFlagToError(error: Error, options: ClusterOptions): 
 export async function findThrowaway(
   options: ClusterOptions,
 ): Promise<ThrowawayCluster | undefined> {
-  const throwaway = await throwawayOf(findWorkspaceRoot(options));
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   const activeKubeconfig = process.env.KUBECONFIG?.split(delimiter)[0];
   const isThrowawayShell = process.env.KUBECONFIG === throwaway.kubeconfig;
   if (await throwaway.isRunning()) {

@@ -1,4 +1,4 @@
-import { type Installed, installChart, type ObjectOutcome } from '../../../cluster/index.ts';
+import { type InstallResult, installChart, type ObjectOutcome } from '../../../cluster/index.ts';
 import { printData, printText } from '../../terminal.ts';
 import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { rethrowChartError } from './rethrow-chart-error.ts';
@@ -31,7 +31,7 @@ export async function install(chart: string, options: InstallOptions): Promise<v
 }
 
 /** Formats the result of an install or upgrade. */
-export function formatInstallResult({ name, revision, outcomes, notes }: Installed): string {
+export function formatInstallResult({ name, revision, outcomes, notes }: InstallResult): string {
   const action = revision === 1 ? 'installed' : `upgraded to revision ${revision}`;
   const parts = [`The release "${name}" was ${action}.`, formatObjectOutcomes(outcomes), notes];
   return `${parts.filter(Boolean).join('\n\n')}\n`;

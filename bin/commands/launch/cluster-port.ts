@@ -1,4 +1,9 @@
-import { connectCluster, readScore, startCluster, throwawayOf } from '../../../cluster/index.ts';
+import {
+  connectCluster,
+  getThrowawayCluster,
+  readScore,
+  startCluster,
+} from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import type { ClusterPort } from '../../tui/ports.ts';
@@ -9,7 +14,9 @@ import type { LearnerContext } from './learner-context.ts';
 export function createClusterPort(context: Pick<LearnerContext, 'path'>): ClusterPort {
   return {
     connect: async (goal) =>
-      connectCluster(goal?.throwaway ? (await throwawayOf(context.path)).root : context.path),
+      connectCluster(
+        goal?.throwaway ? (await getThrowawayCluster(context.path)).root : context.path,
+      ),
     score: () => readScore(context.path),
     async *playScene(scene, signal) {
       const { playScene } = await import('../scene/play.ts');

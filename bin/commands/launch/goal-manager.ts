@@ -2,11 +2,11 @@ import {
   clearGoals,
   findCluster,
   type Goal,
+  getThrowawayCluster,
   isStanding,
   loadRules,
   openGoalCluster,
   setUpGoal,
-  throwawayOf,
 } from '../../../cluster/index.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
@@ -43,7 +43,7 @@ export class GoalManager {
 
   leave(goal: Goal): Promise<void> {
     return this.run(async () => {
-      if (goal.throwaway) return (await throwawayOf(this.workspace)).remove();
+      if (goal.throwaway) return (await getThrowawayCluster(this.workspace)).remove();
       await clearGoals(await this.connect());
       this.activeGoal = undefined;
     });
@@ -54,7 +54,7 @@ export class GoalManager {
    * runs, only its goal counts, because shells connect only to that cluster.
    */
   async open({ name, throwaway: usesThrowaway }: Goal): Promise<GoalChecker | undefined> {
-    const throwaway = await throwawayOf(this.workspace);
+    const throwaway = await getThrowawayCluster(this.workspace);
     const isAvailable = (await throwaway.isRunning())
       ? throwaway.goal === name
       : !usesThrowaway && (await findCluster(this.workspace)) !== undefined;
@@ -75,7 +75,7 @@ export class GoalManager {
   async close(): Promise<string[]> {
     this.closing.abort();
     await this.pendingOperation;
-    if (this.hasStartedThrowaway) await (await throwawayOf(this.workspace)).remove();
+    if (this.hasStartedThrowaway) await (await getThrowawayCluster(this.workspace)).remove();
     return [
       ...(this.activeGoal ? [`The goal "${this.activeGoal}" is still set up.`, removeAdvice] : []),
       ...(this.hasStartedOwn

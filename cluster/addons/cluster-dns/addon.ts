@@ -6,35 +6,37 @@ import type {
 import type { Addon } from '../addon.ts';
 import { answerDatagrams, answerStream, listen } from './listen.ts';
 
-/** Here it can be reached without being root, and also by root, so that everybody can type the same. */
-const usualPort = 8053;
+/** An unprivileged port. Root listens on it too, so the same command works for everyone. */
+const unprivilegedPort = 8053;
 
-/** The cluster's name server for programs of this computer, and for Pods. */
+/** The cluster's DNS server, for Pods and for processes on this machine. */
 export const clusterDns: Addon = {
   name: 'Names',
   id: 'cluster-dns',
-  async open({ ask, machines }) {
+  async open({ callComponent, machines }) {
     const { nameServer: address } = systemAddresses(machines.addresses.services);
-    const askName = (question: ClusterDnsQuery) =>
-      ask('cluster DNS', question) as Promise<ClusterDnsResponse>;
+    const resolveName = (query: ClusterDnsQuery) =>
+      callComponent('cluster DNS', query) as Promise<ClusterDnsResponse>;
     machines.setNameServer({
       address,
-      answerDatagrams: (socket, admit) => answerDatagrams(socket, askName, admit),
-      answerStream: (stream) => void answerStream(stream, askName),
+      answerDatagrams: (socket, admit) => answerDatagrams(socket, resolveName, admit),
+      answerStream: (stream) => void answerStream(stream, resolveName),
     });
-    // Elsewhere only 127.0.0.1 is there without being root.
+    // On other platforms, 127.0.0.1 is the only loopback address available without root.
     const host = process.platform === 'linux' ? address : '127.0.0.1';
-    const everybodys = await listen(host, [usualPort, 0], askName);
-    const usual = await listen(host, [53], askName).catch(() => undefined);
-    // Lessons name this place, because each computer has it.
-    const common = await listen('127.0.0.1', [usualPort], askName).catch(() => undefined);
-    const port = usual ? '' : ` -p ${everybodys.port}`;
+    const unprivileged = await listen(host, [unprivilegedPort, 0], resolveName);
+    const standard = await listen(host, [53], resolveName).catch(() => undefined);
+    // Lessons use this address, because it exists on every machine.
+    const localhost = await listen('127.0.0.1', [unprivilegedPort], resolveName).catch(
+      () => undefined,
+    );
+    const port = standard ? '' : ` -p ${unprivileged.port}`;
     return {
       use: `dig @${host}${port} web.default.svc.cluster.local`,
       close() {
-        everybodys.close();
-        usual?.close();
-        common?.close();
+        unprivileged.close();
+        standard?.close();
+        localhost?.close();
       },
     };
   },

@@ -15,19 +15,32 @@ import type {
   NamedRecord,
 } from '../../kubernetes/components/cluster-dns/query.ts';
 
-/** Asks the cluster for a name. */
-export type AskName = (question: ClusterDnsQuery) => Promise<ClusterDnsResponse>;
+/** Resolves a name through the cluster's DNS component. */
+export type ResolveName = (question: ClusterDnsQuery) => Promise<ClusterDnsResponse>;
 
-/** How long a client can remember an answer. As CoreDNS, because Pods come and go. */
+/**
+ * How long clients may cache an answer, in seconds. It's short, as in CoreDNS, because Pods come
+ * and go.
+ */
 const ttl = 5;
-/** What a client can take over UDP if it does not say more, and what is sent there at most. */
-const [usualBytes, mostBytes] = [512, 4096];
+/**
+ * The UDP size limit for clients that don't advertise a larger one, and the most we ever send over
+ * UDP.
+ */
+const [defaultUdpBytes, maxUdpBytes] = [512, 4096];
 
-/** By RFC 1035, 4.1.1. */
-const codes = { NOERROR: 0, FORMERR: 1, SERVFAIL: 2, NXDOMAIN: 3, NOTIMP: 4, REFUSED: 5 } as const;
-type Status = keyof typeof codes;
+/** Response codes from RFC 1035, section 4.1.1. */
+const responseCodes = {
+  NOERROR: 0,
+  FORMERR: 1,
+  SERVFAIL: 2,
+  NXDOMAIN: 3,
+  NOTIMP: 4,
+  REFUSED: 5,
+} as const;
+type Status = keyof typeof responseCodes;
 
-/** An answer without records says how long that holds. */
+/** The SOA record that tells clients how long to cache an empty answer. */
 const authority: Answer = {
   type: 'SOA',
   name: 'cluster.local',
@@ -43,38 +56,44 @@ const authority: Answer = {
   },
 };
 
-/** Answers a packet. Undefined for what is no question, so that two servers never talk to each other. Never rejects. */
+/**
+ * Returns the response to a DNS packet. Returns undefined if it isn't a query, so that two servers
+ * can't keep responding to each other. Never rejects.
+ */
 export async function answerPacket(
   packet: Buffer,
-  ask: AskName,
-  over: 'udp' | 'tcp',
+  resolveName: ResolveName,
+  transport: 'udp' | 'tcp',
 ): Promise<Buffer | undefined> {
-  const isQuestion = packet.length >= 12 && packet[2]! < 128;
-  if (!isQuestion) return undefined;
+  const isQuery = packet.length >= 12 && packet[2]! < 128;
+  if (!isQuery) return undefined;
   const opcode = (packet[2]! >> 3) & 15;
-  if (opcode !== 0) return refuse(packet, 'NOTIMP');
-  const asked = read(packet);
-  if (!asked) return refuse(packet, 'FORMERR');
-  const opt = asked.additionals?.find((each): each is OptAnswer => each.type === 'OPT');
-  const room = Math.min(mostBytes, Math.max(usualBytes, opt?.udpPayloadSize ?? 0));
+  if (opcode !== 0) return errorResponse(packet, 'NOTIMP');
+  const query = decodeQuery(packet);
+  if (!query) return errorResponse(packet, 'FORMERR');
+  const opt = query.additionals?.find((each): each is OptAnswer => each.type === 'OPT');
+  const maxBytes = Math.min(maxUdpBytes, Math.max(defaultUdpBytes, opt?.udpPayloadSize ?? 0));
   try {
-    const reply = await findReply(asked, ask);
-    const whole = write(asked, reply, opt);
-    if (over === 'tcp' || whole.length <= room) return whole;
-    return write(asked, { status: reply.status, isCut: true }, opt);
+    const reply = await findReply(query, resolveName);
+    const response = encodeResponse(query, reply, opt);
+    if (transport === 'tcp' || response.length <= maxBytes) return response;
+    return encodeResponse(query, { status: reply.status, isTruncated: true }, opt);
   } catch {
-    // The learner's part has thrown, or gives what is no record.
-    return refuse(packet, 'SERVFAIL');
+    // The learner's code threw or returned an invalid record.
+    return errorResponse(packet, 'SERVFAIL');
   }
 }
 
-/** Undefined if it is broken, or not one question, or one that could not go back as it came: a label can contain a dot. */
-function read(packet: Buffer): DecodedPacket | undefined {
+/**
+ * Decodes a query. Returns undefined if it's malformed, doesn't have exactly one question, or can't
+ * be echoed back unchanged because a label contains a dot.
+ */
+function decodeQuery(packet: Buffer): DecodedPacket | undefined {
   try {
-    const asked = decode(packet);
-    if (asked.questions?.length !== 1) return undefined;
-    const again = encode({ questions: asked.questions });
-    return packet.subarray(12, again.length).equals(again.subarray(12)) ? asked : undefined;
+    const query = decode(packet);
+    if (query.questions?.length !== 1) return undefined;
+    const reencoded = encode({ questions: query.questions });
+    return packet.subarray(12, reencoded.length).equals(reencoded.subarray(12)) ? query : undefined;
   } catch {
     return undefined;
   }
@@ -82,56 +101,65 @@ function read(packet: Buffer): DecodedPacket | undefined {
 
 interface Reply extends Partial<Omit<ClusterDnsResponse, 'status'>> {
   readonly status: Status;
-  /** There is more, for those who ask over TCP. */
-  readonly isCut?: boolean;
+  /** Tells the client to retry over TCP for the full response. */
+  readonly isTruncated?: boolean;
 }
 
-async function findReply(asked: DecodedPacket, ask: AskName): Promise<Reply> {
-  const { name, type, class: kind } = asked.questions![0]!;
-  if (kind !== 'IN' || type === 'AXFR' || type === 'IXFR') return { status: 'REFUSED' };
-  return ask({ name, type });
+async function findReply(query: DecodedPacket, resolveName: ResolveName): Promise<Reply> {
+  const { name, type, class: queryClass } = query.questions![0]!;
+  if (queryClass !== 'IN' || type === 'AXFR' || type === 'IXFR') return { status: 'REFUSED' };
+  return resolveName({ name, type });
 }
 
-/** The question goes back as it came, capital letters included: clients compare. */
-function write(asked: DecodedPacket, reply: Reply, opt: OptAnswer | undefined): Buffer {
-  const { status, answers = [], additionals = [], isCut = false } = reply;
-  const isKnown = status === 'NOERROR' || status === 'NXDOMAIN';
+/**
+ * Encodes a response. The question is echoed exactly, including its case, because clients compare
+ * it.
+ */
+function encodeResponse(query: DecodedPacket, reply: Reply, opt: OptAnswer | undefined): Buffer {
+  const { status, answers = [], additionals = [], isTruncated = false } = reply;
+  const isAuthoritative = status === 'NOERROR' || status === 'NXDOMAIN';
   const flags =
-    ((asked.flags ?? 0) & RECURSION_DESIRED) |
-    (isKnown ? AUTHORITATIVE_ANSWER : 0) |
-    (isCut ? TRUNCATED_RESPONSE : 0) |
-    codes[status];
-  const ours = { type: 'OPT', name: '.', udpPayloadSize: mostBytes, flags: 0, options: [] };
+    ((query.flags ?? 0) & RECURSION_DESIRED) |
+    (isAuthoritative ? AUTHORITATIVE_ANSWER : 0) |
+    (isTruncated ? TRUNCATED_RESPONSE : 0) |
+    responseCodes[status];
+  const serverOpt = { type: 'OPT', name: '.', udpPayloadSize: maxUdpBytes, flags: 0, options: [] };
   return encode({
     type: 'response',
-    id: asked.id,
+    id: query.id,
     flags,
-    questions: asked.questions as Question[],
+    questions: query.questions as Question[],
     answers: shuffle(answers).map(toAnswer),
-    authorities: isKnown && answers.length === 0 && !isCut ? [authority] : [],
-    additionals: [...additionals.map(toAnswer), ...(opt ? [ours as unknown as OptAnswer] : [])],
+    authorities: isAuthoritative && answers.length === 0 && !isTruncated ? [authority] : [],
+    additionals: [
+      ...additionals.map(toAnswer),
+      ...(opt ? [serverOpt as unknown as OptAnswer] : []),
+    ],
   });
 }
 
 function toAnswer(record: NamedRecord): Answer {
-  const own = { name: record.name, ttl };
-  if (record.type !== 'SRV') return { ...own, type: record.type, data: record.data };
-  return { ...own, type: 'SRV', data: { priority: 0, weight: 100, ...record.data } };
+  const base = { name: record.name, ttl };
+  if (record.type !== 'SRV') return { ...base, type: record.type, data: record.data };
+  return { ...base, type: 'SRV', data: { priority: 0, weight: 100, ...record.data } };
 }
 
-/** Clients take the first address, and each Pod shall have its share. Aliases stay in front. */
+/**
+ * Shuffles the records to spread load across Pods, since clients use the first address. CNAMEs stay
+ * first.
+ */
 function shuffle(records: readonly NamedRecord[]): NamedRecord[] {
   return records
-    .map((record) => ({ record, place: record.type === 'CNAME' ? -1 : Math.random() }))
-    .sort((a, b) => a.place - b.place)
+    .map((record) => ({ record, sortKey: record.type === 'CNAME' ? -1 : Math.random() }))
+    .sort((a, b) => a.sortKey - b.sortKey)
     .map(({ record }) => record);
 }
 
-/** Only the head of the packet, with its id, its opcode and what went wrong. */
-function refuse(packet: Buffer, status: Status): Buffer {
-  const head = Buffer.alloc(12);
-  packet.copy(head, 0, 0, 4);
-  head[2] = 128 | (packet[2]! & 0b0111_1001);
-  head[3] = codes[status];
-  return head;
+/** Returns a header-only response with the query's id and opcode and an error code. */
+function errorResponse(packet: Buffer, status: Status): Buffer {
+  const header = Buffer.alloc(12);
+  packet.copy(header, 0, 0, 4);
+  header[2] = 128 | (packet[2]! & 0b0111_1001);
+  header[3] = responseCodes[status];
+  return header;
 }

@@ -2,46 +2,50 @@ import { createSocket, type Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type AskName, answerPacket } from './answer-packet.ts';
+import { answerPacket, type ResolveName } from './answer-packet.ts';
 
-/** Where names can be asked for on this computer. */
-export interface Listening {
+/** A DNS server that's listening on this machine. */
+export interface DnsListener {
   readonly host: string;
   readonly port: number;
   close(): void;
 }
 
-/** A client that says nothing for so long has gone. */
-const longestSilenceMs = 30_000;
+/** Idle TCP connections are closed after this long. */
+const idleTimeoutMs = 30_000;
 
 /**
- * Answers on this address over UDP and TCP, on the first of these ports that is free for both; 0 is any. Rejects with the
- * reason for the last one.
+ * Serves DNS over UDP and TCP on the first of `ports` that's free for both (0 means any port).
+ * Rejects with the last port's error.
  */
 export async function listen(
   host: string,
   ports: readonly number[],
-  ask: AskName,
-): Promise<Listening> {
-  let reason: unknown;
-  for (const wanted of ports)
+  resolveName: ResolveName,
+): Promise<DnsListener> {
+  let lastError: unknown;
+  for (const requestedPort of ports)
     try {
-      return await listenAt(host, wanted, ask);
+      return await listenAt(host, requestedPort, resolveName);
     } catch (error) {
-      reason = error;
+      lastError = error;
     }
-  throw reason;
+  throw lastError;
 }
 
-async function listenAt(host: string, wanted: number, ask: AskName): Promise<Listening> {
+async function listenAt(
+  host: string,
+  requestedPort: number,
+  resolveName: ResolveName,
+): Promise<DnsListener> {
   const streams = new Set<Duplex>();
   const tcp = createServer({ allowHalfOpen: true }, (stream) => {
     streams.add(stream);
     stream.once('close', () => streams.delete(stream));
-    stream.setTimeout(longestSilenceMs, () => stream.destroy());
-    answerStream(stream, ask);
+    stream.setTimeout(idleTimeoutMs, () => stream.destroy());
+    answerStream(stream, resolveName);
   });
-  await once(tcp.on('error', () => {}).listen(wanted, host), 'listening');
+  await once(tcp.on('error', () => {}).listen(requestedPort, host), 'listening');
   const { port } = tcp.address() as { port: number };
   const udp = createSocket('udp4').on('error', () => {});
   try {
@@ -51,7 +55,7 @@ async function listenAt(host: string, wanted: number, ask: AskName): Promise<Lis
     udp.close();
     throw error;
   }
-  answerDatagrams(udp, ask);
+  answerDatagrams(udp, resolveName);
   return {
     host,
     port,
@@ -63,34 +67,34 @@ async function listenAt(host: string, wanted: number, ask: AskName): Promise<Lis
   };
 }
 
-/** Answers whoever sends something to this socket, unless `admit` rejects. */
+/** Answers the queries on a UDP socket. A query is dropped if `admit` rejects. */
 export function answerDatagrams(
   socket: UdpSocket,
-  ask: AskName,
+  resolveName: ResolveName,
   admit?: () => Promise<void>,
 ): void {
   socket.on('message', async (packet, { port, address }) => {
     try {
       await admit?.();
-      const answer = await answerPacket(packet, ask, 'udp');
+      const answer = await answerPacket(packet, resolveName, 'udp');
       if (answer) socket.send(answer, port, address, () => {});
     } catch {
-      // Dropped, or closed since.
+      // The query was dropped, or the socket has closed.
     }
   });
 }
 
-/** Answers all questions of a connection. Before each packet stand two bytes with its length. */
-export async function answerStream(stream: Duplex, ask: AskName): Promise<void> {
-  let rest = Buffer.alloc(0);
+/** Answers the queries on a TCP connection. Each packet has a two-byte length prefix. */
+export async function answerStream(stream: Duplex, resolveName: ResolveName): Promise<void> {
+  let buffered = Buffer.alloc(0);
   stream.on('error', () => {});
   try {
     for await (const chunk of stream) {
-      rest = Buffer.concat([rest, chunk]);
-      while (rest.length >= 2 && rest.length >= 2 + rest.readUInt16BE()) {
-        const end = 2 + rest.readUInt16BE();
-        const answer = await answerPacket(rest.subarray(2, end), ask, 'tcp');
-        rest = rest.subarray(end);
+      buffered = Buffer.concat([buffered, chunk]);
+      while (buffered.length >= 2 && buffered.length >= 2 + buffered.readUInt16BE()) {
+        const end = 2 + buffered.readUInt16BE();
+        const answer = await answerPacket(buffered.subarray(2, end), resolveName, 'tcp');
+        buffered = buffered.subarray(end);
         if (!answer) return void stream.destroy();
         const length = Buffer.alloc(2);
         length.writeUInt16BE(answer.length);
@@ -99,6 +103,6 @@ export async function answerStream(stream: Duplex, ask: AskName): Promise<void> 
     }
     stream.end();
   } catch {
-    // The client has gone.
+    // The client disconnected.
   }
 }

@@ -1,6 +1,9 @@
 import type { Addon } from '../addon.ts';
 
-/** Helm needs nothing open in the cluster: the command `cluster install` does the work. People are told of it here. */
+/**
+ * Helm needs nothing running in the cluster, because `cluster install` does the work. This add-on
+ * only advertises the command.
+ */
 export const helm: Addon = {
   name: 'Packages',
   id: 'helm',

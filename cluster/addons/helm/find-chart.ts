@@ -3,19 +3,19 @@ import { join } from 'node:path';
 import { courseRoot } from '../../../grader/index.ts';
 import { HelmError } from './helm-error.ts';
 
-const supplied = join(courseRoot, 'cluster', 'charts');
+const bundledChartsDir = join(courseRoot, 'cluster', 'charts');
 
-/** The charts that the course has. */
+/** Lists the charts that ship with the course. */
 export function listCharts(): string[] {
-  const entries = readdirSync(supplied, { withFileTypes: true });
+  const entries = readdirSync(bundledChartsDir, { withFileTypes: true });
   return entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : [])).sort();
 }
 
-/** The folder of a chart: one of the caller's, or one of the course's by its name. Throws HelmError. */
+/** Resolves a path or the name of a bundled chart to the chart's directory. Throws HelmError. */
 export function findChart(chart: string): string {
   if (existsSync(chart)) return chart;
   const names = listCharts();
-  if (names.includes(chart)) return join(supplied, chart);
+  if (names.includes(chart)) return join(bundledChartsDir, chart);
   throw new HelmError(
     `${chart} is neither a directory nor one of the course's charts.`,
     `Pass a chart directory, or one of the course's charts: ${names.join(', ')}.`,

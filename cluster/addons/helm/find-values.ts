@@ -5,29 +5,32 @@ import { readYamlMap } from './charts/read-chart.ts';
 import type { ClusterApi } from './cluster/cluster-api.ts';
 import { HelmError } from './helm-error.ts';
 
-/** The user's values. */
-export interface GivenValues {
-  /** YAML files. Later ones lie over earlier ones. */
+/** The values that the user passed on the command line. */
+export interface UserValues {
+  /** YAML files. Later ones override earlier ones. */
   readonly files: readonly string[];
-  /** The texts of `--set` and `--set-string`. They lie over the files. */
+  /** The `--set` and `--set-string` arguments, which override the files. */
   readonly settings: readonly { readonly text: string; readonly asText: boolean }[];
 }
 
-/** Asks the exercise's part for the values of a chart. `last` are the user's values of the last time: without new ones, they count again. */
-export async function findValues(
+/**
+ * Merges a chart's values by calling the Helm exercise's code in the cluster. `previous` holds the
+ * user's values from the last release, which are reused if there are no new ones.
+ */
+export async function resolveValues(
   api: ClusterApi,
   chart: LoadedChart,
-  { files, settings }: GivenValues,
-  last: JsonObject = {},
+  { files, settings }: UserValues,
+  previous: JsonObject = {},
 ): Promise<Extract<HelmResponses['values'], { all: unknown }>> {
-  const tables = files.map(readValues);
-  const isNew =
-    tables.some((table) => Object.keys(table).length > 0) || settings.some(({ text }) => text);
+  const fileValues = files.map(readValues);
+  const hasNewValues =
+    fileValues.some((table) => Object.keys(table).length > 0) || settings.some(({ text }) => text);
   const values = await api.callExercise({
     about: 'values',
-    chart: plainChart(chart),
+    chart: toPlainChart(chart),
     settings,
-    files: isNew ? tables : [last],
+    files: hasNewValues ? fileValues : [previous],
   });
   if (!('refused' in values)) return values;
   throw new HelmError(`${values.refused}.`, 'For example: --set image.tag=2,hosts={a,b}');
@@ -42,6 +45,6 @@ function readValues(file: string): JsonObject {
   }
 }
 
-function plainChart({ name, values, subcharts }: LoadedChart): Chart {
-  return { name, values, subcharts: subcharts.map(plainChart) };
+function toPlainChart({ name, values, subcharts }: LoadedChart): Chart {
+  return { name, values, subcharts: subcharts.map(toPlainChart) };
 }

@@ -1,10 +1,10 @@
-/** A mistake of the person who installs a chart, or in the chart. Nothing was changed, unless the message says so. */
+/** An error in a chart or in the user's request. Nothing was changed unless the message says so. */
 export class HelmError extends Error {
   override readonly name: string = 'HelmError';
 
   constructor(
     message: string,
-    /** What to do now. */
+    /** What the user should do next. */
     readonly fix: string,
   ) {
     super(message);

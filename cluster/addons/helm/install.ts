@@ -4,7 +4,7 @@ import { type RenderedChart, type RenderedObject, renderChart } from './charts/r
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { KnownKinds } from './cluster/known-kinds.ts';
 import { findChart } from './find-chart.ts';
-import { findValues, type GivenValues } from './find-values.ts';
+import { resolveValues, type UserValues } from './find-values.ts';
 import { HelmError } from './helm-error.ts';
 import {
   formatManifest,
@@ -17,21 +17,24 @@ import { type ObjectOutcome, PlanExecutor } from './releases/plan-executor.ts';
 import { createRelease, type Release } from './releases/release.ts';
 import { ReleaseStore } from './releases/release-store.ts';
 
-/** What somebody wants to install. */
-export interface InstallRequest extends GivenValues {
-  /** A folder, or the name of one of the course's charts. */
+/** The options of `cluster install`. */
+export interface InstallRequest extends UserValues {
+  /** A directory, or the name of a bundled chart. */
   readonly chart: string;
-  /** Of the release; absent: that of the chart. */
+  /** The release name. Defaults to the chart's name. */
   readonly name?: string;
   readonly namespace: string;
-  /** Begins with the chart's own values; else an upgrade without new values takes those of the last time. */
+  /**
+   * Start from the chart's defaults. Otherwise an upgrade without new values reuses the previous
+   * ones.
+   */
   readonly resetValues: boolean;
-  /** Only shows what would be installed. */
+  /** Only render what would be installed. */
   readonly dryRun: boolean;
 }
 
-/** What came of it. */
-export interface Installed {
+/** The result of an install or upgrade. */
+export interface InstallResult {
   readonly name: string;
   readonly revision: number;
   readonly manifest: string;
@@ -43,36 +46,36 @@ export interface Installed {
 export async function installChart(
   connection: ClusterConnection,
   request: InstallRequest,
-): Promise<Installed> {
+): Promise<InstallResult> {
   const chart = readChart(findChart(request.chart));
   const { namespace, name = chart.name, resetValues, dryRun } = request;
   validateReleaseName(name);
   const api = new ClusterApi(connection);
   const kinds = await KnownKinds.discover(api);
   const store = new ReleaseStore(api, namespace);
-  const before = await store.list(name);
-  const revision = (before[0]?.version ?? 0) + 1;
-  const deployed = before.find(({ info }) => info.status === 'deployed');
-  const last = resetValues ? undefined : deployed?.config;
-  const { given, all } = await findValues(api, chart, request, last);
+  const history = await store.list(name);
+  const revision = (history[0]?.version ?? 0) + 1;
+  const deployed = history.find(({ info }) => info.status === 'deployed');
+  const previousValues = resetValues ? undefined : deployed?.config;
+  const { given, all } = await resolveValues(api, chart, request, previousValues);
   const rendered = renderChart(chart, all, {
     Release: {
       Name: name,
       Namespace: namespace,
       Service: 'Helm',
       Revision: revision,
-      IsInstall: before.length === 0,
-      IsUpgrade: before.length > 0,
+      IsInstall: history.length === 0,
+      IsUpgrade: history.length > 0,
     },
-    Capabilities: await findCapabilities(api, kinds),
+    Capabilities: await getCapabilities(api, kinds),
   });
-  const objects = findObjects(rendered, kinds);
+  const objects = getInstallableObjects(rendered, kinds);
   const result = { name, revision, manifest: formatManifest(objects), notes: rendered.notes };
   if (dryRun) return { ...result, outcomes: [] };
   const worker = new PlanExecutor(api, kinds, { name, namespace });
-  const facts = { ...result, namespace, chart, config: given, first: before[0]?.info };
-  await bring(api, kinds, worker, { before, objects, namespace }, (problem) =>
-    store.add(createRelease(facts, problem), before),
+  const releaseInfo = { ...result, namespace, chart, config: given, first: history[0]?.info };
+  await applyRelease(api, kinds, worker, { before: history, objects, namespace }, (problem) =>
+    store.add(createRelease(releaseInfo, problem), history),
   );
   return { ...result, outcomes: worker.outcomes };
 }
@@ -82,8 +85,11 @@ interface Change extends Pick<ReleaseName, 'namespace'> {
   readonly objects: readonly RenderedObject[];
 }
 
-/** Brings the cluster to the new objects. `record` notes how it ended, as soon as something was changed. */
-async function bring(
+/**
+ * Applies the new objects to the cluster. Once any change has been attempted, `record` is called
+ * with the outcome.
+ */
+async function applyRelease(
   api: ClusterApi,
   kinds: KnownKinds,
   worker: PlanExecutor,
@@ -106,7 +112,7 @@ async function bring(
   await record();
 }
 
-/** Also says what was done before the mistake. */
+/** Adds the changes that were completed before the error to its `fix`. */
 function addOutcomes(error: unknown, outcomes: readonly ObjectOutcome[]): unknown {
   const done = outcomes.filter(({ action }) => action !== 'unchanged');
   if (!(error instanceof HelmError) || done.length === 0) return error;
@@ -114,7 +120,7 @@ function addOutcomes(error: unknown, outcomes: readonly ObjectOutcome[]): unknow
   return new HelmError(error.message, `${error.fix}\nCompleted before the error: ${list}.`);
 }
 
-async function findCapabilities(api: ClusterApi, { names }: KnownKinds): Promise<JsonObject> {
+async function getCapabilities(api: ClusterApi, { names }: KnownKinds): Promise<JsonObject> {
   const version = await api.request<Record<string, string>>({ method: 'GET', url: '/version' });
   const { gitVersion = '', major = '', minor = '' } = version ?? {};
   return {
@@ -123,11 +129,16 @@ async function findCapabilities(api: ClusterApi, { names }: KnownKinds): Promise
   };
 }
 
-/** The objects to install, without hooks. Throws HelmError for a kind that the cluster does not have. */
-function findObjects({ objects }: RenderedChart, kinds: KnownKinds): RenderedObject[] {
-  const own = objects.filter(({ object }) => !object.metadata.annotations?.['helm.sh/hook']);
-  const unknown = own.find(({ object }) => !kinds.has(object));
-  if (!unknown) return sortByInstallOrder(own);
+/**
+ * Returns the objects to install, without hooks. Throws HelmError for a kind that the cluster
+ * doesn't have.
+ */
+function getInstallableObjects({ objects }: RenderedChart, kinds: KnownKinds): RenderedObject[] {
+  const withoutHooks = objects.filter(
+    ({ object }) => !object.metadata.annotations?.['helm.sh/hook'],
+  );
+  const unknown = withoutHooks.find(({ object }) => !kinds.has(object));
+  if (!unknown) return sortByInstallOrder(withoutHooks);
   const { apiVersion, kind } = unknown.object;
   throw new HelmError(
     `${unknown.source} uses the kind ${kind} (${apiVersion}), which the cluster doesn't have.`,

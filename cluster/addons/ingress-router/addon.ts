@@ -16,13 +16,14 @@ const usualPorts = { http: 8880, https: 8843 };
 export const ingressRouter: Addon = {
   name: 'Ingresses',
   id: 'ingress-router',
-  async open({ ask, machines }) {
+  async open({ callComponent, machines }) {
     const options: HttpRouterOptions = {
-      route: async (question) => (await ask('ingress router', question)) as RouteResult,
+      route: async (question) => (await callComponent('ingress router', question)) as RouteResult,
       dial: (address, port) => machines.dialService(address, port, hostClient),
     };
     const tls = chooseCertificate(
-      async (serverName) => (await ask('ingress router', { serverName })) as CertificateResult,
+      async (serverName) =>
+        (await callComponent('ingress router', { serverName })) as CertificateResult,
     );
     const [plain, secure] = [new HttpRouter(options), new HttpRouter({ ...options, tls })];
     const http = await listen(plain, usualPorts.http);

@@ -11,11 +11,12 @@ const retryMs = 5000;
 export const logCollector: Addon = {
   name: 'Logs',
   id: 'log-collector',
-  async open({ ask, machines, folder }) {
+  async open({ callComponent, machines, folder }) {
     const collector = new Collector({
       folder,
       logs: machines.logs,
-      ask: async (question) => (await ask('log collector', question)) as CollectLogsResponse,
+      ask: async (question) =>
+        (await callComponent('log collector', question)) as CollectLogsResponse,
     });
     const closing = new AbortController();
     const { signal } = closing;

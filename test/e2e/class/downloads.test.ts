@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import {
-  type DownloadShape,
+  type DownloadPlatform,
+  downloadWriters,
   type Person,
-  shapes,
 } from '../../../classroom/testing/made-downloads.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
@@ -34,26 +34,31 @@ describe.skipIf(!boxed)('a download, a roster and one command', () => {
   const root = mkdtempSync(join(tmpdir(), 'downloads '));
   afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-  it.each(Object.keys(shapes) as DownloadShape[])('give the grades (%s)', async (shape) => {
-    const dir = join(root, shape);
-    const [download, out] = [join(dir, 'in'), join(dir, 'in', 'results')];
-    mkdirSync(download, { recursive: true });
-    await shapes[shape](download, people);
-    const rows = people.map((one) => `${Number(one.number)},${one.first} ${one.last},${one.login}`);
-    writeFileSync(join(download, 'roster.csv'), `id,name,login\n${rows.join('\n')}\n`);
-    const due = { due: '2026-11-03T00:00:00Z', late: { percentPerDay: 10 } };
-    const assignment = { exercises: { [id]: 10 }, ...due };
-    writeFileSync(join(download, 'assignment.json'), JSON.stringify(assignment));
-    await runClass('grade', download, '--out', out, '--roster', join(download, 'roster.csv'));
-    const { learners } = JSON.parse(await runClass('export', '--out', out, '--format', 'json'));
-    const totals = learners.map((row: { id: string; total: number }) => [row.id, row.total]);
-    expect(totals).toEqual([
-      ['1', 10],
-      ['2', 10],
-      ['3', 0],
-      ['4', 0],
-    ]);
-  });
+  it.each(Object.keys(downloadWriters) as DownloadPlatform[])(
+    'give the grades (%s)',
+    async (shape) => {
+      const dir = join(root, shape);
+      const [download, out] = [join(dir, 'in'), join(dir, 'in', 'results')];
+      mkdirSync(download, { recursive: true });
+      await downloadWriters[shape](download, people);
+      const rows = people.map(
+        (one) => `${Number(one.number)},${one.first} ${one.last},${one.login}`,
+      );
+      writeFileSync(join(download, 'roster.csv'), `id,name,login\n${rows.join('\n')}\n`);
+      const due = { due: '2026-11-03T00:00:00Z', late: { percentPerDay: 10 } };
+      const assignment = { exercises: { [id]: 10 }, ...due };
+      writeFileSync(join(download, 'assignment.json'), JSON.stringify(assignment));
+      await runClass('grade', download, '--out', out, '--roster', join(download, 'roster.csv'));
+      const { learners } = JSON.parse(await runClass('export', '--out', out, '--format', 'json'));
+      const totals = learners.map((row: { id: string; total: number }) => [row.id, row.total]);
+      expect(totals).toEqual([
+        ['1', 10],
+        ['2', 10],
+        ['3', 0],
+        ['4', 0],
+      ]);
+    },
+  );
 });
 
 async function runClass(...args: string[]): Promise<string> {

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
+  createRepository,
   type Files,
   git,
-  makeRepository,
   writeFiles,
   writeTarGz,
   writeZip,
@@ -131,7 +131,7 @@ export class MadeUpClass {
 
   private writeGit(path: string, files: Files, date: string, kind: 'bundle' | 'bare'): void {
     const repository = mkdtempSync(join(tmpdir(), 'made-up-'));
-    makeRepository(repository, files, date);
+    createRepository(repository, files, date);
     if (kind === 'bundle')
       git(repository, date, 'bundle', 'create', '--quiet', `${path}.bundle`, 'HEAD');
     else git(this.dir, date, 'clone', '--quiet', '--bare', repository, `${path}.git`);

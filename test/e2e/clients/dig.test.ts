@@ -5,8 +5,8 @@ import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { decode, encode } from 'dns-packet';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { AskName } from '../../../cluster/addons/cluster-dns/answer-packet.ts';
-import { type Listening, listen } from '../../../cluster/addons/cluster-dns/listen.ts';
+import type { ResolveName } from '../../../cluster/addons/cluster-dns/answer-packet.ts';
+import { type DnsListener, listen } from '../../../cluster/addons/cluster-dns/listen.ts';
 import type { NamedRecord } from '../../../cluster/kubernetes/components/cluster-dns/query.ts';
 
 const run = promisify(execFile);
@@ -22,7 +22,7 @@ function canDig(): boolean {
   }
 }
 
-const ask: AskName = async ({ name, type }) => {
+const ask: ResolveName = async ({ name, type }) => {
   const count = name.startsWith('big.') ? 200 : 1;
   if (name.startsWith('slow.')) await new Promise((resolve) => setTimeout(resolve, 50));
   if (!name.endsWith('.cluster.local')) return { status: 'REFUSED', answers: [], additionals: [] };
@@ -35,7 +35,7 @@ const ask: AskName = async ({ name, type }) => {
   return { status: 'NOERROR', answers, additionals: [] };
 };
 
-let server: Listening;
+let server: DnsListener;
 beforeAll(async () => {
   server = await listen('127.0.0.1', [0], ask);
 });

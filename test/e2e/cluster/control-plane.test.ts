@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { isAlive } from '../../../cluster/daemon/is-alive.ts';
-import { findCluster, throwawayOf } from '../../../cluster/index.ts';
+import { findCluster, getThrowawayCluster } from '../../../cluster/index.ts';
 import { saveSnapshot } from '../../../cluster/servers/etcd/snapshot/save-snapshot.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-plane-'));
 const workspace = join(folder, 'my-cluster');
-const throwaway = await throwawayOf(workspace);
+const throwaway = await getThrowawayCluster(workspace);
 const cluster = (words: string) => course(workspace, ['cluster', ...words.split(' ')]);
 const patiently = { timeout: 60_000 };
 

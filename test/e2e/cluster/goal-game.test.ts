@@ -8,16 +8,16 @@ import { GoalManager } from '../../../bin/commands/launch/goal-manager.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import {
   findCluster,
+  getThrowawayCluster,
   readGoals,
   startCluster,
   stopCluster,
-  throwawayOf,
 } from '../../../cluster/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-game-'));
 const workspace = join(folder, 'my-cluster');
-const throwaway = await throwawayOf(workspace);
+const throwaway = await getThrowawayCluster(workspace);
 const goalOf = (name: string) => readGoals(courseRoot).find((goal) => goal.name === name)!;
 const [harbor, castle] = [goalOf('harbor'), goalOf('castle')];
 const startOwn = async () => void (await startCluster({ root: workspace, own: [] }));

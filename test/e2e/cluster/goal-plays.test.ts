@@ -12,7 +12,7 @@ import { course } from '../../../bin/testing/course-process.ts';
 import { loadRules } from '../../../cluster/goals/engine/load-rules.ts';
 import { readGoals } from '../../../cluster/goals/engine/read-goals.ts';
 import { readPlays } from '../../../cluster/goals/engine/testing/read-plays.ts';
-import { findCluster, setUpGoal, throwawayOf } from '../../../cluster/index.ts';
+import { findCluster, getThrowawayCluster, setUpGoal } from '../../../cluster/index.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
@@ -30,7 +30,7 @@ process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(
 
 /** In an empty folder, with the goal's namespace as kubectl's own, and `course` as a command. */
 async function runScript(script: string, goal: string, isThrowaway = false): Promise<void> {
-  const root = isThrowaway ? (await throwawayOf(workspace)).root : workspace;
+  const root = isThrowaway ? (await getThrowawayCluster(workspace)).root : workspace;
   const cwd = mkdtempSync(join(folder, 'play-'));
   const cluster = clusterEnvironment((await findCluster(root))!);
   const functions = `kubectl() { command kubectl -n ${goal} "$@"; }
@@ -52,7 +52,7 @@ beforeAll(() => {
   expect(course(workspace, ['cluster', 'up'])).toMatchObject({ code: 0, err: '' });
 });
 afterAll(async () => {
-  await (await throwawayOf(workspace)).remove();
+  await (await getThrowawayCluster(workspace)).remove();
   course(workspace, ['cluster', 'down']);
   rmSync(folder, { recursive: true, force: true });
 });

@@ -36,11 +36,11 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     const end = workOnClasses({
       database: server.address,
       exercises: [],
-      lanes: 2,
+      concurrency: 2,
       sandbox: 'none',
       signal,
       log: (line) => void told.push(line),
-      progress: () => {},
+      onProgress: () => {},
     });
     while (told.length === 0) await sleep(20);
     await sleep(100);

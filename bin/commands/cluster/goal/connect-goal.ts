@@ -2,9 +2,9 @@ import { setTimeout } from 'node:timers/promises';
 import {
   findCluster,
   type GoalConnection,
+  getThrowawayCluster,
   type RunningCluster,
   type ThrowawayCluster,
-  throwawayOf,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../current-cluster.ts';
@@ -20,7 +20,7 @@ type WithCluster = <T>(send: (cluster: RunningCluster) => Promise<T>) => Promise
  * this process exits. Requests throw UsageError if the cluster isn't running or stops.
  */
 export async function connectGoal(options: ClusterOptions): Promise<GoalConnection> {
-  const throwaway = await throwawayOf(findWorkspaceRoot(options));
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   let withCluster = (await throwaway.isRunning())
     ? withThrowawayCluster(throwaway)
     : withOwnCluster(options);

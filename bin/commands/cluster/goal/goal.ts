@@ -1,12 +1,12 @@
 import {
   clearGoals,
   type Goal,
+  getThrowawayCluster,
   isStanding,
   loadRules,
   openGoalCluster,
   readGoals,
   setUpGoal,
-  throwawayOf,
 } from '../../../../cluster/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import {
@@ -79,7 +79,8 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const isReached = await (options.check ? checkGoal : playGoal)(selected, progress, options);
   if (isReached === undefined) return exitCode.success;
   const isOver = isReached || !options.check;
-  if (selected.throwaway && isOver) await (await throwawayOf(findWorkspaceRoot(options))).remove();
+  if (selected.throwaway && isOver)
+    await (await getThrowawayCluster(findWorkspaceRoot(options))).remove();
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findMissingPrerequisites(goals) };
@@ -139,7 +140,7 @@ async function playGoal(
   progress.update((before) => revealGoalHint(before, selected.name, 0));
   const cd = formatCd(findWorkspaceRoot(options));
   print(formatGoalTask(selected, wait, cd));
-  if (!wait && selected.throwaway) (await throwawayOf(findWorkspaceRoot(options))).detach();
+  if (!wait && selected.throwaway) (await getThrowawayCluster(findWorkspaceRoot(options))).detach();
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
     tellMissing: (missing, before) => print(formatMissing(missing, before)),
@@ -185,7 +186,7 @@ async function checkGoal(selected: Goal, _: ProgressFile, options: GoalOptions):
   const { name } = selected;
   const { check } = await loadRules(name);
   const cluster = await openGoalCluster(name, await connectGoal(options));
-  const throwaway = await throwawayOf(findWorkspaceRoot(options));
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
   // A throwaway cluster's control plane may be too broken to respond, so don't query it.
   const isSetUp = (await throwaway.isRunning())
     ? throwaway.goal === name

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { type RunningCluster, throwawayOf } from '../../../../cluster/index.ts';
+import { getThrowawayCluster, type RunningCluster } from '../../../../cluster/index.ts';
 import { quoteWord } from '../../../../platform/index.ts';
 import { isInstalled } from '../installed-programs.ts';
 
@@ -21,5 +21,7 @@ PATH=${quoteWord(process.env.PATH ?? '')}
 settings=$(${envCommand.map(quoteWord).join(' ')}) && eval "$settings" && exec etcdctl "$@"
 `;
   if (isInstalled('etcdctl')) writeFileSync(join(folder, 'etcdctl'), script, { mode: 0o755 });
-  return { KUBECONFIG: [(await throwawayOf(root)).link, ownCluster.kubeconfig].join(delimiter) };
+  return {
+    KUBECONFIG: [(await getThrowawayCluster(root)).link, ownCluster.kubeconfig].join(delimiter),
+  };
 }

@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { AskName } from '../../../addons/cluster-dns/answer-packet.ts';
+import type { ResolveName } from '../../../addons/cluster-dns/answer-packet.ts';
 import { answerDatagrams, answerStream } from '../../../addons/cluster-dns/listen.ts';
 import { hasProgram } from '../../images/has-program.ts';
 import { PodNetwork } from '../../network/pod-network.ts';
@@ -19,7 +19,7 @@ const records = [
   ),
 ] as const;
 
-const resolveName: AskName = async ({ name, type }) => {
+const resolveName: ResolveName = async ({ name, type }) => {
   const matching = records.filter((each) => each.name === name);
   const answers = matching.filter((each) => each.type === type);
   return { status: matching.length > 0 ? 'NOERROR' : 'NXDOMAIN', answers, additionals: [] };
