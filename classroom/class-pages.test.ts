@@ -18,7 +18,7 @@ import { createFakeRecord } from '../grader/verdict/testing/fake-record.ts';
 import { parseAssignment } from './assignment/assignment.ts';
 import { CourseClass } from './class.ts';
 import { findPostgres, TestPostgres } from './store/postgres/testing/start-postgres.ts';
-import { writeFiles } from './testing/made-archives.ts';
+import { writeFiles } from './testing/write-archives.ts';
 
 const installed = vi.hoisted(() => ({ courseVersion: '1.0.0' }));
 vi.mock('../grader/course-version.ts', () => installed);

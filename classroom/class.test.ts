@@ -7,7 +7,7 @@ import { courseRoot } from '../grader/course-root.ts';
 import { createFakeRecord } from '../grader/verdict/testing/fake-record.ts';
 import { parseAssignment } from './assignment/assignment.ts';
 import { CourseClass } from './class.ts';
-import { writeFiles } from './testing/made-archives.ts';
+import { writeFiles } from './testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const assignment = (points: number) =>

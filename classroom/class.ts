@@ -41,7 +41,7 @@ import type { Similarities } from './similarity/find-similarities.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
 import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
-import type { ClassRequirements } from './workers/refusal.ts';
+import type { ClassRequirements } from './workers/compatibility.ts';
 
 /** How a class is graded. */
 export interface GradeClassOptions {

@@ -8,7 +8,7 @@ import { parseAssignment } from './assignment/assignment.ts';
 import { parseRoster } from './assignment/roster.ts';
 import { enroll } from './enroll.ts';
 import { openFileStore } from './store/file-store.ts';
-import { type Files, writeFiles, writeZip } from './testing/made-archives.ts';
+import { type Files, writeFiles, writeZip } from './testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {

@@ -12,13 +12,13 @@ import { groupSubmissions } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { matchLearners } from '../matching/match-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
-import type { Files } from '../testing/made-archives.ts';
 import {
   type DownloadPlatform,
   downloadWriters,
   type Person,
   submittedAt,
-} from '../testing/made-downloads.ts';
+} from '../testing/fake-downloads.ts';
+import type { Files } from '../testing/write-archives.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
 import { discoverSubmissions } from './discover-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';

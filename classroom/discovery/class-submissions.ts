@@ -7,7 +7,7 @@ import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import type { UnparsedValue } from '../unparsed/unread-value.ts';
+import type { UnparsedValue } from '../unparsed/unparsed-value.ts';
 
 /** A submission attempt whose files have been read and matched to exercises. */
 export interface LoadedAttempt extends Attempt {

@@ -16,7 +16,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { type Files, git, writeFiles, writeTarGz, writeZip } from '../testing/made-archives.ts';
+import { type Files, git, writeFiles, writeTarGz, writeZip } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {

@@ -10,7 +10,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { FileCollector } from '../intake/file-collector.ts';
 import { intakeLimits } from '../intake/intake-limits.ts';
-import { writeFiles, writeZip } from '../testing/made-archives.ts';
+import { writeFiles, writeZip } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const people = [

@@ -9,7 +9,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { createRepository, git, writeZip } from '../testing/made-archives.ts';
+import { createRepository, git, writeZip } from '../testing/write-archives.ts';
 import type { GroupMeaning } from './class-submissions.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -9,7 +9,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
-import { createRepository, git, writeFiles, writeZip } from '../testing/made-archives.ts';
+import { createRepository, git, writeFiles, writeZip } from '../testing/write-archives.ts';
 import type { Findings } from './findings.ts';
 
 const catalog = readCatalog(courseRoot);

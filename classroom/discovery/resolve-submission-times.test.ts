@@ -7,7 +7,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { createRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
+import { createRepository, writeFiles, writeZip } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const due = '2026-11-29T23:59:00+01:00';

@@ -8,7 +8,7 @@ import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { writeFiles, writeZip } from '../testing/made-archives.ts';
+import { writeFiles, writeZip } from '../testing/write-archives.ts';
 import type { GroupMeaning } from './class-submissions.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -8,7 +8,7 @@ import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { createRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
+import { createRepository, writeFiles, writeZip } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const { id: exercise, answerKey, dir } = catalog.find(({ id }) => id === 'start/warm-up')!;

@@ -10,7 +10,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { getWorkView } from '../marking/marking-view.ts';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles } from '../testing/write-archives.ts';
 import { sumPoints } from './points.ts';
 
 const points = { A: 20, B: 30, C: 50 };

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { writeFiles, writeZip } from '../testing/made-archives.ts';
+import { writeFiles, writeZip } from '../testing/write-archives.ts';
 import { findEntries } from './find-entries.ts';
 
 let dir: string;

@@ -22,7 +22,7 @@ import {
   writeFiles,
   writeTarGz,
   writeZip,
-} from '../testing/made-archives.ts';
+} from '../testing/write-archives.ts';
 import { labelEntries } from './downloads/label-entries.ts';
 import { readSubmissionsDir } from './entry.ts';
 import { type AttemptContents, ingestAttempt } from './ingest-attempt.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles } from '../testing/write-archives.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { packTree, unpackTree } from './pack-tree.ts';
 

@@ -8,7 +8,7 @@ import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles } from '../testing/write-archives.ts';
 import { renderNeedsAttention } from './needs-attention.ts';
 import { renderQuestionItem } from './question-item.ts';
 

@@ -7,7 +7,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles } from '../testing/write-archives.ts';
 import { ClassRun, type RunRequest } from './class-run.ts';
 
 const catalog = readCatalog(courseRoot);

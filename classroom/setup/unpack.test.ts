@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { downloadLimits } from '../intake/download-limits.ts';
-import { writeTarGz, writeZip } from '../testing/made-archives.ts';
+import { writeTarGz, writeZip } from '../testing/write-archives.ts';
 import { checkDownload } from './check-download.ts';
 import { findDownload } from './find-download.ts';
 import { unpack } from './unpack.ts';

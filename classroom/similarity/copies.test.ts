@@ -7,7 +7,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles } from '../testing/write-archives.ts';
 import { findCopies } from './copies.ts';
 import { createFingerprinter } from './fingerprint.ts';
 

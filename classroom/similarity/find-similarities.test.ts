@@ -8,7 +8,7 @@ import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles } from '../testing/write-archives.ts';
 import type { CompareFiles } from './comparison.ts';
 import { createDolosComparer } from './dolos.ts';
 

@@ -7,7 +7,7 @@ import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
 import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
-import type { UnparsedValue } from './unread-value.ts';
+import type { UnparsedValue } from './unparsed-value.ts';
 
 /**
  * Collects the input that no parser consumed and applies the teacher's answers about it. `trees` is

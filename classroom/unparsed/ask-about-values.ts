@@ -16,7 +16,7 @@ import {
   listLinkedLearners,
   listPlausibleMeanings,
 } from './rules.ts';
-import type { UnparsedValue } from './unread-value.ts';
+import type { UnparsedValue } from './unparsed-value.ts';
 
 const adviceByConcern: Record<Concern, string> = {
   formula: calculateAdvice,

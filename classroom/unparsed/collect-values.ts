@@ -20,7 +20,7 @@ import { listUngradedFiles } from './ask-about-ungraded-files.ts';
 import { toNamePattern } from './file-patterns.ts';
 import { type Field, readFields, readSubmittedFields, rowOf } from './read-fields.ts';
 import { thresholds } from './thresholds.ts';
-import { parseContent, type UnparsedValue } from './unread-value.ts';
+import { parseContent, type UnparsedValue } from './unparsed-value.ts';
 
 /** The question subject for times in the names of entries, folders and files. */
 const fileNamesSubject = 'names of files';

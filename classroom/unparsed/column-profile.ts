@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { thresholds } from './thresholds.ts';
-import type { UnparsedValue } from './unread-value.ts';
+import type { UnparsedValue } from './unparsed-value.ts';
 
 /** Statistics over all values of one subject. A field in a file counts as a column too. */
 export interface ColumnProfile {

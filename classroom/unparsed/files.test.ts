@@ -14,7 +14,7 @@ import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
-import { writeFiles, writeZip } from '../testing/made-archives.ts';
+import { writeFiles, writeZip } from '../testing/write-archives.ts';
 import { listLatePenalties } from './grade-issues.ts';
 import { readSubmittedFields } from './read-fields.ts';
 

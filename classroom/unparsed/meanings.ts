@@ -8,7 +8,7 @@ import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submi
 import { getAttemptKey } from '../discovery/format-learner.ts';
 import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
 import { thresholds } from './thresholds.ts';
-import type { UnparsedValue } from './unread-value.ts';
+import type { UnparsedValue } from './unparsed-value.ts';
 
 /** The answers that a teacher can give about a column or a field. */
 export const meanings = {

@@ -13,7 +13,7 @@ import { discoverSubmissions } from '../discovery/discover-submissions.ts';
 import { listFindings } from '../discovery/findings.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
-import { writeZip } from '../testing/made-archives.ts';
+import { writeZip } from '../testing/write-archives.ts';
 import { listLatePenalties } from './grade-issues.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -10,7 +10,7 @@ import type { ColumnProfile } from './column-profile.ts';
 import { isLate } from './grade-issues.ts';
 import { listTimes, type Meaning } from './meanings.ts';
 import { thresholds } from './thresholds.ts';
-import type { UnparsedValue } from './unread-value.ts';
+import type { UnparsedValue } from './unparsed-value.ts';
 
 /** A value and the context that the rules need. */
 export interface Candidate {

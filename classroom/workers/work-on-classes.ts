@@ -14,7 +14,7 @@ import {
   checkJobSuite,
   checkRequirements,
   IncompatibleWorkerError,
-} from './refusal.ts';
+} from './compatibility.ts';
 import { createWorkFolder } from './work-folder.ts';
 
 export interface WorkerOptions {

@@ -20,8 +20,8 @@ export const players = {
   ],
   class: [
     'classroom/class.ts',
-    'classroom/testing/made-archives.ts',
-    'classroom/testing/made-downloads.ts',
+    'classroom/testing/write-archives.ts',
+    'classroom/testing/fake-downloads.ts',
     'classroom/store/postgres/testing/start-postgres.ts',
     'classroom/store/testing/store-tests.ts',
   ],

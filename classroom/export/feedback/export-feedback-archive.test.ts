@@ -12,7 +12,7 @@ import { courseRoot } from '../../../grader/course-root.ts';
 import { parseAssignment } from '../../assignment/assignment.ts';
 import { parseRoster } from '../../assignment/roster.ts';
 import { CourseClass } from '../../class.ts';
-import { writeFiles, writeTarGz, writeZip } from '../../testing/made-archives.ts';
+import { writeFiles, writeTarGz, writeZip } from '../../testing/write-archives.ts';
 import type { ExportOptions } from '../export.ts';
 import type { ArchiveFormat } from '../formats.ts';
 import {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Files, writeFiles } from '../../testing/made-archives.ts';
+import { type Files, writeFiles } from '../../testing/write-archives.ts';
 import { readSubmissionsDir } from '../entry.ts';
 import { groupSubmissions } from '../submission.ts';
 import { getOwnerId } from './label.ts';

@@ -4,7 +4,6 @@ import { type RenderedChart, type RenderedObject, renderChart } from './charts/r
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { KnownKinds } from './cluster/known-kinds.ts';
 import { findChart } from './find-chart.ts';
-import { resolveValues, type UserValues } from './find-values.ts';
 import { HelmError } from './helm-error.ts';
 import {
   formatManifest,
@@ -16,6 +15,7 @@ import { type ReleaseName, validateReleaseName } from './releases/ownership.ts';
 import { type ObjectOutcome, PlanExecutor } from './releases/plan-executor.ts';
 import { createRelease, type Release } from './releases/release.ts';
 import { ReleaseStore } from './releases/release-store.ts';
+import { resolveValues, type UserValues } from './resolve-values.ts';
 
 /** The options of `cluster install`. */
 export interface InstallRequest extends UserValues {

@@ -9,7 +9,7 @@ import {
   type DownloadPlatform,
   downloadWriters,
   type Person,
-} from '../../../classroom/testing/made-downloads.ts';
+} from '../../../classroom/testing/fake-downloads.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';

@@ -8,7 +8,7 @@ import {
   writeFiles,
   writeTarGz,
   writeZip,
-} from '../../../classroom/testing/made-archives.ts';
+} from '../../../classroom/testing/write-archives.ts';
 import type { Exercise } from '../../../exercises/catalog.ts';
 import { publicFiles, secretFiles } from '../../../exercises/catalog.ts';
 import { type Random, seededRandom } from '../../../exercises/kit/random.ts';

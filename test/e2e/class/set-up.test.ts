@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { courseHere } from '../../../bin/testing/course-here.ts';
-import { writeFiles, writeTarGz, writeZip } from '../../../classroom/testing/made-archives.ts';
+import { writeFiles, writeTarGz, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 
 const right = readFileSync(

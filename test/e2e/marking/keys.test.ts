@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { courseHere } from '../../../bin/testing/course-here.ts';
 import { CourseClass } from '../../../classroom/class.ts';
 import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
-import { writeFiles } from '../../../classroom/testing/made-archives.ts';
+import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { BrowserPage, findBrowser } from './browser.ts';

@@ -3,7 +3,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { courseVersion } from '../../grader/course-version.ts';
 import { loadSuiteCode } from '../../grader/engine/suite/suite-code.ts';
-import { checkJobSuite, checkRequirements } from './refusal.ts';
+import { checkJobSuite, checkRequirements } from './compatibility.ts';
 
 const exercises = new Map(readCatalog(courseRoot).map((each) => [each.id, each]));
 const id = 'start/warm-up';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { createRepository, type Files, writeFiles, writeZip } from './made-archives.ts';
+import { createRepository, type Files, writeFiles, writeZip } from './write-archives.ts';
 
 /** A student, with their identifiers on every platform. */
 export interface Person {
