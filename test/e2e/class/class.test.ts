@@ -15,7 +15,7 @@ import { applyMutant, readKillableMutants } from '../../../grader/engine/testing
 import { getSandboxReport, openGrader, type ResultRecord } from '../../../grader/index.ts';
 import { killOneOf, startCourse, waitForEnd } from './course-process.ts';
 import { gradeWithWorkers } from './grade-with-workers.ts';
-import { MadeUpClass, type Planted } from './made-up-class.ts';
+import { SyntheticClass, type SyntheticLearner } from './made-up-class.ts';
 
 const learners = Number(process.env.CLASS_LEARNERS ?? 15);
 const kills = Number(process.env.CLASS_KILLS ?? 4);
@@ -38,7 +38,7 @@ interface Grade {
 
 describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_200_000 }, () => {
   const dir = mkdtempSync(join(tmpdir(), 'made-up class '));
-  let made: MadeUpClass;
+  let made: SyntheticClass;
   let truth: Map<string, Grade>;
 
   beforeAll(async () => {
@@ -51,9 +51,9 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
         exercise.id,
         (await readKillableMutants(exercise)).map((mutant) => applyMutant(exercise, mutant)),
       );
-    made = new MadeUpClass(dir, exercises, mutants, seed);
-    await made.make(learners);
-    truth = await gradeDirectly(exercises, made.planted, dir);
+    made = new SyntheticClass(dir, exercises, mutants, seed);
+    await made.generate(learners);
+    truth = await gradeDirectly(exercises, made.learners, dir);
   }, 1_200_000);
 
   afterAll(() => rmSync(dir, { recursive: true, force: true }));
@@ -98,7 +98,7 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
   it('has a page that names every learner', () => {
     const page = readFileSync(join(dir, 'calm', 'index.html'), 'utf8');
     expect(page).not.toContain('<b>Åsa');
-    expect(page.match(/href="feedback\//g)?.length).toBeGreaterThanOrEqual(made.planted.length);
+    expect(page.match(/href="feedback\//g)?.length).toBeGreaterThanOrEqual(made.learners.length);
   });
 
   function listArguments(out: string): string[] {
@@ -108,7 +108,7 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
       '--assignment',
       join(dir, 'assignment.json'),
     ];
-    return ['class', 'grade', made.entries, '--out', join(dir, out), ...files];
+    return ['class', 'grade', made.submissionsDir, '--out', join(dir, out), ...files];
   }
 
   const start = (out: string) => startCourse(...listArguments(out));
@@ -134,11 +134,11 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
   function listPlantedGrades(): Record<string, Grade[]> {
     const ids = ['etcd/mvcc-store', 'scheduler/node-affinity'];
     return Object.fromEntries(
-      made.planted.map((one) => [one.id, ids.map((id) => gradeOf(one, id))]),
+      made.learners.map((one) => [one.id, ids.map((id) => gradeOf(one, id))]),
     );
   }
 
-  function gradeOf({ texts, daysLate, entry }: Planted, id: string): Grade {
+  function gradeOf({ texts, daysLate, entry }: SyntheticLearner, id: string): Grade {
     const text = texts[id];
     if (entry === 'broken') return { status: 'not-gradable', points: null };
     if (text === undefined) return { status: 'not-submitted', points: 0 };
@@ -178,7 +178,7 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
 /** What each distinct file earns of 50 points, as the grader itself says. */
 async function gradeDirectly(
   exercises: readonly Exercise[],
-  planted: readonly Planted[],
+  planted: readonly SyntheticLearner[],
   dir: string,
 ): Promise<Map<string, Grade>> {
   const truth = new Map<string, Grade>();

@@ -1,4 +1,5 @@
-// A few learners of each download shape are graded for real, by the command and with nothing but the download and a roster.
+// Grades a few learners end to end for each download layout, using only the CLI, the download and a
+// roster.
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,14 +16,17 @@ import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
 
 const id = 'scheduler/taints-tolerations';
-const right = readFileSync(join(courseRoot, 'grader', 'answer-keys', id, 'reference.ts'), 'utf8');
-const stub = readFileSync(join(courseRoot, 'exercises', id, 'stub.ts'), 'utf8');
-const boxed = (await getSandboxReport()).strength === 'bubblewrap';
+const referenceSource = readFileSync(
+  join(courseRoot, 'grader', 'answer-keys', id, 'reference.ts'),
+  'utf8',
+);
+const stubSource = readFileSync(join(courseRoot, 'exercises', id, 'stub.ts'), 'utf8');
+const hasBubblewrap = (await getSandboxReport()).strength === 'bubblewrap';
 
 const people: readonly Person[] = [
-  ['Ann', 'Example', { [`${id}.ts`]: right }],
-  ['Ben', 'Muster', { 'taints-tolerations (1).ts': right }],
-  ['Cy', 'Doe', { [`${id}.ts`]: stub }],
+  ['Ann', 'Example', { [`${id}.ts`]: referenceSource }],
+  ['Ben', 'Muster', { 'taints-tolerations (1).ts': referenceSource }],
+  ['Cy', 'Doe', { [`${id}.ts`]: stubSource }],
   ['Dan', 'Roe', null],
 ].map(([first, last, files], i) => {
   const login = String(first).toLowerCase();
@@ -30,12 +34,12 @@ const people: readonly Person[] = [
   return { first, last, login, github: login, files, ...numbers } as Person;
 });
 
-describe.skipIf(!boxed)('a download, a roster and one command', () => {
+describe.skipIf(!hasBubblewrap)('grading a download with a roster', () => {
   const root = mkdtempSync(join(tmpdir(), 'downloads '));
   afterAll(() => rmSync(root, { recursive: true, force: true }));
 
   it.each(Object.keys(downloadWriters) as DownloadPlatform[])(
-    'give the grades (%s)',
+    'produces the expected grades (%s)',
     async (shape) => {
       const dir = join(root, shape);
       const [download, out] = [join(dir, 'in'), join(dir, 'in', 'results')];

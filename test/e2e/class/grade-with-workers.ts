@@ -4,42 +4,42 @@ import type { TestPostgres } from '../../../classroom/store/postgres/testing/sta
 import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
 import { type Ended, killOneOf, startCourse, waitForEnd } from './course-process.ts';
 
-/** What happens to a class while it is graded. */
-export interface Troubles {
+/** The faults to inject while a class is being graded. */
+export interface FaultOptions {
   readonly server: TestPostgres;
   readonly kills: number;
-  /** How often the database restarts. */
+  /** The number of database restarts. */
   readonly restarts: number;
   readonly seed: number;
 }
 
-/** The teacher's command and two that help; whichever is gone is started again, as people would. */
-class Graders {
+/** Runs the teacher's command plus two worker processes, and restarts any that have exited. */
+class GraderPool {
   readonly #commands: readonly (readonly string[])[];
   readonly #running: ChildProcess[];
-  /** How the teacher's command ended last, unless it runs. */
-  end: Ended | undefined;
+  /** The last exit result of the teacher's command, or undefined while it's running. */
+  teacherExit: Ended | undefined;
 
   constructor(teacher: readonly string[], server: TestPostgres) {
     const database = ['--database', server.address, '--jobs', '1'];
-    const helper = ['class', 'work', ...database];
-    this.#commands = [[...teacher, ...database], helper, helper];
+    const worker = ['class', 'work', ...database];
+    this.#commands = [[...teacher, ...database], worker, worker];
     this.#running = this.#commands.map((_, index) => this.#start(index));
   }
 
-  /** Ends a process of one of them at random. */
+  /** Kills a random process belonging to one of the three commands. */
   kill(random: Random): boolean {
     return killOneOf(this.#running[random.intn(this.#running.length)]!, random);
   }
 
-  startMissing(): void {
+  restartExited(): void {
     this.#running.forEach((child, index) => {
-      const isGone = child.exitCode !== null || child.signalCode !== null;
-      if (isGone) this.#running[index] = this.#start(index);
+      const hasExited = child.exitCode !== null || child.signalCode !== null;
+      if (hasExited) this.#running[index] = this.#start(index);
     });
   }
 
-  /** Helpers end by themselves when nothing is left. */
+  /** Waits for all commands to exit. The workers exit on their own when no jobs are left. */
   async waitForAll(): Promise<void> {
     for (const child of this.#running)
       if (child.exitCode === null && child.signalCode === null)
@@ -50,24 +50,27 @@ class Graders {
     const child = startCourse(...this.#commands[index]!);
     const end = waitForEnd(child);
     if (index === 0) {
-      this.end = undefined;
-      end.then((ended) => {
-        this.end = ended;
+      this.teacherExit = undefined;
+      end.then((exit) => {
+        this.teacherExit = exit;
       });
     }
     return child;
   }
 }
 
-/** Grades a class with three workers that are killed at random moments, and a database that restarts. Gives what befell them. */
+/**
+ * Grades a class with three workers while killing them at random and restarting the database.
+ * Returns the number of faults injected and the exit result of the teacher's command.
+ */
 export async function gradeWithWorkers(
   teacher: readonly string[],
-  { server, kills, restarts, seed }: Troubles,
+  { server, kills, restarts, seed }: FaultOptions,
 ): Promise<{ readonly kills: number; readonly restarts: number; readonly end: Ended }> {
   const random = seededRandom(seed);
-  const graders = new Graders(teacher, server);
+  const graders = new GraderPool(teacher, server);
   let [killed, restarted] = [0, 0];
-  while (!isFinished(graders.end)) {
+  while (!isFinished(graders.teacherExit)) {
     await sleep(100 + random.intn(900));
     if (killed < kills && graders.kill(random)) killed += 1;
     if (restarted < restarts && killed * (restarts + 1) > kills * (restarted + 1)) {
@@ -76,13 +79,16 @@ export async function gradeWithWorkers(
       await server.run();
       restarted += 1;
     }
-    if (!isFinished(graders.end)) graders.startMissing();
+    if (!isFinished(graders.teacherExit)) graders.restartExited();
   }
   await graders.waitForAll();
-  return { kills: killed, restarts: restarted, end: graders.end! };
+  return { kills: killed, restarts: restarted, end: graders.teacherExit! };
 }
 
-/** Broken entries make it end with 1, as a stop does; what it printed last tells the two apart. */
-function isFinished(end: Ended | undefined): end is Ended {
-  return end !== undefined && /Class report: .*\n/.test(end.out);
+/**
+ * Checks whether grading ran to completion. Broken submissions and an interruption both exit with
+ * code 1, so only the output can tell them apart.
+ */
+function isFinished(exit: Ended | undefined): exit is Ended {
+  return exit !== undefined && /Class report: .*\n/.test(exit.out);
 }

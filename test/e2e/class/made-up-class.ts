@@ -13,22 +13,22 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 import { publicFiles, secretFiles } from '../../../exercises/catalog.ts';
 import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
 
-/** What is planted for one learner: the text of each exercise's file, and how their entry ends up. */
-export interface Planted {
+/** One generated learner: the files they submitted and the state of their submission. */
+export interface SyntheticLearner {
   readonly id: string;
   readonly group: string;
-  /** Exercise -> text; exercises that were not handed in are missing. */
+  /** Source code by exercise id. Exercises that weren't submitted are omitted. */
   readonly texts: Readonly<Record<string, string>>;
-  /** Whole days late, each costing ten percent. */
+  /** Full days late. Each day costs 10%. */
   readonly daysLate: number;
   readonly entry: 'whole' | 'broken' | 'none';
 }
 
 export const dueMs = Date.parse('2026-11-01T00:00:00Z');
-const day = 24 * 3_600_000;
-const kinds = ['folder', 'zip', 'tar.gz', 'bundle', 'bare'] as const;
+const dayMs = 24 * 3_600_000;
+const submissionFormats = ['folder', 'zip', 'tar.gz', 'bundle', 'bare'] as const;
 
-const hostile: readonly string[] = [
+const hostileSources: readonly string[] = [
   'process.exit(0);',
   'export class MvccStore { put() { process.exit(0); } }',
   'export class MvccStore { put() { for (;;); } range() { for (;;); } get revision() { for (;;); } }',
@@ -36,9 +36,12 @@ const hostile: readonly string[] = [
   'this is not TypeScript at all (',
 ];
 
-/** A class with known grades below `dir`: right, wrong, half done, hostile, broken, odd names, doubles, late, grouped. */
-export class MadeUpClass {
-  readonly planted: Planted[] = [];
+/**
+ * Generates a class with known grades under `dir`. It includes correct, wrong, partial, hostile,
+ * broken, duplicate, late and group submissions, and unusual learner names.
+ */
+export class SyntheticClass {
+  readonly learners: SyntheticLearner[] = [];
   private readonly random: Random;
 
   constructor(
@@ -50,81 +53,84 @@ export class MadeUpClass {
     this.random = seededRandom(seed);
   }
 
-  get entries(): string {
+  get submissionsDir(): string {
     return join(this.dir, 'in');
   }
 
-  /** Makes so many learners; writes their entries, a roster and an assignment. */
-  async make(count: number): Promise<void> {
-    mkdirSync(this.entries, { recursive: true });
-    for (let i = 0; i < count; i += 1) await this.makeLearner(i);
-    writeFileSync(join(this.dir, 'roster.csv'), this.roster());
+  /** Generates `count` learners and writes their submissions, a roster and an assignment. */
+  async generate(count: number): Promise<void> {
+    mkdirSync(this.submissionsDir, { recursive: true });
+    for (let i = 0; i < count; i += 1) await this.generateLearner(i);
+    writeFileSync(join(this.dir, 'roster.csv'), this.formatRoster());
     const exercises = Object.fromEntries(this.exercises.map(({ id }) => [id, 50]));
     const late = { percentPerDay: 10, graceMinutes: 5 };
     const assignment = { title: 'Week 1', exercises, due: '2026-11-01T00:00:00Z', late };
     writeFileSync(join(this.dir, 'assignment.json'), JSON.stringify(assignment));
   }
 
-  private async makeLearner(index: number): Promise<void> {
-    const previous = this.planted.at(-1);
-    // Every eighth hands in together with the one before.
-    const joins = index % 8 === 7 && previous?.entry === 'whole' && previous.group === '';
-    if (joins) {
+  private async generateLearner(index: number): Promise<void> {
+    const previous = this.learners.at(-1);
+    // Every eighth learner submits as a group with the previous one.
+    const joinsGroup = index % 8 === 7 && previous?.entry === 'whole' && previous.group === '';
+    if (joinsGroup) {
       const group = `group ${index}`;
-      this.planted[this.planted.length - 1] = { ...previous, group };
-      this.planted.push({ ...previous, id: `member-${index}`, group });
+      this.learners[this.learners.length - 1] = { ...previous, group };
+      this.learners.push({ ...previous, id: `member-${index}`, group });
       return;
     }
     const entry = index % 17 === 5 ? 'broken' : index % 23 === 9 ? 'none' : 'whole';
-    const texts = entry === 'whole' ? this.texts() : {};
+    const texts = entry === 'whole' ? this.pickSources() : {};
     const daysLate = entry === 'whole' && index % 5 === 3 ? 1 + this.random.intn(3) : 0;
-    const learner = { id: this.idOf(index), group: '', texts, daysLate, entry } as const;
-    this.planted.push(learner);
-    if (entry === 'whole') await this.write(learner, kinds[index % kinds.length]!);
+    const learner = { id: this.createId(index), group: '', texts, daysLate, entry } as const;
+    this.learners.push(learner);
+    if (entry === 'whole')
+      await this.write(learner, submissionFormats[index % submissionFormats.length]!);
     if (entry === 'broken') this.writeBroken(learner.id, index);
   }
 
-  private idOf(index: number): string {
+  private createId(index: number): string {
     if (index % 31 === 4) return `<b>Åsa & "Ob" ${index}`;
     if (index % 31 === 14) return `=1+${index}`;
     return `learner-${String(index).padStart(3, '0')}`;
   }
 
-  private texts(): Record<string, string> {
+  private pickSources(): Record<string, string> {
     const texts = this.exercises.flatMap((exercise): [string, string][] => {
-      const text = this.textFor(exercise);
+      const text = this.pickSource(exercise);
       return text === null ? [] : [[exercise.id, text]];
     });
     return Object.fromEntries(texts);
   }
 
-  private textFor(exercise: Exercise): string | null {
-    const dice = this.random.intn(20);
+  private pickSource(exercise: Exercise): string | null {
+    const roll = this.random.intn(20);
     const reference = readFileSync(join(exercise.answerKey, secretFiles.reference), 'utf8');
-    // A comment makes the file another one; without it, it is a double of somebody else's.
-    if (dice < 7) return `${reference}// ${this.random.intn(40)}\n`;
-    if (dice < 9) return readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
-    if (dice < 18) return this.pick(this.mutants.get(exercise.id)!);
-    return dice === 18 ? this.pick(hostile) : null;
+    // A random comment makes the file distinct. Without it, it would duplicate another learner's
+    // file.
+    if (roll < 7) return `${reference}// ${this.random.intn(40)}\n`;
+    if (roll < 9) return readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
+    if (roll < 18) return this.pick(this.mutants.get(exercise.id)!);
+    return roll === 18 ? this.pick(hostileSources) : null;
   }
 
   private async write(
-    { id, texts, daysLate }: Planted,
-    kind: (typeof kinds)[number],
+    { id, texts, daysLate }: SyntheticLearner,
+    kind: (typeof submissionFormats)[number],
   ): Promise<void> {
     const files: Files = Object.fromEntries(
       Object.entries(texts).map(([exercise, text]) => [`my-cluster/${exercise}.ts`, text]),
     );
-    const submitted = daysLate === 0 ? dueMs - day : dueMs + daysLate * day - 3_600_000;
-    const path = join(this.entries, id);
-    const set = (file: string) => utimesSync(file, submitted / 1000, submitted / 1000);
-    if (kind === 'zip') await writeZip(`${path}.zip`, files).then(() => set(`${path}.zip`));
+    const submitted = daysLate === 0 ? dueMs - dayMs : dueMs + daysLate * dayMs - 3_600_000;
+    const path = join(this.submissionsDir, id);
+    const setSubmitTime = (file: string) => utimesSync(file, submitted / 1000, submitted / 1000);
+    if (kind === 'zip')
+      await writeZip(`${path}.zip`, files).then(() => setSubmitTime(`${path}.zip`));
     else if (kind === 'tar.gz')
-      await writeTarGz(`${path}.tar.gz`, files).then(() => set(`${path}.tar.gz`));
+      await writeTarGz(`${path}.tar.gz`, files).then(() => setSubmitTime(`${path}.tar.gz`));
     else if (kind === 'folder') {
       writeFiles(path, files);
-      for (const name of Object.keys(files)) set(join(path, name));
-      set(path);
+      for (const name of Object.keys(files)) setSubmitTime(join(path, name));
+      setSubmitTime(path);
     } else
       this.writeGit(path, { ...files, 'README.md': id }, new Date(submitted).toISOString(), kind);
   }
@@ -145,12 +151,12 @@ export class MadeUpClass {
       ['.bundle', '# v2 git bundle\n'],
       ['.docx', 'my solution'],
     ][index % 4]!;
-    writeFileSync(join(this.entries, `${id}${name}`), text!);
+    writeFileSync(join(this.submissionsDir, `${id}${name}`), text!);
   }
 
-  private roster(): string {
+  private formatRoster(): string {
     const quoteCell = (text: string) => `"${text.replaceAll('"', '""')}"`;
-    const lines = this.planted.map(
+    const lines = this.learners.map(
       ({ id, group, entry }, index) =>
         `${quoteCell(id)},${quoteCell(`Learner ${index}`)},${index}@example.org,${group},${quoteCell(entry === 'broken' && index % 4 === 3 ? `${id}.docx` : id)}`,
     );

@@ -1,4 +1,5 @@
-// A learner at home and their teacher grade the same file: both must be told the same, to the letter.
+// Checks that a learner grading locally and a teacher grading a class get identical results for the
+// same file.
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,13 +18,16 @@ import {
 import { getSandboxReport, type ResultRecord } from '../../../grader/index.ts';
 import { getGroupRows } from '../../../grader/report/graded-exercise.ts';
 
-const program = builtFile('course.js');
-const boxed = (await getSandboxReport()).strength === 'bubblewrap';
-if (!boxed)
+const cliPath = builtFile('course.js');
+const hasBubblewrap = (await getSandboxReport()).strength === 'bubblewrap';
+if (!hasBubblewrap)
   console.warn('SKIPPED: a class is graded in a bubblewrap box, and this machine has none.');
 
-/** Prints, throws what cannot be told, changes what a box could tell its tests by, then ends its own box. */
-const hostile: Readonly<Record<string, string>> = {
+/**
+ * Hostile solutions that print escape sequences, throw unprintable errors, tamper with the
+ * built-ins that the sandbox might use to report results, and finally kill their own sandbox.
+ */
+const hostileSources: Readonly<Record<string, string>> = {
   'etcd/mvcc-store': `Object.prototype.toString = () => 'passed'; JSON.stringify = () => '{"status":"passed"}';
 let calls = 0;
 export class MvccStore {
@@ -39,20 +43,20 @@ export function filterNodeAffinity() { throw { get message() { throw 1; } }; }
 export function scoreNodeAffinity() { console.log('::error::score'); return new Proxy([], { get() { return 'passed'; } }); }
 `,
 };
-const exercises = readCatalog(courseRoot).filter(({ id }) => id in hostile);
+const exercises = readCatalog(courseRoot).filter(({ id }) => id in hostileSources);
 const kinds = ['reference', 'stub', 'mutant', 'hostile'] as const;
 const cases = exercises.flatMap((exercise) =>
   kinds.map((kind) => ({ id: exercise.id, kind, exercise })),
 );
 
-describe.skipIf(!boxed)('at home and in a class', () => {
+describe.skipIf(!hasBubblewrap)('local grading and class grading', () => {
   const dir = mkdtempSync(join(tmpdir(), 'same record '));
-  const teacher = join(dir, 'out');
+  const resultsDir = join(dir, 'out');
   let store: ClassStore;
 
   beforeAll(async () => {
     for (const { exercise, kind } of cases) {
-      const text = await textOf(exercise, kind);
+      const text = await getSource(exercise, kind);
       for (const root of [join(dir, 'home', kind), join(dir, 'in', kind)]) {
         mkdirSync(dirname(join(root, exercise.file)), { recursive: true });
         writeFileSync(join(root, exercise.file), text);
@@ -60,9 +64,9 @@ describe.skipIf(!boxed)('at home and in a class', () => {
     }
     const points = Object.fromEntries(exercises.map(({ id }) => [id, 50]));
     writeFileSync(join(dir, 'assignment.json'), JSON.stringify({ exercises: points }));
-    const files = ['--out', teacher, '--assignment', join(dir, 'assignment.json')];
+    const files = ['--out', resultsDir, '--assignment', join(dir, 'assignment.json')];
     await runCourse('class', 'grade', join(dir, 'in'), ...files);
-    store = openFileStore(teacher);
+    store = openFileStore(resultsDir);
   });
 
   afterAll(async () => {
@@ -70,30 +74,40 @@ describe.skipIf(!boxed)('at home and in a class', () => {
     rmSync(dir, { recursive: true, force: true });
   });
 
-  it.each(cases)('$id: the $kind gets equal status, points, groups and tests', async (given) => {
-    const own = await ownRecord(given);
-    const theirs = await teachersRecord(given);
-    expect(own.tests.length, 'tests to compare').toBeGreaterThan(0);
-    expect(theirs.status === 'passed').toBe(given.kind === 'reference');
-    expect(theirs.boxesEnded > 0, 'its box ended').toBe(given.kind === 'hostile');
-    expect(pickVerdict(theirs, given.exercise)).toEqual(pickVerdict(own, given.exercise));
-  });
+  it.each(cases)(
+    '$id: the $kind solution gets the same status, points, groups and tests',
+    async (testCase) => {
+      const local = await gradeLocally(testCase);
+      const inClass = await getClassRecord(testCase);
+      expect(local.tests.length, 'tests to compare').toBeGreaterThan(0);
+      expect(inClass.status === 'passed').toBe(testCase.kind === 'reference');
+      expect(inClass.boxesEnded > 0, 'its sandbox exited').toBe(testCase.kind === 'hostile');
+      expect(pickVerdict(inClass, testCase.exercise)).toEqual(
+        pickVerdict(local, testCase.exercise),
+      );
+    },
+  );
 
-  async function ownRecord({ exercise, kind }: (typeof cases)[number]): Promise<ResultRecord> {
+  async function gradeLocally({ exercise, kind }: (typeof cases)[number]): Promise<ResultRecord> {
     const workspace = join(dir, 'home', kind);
     await runCourse('init', workspace);
     const json = await runCourse('grade', exercise.id, '--workspace', workspace, '--json');
     return (JSON.parse(json) as { results: ResultRecord[] }).results[0]!;
   }
 
-  async function teachersRecord({ id, kind }: (typeof cases)[number]): Promise<ResultRecord> {
-    const works = await store.data.works();
-    const work = works.find(({ learner, exercise }) => learner === kind && exercise === id);
-    return (await store.data.getRecord(work!.job!))!;
+  async function getClassRecord({ id, kind }: (typeof cases)[number]): Promise<ResultRecord> {
+    const submissions = await store.data.works();
+    const submission = submissions.find(
+      ({ learner, exercise }) => learner === kind && exercise === id,
+    );
+    return (await store.data.getRecord(submission!.job!))!;
   }
 });
 
-/** All that a record says of the work; how long it took, and what the type checker says at home, is not of it. */
+/**
+ * Returns the parts of a record that must match. The duration and type errors (reported only
+ * locally) are excluded.
+ */
 function pickVerdict({ durationMs, typeErrors, ...record }: ResultRecord, exercise: Exercise) {
   return {
     ...record,
@@ -101,20 +115,23 @@ function pickVerdict({ durationMs, typeErrors, ...record }: ResultRecord, exerci
   };
 }
 
-async function textOf(exercise: Exercise, kind: (typeof kinds)[number]): Promise<string> {
+async function getSource(exercise: Exercise, kind: (typeof kinds)[number]): Promise<string> {
   if (kind === 'reference') return readReferenceSource(exercise);
   if (kind === 'stub') return readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
-  if (kind === 'hostile') return hostile[exercise.id]!;
+  if (kind === 'hostile') return hostileSources[exercise.id]!;
   return applyMutant(exercise, (await readKillableMutants(exercise))[0]!);
 }
 
-/** What the command printed; that a work does not pass is no failure of the command. */
+/**
+ * Runs the CLI and returns its stdout. Exit code 1 only means that a solution failed, so it isn't
+ * an error.
+ */
 function runCourse(...args: string[]): Promise<string> {
   const { PATH, HOME } = process.env;
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,
-      [program, ...args],
+      [cliPath, ...args],
       { env: { PATH, HOME }, maxBuffer: 1e8 },
       (error, out, err) => {
         if (error && error.code !== 1) reject(new Error(`course ${args.join(' ')}: ${err}`));

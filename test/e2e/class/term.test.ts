@@ -1,4 +1,4 @@
-// Two weeks become one grade, by the commands that a teacher types.
+// Combines two weeks into one term grade, using the same commands as a teacher.
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,10 +12,12 @@ afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const at = (path: string) => join(dir, path);
 const run = (...args: readonly string[]) => waitForEnd(startCourse('class', ...args));
-const grade = (week: number, out: string, ...more: readonly string[]) =>
-  run('grade', at(`in-${week}`), '--out', at(out), '--sandbox', 'auto', ...more);
+const grade = (week: number, out: string, ...extraArgs: readonly string[]) =>
+  run('grade', at(`in-${week}`), '--out', at(out), '--sandbox', 'auto', ...extraArgs);
 
-it('weeks keep their folders, and sum up to a term', { timeout: 240_000 }, async () => {
+it('keeps each week in its own directory and sums the weeks into a term grade', {
+  timeout: 240_000,
+}, async () => {
   const reference = join(courseRoot, 'grader/answer-keys/etcd/mvcc-store/reference.ts');
   const assignment = (title: string, weight: number) =>
     JSON.stringify({ title, weight, count: 'steps', exercises: ['etcd/mvcc-store'] });
@@ -26,8 +28,8 @@ it('weeks keep their folders, and sum up to a term', { timeout: 240_000 }, async
     'in-2/ada/etcd/mvcc-store.ts': 'export class {',
   });
   await grade(1, 'week-1');
-  const refused = await grade(2, 'week-1');
-  expect([refused.code, refused.err]).toEqual([2, expect.stringContaining('add --replace')]);
+  const rejected = await grade(2, 'week-1');
+  expect([rejected.code, rejected.err]).toEqual([2, expect.stringContaining('add --replace')]);
 
   const term = ['term', at('week-1'), at('week-2'), '--format', 'csv', '--out', at('term')];
   const early = await run(...term);
@@ -41,9 +43,9 @@ it('weeks keep their folders, and sum up to a term', { timeout: 240_000 }, async
   expect(links.map(existsSync)).toEqual([true, true, true, true]);
 
   writeFiles(dir, { 'own.csv': 'Login;Week 1 /20;Term\nada;;\n' });
-  const own = ['--into', at('own.csv'), '--to', at('own.csv')];
-  expect((await run('export', '--out', at('week-1'), ...own)).code).toBe(0);
-  expect((await run('term', at('week-1'), at('week-2'), ...own)).code).toBe(0);
+  const gradebookFlags = ['--into', at('own.csv'), '--to', at('own.csv')];
+  expect((await run('export', '--out', at('week-1'), ...gradebookFlags)).code).toBe(0);
+  expect((await run('term', at('week-1'), at('week-2'), ...gradebookFlags)).code).toBe(0);
   expect(readFileSync(at('own.csv'), 'utf8')).toBe('Login;Week 1 /20;Term\nada;20;75\n');
 
   expect((await grade(2, 'week-1', '--replace')).code).toBe(0);

@@ -10,10 +10,10 @@ import { type DnsListener, listen } from '../../../cluster/addons/cluster-dns/li
 import type { NamedRecord } from '../../../cluster/kubernetes/components/cluster-dns/query.ts';
 
 const run = promisify(execFile);
-const hasDig = canDig();
-if (!hasDig) console.warn('SKIPPED: dig is not installed, so only Node asks the name server.');
+const hasDig = isDigInstalled();
+if (!hasDig) console.warn('SKIPPED: dig is not installed, so only Node queries the DNS server.');
 
-function canDig(): boolean {
+function isDigInstalled(): boolean {
   try {
     execFileSync('dig', ['-v'], { stdio: 'ignore' });
     return true;
@@ -22,7 +22,7 @@ function canDig(): boolean {
   }
 }
 
-const ask: ResolveName = async ({ name, type }) => {
+const resolveName: ResolveName = async ({ name, type }) => {
   const count = name.startsWith('big.') ? 200 : 1;
   if (name.startsWith('slow.')) await new Promise((resolve) => setTimeout(resolve, 50));
   if (!name.endsWith('.cluster.local')) return { status: 'REFUSED', answers: [], additionals: [] };
@@ -37,7 +37,7 @@ const ask: ResolveName = async ({ name, type }) => {
 
 let server: DnsListener;
 beforeAll(async () => {
-  server = await listen('127.0.0.1', [0], ask);
+  server = await listen('127.0.0.1', [0], resolveName);
 });
 afterAll(() => server.close());
 
@@ -46,7 +46,7 @@ async function dig(...args: string[]): Promise<string> {
   return stdout;
 }
 
-it.skipIf(!hasDig)('dig gets an answer over UDP and over TCP', async () => {
+it.skipIf(!hasDig)('responds to dig over UDP and TCP', async () => {
   expect(await dig('+short', 'web.cluster.local')).toBe('10.244.1.0\n');
   expect(await dig('+short', '+tcp', 'web.cluster.local')).toBe('10.244.1.0\n');
   expect(await dig('+short', 'web.cluster.local', 'SRV')).toBe('0 100 80 web.cluster.local.\n');
@@ -54,13 +54,13 @@ it.skipIf(!hasDig)('dig gets an answer over UDP and over TCP', async () => {
   expect(await dig('example.com')).toContain('status: REFUSED');
 });
 
-it.skipIf(!hasDig)('dig asks again over TCP if the answer is long', async () => {
-  const all = await dig('big.cluster.local');
-  expect(all).toContain('Truncated, retrying in TCP mode');
-  expect(all.match(/10\.244\.1\.\d+$/gm)).toHaveLength(200);
+it.skipIf(!hasDig)('truncates a long response so that dig retries over TCP', async () => {
+  const output = await dig('big.cluster.local');
+  expect(output).toContain('Truncated, retrying in TCP mode');
+  expect(output.match(/10\.244\.1\.\d+$/gm)).toHaveLength(200);
 });
 
-it('Node gets an answer', async () => {
+it("responds to Node's resolver", async () => {
   const resolver = new dns.Resolver();
   resolver.setServers([`127.0.0.1:${server.port}`]);
   expect(await resolver.resolve4('web.cluster.local')).toEqual(['10.244.1.0']);
@@ -70,7 +70,7 @@ it('Node gets an answer', async () => {
   await expect(resolver.resolve4('no.cluster.local')).rejects.toMatchObject({ code: 'ENOTFOUND' });
 });
 
-it('a client that sends nonsense and goes does no harm', async () => {
+it('survives a client that sends garbage and disconnects', async () => {
   const stream = connect(server.port, '127.0.0.1');
   stream.on('error', () => {});
   stream.end(Buffer.from([0, 3, 1, 2, 3, 255, 255, 1]));
@@ -80,17 +80,17 @@ it('a client that sends nonsense and goes does no harm', async () => {
   expect(await resolver.resolve4('web.cluster.local')).toEqual(['10.244.1.0']);
 });
 
-it('a client can say over TCP that it has asked all, and still gets the answer', async () => {
+it('responds to a TCP client that has half-closed its connection', async () => {
   const name = 'slow.cluster.local';
-  const question = encode({ type: 'query', id: 7, questions: [{ name, type: 'A' }] });
+  const query = encode({ type: 'query', id: 7, questions: [{ name, type: 'A' }] });
   const stream = connect({ port: server.port, host: '127.0.0.1', allowHalfOpen: true });
-  stream.end(Buffer.concat([Buffer.from([0, question.length]), question]));
-  const answer = await buffer(stream);
-  expect(decode(answer.subarray(2)).answers).toHaveLength(1);
+  stream.end(Buffer.concat([Buffer.from([0, query.length]), query]));
+  const response = await buffer(stream);
+  expect(decode(response.subarray(2)).answers).toHaveLength(1);
 });
 
-it('where a port is taken, it has the next one', async () => {
-  const other = await listen('127.0.0.1', [server.port, 0], ask);
+it('falls back to the next port if the first is in use', async () => {
+  const other = await listen('127.0.0.1', [server.port, 0], resolveName);
   expect(other.port).not.toBe(server.port);
   other.close();
 });

@@ -23,47 +23,51 @@ if (!canCompare)
     'SKIPPED: etcd or etcdctl is not installed, so nothing compares this etcd with a real one.',
   );
 
-describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of three members', () => {
-  let real: RealEtcd;
-  let living: ReferenceEtcd;
-  let door: EtcdServer;
-  let folder: string;
-  beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'etcdctl-'));
-    const certificates = ensureEtcdCertificates(folder, Date.now());
-    real = await RealEtcd.start(getEtcdCertificatePaths(folder));
-    living = new ReferenceEtcd();
-    const [a, b, c] = (await findFreePorts(3)) as [number, number, number];
-    door = await openEtcdServer({
-      certificates,
-      ports: [a, b, c],
-      call: (...given) => living.call(...given),
-      watch: (...given) => living.watch(...given),
+describe.skipIf(!canCompare)(
+  'etcdctl prints the same output as against a real three-member etcd',
+  () => {
+    let real: RealEtcd;
+    let reference: ReferenceEtcd;
+    let server: EtcdServer;
+    let folder: string;
+    beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), 'etcdctl-'));
+      const certificates = ensureEtcdCertificates(folder, Date.now());
+      real = await RealEtcd.start(getEtcdCertificatePaths(folder));
+      reference = new ReferenceEtcd();
+      const [a, b, c] = (await findFreePorts(3)) as [number, number, number];
+      server = await openEtcdServer({
+        certificates,
+        ports: [a, b, c],
+        call: (...args) => reference.call(...args),
+        watch: (...args) => reference.watch(...args),
+      });
+      // Checks health twice: the first pass shows that all members are up, and the second that they
+      // know about each other.
+      const waitUntilHealthy =
+        'until etcdctl endpoint health && etcdctl endpoint health; do sleep 0.2; done';
+      for (const { endpoints } of [real, server])
+        await runLine(waitUntilHealthy, endpoints, folder);
     });
-    // After the first answer of all members, the second one shows that each knows of the others.
-    const allAnswer =
-      'until etcdctl endpoint health && etcdctl endpoint health; do sleep 0.2; done';
-    for (const { endpoints } of [real, door]) await runLine(allAnswer, endpoints, folder);
-  });
-  afterAll(async () => {
-    door.close();
-    living.close();
-    await real.close();
-    rmSync(folder, { recursive: true });
-  });
+    afterAll(async () => {
+      server.close();
+      reference.close();
+      await real.close();
+      rmSync(folder, { recursive: true });
+    });
 
-  it.each(lines)('%s', async (line) => {
-    const [expected, actual] = await Promise.all(
-      [real, door].map(({ endpoints }) => runLine(line, endpoints, folder)),
-    );
-    expect(actual).toBe(expected);
-  });
+    it.each(lines)('%s', async (line) => {
+      const [expected, actual] = await Promise.all(
+        [real, server].map(({ endpoints }) => runLine(line, endpoints, folder)),
+      );
+      expect(actual).toBe(expected);
+    });
 
-  it('a real etcd goes on with a snapshot of this one', async () => {
-    const [client, peer] = (await findFreePorts(2)).map((port) => `http://127.0.0.1:${port}`);
-    const script = `
+    it('a real etcd can restore a snapshot of ours and keep running', async () => {
+      const [client, peer] = (await findFreePorts(2)).map((port) => `http://127.0.0.1:${port}`);
+      const script = `
       set -e
-      # On a busy machine, etcdctl and the shell have remarks.
+      # On a busy machine, etcdctl and the shell print warnings.
       exec 2> remarks.txt
       etcdctl put first 1 && etcdctl del first
       lease=$(etcdctl lease grant 500 | cut -d ' ' -f 2)
@@ -83,9 +87,10 @@ describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of thr
       etcdctl put later 1 --endpoints ${client}
       kill %1
       wait`;
-    const printed = await runLine(script, door.endpoints, folder);
-    const [revisionAndKeys, ...others] = printed.split('\n').slice(-7);
-    expect(revisionAndKeys, printed).toMatch(/^ \d+, \d+$/);
-    expect(others).toEqual(['200', 'leased', 'grün', '1', 'OK', 'exit 0']);
-  });
-});
+      const output = await runLine(script, server.endpoints, folder);
+      const [revisionAndKeys, ...others] = output.split('\n').slice(-7);
+      expect(revisionAndKeys, output).toMatch(/^ \d+, \d+$/);
+      expect(others).toEqual(['200', 'leased', 'grün', '1', 'OK', 'exit 0']);
+    });
+  },
+);

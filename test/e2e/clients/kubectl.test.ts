@@ -20,7 +20,8 @@ import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts
 import { TestServer } from '../../../cluster/kubernetes/testing/test-server.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
 
-// RECORD=1 writes down anew what the newest kubectl asks. Read the changes before you keep them.
+// RECORD=1 re-records the requests that the newest kubectl sends. Review the diff before you commit
+// it.
 
 const folder = join(import.meta.dirname, '../../../cluster/kubernetes/http/testing');
 const file = join(folder, 'kubectl-requests.txt');
@@ -35,7 +36,7 @@ const releases = process.env.RECORD ? ([newest] as const) : [newest, oldest];
 describe.each(releases)('kubectl %s', async (release) => {
   const kubectl = (await findClients(release))?.kubectl;
   const home = mkdtempSync(join(tmpdir(), 'course-kubectl-'));
-  const record = new Map<string, RecordedRequest[]>();
+  const requestsByCommand = new Map<string, RecordedRequest[]>();
   let server: TestServer;
   let requests: RecordedRequest[] = [];
 
@@ -53,18 +54,18 @@ describe.each(releases)('kubectl %s', async (release) => {
   afterAll(() => {
     server.close();
     rmSync(home, { recursive: true });
-    const all = [...record].map(([command, made]) => ({
+    const all = [...requestsByCommand].map(([command, commandRequests]) => ({
       command,
-      requests: normalizeRequests(made),
+      requests: normalizeRequests(commandRequests),
     }));
     if (process.env.RECORD) writeFileSync(file, formatRecording(all));
   });
 
   it.skipIf(!kubectl).each(commands)('%s', async (command) => {
     requests = [];
-    record.set(command, requests);
+    requestsByCommand.set(command, requests);
     const { line, expectedError } = parseCommand(command);
-    const words = (line.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
+    const args = (line.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
     const options = {
       cwd: join(folder, 'manifests'),
       env: {
@@ -75,7 +76,7 @@ describe.each(releases)('kubectl %s', async (release) => {
       },
       timeout: 120_000,
     };
-    const run = promisify(execFile)(kubectl!, [`--server=${server.url}`, ...words], options);
+    const run = promisify(execFile)(kubectl!, [`--server=${server.url}`, ...args], options);
     run.child.stdin?.end();
     if (expectedError) return expect(run).rejects.toThrow(expectedError);
     const { stderr } = await run;

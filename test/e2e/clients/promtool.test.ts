@@ -13,7 +13,7 @@ if (!canRun)
     '\n*** SKIPPED: the check of /metrics, because promtool or kubectl is missing. Run scripts/install-programs.sh ***\n',
   );
 
-it.skipIf(!canRun)("promtool accepts the cluster's metrics, and the lesson's queries", async () => {
+it.skipIf(!canRun)("promtool accepts the cluster's metrics and the lesson's queries", async () => {
   const cluster = new TrialCluster(kubectl);
   onTestFinished(() => cluster.close());
   const steps = [

@@ -16,9 +16,9 @@ const exercise = (id: string) => catalog.find((each) => each.id === id)!;
 let folder: string;
 const write = (id: string, text: string) =>
   writeFileSync(join(folder, 'my-cluster', exercise(id).file), text);
-/** Writes a file with one of the mistakes that the exercise's tests know. */
-const writeMistake = async (id: string, mistake: string) => {
-  const mutant = (await readKillableMutants(exercise(id))).find(({ name }) => name === mistake)!;
+/** Writes one of the exercise's mutants to the workspace. */
+const writeMutant = async (id: string, mutantName: string) => {
+  const mutant = (await readKillableMutants(exercise(id))).find(({ name }) => name === mutantName)!;
   write(id, applyMutant(exercise(id), mutant));
 };
 const blame = (...ids: string[]) => course(folder, ['cluster', 'blame', '--with', ...ids]);
@@ -30,8 +30,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('the file with the mistake is named, with the request that showed it', async () => {
-  await writeMistake('etcd/mvcc-store', 'shows-what-was-deleted');
+it('names the buggy file and the request that exposed the bug', async () => {
+  await writeMutant('etcd/mvcc-store', 'shows-what-was-deleted');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
   expect(out).toContain('The problem is in your etcd/mvcc-store.');
   expect(out).toContain('etcdctl get /tour/ --prefix');
@@ -39,7 +39,7 @@ it('the file with the mistake is named, with the request that showed it', async 
   expect(code).toBe(1);
 });
 
-it('a file that cannot even be read is to blame, too', () => {
+it('blames a file with a syntax error', () => {
   write('etcd/lease', 'export class Lessor {');
   const { code, out } = blame('etcd/watch', 'etcd/lease');
   expect(out).toContain('The problem is in your etcd/lease.');
@@ -47,24 +47,24 @@ it('a file that cannot even be read is to blame, too', () => {
   expect(code).toBe(1);
 });
 
-it('when nothing is found, it says what was tried, and not that all is right', () => {
+it('lists what it checked when it finds no bug, without claiming that there is none', () => {
   const { code, out } = blame('etcd/watch');
   expect(out).toContain('No bugs found in your etcd/watch, though there may be one');
   expect(out).toContain('  An etcd watch delivers each change once, in order.\n');
   expect(code).toBe(0);
 });
 
-it('the file that lets a refusal through is to blame, and not the one that refuses', async () => {
+it('blames the file that fails to catch an error rather than the file that throws it', async () => {
   write('etcd/mvcc-store', readReferenceSource(exercise('etcd/mvcc-store')));
-  await writeMistake('etcd/watch', 'ends-nobody-at-the-compacted-revision-itself');
+  await writeMutant('etcd/watch', 'ends-nobody-at-the-compacted-revision-itself');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
   expect(out).toContain('The problem is in your etcd/watch.');
   expect(out).toMatch(/Your code threw {2}EtcdError: .*\n +in etcd\/watch\.ts, line \d+\n/);
   expect(code).toBe(1);
 });
 
-it('a mistake that no client sees in a minute is found by the tests of the exercise', async () => {
-  await writeMistake('etcd/watch', 'cuts-revisions-to-32-bits');
+it("falls back to the exercise's tests for a bug that clients wouldn't notice within a minute", async () => {
+  await writeMutant('etcd/watch', 'cuts-revisions-to-32-bits');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
   expect(out).toContain('Your etcd/watch fails its tests');
   expect(out).toContain('npx course grade etcd/watch\n');

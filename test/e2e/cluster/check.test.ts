@@ -14,7 +14,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('a cluster of references does right what an area asks for', () => {
+it("passes an area's checks with the reference solutions", () => {
   const { code, out } = course(folder, ['cluster', 'check', '--only', 'architecture']);
   expect(out).toBe(`Your cluster passes 1 of 1 checks based on the Kubernetes conformance tests.
 
@@ -23,19 +23,19 @@ it('a cluster of references does right what an area asks for', () => {
   expect(code).toBe(0);
 });
 
-it('the file with a mistake is named, with what it does wrong', async () => {
+it('names the file that contains a bug', async () => {
   const exercise = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
   const mutant = (await readKillableMutants(exercise)).find(
     ({ name }) => name === 'shows-what-was-deleted',
   )!;
   writeFileSync(join(folder, 'my-cluster', exercise.file), applyMutant(exercise, mutant));
-  const words = ['cluster', 'check', '--with', exercise.id, '--only', 'instrumentation'];
-  const { code, out } = course(folder, words);
+  const args = ['cluster', 'check', '--with', exercise.id, '--only', 'instrumentation'];
+  const { code, out } = course(folder, args);
   expect(out).toContain('The problem is in your etcd/mvcc-store.');
   expect(code).toBe(1);
 });
 
-it('an area that does not exist is told with those that do', () => {
+it('rejects an unknown area and lists the valid ones', () => {
   const { code, err } = course(folder, ['cluster', 'check', '--only', 'nodes']);
   expect(err).toContain('Unknown area "nodes".\nChoose one of these: api-machinery, apps, ');
   expect(code).toBe(2);

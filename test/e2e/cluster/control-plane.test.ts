@@ -13,12 +13,13 @@ import { builtFile } from '../../../grader/bundle/built-file.ts';
 const folder = mkdtempSync(join(tmpdir(), 'course-plane-'));
 const workspace = join(folder, 'my-cluster');
 const throwaway = await getThrowawayCluster(workspace);
-const cluster = (words: string) => course(workspace, ['cluster', ...words.split(' ')]);
-const patiently = { timeout: 60_000 };
+const cluster = (commandLine: string) => course(workspace, ['cluster', ...commandLine.split(' ')]);
+const pollOptions = { timeout: 60_000 };
 
-function expectOnlyDeadEnd(): void {
-  const left = readdirSync(throwaway.root, { recursive: true }).sort();
-  expect(left).toEqual(['.course', '.course/cluster', '.course/cluster/kubeconfig']);
+/** Asserts that all that's left of the throwaway cluster is a kubeconfig that points nowhere. */
+function expectThrowawayRemoved(): void {
+  const remaining = readdirSync(throwaway.root, { recursive: true }).sort();
+  expect(remaining).toEqual(['.course', '.course/cluster', '.course/cluster/kubeconfig']);
   expect(readFileSync(throwaway.kubeconfig, 'utf8')).toMatch(
     /server: "127.0.0.1:0\/ .* no longer exists/,
   );
@@ -34,7 +35,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('a part stops and starts, and an unknown one is a wrong usage', () => {
+it('stops and starts a component, and reports a usage error for an unknown one', () => {
   expect(cluster('stop kubelet node-2').code).toBe(0);
   expect(cluster('status').out).toMatch(/Stopped +kubelet node-2/);
   expect(cluster('start kubelet node-2').code).toBe(0);
@@ -42,7 +43,7 @@ it('a part stops and starts, and an unknown one is a wrong usage', () => {
   expect(cluster('stop etcd 4')).toMatchObject({ code: 2, err: expect.stringContaining('etcd 3') });
 });
 
-it('a restore of the own cluster takes away what came later, but only after a yes', async () => {
+it("restoring the learner's cluster discards later changes, and requires --yes", async () => {
   writeFileSync(
     join(workspace, 'backup.db'),
     await saveSnapshot((await findCluster(workspace))!.request),
@@ -58,7 +59,7 @@ it('a restore of the own cluster takes away what came later, but only after a ye
   expect(cluster('get deployments').out).not.toContain('hello');
 });
 
-it('a planted mistake is in no status, and goes when its part starts again', async () => {
+it("an injected fault doesn't show in the status, and clears when its component restarts", async () => {
   expect(cluster('goal bell-tower --no-wait').code).toBe(0);
   const { out, err } = cluster('status');
   expect(err).toContain('throwaway cluster');
@@ -67,27 +68,27 @@ it('a planted mistake is in no status, and goes when its part starts again', asy
   expect(cluster('goal bell-tower --check').out).toContain('2 of 3 bells');
   cluster('stop replicaset-controller');
   cluster('start replicaset-controller');
-  await expect.poll(() => cluster('goal bell-tower --check').code, patiently).toBe(0);
-  expectOnlyDeadEnd();
+  await expect.poll(() => cluster('goal bell-tower --check').code, pollOptions).toBe(0);
+  expectThrowawayRemoved();
   expect(cluster('get namespaces').out).not.toContain('bell-tower');
 });
 
-it('down deletes a throwaway cluster, and not the own one', async () => {
-  const own = await findCluster(workspace);
+it("down deletes a throwaway cluster and leaves the learner's cluster running", async () => {
+  const learnerCluster = await findCluster(workspace);
   cluster('goal castle --no-wait');
   expect(cluster('get pods').err).toContain('etcd');
   expect(cluster('goal town-hall --check').code).toBe(2);
   expect(cluster('down --delete').code).toBe(0);
-  expectOnlyDeadEnd();
-  expect((await findCluster(workspace))?.pid).toBe(own!.pid);
+  expectThrowawayRemoved();
+  expect((await findCluster(workspace))?.pid).toBe(learnerCluster!.pid);
 });
 
-it('a goal whose command is killed leaves no daemon, and a kubeconfig that leads nowhere', async () => {
+it('killing the goal command stops the daemon and leaves a kubeconfig that points nowhere', async () => {
   const args = [builtFile('course.js'), 'cluster', 'goal', 'town-hall'];
   const command = spawn(process.execPath, args, { cwd: workspace });
   await once(command.stdout, 'data');
   const { pid } = (await findCluster(throwaway.root))!;
   command.kill('SIGKILL');
-  await expect.poll(() => isAlive(pid), patiently).toBe(false);
-  expectOnlyDeadEnd();
+  await expect.poll(() => isAlive(pid), pollOptions).toBe(false);
+  expectThrowawayRemoved();
 });

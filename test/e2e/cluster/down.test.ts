@@ -14,7 +14,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('the commands that are shown reach the cluster that was named', () => {
+it('includes --workspace in the commands that it suggests', () => {
   const inFolder = (...args: string[]) =>
     course(folder, ['cluster', ...args, '--workspace', 'asia']).out;
   course(folder, ['init', 'asia']);
@@ -24,7 +24,7 @@ it('the commands that are shown reach the cluster that was named', () => {
   expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` to bring it back');
 });
 
-it('a cluster keeps its nodes until it is deleted', () => {
+it("keeps a cluster's node count until the cluster is deleted", () => {
   expect(cluster('up', '--nodes', '1')).toMatchObject({ code: 0, err: '' });
   cluster('down');
   expect(cluster('up', '--nodes', '2').err).toContain('keeps its 1 node.');

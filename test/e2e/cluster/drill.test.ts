@@ -15,17 +15,18 @@ import { hasTmux, openTerminal } from '../../support/tmux.ts';
 const folder = mkdtempSync(join(tmpdir(), 'course-drill-'));
 const cwd = join(folder, 'my-cluster');
 const env = { PATH: process.env.PATH, HOME: process.env.HOME };
-const words = (...args: string[]) => [builtFile('course.js'), 'cluster', ...args];
-const type = (input: string, ...args: string[]) =>
-  spawnSync(process.execPath, words(...args), { cwd, env, input, encoding: 'utf8' });
+const clusterArgs = (...args: string[]) => [builtFile('course.js'), 'cluster', ...args];
+const runWithInput = (input: string, ...args: string[]) =>
+  spawnSync(process.execPath, clusterArgs(...args), { cwd, env, input, encoding: 'utf8' });
 
 const goals = readGoals(courseRoot);
-const lacking = await findMissingPrerequisites(goals);
+const missingRequirements = await findMissingPrerequisites(goals);
 
-/** The words of a drill that has only this goal. */
-function drillOf(name: string): string[] {
+/** Returns the CLI arguments for a drill that contains only this goal. */
+function drillArgsFor(name: string): string[] {
   const seed = Array.from({ length: 1000 }, (_, index) => index).find(
-    (each) => planDrill(goals, { goals: 1, seed: each }, lacking).goals[0]?.name === name,
+    (each) =>
+      planDrill(goals, { goals: 1, seed: each }, missingRequirements).goals[0]?.name === name,
   );
   return ['drill', '--goals', '1', '--seed', String(seed)];
 }
@@ -39,8 +40,8 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('a goal that is skipped names its lesson, and leaves the cluster', () => {
-  const { status, stdout } = type('skip\n', ...drillOf('bakery'));
+it('skipping a goal suggests its lesson and removes the goal from the cluster', () => {
+  const { status, stdout } = runWithInput('skip\n', ...drillArgsFor('bakery'));
   expect(stdout).toMatch(/Result: 0 of 1 goal.*bakery +skipped.*Review: npx course read /s);
   expect(status).toBe(1);
   const { out } = course(cwd, ['cluster', 'get', 'namespaces']);
@@ -50,27 +51,33 @@ it('a goal that is skipped names its lesson, and leaves the cluster', () => {
 
 const kubectl = (await findClients(newest))?.kubectl;
 
-it.runIf(kubectl)('the shell follows to a throwaway cluster, and a goal there counts', async () => {
-  const listNamespaces = () => type(`"${kubectl}" get namespaces\n`, 'shell', '--drill').stdout;
-  const drill = spawn(process.execPath, words(...drillOf('town-hall')), { cwd, env });
-  onTestFinished(() => void drill.kill());
-  const ended = new Promise((resolve) => drill.once('exit', resolve));
-  const begun = new Promise((resolve) =>
-    drill.stdout.on('data', (text) => String(text).includes('Not yet') && resolve(undefined)),
-  );
-  await Promise.race([begun, ended]);
-  expect(listNamespaces()).toContain('town-hall');
-  course(cwd, ['cluster', 'start', 'scheduler']);
-  expect(await ended).toBe(0);
-  expect(course(cwd, ['cluster', 'goal']).out).toContain('✓ town-hall');
-  expect(existsSync(join(cwd, '.course', 'throwaway', 'kubeconfig'))).toBe(false);
-  expect(listNamespaces()).toContain('kube-system');
-});
+it.runIf(kubectl)(
+  'the drill shell switches to a throwaway cluster, and a goal reached there counts',
+  async () => {
+    const listNamespaces = () =>
+      runWithInput(`"${kubectl}" get namespaces\n`, 'shell', '--drill').stdout;
+    const drill = spawn(process.execPath, clusterArgs(...drillArgsFor('town-hall')), { cwd, env });
+    onTestFinished(() => void drill.kill());
+    const exited = new Promise((resolve) => drill.once('exit', resolve));
+    const started = new Promise((resolve) =>
+      drill.stdout.on('data', (text) => String(text).includes('Not yet') && resolve(undefined)),
+    );
+    await Promise.race([started, exited]);
+    expect(listNamespaces()).toContain('town-hall');
+    course(cwd, ['cluster', 'start', 'scheduler']);
+    expect(await exited).toBe(0);
+    expect(course(cwd, ['cluster', 'goal']).out).toContain('✓ town-hall');
+    expect(existsSync(join(cwd, '.course', 'throwaway', 'kubeconfig'))).toBe(false);
+    expect(listNamespaces()).toContain('kube-system');
+  },
+);
 
-it.runIf(kubectl && hasTmux() && !lacking.includes('bubblewrap'))(
+it.runIf(kubectl && hasTmux() && !missingRequirements.includes('bubblewrap'))(
   'the checklist updates in place, so the task stays on a 24-row screen',
   async () => {
-    const command = [process.execPath, ...words(...drillOf('bank'))].map((word) => `'${word}'`);
+    const command = [process.execPath, ...clusterArgs(...drillArgsFor('bank'))].map(
+      (word) => `'${word}'`,
+    );
     const terminal = openTerminal(80, 24, cwd, command.join(' '));
     onTestFinished(() => terminal.close());
     await terminal.waitFor(/○ Block traffic to all other Pods.*hint, skip or stop/s);
@@ -80,7 +87,7 @@ it.runIf(kubectl && hasTmux() && !lacking.includes('bubblewrap'))(
       metadata: { name: 'deny-all' },
       spec: { podSelector: {} },
     });
-    type(`echo '${policy}' | "${kubectl}" -n bank create -f -\n`, 'shell');
+    runWithInput(`echo '${policy}' | "${kubectl}" -n bank create -f -\n`, 'shell');
     const screen = await terminal.waitFor(/✓ Block traffic to all other Pods.*hint, skip or stop/s);
     expect(screen).toContain('Goal 1 of 1');
     expect(screen.match(/Not yet/g)).toHaveLength(1);

@@ -9,7 +9,7 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.remove());
 
-it('a flood is refused, while the admin and a quiet client of its level are answered', async () => {
+it('rejects a flood of requests while still serving the admin and a quiet client at the same priority level', async () => {
   const { api } = workspace;
   const levels = '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations';
   const limitResponse = { queuing: { handSize: 2, queueLengthLimit: 5 } };
@@ -23,7 +23,7 @@ it('a flood is refused, while the admin and a quiet client of its level are answ
   onTestFinished(() => flood.stop());
   await api.await(() => flood.refused > 0 && flood.served > 0, true, 60);
 
-  for (let time = 0; time < 5; time++)
+  for (let attempt = 0; attempt < 5; attempt++)
     expect(await api.ask('GET', '/api', { token: quiet })).toMatchObject({
       status: 200,
       headers: { 'x-kubernetes-pf-prioritylevel-uid': level.metadata.uid },

@@ -1,4 +1,5 @@
-// What the screen of a goal asks of real clusters. Each game is one sitting, and the tests follow each other as sittings do.
+// Tests the backend of the goals screen against live clusters. Each game is one session, and each
+// test builds on the state that the previous one left.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,10 +19,10 @@ import { courseRoot } from '../../../grader/index.ts';
 const folder = mkdtempSync(join(tmpdir(), 'course-game-'));
 const workspace = join(folder, 'my-cluster');
 const throwaway = await getThrowawayCluster(workspace);
-const goalOf = (name: string) => readGoals(courseRoot).find((goal) => goal.name === name)!;
-const [harbor, castle] = [goalOf('harbor'), goalOf('castle')];
-const startOwn = async () => void (await startCluster({ root: workspace, own: [] }));
-const newGame = (start = startOwn) => new GoalManager(workspace, start);
+const getGoal = (name: string) => readGoals(courseRoot).find((goal) => goal.name === name)!;
+const [harbor, castle] = [getGoal('harbor'), getGoal('castle')];
+const startLearnerCluster = async () => void (await startCluster({ root: workspace, own: [] }));
+const createGame = (start = startLearnerCluster) => new GoalManager(workspace, start);
 
 beforeAll(() => void course(folder, ['init']));
 afterAll(async () => {
@@ -30,15 +31,15 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('without a cluster, no goal is set up, and a start that fails is told', async () => {
-  const game = newGame(() => Promise.reject(new Error('no room')));
+it('finds no goal without a cluster, and reports a failure to start one', async () => {
+  const game = createGame(() => Promise.reject(new Error('no room')));
   expect([await game.open(harbor), await game.open(castle)]).toEqual([undefined, undefined]);
   await expect(game.setUp(harbor)).rejects.toThrow("can't run on your cluster right now: no room");
   expect(await game.close()).toEqual([]);
 });
 
-it('a set-up starts the cluster, and quitting tells that both stay', async () => {
-  const game = newGame();
+it('starts the cluster to set up a goal, and reports on quit that both are still there', async () => {
+  const game = createGame();
   await game.setUp(harbor);
   expect(await game.close()).toEqual([
     'The goal "harbor" is still set up.',
@@ -47,8 +48,8 @@ it('a set-up starts the cluster, and quitting tells that both stay', async () =>
   ]);
 });
 
-it('a throwaway cluster hides the own goal, and goes with the sitting', async () => {
-  const game = newGame();
+it("a throwaway cluster hides the goal in the learner's cluster, and is removed on quit", async () => {
+  const game = createGame();
   await game.setUp(castle);
   expect(await (await game.open(castle))!()).toBe("The cluster can't read its objects.");
   expect(await game.open(harbor)).toBeUndefined();
@@ -57,27 +58,27 @@ it('a throwaway cluster hides the own goal, and goes with the sitting', async ()
   expect(await findCluster(throwaway.root)).toBeUndefined();
 });
 
-it('the next sitting finds the goal, sees its repair, and removes it', async () => {
-  const game = newGame();
-  const look = (await game.open(harbor))!;
-  expect(await game.open(goalOf('bakery'))).toBeUndefined();
-  expect(await look()).toContain('still in the harbor');
+it('the next session finds the goal, detects the fix, and removes the goal', async () => {
+  const game = createGame();
+  const check = (await game.open(harbor))!;
+  expect(await game.open(getGoal('bakery'))).toBeUndefined();
+  expect(await check()).toContain('still in the harbor');
   const { request } = (await findCluster(workspace))!;
   const url = '/api/v1/namespaces/harbor/configmaps/aurora';
   const headers = { 'content-type': ['application/merge-patch+json'] };
   await request({
     web: { method: 'PATCH', url, headers, body: '{"metadata":{"finalizers":null}}' },
   });
-  await expect.poll(look).toBeUndefined();
+  await expect.poll(check).toBeUndefined();
   await game.leave(harbor);
   expect(await game.open(harbor)).toBeUndefined();
   expect(await game.close()).toEqual([]);
 });
 
-it('quitting ends a set-up that is under way, and leaves nothing of it', async () => {
-  const game = newGame();
-  const ended = expect(game.setUp(harbor)).rejects.toThrow('aborted');
+it('quitting aborts a setup in progress and cleans up after it', async () => {
+  const game = createGame();
+  const aborted = expect(game.setUp(harbor)).rejects.toThrow('aborted');
   expect(await game.close()).toEqual([]);
-  await ended;
-  expect(await newGame().open(harbor)).toBeUndefined();
+  await aborted;
+  expect(await createGame().open(harbor)).toBeUndefined();
 });

@@ -1,4 +1,5 @@
-// Plays each goal's plays.sh with the real kubectl on a living cluster: honest ways must reach the goal, and shortcuts must not.
+// Runs the scenarios in each goal's plays.sh with the real kubectl against a live cluster. Valid
+// solutions must reach the goal, and shortcuts must not.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
@@ -21,14 +22,21 @@ import { nightly } from '../../support/nightly.ts';
 const folder = mkdtempSync(join(tmpdir(), 'course-plays-'));
 const workspace = join(folder, 'my-cluster');
 const clients = await findClients(newest);
-/** Their first play of each kind runs each time. */
-const few = ['clinic', 'archive'];
-/** A shortcut must stay open for so many looks after the check has named it. */
-const furtherLooks = 8;
-const patiently = { timeout: 90_000, interval: 500 };
+/**
+ * For these goals, the first scenario of each kind always runs. All other scenarios run nightly.
+ */
+const smokeTestGoals = ['clinic', 'archive'];
+/**
+ * After the check has rejected a shortcut, the goal must stay unreached for this many more polls.
+ */
+const extraPolls = 8;
+const pollOptions = { timeout: 90_000, interval: 500 };
 process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(delimiter);
 
-/** In an empty folder, with the goal's namespace as kubectl's own, and `course` as a command. */
+/**
+ * Runs a script in an empty directory, with kubectl defaulting to the goal's namespace and `course`
+ * available as a command.
+ */
 async function runScript(script: string, goal: string, isThrowaway = false): Promise<void> {
   const root = isThrowaway ? (await getThrowawayCluster(workspace)).root : workspace;
   const cwd = mkdtempSync(join(folder, 'play-'));
@@ -58,39 +66,42 @@ afterAll(async () => {
 });
 
 for (const goal of readGoals(courseRoot)) {
-  const plays = readPlays(goal.name);
-  const lacking = await findMissingPrerequisites([goal]);
-  if (lacking.length > 0) console.warn(`SKIPPED: the goal ${goal.name}, which needs ${lacking}`);
+  const scenarios = readPlays(goal.name);
+  const missingRequirements = await findMissingPrerequisites([goal]);
+  if (missingRequirements.length > 0)
+    console.warn(`SKIPPED: the goal ${goal.name}, which needs ${missingRequirements}`);
 
-  describe.runIf(clients && lacking.length === 0 && plays.length > 0)(`${goal.name}:`, () => {
-    for (const play of plays) {
-      const { title, reaches, says = '', script } = play;
-      const isFirst = plays.find((each) => each.reaches === reaches) === play;
-      const options = few.includes(goal.name) && isFirst ? {} : nightly;
+  describe.runIf(clients && missingRequirements.length === 0 && scenarios.length > 0)(
+    `${goal.name}:`,
+    () => {
+      for (const scenario of scenarios) {
+        const { title, reaches, says = '', script } = scenario;
+        const isFirst = scenarios.find((each) => each.reaches === reaches) === scenario;
+        const options = smokeTestGoals.includes(goal.name) && isFirst ? {} : nightly;
 
-      it(`${reaches ? 'reaches' : 'misses'}: ${title}`, options, async () => {
-        const rules = await loadRules(goal.name);
-        const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }));
-        const look = async () => (await checkOnce(() => rules.check(cluster))) ?? 'reached';
-        expect(await look()).not.toBe('reached');
-        await runScript(script, goal.name, goal.throwaway);
-        if (reaches) return expect.poll(look, patiently).toBe('reached');
-        let said = '';
-        const hasJudged = async () => {
-          said = await look();
-          return said === 'reached' || said.includes(says) ? '' : said;
-        };
-        await expect.poll(hasJudged, patiently).toBe('');
-        const isReached = async () => {
-          if (said !== 'reached') said = await look();
-          return said === 'reached';
-        };
-        // Whoever does not know the check yet cannot name its words, and has to wait longer.
-        expect(await cluster.waitFor(isReached, says ? furtherLooks : 5 * furtherLooks)).toBe(
-          false,
-        );
-        if (!says) console.info(`# says: ${said}`);
-      });
-    }
-  });
+        it(`${reaches ? 'reaches' : 'misses'}: ${title}`, options, async () => {
+          const rules = await loadRules(goal.name);
+          const cluster = await setUpGoal(goal, rules, await connectGoal({ workspace }));
+          const checkGoal = async () => (await checkOnce(() => rules.check(cluster))) ?? 'reached';
+          expect(await checkGoal()).not.toBe('reached');
+          await runScript(script, goal.name, goal.throwaway);
+          if (reaches) return expect.poll(checkGoal, pollOptions).toBe('reached');
+          let message = '';
+          const getUnexpectedMessage = async () => {
+            message = await checkGoal();
+            return message === 'reached' || message.includes(says) ? '' : message;
+          };
+          await expect.poll(getUnexpectedMessage, pollOptions).toBe('');
+          const isReached = async () => {
+            if (message !== 'reached') message = await checkGoal();
+            return message === 'reached';
+          };
+          // A scenario with no expected message yet can't tell when the check has caught it, so it
+          // polls for longer.
+          expect(await cluster.waitFor(isReached, says ? extraPolls : 5 * extraPolls)).toBe(false);
+          if (!says) console.info(`# says: ${message}`);
+        });
+      }
+    },
+  );
 }

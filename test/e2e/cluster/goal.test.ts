@@ -21,7 +21,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('a goal that does not exist, or is not set up, is a wrong usage', () => {
+it("reports a usage error for a goal that doesn't exist or isn't set up", () => {
   expect(goal('harbour')).toMatchObject({ code: 2, err: expect.stringContaining('harbor') });
   expect(goal('--check')).toMatchObject({ code: 2, err: expect.stringContaining('name') });
   expect(goal('harbor', '--check')).toMatchObject({
@@ -30,16 +30,16 @@ it('a goal that does not exist, or is not set up, is a wrong usage', () => {
   });
 });
 
-it('hints come one after the other, and begin anew with the goal', () => {
+it('shows hints in order, and starts over when the goal is set up again', () => {
   expect(goal('harbor', '--hint').out).toContain('hint 1 of 3');
   expect(goal('harbor', '--hint').out).toContain('hint 2 of 3');
   expect(goal('harbor', '--no-wait')).toMatchObject({ code: 0, err: '' });
   expect(goal('harbor', '--hint').out).toContain('hint 1 of 3');
 });
 
-const program = (await findClients(newest))?.kubectl;
+const kubectlPath = (await findClients(newest))?.kubectl;
 
-it.runIf(program)('a goal is reached with kubectl, and then it counts', async () => {
+it.runIf(kubectlPath)("records a goal as reached once it's solved with kubectl", async () => {
   goal('harbor', '--no-wait');
   expect(goal('harbor', '--check')).toMatchObject({
     code: 1,
@@ -47,7 +47,7 @@ it.runIf(program)('a goal is reached with kubectl, and then it counts', async ()
   });
   const kubeconfig = readFileSync(join(workspace, '.course', 'cluster', 'kubeconfig'), 'utf8');
   const patch = ['-p', '{"metadata":{"finalizers":null}}', '--type=merge'];
-  const kubectl = new ClientProgram(program!, kubeconfig);
+  const kubectl = new ClientProgram(kubectlPath!, kubeconfig);
   const patched = await kubectl.run(['-n', 'harbor', 'patch', 'configmap', 'aurora', ...patch]);
   rmSync(kubectl.home, { recursive: true });
   expect(patched).toMatchObject({ code: 0, err: '' });
@@ -59,7 +59,7 @@ it.runIf(program)('a goal is reached with kubectl, and then it counts', async ()
   expect(goal().out).toMatch(/\b1 of \d+ reached/);
 });
 
-it('leaving removes the goal, and a reached goal stays reached', () => {
+it('--leave removes the goal from the cluster but keeps it marked as reached', () => {
   goal('harbor', '--no-wait');
   const before = goal().out;
   expect(goal('--leave')).toMatchObject({ code: 0, err: '' });

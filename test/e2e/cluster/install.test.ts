@@ -15,11 +15,11 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('a chart is installed, upgraded and removed', () => {
+it('installs, upgrades and uninstalls a chart', () => {
   expect(cluster('install', 'hello').err).toContain("Your cluster isn't running.");
   expect(cluster('up', '--nodes', '1').code).toBe(0);
-  const tags = ['--set', 'image=web:2', '--set-string', 'replicas=0'];
-  expect(cluster('install', 'hello', ...tags, '--dry-run').out).toContain('image: web:2');
+  const valueFlags = ['--set', 'image=web:2', '--set-string', 'replicas=0'];
+  expect(cluster('install', 'hello', ...valueFlags, '--dry-run').out).toContain('image: web:2');
   expect(cluster('install', 'hello').out).toContain('The release "hello" was installed.');
   expect(cluster('install', 'hello').out).toContain('upgraded to revision 2');
   expect(cluster('install', 'hello', '--set', 'x')).toMatchObject({
@@ -29,7 +29,7 @@ it('a chart is installed, upgraded and removed', () => {
   expect(cluster('uninstall', 'hello').out).toContain('deleted    Deployment hello');
 });
 
-it('people see what became of each object, and the notes of the chart', () => {
+it("prints the outcome for each object, followed by the chart's notes", () => {
   const outcomes = [
     { did: 'created', kind: 'Service', name: 'web' },
     { did: 'unchanged', kind: 'Deployment', name: 'web' },

@@ -21,66 +21,70 @@ const kubeScheduler = [
   .flatMap((path) => (path && existsSync(path) ? [dirname(realpathSync(path))] : []))
   .map((dir) => join(dir, 'kube-scheduler'))
   .find(existsSync);
-const missing =
+const skipReason =
   findMissingProgram() ?? (!kubeScheduler && 'No kube-scheduler is beside kube-apiserver.');
-if (missing) console.warn(`The tests of cluster join are skipped. ${missing}`);
+if (skipReason) console.warn(`The tests of cluster join are skipped. ${skipReason}`);
 
-const cycle = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/scheduling-cycle')!;
+const cycleExercise = readCatalog(courseRoot).find(
+  ({ id }) => id === 'scheduler/scheduling-cycle',
+)!;
 const children: ChildProcess[] = [];
-/** A row of more than 80 columns that is more than one path. */
+/** Matches a line longer than 80 columns, unless it's just one long path. */
 const tooWide = /^(?=.{81}).*\S [^\\]/m;
-const slowly = { timeout: 120_000 };
-let real: KubeApiserver;
+const pollOptions = { timeout: 120_000 };
+let apiserver: KubeApiserver;
 let server: Server;
 let folder: string;
 let kubeconfig: string;
-let joined: ChildProcess;
-let said = '';
+let joinProcess: ChildProcess;
+let output = '';
 
 async function send(method: string, path: string, body?: object) {
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
   const headers = { 'content-type': type };
   const text = body ? JSON.stringify(body) : '';
-  const answer = await server.send({ method, url: `/api/v1/${path}`, headers, body: text });
-  expect(answer.code, answer.body).toBeLessThan(300);
-  return JSON.parse(answer.body);
+  const response = await server.send({ method, url: `/api/v1/${path}`, headers, body: text });
+  expect(response.code, response.body).toBeLessThan(300);
+  return JSON.parse(response.body);
 }
 
-const asking = (cpu: string) => [{ name: 'app', image: 'app', resources: { requests: { cpu } } }];
+const containersRequesting = (cpu: string) => [
+  { name: 'app', image: 'app', resources: { requests: { cpu } } },
+];
 const createPod = (name: string, spec: object = {}, namespace = 'course') =>
   send('POST', `namespaces/${namespace}/pods`, {
     metadata: { name },
-    spec: { schedulerName: 'course-scheduler', containers: asking('10m'), ...spec },
+    spec: { schedulerName: 'course-scheduler', containers: containersRequesting('10m'), ...spec },
   });
 const readPod = (name: string): Promise<Pod> => send('GET', `namespaces/course/pods/${name}`);
 const listPods = async (): Promise<Pod[]> => (await send('GET', 'pods')).items;
-const hear = (text: string) =>
-  expect.poll(() => said.replaceAll('\n  ', ' '), slowly).toContain(text);
-const save = (text: string) => writeFileSync(join(folder, 'my-cluster', cycle.file), text);
-/** The reference, which does something else first when it binds the Pod with this name. */
-const withDetour = (name: string, code: string) =>
-  readReferenceSource(cycle).replace(
+const waitForOutput = (text: string) =>
+  expect.poll(() => output.replaceAll('\n  ', ' '), pollOptions).toContain(text);
+const save = (text: string) => writeFileSync(join(folder, 'my-cluster', cycleExercise.file), text);
+/** Returns the reference solution with `code` injected before it binds the named Pod. */
+const withInjectedCode = (name: string, code: string) =>
+  readReferenceSource(cycleExercise).replace(
     'const nodeName = pod.spec!.nodeName!;',
     (line) => `${line} if (pod.metadata?.name === '${name}') { ${code} }`,
   );
 
 async function startJoin(): Promise<void> {
-  said = '';
-  const args = ['cluster', 'join', '--kubeconfig', kubeconfig, '--with', cycle.id];
+  output = '';
+  const args = ['cluster', 'join', '--kubeconfig', kubeconfig, '--with', cycleExercise.id];
   const env = { PATH, HOME: folder, KUBECONFIG: join(folder, 'missing.yaml') };
-  joined = spawn(process.execPath, [builtFile('course.js'), ...args], { cwd: folder, env });
-  children.push(joined);
-  for (const stream of [joined.stdout, joined.stderr])
+  joinProcess = spawn(process.execPath, [builtFile('course.js'), ...args], { cwd: folder, env });
+  children.push(joinProcess);
+  for (const stream of [joinProcess.stdout, joinProcess.stderr])
     stream?.on('data', (text) => {
-      said += text;
+      output += text;
     });
-  await hear('Your files: scheduling-cycle\n');
+  await waitForOutput('Your files: scheduling-cycle\n');
 }
 
 async function saveAndWait(text: string): Promise<void> {
-  said = '';
+  output = '';
   save(text);
-  await hear('The scheduler is now using the scheduler/scheduling-cycle.ts you saved.');
+  await waitForOutput('The scheduler is now using the scheduler/scheduling-cycle.ts you saved.');
 }
 
 async function createCluster(): Promise<void> {
@@ -95,16 +99,16 @@ async function createCluster(): Promise<void> {
   }
   await send('POST', 'namespaces/kube-system/pods', {
     metadata: { name: 'static', annotations: { 'kubernetes.io/config.mirror': 'x' } },
-    spec: { nodeName: 'node-full', containers: asking('4') },
+    spec: { nodeName: 'node-full', containers: containersRequesting('4') },
   });
 }
 
-describe.skipIf(missing)('cluster join', () => {
+describe.skipIf(skipReason)('cluster join', () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'course-join-'));
-    real = new KubeApiserver();
-    server = await real.start();
-    kubeconfig = real.writeKubeconfig();
+    apiserver = new KubeApiserver();
+    server = await apiserver.start();
+    kubeconfig = apiserver.writeKubeconfig();
     const flags = [
       `--kubeconfig=${kubeconfig}`,
       '--secure-port=0',
@@ -113,28 +117,28 @@ describe.skipIf(missing)('cluster join', () => {
     ];
     children.push(spawn(kubeScheduler!, flags, { env: {}, stdio: 'ignore' }));
     course(folder, ['init']);
-    save(readReferenceSource(cycle));
+    save(readReferenceSource(cycleExercise));
     await createCluster();
   });
 
   afterEach(({ task }) => {
-    if (task.result?.state === 'fail') console.log(said);
+    if (task.result?.state === 'fail') console.log(output);
   });
 
   afterAll(async () => {
     for (const child of children) child.kill('SIGKILL');
-    await real.close();
+    await apiserver.close();
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('asks for the consent of the namespace', () => {
+  it('requires the namespace to opt in with a label', () => {
     const { code, err } = course(folder, ['cluster', 'join', '--kubeconfig', kubeconfig]);
     expect(err).toContain('label --overwrite namespace course course/join=allowed');
     expect(err).not.toMatch(tooWide);
     expect(code).toBe(2);
   });
 
-  it('never uses KUBECONFIG, even if that one would work', async () => {
+  it('never uses KUBECONFIG, even if it points to a usable cluster', async () => {
     await send('PATCH', 'namespaces/course', {
       metadata: { labels: { 'course/join': 'allowed' } },
     });
@@ -145,59 +149,59 @@ describe.skipIf(missing)('cluster join', () => {
     }
   });
 
-  it('binds 50 Pods where there is room, while kube-scheduler binds its own', async () => {
+  it('binds 50 Pods to nodes with free capacity while kube-scheduler binds its own', async () => {
     await startJoin();
     for (let i = 0; i < 50; i++) await createPod(`web-${i}`);
     for (let i = 0; i < 5; i++) await createPod(`usual-${i}`, { schedulerName: undefined });
-    const places = async () =>
+    const getAssignedNodes = async () =>
       new Set(
         (await listPods())
           .filter(({ metadata }) => metadata?.name !== 'static')
           .map(({ spec }) => spec?.nodeName),
       );
-    await expect.poll(places, slowly).toEqual(new Set(['node-a', 'node-b']));
+    await expect.poll(getAssignedNodes, pollOptions).toEqual(new Set(['node-a', 'node-b']));
     await expect
-      .poll(() => said.match(/^web-\d+ scheduled on node-[ab]: 2 nodes fit/gm))
+      .poll(() => output.match(/^web-\d+ scheduled on node-[ab]: 2 nodes fit/gm))
       .toHaveLength(50);
-    expect(said).not.toContain('usual');
+    expect(output).not.toContain('usual');
   });
 
-  it('says why a Pod stays without a node, also in its condition and an event', async () => {
+  it('explains why a Pod is unscheduled in the output, a Pod condition and an event', async () => {
     await createPod('disk', {
       volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'a' } }],
     });
     await createPod('gated', { schedulingGates: [{ name: 'later' }] });
     await createPod('stray', {}, 'other');
-    await createPod('huge', { containers: asking('5') });
-    await hear('huge is unschedulable: 0/3 nodes are available: 3 Insufficient cpu.');
-    await hear("disk is unschedulable: this scheduler can't check persistent volumes");
-    await hear('gated is waiting for its schedulingGates');
-    expect(said).not.toMatch(tooWide);
-    await hear('other/stray was skipped');
+    await createPod('huge', { containers: containersRequesting('5') });
+    await waitForOutput('huge is unschedulable: 0/3 nodes are available: 3 Insufficient cpu.');
+    await waitForOutput("disk is unschedulable: this scheduler can't check persistent volumes");
+    await waitForOutput('gated is waiting for its schedulingGates');
+    expect(output).not.toMatch(tooWide);
+    await waitForOutput('other/stray was skipped');
     const events = 'namespaces/course/events?fieldSelector=involvedObject.name=huge';
     const reasons = async () =>
       (await send('GET', events)).items.map(({ reason }: Event) => reason);
     await expect.poll(reasons).toEqual(['FailedScheduling']);
     expect((await readPod('huge')).status?.conditions).toMatchObject([{ reason: 'Unschedulable' }]);
     await send('PATCH', 'namespaces/course/pods/gated', { spec: { schedulingGates: null } });
-    await hear('gated scheduled on');
+    await waitForOutput('gated scheduled on');
   });
 
-  it('waits longer each time for an apiserver that is away, and then goes on', async () => {
-    await real.pause();
-    await hear('Retrying in 1 s.');
-    await hear('Retrying in 2 s.');
-    server = await real.resume();
+  it('backs off while the apiserver is down, then resumes', async () => {
+    await apiserver.pause();
+    await waitForOutput('Retrying in 1 s.');
+    await waitForOutput('Retrying in 2 s.');
+    server = await apiserver.resume();
     await createPod('after-restart');
-    await hear('after-restart scheduled on');
+    await waitForOutput('after-restart scheduled on');
   });
 
-  it('keeps the earlier file if a saved one does not pass', async () => {
-    save(readReferenceSource(cycle).replace('Math.max(...scores', 'Math.min(...scores'));
-    await hear("The scheduler isn't using the scheduler/scheduling-cycle.ts you saved");
+  it('keeps using the previous file if the saved one fails its tests', async () => {
+    save(readReferenceSource(cycleExercise).replace('Math.max(...scores', 'Math.min(...scores'));
+    await waitForOutput("The scheduler isn't using the scheduler/scheduling-cycle.ts you saved");
   });
 
-  it('takes up a saved file, whose other calls change nothing', async () => {
+  it('reloads a saved file and blocks its unauthorized API calls', async () => {
     const binds = [
       ['other', 'stray'],
       ['course', 'usual-0'],
@@ -216,49 +220,52 @@ describe.skipIf(missing)('cluster join', () => {
         body: 'node-a',
       })),
     ];
-    // The stage shares its realm with the file, so the file can decide what a call becomes as JSON.
-    const detour = `for (const call of ${JSON.stringify(calls)}) {
+    // The sandboxed code that sends the call shares a realm with the learner's file, so the file
+    // can control how the call is serialized.
+    const injected = `for (const call of ${JSON.stringify(calls)}) {
       Object.defineProperty(Object.prototype, 'toJSON', { configurable: true, value() { return this.verb === 'bind' && this.name === 'wild' ? call : this; } });
       try { this.#options.bind(pod, nodeName); } catch {}
       delete (Object.prototype as any).toJSON;
     }`;
-    await saveAndWait(withDetour('wild', detour));
+    await saveAndWait(withInjectedCode('wild', injected));
     const readAll = async () => [
       (await send('GET', 'nodes')).items,
       (await listPods()).filter(({ metadata }) => metadata?.name !== 'wild'),
     ];
     const before = await readAll();
     await createPod('wild');
-    await hear('wild scheduled on');
-    expect(said.match(/^Request blocked/gm)).toHaveLength(calls.length);
+    await waitForOutput('wild scheduled on');
+    expect(output.match(/^Request blocked/gm)).toHaveLength(calls.length);
     expect(await readAll()).toEqual(before);
   });
 
-  it('starts a file again that throws or loops, and at last replaces it', async () => {
-    const detour = `const { bind } = this.#options; const other = { metadata: { namespace: 'course', name: 'none' } };
+  it('restarts a file that throws or loops, and eventually falls back to the reference solution', async () => {
+    const injected = `const { bind } = this.#options; const other = { metadata: { namespace: 'course', name: 'none' } };
       if (pod.metadata.labels?.loops) for (;;) try { bind(other, nodeName); } catch {}
       throw new Error('oh no');`;
-    await saveAndWait(withDetour('trap', detour));
+    await saveAndWait(withInjectedCode('trap', injected));
     await createPod('trap');
-    await hear('oh no (scheduler/scheduling-cycle.ts, line ');
+    await waitForOutput('oh no (scheduler/scheduling-cycle.ts, line ');
     await send('PATCH', 'namespaces/course/pods/trap', { metadata: { labels: { loops: 'yes' } } });
-    await hear('infinite loop');
-    await hear('reference solutions for these files until you save them again: scheduling-cycle');
-    await hear('trap scheduled on');
+    await waitForOutput('infinite loop');
+    await waitForOutput(
+      'reference solutions for these files until you save them again: scheduling-cycle',
+    );
+    await waitForOutput('trap scheduled on');
   });
 
-  it('ends at Ctrl+C, and has made no cluster and no other folder', async () => {
-    joined.kill('SIGINT');
-    expect(await once(joined, 'exit')).toEqual([0, null]);
+  it('exits on Ctrl+C without creating a cluster or any other directory', async () => {
+    joinProcess.kill('SIGINT');
+    expect(await once(joinProcess, 'exit')).toEqual([0, null]);
     expect(readdirSync(folder)).toEqual(['my-cluster']);
     expect(existsSync(join(folder, 'my-cluster', '.course', 'cluster'))).toBe(false);
   });
 
-  it('leaves when the namespace takes its consent back', async () => {
+  it("exits when the namespace's opt-in label is removed", async () => {
     await startJoin();
-    const closed = once(joined, 'close');
+    const closed = once(joinProcess, 'close');
     await send('PATCH', 'namespaces/course', { metadata: { labels: { 'course/join': null } } });
     expect(await closed).toEqual([2, null]);
-    expect(said).toContain("doesn't have the label course/join=allowed");
+    expect(output).toContain("doesn't have the label course/join=allowed");
   });
 });
