@@ -15,7 +15,7 @@ import { applyMutant, readKillableMutants } from '../../../grader/engine/testing
 import { getSandboxReport, openGrader, type ResultRecord } from '../../../grader/index.ts';
 import { killOneOf, startCourse, waitForEnd } from './course-process.ts';
 import { gradeWithWorkers } from './grade-with-workers.ts';
-import { SyntheticClass, type SyntheticLearner } from './made-up-class.ts';
+import { SyntheticClass, type SyntheticLearner } from './synthetic-class.ts';
 
 const learners = Number(process.env.CLASS_LEARNERS ?? 15);
 const kills = Number(process.env.CLASS_KILLS ?? 4);
