@@ -47,14 +47,14 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
  */
 async function grade(
   text: string,
-  input0 = {},
+  answerArgs = {},
   overrides = {},
   annotations: CellAnnotation[] = [],
 ) {
   const assignment = parseAssignment(JSON.stringify({ ...rules, ...overrides }), 'a.json', catalog);
   const { dueMs, timeZone } = assignment;
   const sheet = await findRosterSheet({ bytes: Buffer.from(text), path: 'r.csv' });
-  const answers = new Answers().withChanges(input0, []);
+  const answers = new Answers().withChanges(answerArgs, []);
   const roster = parseRoster(sheet.text, 'r.csv', timeZone, 'Week 1', timeZone, {
     answers,
     dueMs,

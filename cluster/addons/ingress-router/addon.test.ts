@@ -8,7 +8,7 @@ import { ingressRouter } from './addon.ts';
 
 it('a second cluster on this computer gets another port, and says which', async () => {
   const given = (name: string) =>
-    ({ ask: async () => ({ status: 404, message: name }) }) as unknown as AddonContext;
+    ({ callComponent: async () => ({ status: 404, message: name }) }) as unknown as AddonContext;
   const opened = [await ingressRouter.open(given('one')), await ingressRouter.open(given('two'))];
   try {
     const ports = opened.map(({ use = '' }) => /localhost:(\d+)/.exec(use)?.[1]);
@@ -22,9 +22,9 @@ it('a second cluster on this computer gets another port, and says which', async 
 
 it('HTTPS shows the certificate that the Secret has now, or else the default one', async () => {
   let secret: object | null = null;
-  const ask = async (_: string, question: object) =>
+  const callComponent = async (_: string, question: object) =>
     'serverName' in question ? secret : { status: 404, message: 'No rule.' };
-  const router = await ingressRouter.open({ ask } as unknown as AddonContext);
+  const router = await ingressRouter.open({ callComponent } as unknown as AddonContext);
   const shownFor = async (pair?: { cert: string; key: string }) => {
     secret = pair ? { certificate: btoa(pair.cert), key: btoa(pair.key) } : null;
     const to = { host: '127.0.0.1', port: router.httpsPort, servername: 'shop.example' };

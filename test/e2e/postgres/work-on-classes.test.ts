@@ -45,7 +45,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     while (told.length === 0) await sleep(20);
     await sleep(100);
     await database.remove(id);
-    expect(await end).toEqual({ graded: 0, isDone: true, refused: [] });
+    expect(await end).toEqual({ graded: 0, isDone: true, rejected: [] });
     await database.close();
   });
 });
