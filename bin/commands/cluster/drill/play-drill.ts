@@ -91,7 +91,7 @@ async function watchRound(
   };
   player.print(formatRoundStart(goal, position));
   try {
-    await watchGoal(check, { tellMissing: player.showMissing }, runClock(), pace);
+    await watchGoal(check, { onMissing: player.showMissing }, runClock(), pace);
   } finally {
     outcome ??= 'reached';
     player.showMissing('');

@@ -21,9 +21,9 @@ function fakeCheck(...results: (string | undefined | Error)[]) {
 it("reports each change in what's missing once, until the goal is reached", async () => {
   const reported: string[] = [];
   const listener = {
-    tellMissing: (text: string) => reported.push(text),
-    wantsHint() {},
-    missesShell() {},
+    onMissing: (text: string) => reported.push(text),
+    onHint() {},
+    onCommand() {},
   };
   const check = fakeCheck('0 of 2', '0 of 2', new Error('no leader'), '1 of 2', undefined);
   expect(await followGoal(check, listener, clock)).toBe(true);
@@ -41,8 +41,8 @@ it('checkUntilSettled gives up once the status stops changing', async () => {
 it('treats an empty line as a hint request, but not a command', () => {
   const events: string[] = [];
   const listener = {
-    wantsHint: () => events.push('hint'),
-    missesShell: () => events.push('shell'),
+    onHint: () => events.push('hint'),
+    onCommand: () => events.push('shell'),
   };
   for (const line of ['', 'kubectl get pods', ' ']) handleInputLine(line, listener);
   expect(events).toEqual(['hint', 'shell', 'hint']);

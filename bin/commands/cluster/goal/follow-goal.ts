@@ -8,11 +8,11 @@ export type GoalCheck = () => Promise<string | undefined>;
 
 interface GoalListener {
   /** `before` is the previous message, or an empty string the first time. */
-  tellMissing(missing: string, before: string): void;
+  onMissing(missing: string, before: string): void;
   /** Called when the player presses Enter. */
-  wantsHint(): void;
+  onHint(): void;
   /** Called when the player types a command into this terminal, which isn't a shell. */
-  missesShell(): void;
+  onCommand(): void;
 }
 
 /** The clock and the delay between two checks, which tests replace. */
@@ -49,7 +49,7 @@ export async function followGoal(
 /** Polls until the goal is reached (true) or `end` resolves (false). Doesn't read any input. */
 export async function watchGoal(
   check: GoalCheck,
-  listener: Pick<GoalListener, 'tellMissing'>,
+  listener: Pick<GoalListener, 'onMissing'>,
   end: Promise<unknown>,
   { pause } = defaultClock,
 ): Promise<boolean> {
@@ -61,7 +61,7 @@ export async function watchGoal(
     const missing = await Promise.race([ended, checkOnce(check)]);
     if (hasLeft) break;
     if (missing === undefined) return true;
-    if (missing !== lastMissing) listener.tellMissing(missing, lastMissing);
+    if (missing !== lastMissing) listener.onMissing(missing, lastMissing);
     lastMissing = missing;
   }
   return false;
@@ -73,10 +73,10 @@ export async function watchGoal(
  */
 export function handleInputLine(
   line: string,
-  listener: Pick<GoalListener, 'wantsHint' | 'missesShell'>,
+  listener: Pick<GoalListener, 'onHint' | 'onCommand'>,
 ): void {
-  if (line.trim() === '') listener.wantsHint();
-  else listener.missesShell();
+  if (line.trim() === '') listener.onHint();
+  else listener.onCommand();
 }
 
 /**

@@ -143,9 +143,9 @@ async function playGoal(
   if (!wait && selected.throwaway) (await getThrowawayCluster(findWorkspaceRoot(options))).detach();
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
-    tellMissing: (missing, before) => print(formatMissing(missing, before)),
-    wantsHint: () => printNextHint(selected, progress),
-    missesShell: () => print(formatWrongTerminal(cd)),
+    onMissing: (missing, before) => print(formatMissing(missing, before)),
+    onHint: () => printNextHint(selected, progress),
+    onCommand: () => print(formatWrongTerminal(cd)),
   });
   if (!isReached) print(formatQuitMessage(selected));
   return isReached;
